@@ -5,13 +5,13 @@ import { useTranslation } from "react-i18next";
 import type { NetworkPage } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
 import { Link, Mono, SecondaryButton } from "../components/Blocks";
-import { ApplicationStatus, useApplications } from "../shared/Applications";
-import { useMainPages } from "../shared/authority";
-import { ErrorBanner } from "../shared/CallStatus";
-import { CopyTextButton } from "../shared/controls";
-import { membershipStatus } from "../shared/network";
-import { routeUrl } from "../shared/route";
-import { useSession } from "../shared/session";
+import { useMainPages } from "../shared/customs/authority";
+import { ErrorBanner } from "../shared/errors/CallStatus";
+import { CopyTextButton } from "../shared/inputs/controls";
+import { ApplicationStatus, useApplications } from "../shared/membership/Applications";
+import { membershipStatus } from "../shared/membership/network";
+import { routeUrl } from "../shared/navigation/route";
+import { useSession } from "../shared/session/session";
 
 /** Polling interval for the admission status, in milliseconds. */
 const POLL_INTERVAL_MS = 5_000;

@@ -1,7 +1,7 @@
 // The root component: providers, theme, language, and the switch between first run and the main frame.
 
 // All stylesheets are imported here in a fixed order, so that the cascade does not depend on which page loads first.
-import { LoadingSkeleton, QueryError } from "../shared/CallStatus";
+import { LoadingSkeleton, QueryError } from "../shared/errors/CallStatus";
 import "./mantine.css";
 import "@fontsource-variable/inter";
 import "./app.css";
@@ -16,7 +16,7 @@ import "../features/trade/contracts/contracts.css";
 import "../features/trade/marketplace/market.css";
 import "../features/finance/credit/credit.css";
 import "../features/trade/sales/orders.css";
-import "../shared/conversation.css";
+import "../shared/subject/conversation.css";
 import "../features/customs/cases/customs.css";
 import "../components/drawings.css";
 import "../features/membership/direct-exchange/direct-exchange.css";
@@ -30,11 +30,11 @@ import type { Settings } from "../api/generated";
 import { useCall, useCallMutation, useCoreEvents } from "../api/hooks";
 import { isTauri } from "../api/host";
 import { VerifyPage } from "../features/goods/verify";
-import { ErrorBoundary } from "../shared/ErrorBoundary";
-import { lazyComponent } from "../shared/feature";
-import { RepairSummary, useRepairResult } from "../shared/Repair";
-import { SessionProvider } from "../shared/session";
-import { SigningProvider } from "../shared/signing";
+import { RepairSummary, useRepairResult } from "../shared/backup/Repair";
+import { ErrorBoundary } from "../shared/errors/ErrorBoundary";
+import { lazyComponent } from "../shared/navigation/feature";
+import { SessionProvider } from "../shared/session/session";
+import { SigningProvider } from "../shared/signing/signing";
 import { useWithoutBrowserDefaults } from "./browserDefaults";
 import { ClosingScreen } from "./ClosingScreen";
 import { Frame } from "./Frame";

@@ -4,9 +4,9 @@ import { Checkbox } from "@mantine/core";
 import { useState } from "react";
 import { useRefreshingMutation } from "../api/hooks";
 import { Banner, Paragraph, SecondaryButton } from "../components/Blocks";
-import { ErrorBanner } from "../shared/CallStatus";
-import { useLocale } from "../shared/format";
-import { useSession } from "../shared/session";
+import { ErrorBanner } from "../shared/errors/CallStatus";
+import { useLocale } from "../shared/format/format";
+import { useSession } from "../shared/session/session";
 
 /** Asks for the date first, since a clock that is behind looks the same. */
 function RecordAgain({ now, records }: { now: string; records: number }) {

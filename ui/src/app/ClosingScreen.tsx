@@ -7,7 +7,7 @@ import { useTranslation } from "react-i18next";
 import type { UserError } from "../api/generated";
 import { closeWindow, listen } from "../api/host";
 import { FormFoot, Lead, SecondaryButton } from "../components/Blocks";
-import { ErrorBanner } from "../shared/CallStatus";
+import { ErrorBanner } from "../shared/errors/CallStatus";
 import "./lock.css";
 
 /** A backup folder that is not found usually lies on a drive that is unplugged. */

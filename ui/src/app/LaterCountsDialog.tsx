@@ -5,8 +5,8 @@ import { useEffect, useState } from "react";
 import type { LaterCount } from "../api/generated";
 import { setCountAsker } from "../api/host";
 import { ButtonRow, Paragraph, PlainList } from "../components/Blocks";
-import { Dialog } from "../shared/controls";
-import { useLocale } from "../shared/format";
+import { useLocale } from "../shared/format/format";
+import { Dialog } from "../shared/inputs/controls";
 
 /** Above a form that is itself a dialog. */
 const LAYER = 250;

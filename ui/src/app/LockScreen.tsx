@@ -6,9 +6,9 @@ import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { useCallMutation } from "../api/hooks";
 import { FormFoot, Lead, QuietButton, SubmitForm } from "../components/Blocks";
-import { RecoveryPhraseInput } from "../shared/RecoveryPhraseInput";
-import { navigate } from "../shared/route";
-import { UnlockForm } from "../shared/Unlock";
+import { RecoveryPhraseInput } from "../shared/backup/RecoveryPhraseInput";
+import { navigate } from "../shared/navigation/route";
+import { UnlockForm } from "../shared/session/Unlock";
 
 function KitForm() {
   const { t } = useTranslation();

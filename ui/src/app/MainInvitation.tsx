@@ -7,8 +7,8 @@ import { useTranslation } from "react-i18next";
 import type { UserError } from "../api/generated";
 import { call } from "../api/host";
 import { QuietButton, SecondaryButton } from "../components/Blocks";
-import { ErrorBanner } from "../shared/CallStatus";
-import { saveDeviceInvitation } from "../shared/takeover";
+import { saveDeviceInvitation } from "../shared/backup/takeover";
+import { ErrorBanner } from "../shared/errors/CallStatus";
 
 async function saveInvitation(address: string | undefined): Promise<void> {
   if (address) {

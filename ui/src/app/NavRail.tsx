@@ -2,11 +2,11 @@
 
 import { IconDots } from "@tabler/icons-react";
 import { useState } from "react";
-import { useMainPages } from "../shared/authority";
-import type { NavEntry } from "../shared/feature";
-import { useLocale } from "../shared/format";
-import { routeUrl, useRoute } from "../shared/route";
-import { useHasShops } from "../shared/shops";
+import { useMainPages } from "../shared/customs/authority";
+import { useLocale } from "../shared/format/format";
+import type { NavEntry } from "../shared/navigation/feature";
+import { routeUrl, useRoute } from "../shared/navigation/route";
+import { useHasShops } from "../shared/sales/shops";
 import { NAV_ENTRIES } from "./features";
 
 /** Number of rail entries with a digit shortcut, which is their position. */

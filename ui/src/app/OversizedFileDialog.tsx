@@ -3,8 +3,8 @@
 import { useWindowEvent } from "@mantine/hooks";
 import { useState } from "react";
 import { MAX_FILE_BYTES, OversizedFileError } from "../components/FileDrop";
-import { Dialog } from "../shared/controls";
-import { useLocale } from "../shared/format";
+import { useLocale } from "../shared/format/format";
+import { Dialog } from "../shared/inputs/controls";
 
 export function OversizedFileDialog() {
   const { t, f } = useLocale();

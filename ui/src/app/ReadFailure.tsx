@@ -5,7 +5,7 @@ import { useEffect, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { asUserError, errorMessage } from "../api/errors";
 import { Banner, Paragraph, SecondaryButton } from "../components/Blocks";
-import { shownErrors } from "../shared/CallStatus";
+import { shownErrors } from "../shared/errors/CallStatus";
 
 /** Other errors, such as an unknown subject or a missing consent, are answers that pages expect. */
 const READ_FAILURE = /^(node\.(damaged|database|io|disk-full|not-indexed)|details-not-here)$/;

@@ -8,10 +8,10 @@ import type { UserError } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
 import { call } from "../api/host";
 import { Banner, ButtonRow, Paragraph, SecondaryButton, Warning } from "../components/Blocks";
-import { ErrorBanner } from "../shared/CallStatus";
-import { navigate } from "../shared/route";
-import { useSession } from "../shared/session";
-import { finishTakeover, heldKit } from "../shared/takeover";
+import { finishTakeover, heldKit } from "../shared/backup/takeover";
+import { ErrorBanner } from "../shared/errors/CallStatus";
+import { navigate } from "../shared/navigation/route";
+import { useSession } from "../shared/session/session";
 import { MainInvitation } from "./MainInvitation";
 
 /** The colleagues that the backup knows, so that nobody is forgotten. */

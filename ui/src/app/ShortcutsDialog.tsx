@@ -1,7 +1,7 @@
 // The dialog that lists the keyboard shortcuts.
 
 import { useTranslation } from "react-i18next";
-import { Dialog } from "../shared/controls";
+import { Dialog } from "../shared/inputs/controls";
 
 const SHORTCUTS: Array<[string, string]> = [
   ["Ctrl K", "search"],

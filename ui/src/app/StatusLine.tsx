@@ -6,12 +6,12 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useReducer } from "react";
 import type { Session } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { useDurationFormat } from "../shared/duration";
-import { joinParts, shortId, useLocale } from "../shared/format";
-import { useImportState } from "../shared/importStore";
-import { syncStatus } from "../shared/network";
-import { routeUrl } from "../shared/route";
-import { useSession, useWorksAlone } from "../shared/session";
+import { useImportState } from "../shared/files/importStore";
+import { joinParts, shortId, useLocale } from "../shared/format/format";
+import { syncStatus } from "../shared/membership/network";
+import { routeUrl } from "../shared/navigation/route";
+import { useSession, useWorksAlone } from "../shared/session/session";
+import { useDurationFormat } from "../shared/time/duration";
 import { UPLOAD_POLL_MS, WEBSITE_URL } from "../shared/website/useWebsite";
 
 /** Progress of an import that runs in the background. */

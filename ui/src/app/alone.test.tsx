@@ -2,7 +2,7 @@
 
 import { act, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { subjectUrl } from "../shared/route";
+import { subjectUrl } from "../shared/navigation/route";
 import { lotRow, READY_SESSION } from "../test/mock-core";
 import { renderApp } from "../test/render";
 

@@ -2,13 +2,13 @@
 
 import type { Settings } from "../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../api/hooks";
-import { exportFormats } from "../shared/ExportMenu";
-import type { PaletteLink } from "../shared/feature";
+import { exportFormats } from "../shared/files/ExportMenu";
+import { useExport } from "../shared/files/useExport";
 import { formPageUrl } from "../shared/form/open";
-import { useLocale } from "../shared/format";
-import { routeUrl, useRoute } from "../shared/route";
-import { useSession } from "../shared/session";
-import { useExport } from "../shared/useExport";
+import { useLocale } from "../shared/format/format";
+import type { PaletteLink } from "../shared/navigation/feature";
+import { routeUrl, useRoute } from "../shared/navigation/route";
+import { useSession } from "../shared/session/session";
 import { FEATURES, FORMS, NAV_ENTRIES } from "./features";
 import { i18next, LANGUAGES } from "./i18n";
 

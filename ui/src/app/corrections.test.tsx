@@ -4,7 +4,7 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { CorrectionOptions } from "../api/generated";
-import { buildPayload } from "../shared/payload";
+import { buildPayload } from "../shared/records/payload";
 import { ENTRY, lotRow, ME, READY_SESSION } from "../test/mock-core";
 import { renderApp, requestsOf } from "../test/render";
 

@@ -1,9 +1,9 @@
 // Finds the form in which a record is corrected.
 
 import type { CorrectionOptions } from "../api/generated";
-import { kindOf } from "../shared/payload";
-import type { RouteTarget } from "../shared/route";
-import { amendingKind } from "../shared/versions";
+import type { RouteTarget } from "../shared/navigation/route";
+import { kindOf } from "../shared/records/payload";
+import { amendingKind } from "../shared/records/versions";
 import { FEATURES, FORMS } from "./features";
 
 /** Records whose subject has one form for all its details. */

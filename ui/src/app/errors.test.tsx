@@ -4,7 +4,7 @@ import { MantineProvider } from "@mantine/core";
 import { fireEvent, render, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { Dialog } from "../shared/controls";
+import { Dialog } from "../shared/inputs/controls";
 import { READY_SESSION } from "../test/mock-core";
 import { renderApp } from "../test/render";
 import { FORMS } from "./features";

@@ -24,9 +24,9 @@ import { scan } from "../features/shipping/receiving";
 import { contracts } from "../features/trade/contracts";
 import { marketplace } from "../features/trade/marketplace";
 import { orders } from "../features/trade/sales";
-import type { Feature } from "../shared/feature";
 import { withInternalNote } from "../shared/form/notes";
-import type { DetailProps } from "../shared/SubjectLoader";
+import type { Feature } from "../shared/navigation/feature";
+import type { DetailProps } from "../shared/subject/SubjectLoader";
 
 /** In the order of the navigation rail and the command palette. */
 const DECLARATIONS = [

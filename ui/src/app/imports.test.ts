@@ -30,11 +30,11 @@ function findViolations(path: string, text: string): string[] {
     if (!from.startsWith(".")) continue;
     const target = join(dirname(path), from);
     const [to = "", other] = target.split("/");
-    if (path === "shared/places.ts" && from.endsWith(".tsv?raw")) continue;
+    if (path === "shared/format/places.ts" && from.endsWith(".tsv?raw")) continue;
     if (path === "app/help/documents.ts" && from.endsWith(".md?raw")) continue;
     if (path.startsWith("components/map/") && target.startsWith("../../assets/reference/")) continue;
     // The verifier page uses the same place names as the app; that list imports no code.
-    if (path.startsWith("verify/page/") && target === "shared/places") continue;
+    if (path.startsWith("verify/page/") && target === "shared/format/places") continue;
     if (layer === "verify" && /^\.\.\/\.\.\/locales\/\w+\/goods\/(verifier|passport-page)\.json$/.test(target))
       continue;
     if (layer === "verify" && target === "../../assets/consumers/page.json") continue;
@@ -67,7 +67,9 @@ describe("imports", () => {
   it("that break the rules are detected", () => {
     expect(findViolations("features/goods/Page.tsx", 'import { x } from "../recall/Page";')).toHaveLength(1);
     expect(findViolations("components/Chip.tsx", 'import { x } from "../api/host";')).toHaveLength(1);
-    expect(findViolations("shared/route.ts", 'import { invoke } from "@tauri-apps/api/core";')).toHaveLength(1);
+    expect(findViolations("shared/navigation/route.ts", 'import { invoke } from "@tauri-apps/api/core";')).toHaveLength(
+      1,
+    );
     expect(findViolations("features/goods/Page.tsx", "import { x } from '../../app/Pages';")).toHaveLength(1);
     expect(findViolations("features/goods/Page.tsx", 'import { x } from "./fixtures";')).toHaveLength(1);
     expect(findViolations("features/goods/a.test.tsx", 'import { x } from "../recall/Page";')).toHaveLength(1);

@@ -3,10 +3,10 @@
 import { useQuery } from "@tanstack/react-query";
 import type { ParcelRow, ParcelRows, UserError } from "../api/generated";
 import { call } from "../api/host";
-import { joinParts, useLocale } from "../shared/format";
-import { holdText } from "../shared/heldText";
-import { navigate, subjectUrl } from "../shared/route";
-import { useHasShops } from "../shared/shops";
+import { joinParts, useLocale } from "../shared/format/format";
+import { holdText } from "../shared/navigation/heldText";
+import { navigate, subjectUrl } from "../shared/navigation/route";
+import { useHasShops } from "../shared/sales/shops";
 import { HIT_DEFAULTS, type SearchHit } from "./searchHit";
 
 const MAX_HITS = 20;

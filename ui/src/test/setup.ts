@@ -7,9 +7,9 @@ import React from "react";
 import { afterEach, beforeEach, expect } from "vitest";
 import { i18next, loadAllLanguages } from "../app/i18n";
 import { resetKeyTiming } from "../components/scannerInput";
-import { setSimulatedTime } from "../shared/clock";
-import { clearImport } from "../shared/importStore";
-import { setFirmZone } from "../shared/zones";
+import { clearImport } from "../shared/files/importStore";
+import { setSimulatedTime } from "../shared/time/clock";
+import { setFirmZone } from "../shared/time/zones";
 
 configure({
   // A busy machine needs more than the default timeout of one second.

@@ -3,10 +3,10 @@
 import { type ReactNode, Suspense, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { isTauri } from "../../api/host";
-import { Dialog } from "../../shared/controls";
-import { lazyComponent } from "../../shared/feature";
-import { HelpContext, type HelpControls } from "../../shared/help";
-import { parseRoute } from "../../shared/route";
+import { Dialog } from "../../shared/inputs/controls";
+import { lazyComponent } from "../../shared/navigation/feature";
+import { HelpContext, type HelpControls } from "../../shared/navigation/help";
+import { parseRoute } from "../../shared/navigation/route";
 import { refuseReload } from "../browserDefaults";
 import { INDEX_PAGE, pageOfRoute } from "./topics";
 

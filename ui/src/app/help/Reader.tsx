@@ -5,7 +5,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type MouseEvent, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { SecondaryButton, Soft } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/CallStatus";
+import { ErrorBanner } from "../../shared/errors/CallStatus";
 import { LANGUAGES, languageFor } from "../i18n";
 import { guidePath, renderDocument, splitAddress } from "./documents";
 import { INDEX_PAGE } from "./topics";

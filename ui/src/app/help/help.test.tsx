@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
-import { parseRoute } from "../../shared/route";
+import { parseRoute } from "../../shared/navigation/route";
 import { FIRST_RUN_SESSION, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp } from "../../test/render";
 import { DETAIL_VIEWS, FORMS, PAGES } from "../features";

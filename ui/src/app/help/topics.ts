@@ -1,6 +1,6 @@
 // Says which page of `docs/guide` explains a screen.
 
-import type { Route } from "../../shared/route";
+import type { Route } from "../../shared/navigation/route";
 
 export const INDEX_PAGE = "README";
 

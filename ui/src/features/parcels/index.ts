@@ -2,8 +2,8 @@
 
 import { IconPackage } from "@tabler/icons-react";
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../shared/feature";
-import { routeUrl } from "../../shared/route";
+import { type Feature, lazyComponent } from "../../shared/navigation/feature";
+import { routeUrl } from "../../shared/navigation/route";
 
 const ParcelsPage = lazyComponent(async () => (await import("./orders/Page")).ParcelsPage);
 const ShopsPage = lazyComponent(async () => (await import("./orders/Shops")).ShopsPage);

@@ -3,9 +3,9 @@
 import { Button } from "@mantine/core";
 import { useCall, useCallMutation } from "../../api/hooks";
 import { ButtonRow, Paragraph, Section, Warning } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/CallStatus";
-import { useLocale } from "../../shared/format";
-import { saveFile } from "../../shared/saving";
+import { ErrorBanner } from "../../shared/errors/CallStatus";
+import { saveFile } from "../../shared/files/saving";
+import { useLocale } from "../../shared/format/format";
 
 export function Consumers({ id, isMain }: { id: string; isMain: boolean }) {
   const { t, f } = useLocale();

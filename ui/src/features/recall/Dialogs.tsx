@@ -7,15 +7,15 @@ import { asUserError } from "../../api/errors";
 import type { Quantity, RecallAnswer, RecallHolding, Review, SignResult, UserError } from "../../api/generated";
 import { call } from "../../api/host";
 import { ButtonRow, Hint, SecondaryButton, SubmitForm } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/CallStatus";
-import { Dialog } from "../../shared/controls";
+import { ErrorBanner } from "../../shared/errors/CallStatus";
 import { assembleBody } from "../../shared/form/assemble";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../shared/form/ConcurrentEdits";
 import { Fields } from "../../shared/form/Fields";
 import { ambiguousNumberError, decimalToInput, parseAmount } from "../../shared/form/numbers";
 import type { Field, FormValues } from "../../shared/form/spec";
-import { joinParts, useLocale } from "../../shared/format";
-import { useSigning } from "../../shared/signing";
+import { joinParts, useLocale } from "../../shared/format/format";
+import { Dialog } from "../../shared/inputs/controls";
+import { useSigning } from "../../shared/signing/signing";
 import { RECALL_KIND } from "./Review";
 
 interface FieldsDialogProps {

@@ -12,8 +12,8 @@ import type {
 } from "../../api/generated";
 import { Hint, Link, Section, Subline, Warning } from "../../components/Blocks";
 import { Chip } from "../../components/Chip";
-import { joinParts, useLocale } from "../../shared/format";
-import { subjectUrl } from "../../shared/route";
+import { joinParts, useLocale } from "../../shared/format/format";
+import { subjectUrl } from "../../shared/navigation/route";
 import { addressees, PossibleHolders } from "./PossibleHolders";
 import { isUncertainLot, UncertainLots, type UncertainLotsProps } from "./UncertainLots";
 import "./recall.css";

@@ -6,11 +6,11 @@ import type { RecallStatus } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { ButtonRow, EmptyState, Link, SecondaryButton, Subline, TableHead } from "../../components/Blocks";
 import { Chip } from "../../components/Chip";
-import { QueryStatus } from "../../shared/CallStatus";
-import { CreateFirstButton } from "../../shared/CreateButton";
-import { useLocale } from "../../shared/format";
-import { routeUrl } from "../../shared/route";
-import { WhenUnlocked } from "../../shared/Unlock";
+import { CreateFirstButton } from "../../shared/actions/CreateButton";
+import { QueryStatus } from "../../shared/errors/CallStatus";
+import { useLocale } from "../../shared/format/format";
+import { routeUrl } from "../../shared/navigation/route";
+import { WhenUnlocked } from "../../shared/session/Unlock";
 import { AllowDialog } from "./Dialogs";
 import { RECALL_KIND } from "./Review";
 

@@ -2,8 +2,8 @@
 
 import { useTranslation } from "react-i18next";
 import { PageFrame, PageHead } from "../../components/Blocks";
-import { CreateButton } from "../../shared/CreateButton";
-import { WhenUnlocked } from "../../shared/Unlock";
+import { CreateButton } from "../../shared/actions/CreateButton";
+import { WhenUnlocked } from "../../shared/session/Unlock";
 import { GoodsTabs } from "../goods/supply-chain/Page";
 import { RecallList } from "./List";
 

@@ -3,9 +3,9 @@
 import type { RecallPage } from "../../api/generated";
 import { useRefreshingMutation } from "../../api/hooks";
 import { ButtonRow, Hint, SecondaryButton } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/CallStatus";
-import { useLocale } from "../../shared/format";
-import { WhenUnlocked } from "../../shared/Unlock";
+import { ErrorBanner } from "../../shared/errors/CallStatus";
+import { useLocale } from "../../shared/format/format";
+import { WhenUnlocked } from "../../shared/session/Unlock";
 import { ReleaseButton } from "./ReleaseButton";
 
 export function NoticeBlock({ page: { summary, holdings } }: { page: RecallPage }) {

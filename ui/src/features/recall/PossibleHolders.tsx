@@ -2,8 +2,8 @@
 
 import type { ImpactHolder, RecallHoldings } from "../../api/generated";
 import { Banner, Link, PlainList } from "../../components/Blocks";
-import { joinParts, useLocale } from "../../shared/format";
-import { routeUrl, subjectUrl } from "../../shared/route";
+import { joinParts, useLocale } from "../../shared/format/format";
+import { routeUrl, subjectUrl } from "../../shared/navigation/route";
 
 /** Orders and invoices that are linked for one holder; the spreadsheet has all. */
 const MAX_SALES = 5;

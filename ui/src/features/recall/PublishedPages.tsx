@@ -3,13 +3,13 @@
 import { useState } from "react";
 import { useCall } from "../../api/hooks";
 import { Banner, Hint, SecondaryButton } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/CallStatus";
-import { Dialog } from "../../shared/controls";
-import { joinParts, useLocale } from "../../shared/format";
-import { PublishPassport } from "../../shared/PublishPassport";
-import { routeUrl } from "../../shared/route";
-import { WhenUnlocked } from "../../shared/Unlock";
+import { ErrorBanner } from "../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../shared/format/format";
+import { Dialog } from "../../shared/inputs/controls";
+import { routeUrl } from "../../shared/navigation/route";
+import { WhenUnlocked } from "../../shared/session/Unlock";
 import { CheckUpload } from "../../shared/website/CheckUpload";
+import { PublishPassport } from "../../shared/website/PublishPassport";
 import { UploadObstacles } from "../../shared/website/Uploads";
 import { UPLOAD_POLL_MS, useWebsite } from "../../shared/website/useWebsite";
 

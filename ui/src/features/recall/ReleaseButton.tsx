@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { useState } from "react";
 import { ButtonRow, Paragraph, SecondaryButton } from "../../components/Blocks";
-import { Dialog } from "../../shared/controls";
-import { useLocale } from "../../shared/format";
+import { useLocale } from "../../shared/format/format";
+import { Dialog } from "../../shared/inputs/controls";
 
 interface Props {
   id: string;

@@ -6,10 +6,10 @@ import type { RecallReview, RecallScope, RecallTerms } from "../../api/generated
 import { useCallMutation } from "../../api/hooks";
 import { Action } from "../../components/ActionBar";
 import { Facts, Hint, Section, Warning } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/CallStatus";
-import { useLocale } from "../../shared/format";
-import { ReviewScreen } from "../../shared/ReviewScreen";
-import { saveFile } from "../../shared/saving";
+import { ErrorBanner } from "../../shared/errors/CallStatus";
+import { saveFile } from "../../shared/files/saving";
+import { useLocale } from "../../shared/format/format";
+import { ReviewScreen } from "../../shared/signing/ReviewScreen";
 import { AffectedLots, Holders } from "./Holdings";
 import { addressees } from "./PossibleHolders";
 

@@ -4,10 +4,10 @@ import { useEffect, useRef, useState } from "react";
 import { asUserError } from "../../api/errors";
 import type { UserError } from "../../api/generated";
 import { call } from "../../api/host";
-import { ErrorBanner } from "../../shared/CallStatus";
-import { useLocale } from "../../shared/format";
-import { replaceRoute, useRoute } from "../../shared/route";
-import { saveFiles } from "../../shared/saving";
+import { ErrorBanner } from "../../shared/errors/CallStatus";
+import { saveFiles } from "../../shared/files/saving";
+import { useLocale } from "../../shared/format/format";
+import { replaceRoute, useRoute } from "../../shared/navigation/route";
 
 export function SavedOnSigning({ id }: { id: string }) {
   const { language } = useLocale().f;

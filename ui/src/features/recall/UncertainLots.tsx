@@ -4,10 +4,10 @@ import { Stack } from "@mantine/core";
 import type { ImpactGap, RecallHoldings } from "../../api/generated";
 import { useRefreshingMutation } from "../../api/hooks";
 import { ButtonRow, Hint, Link, SecondaryButton, Warning } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/CallStatus";
-import { useLocale } from "../../shared/format";
-import { subjectUrl } from "../../shared/route";
-import { WhenUnlocked } from "../../shared/Unlock";
+import { ErrorBanner } from "../../shared/errors/CallStatus";
+import { useLocale } from "../../shared/format/format";
+import { subjectUrl } from "../../shared/navigation/route";
+import { WhenUnlocked } from "../../shared/session/Unlock";
 import { ReleaseButton } from "./ReleaseButton";
 
 export type IncludeLots = (lots: string[]) => void;

@@ -1,9 +1,9 @@
 // Form definitions for starting and ending a recall.
 
 import type { Detail } from "../../api/generated";
-import { lazyComponent } from "../../shared/feature";
 import { REASON } from "../../shared/form/commonFields";
 import { asStandalone, type Form } from "../../shared/form/spec";
+import { lazyComponent } from "../../shared/navigation/feature";
 
 function activeRecalls(detail: Detail) {
   const view = detail.view;

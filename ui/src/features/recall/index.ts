@@ -1,7 +1,7 @@
 // Declares the feature for recalls.
 
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../shared/feature";
+import { type Feature, lazyComponent } from "../../shared/navigation/feature";
 import { forms } from "./forms";
 
 const RecallCasePage = lazyComponent(async () => (await import("./Page")).RecallCasePage);

@@ -4,7 +4,7 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { RecallHolding, RecallHoldings, RecallPage, RecallTerms, SignResult } from "../../api/generated";
-import { subjectUrl } from "../../shared/route";
+import { subjectUrl } from "../../shared/navigation/route";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 

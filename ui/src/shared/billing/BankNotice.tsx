@@ -2,7 +2,7 @@
 
 import type { BankAccount, BankNotice } from "../../api/generated";
 import { Banner, Facts, Mono } from "../../components/Blocks";
-import { useLocale } from "../format";
+import { useLocale } from "../format/format";
 
 /** An account number in groups of four, as banks print it. */
 export const groupedNumber = (number: string): string =>

@@ -2,8 +2,8 @@
 
 import { useTranslation } from "react-i18next";
 import type { AccountSide } from "../../api/generated";
-import { usePartySearch } from "../partySearch";
-import { SearchSelect } from "../SearchSelect";
+import { SearchSelect } from "../inputs/SearchSelect";
+import { usePartySearch } from "../membership/partySearch";
 
 /** With a `placeholder`, which says what no choice means, it can be cleared. */
 export function CustomerSelect(props: {

@@ -3,7 +3,7 @@
 import type { Money, SigningEffect } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Banner, Hint } from "../../components/Blocks";
-import { useLocale } from "../format";
+import { useLocale } from "../format/format";
 
 /** The excess, and below it the products that explain it. */
 export function InvoiceDifferences({ effects }: { effects: readonly SigningEffect[] }) {

@@ -3,10 +3,10 @@
 import type { TFunction } from "i18next";
 import type { AccountSide, CustomerBalance, PaymentLine } from "../../api/generated";
 import { SecondaryButton, Subline } from "../../components/Blocks";
-import { joinParts, useLocale } from "../format";
-import { navigate } from "../route";
-import { useSession } from "../session";
-import { WhenUnlocked } from "../Unlock";
+import { joinParts, useLocale } from "../format/format";
+import { navigate } from "../navigation/route";
+import { useSession } from "../session/session";
+import { WhenUnlocked } from "../session/Unlock";
 
 /** The days late that each age after the first covers. */
 const AGES = ["1–30", "31–60", "61–90", "> 90"];

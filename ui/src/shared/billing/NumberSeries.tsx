@@ -8,10 +8,10 @@ import type { CounterRestart, NumberSeries, SeriesKind, SeriesSetting } from "..
 import { useCall, useRefreshingMutation } from "../../api/hooks";
 import { ButtonRow, Hint, QuietButton, Section, SubmitForm } from "../../components/Blocks";
 import { Select } from "../../components/Select";
-import { ErrorBanner } from "../CallStatus";
-import { Dialog } from "../controls";
-import { useLocale } from "../format";
-import { HelpTopic } from "../help";
+import { ErrorBanner } from "../errors/CallStatus";
+import { useLocale } from "../format/format";
+import { Dialog } from "../inputs/controls";
+import { HelpTopic } from "../navigation/help";
 import { BillTable } from "./Tables";
 import "./billing.css";
 

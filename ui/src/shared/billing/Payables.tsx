@@ -4,12 +4,12 @@ import { type ReactNode, useState } from "react";
 import type { Payable, SupplierAdvance } from "../../api/generated";
 import { useCall, useRefreshingMutation } from "../../api/hooks";
 import { Banner, Hint, Link, SecondaryButton, Subline, TableHead } from "../../components/Blocks";
-import { ErrorBanner } from "../CallStatus";
-import { daysFromToday, useLocale } from "../format";
-import { Pager } from "../Pager";
-import { routeUrl, subjectUrl } from "../route";
-import { StateChip } from "../State";
-import { WhenUnlocked } from "../Unlock";
+import { ErrorBanner } from "../errors/CallStatus";
+import { daysFromToday, useLocale } from "../format/format";
+import { Pager } from "../list/Pager";
+import { routeUrl, subjectUrl } from "../navigation/route";
+import { WhenUnlocked } from "../session/Unlock";
+import { StateChip } from "../subject/State";
 import { MoneyButton } from "./Money";
 import { BillTable } from "./Tables";
 

@@ -1,8 +1,8 @@
 // Says that a balance lacks rejected invoices or payments, and leads to them.
 
 import { Link, Warning } from "../../components/Blocks";
-import { useLocale } from "../format";
-import { routeUrl } from "../route";
+import { useLocale } from "../format/format";
+import { routeUrl } from "../navigation/route";
 
 export function RejectedNotice({ count }: { count?: number }) {
   const { t, f } = useLocale();

@@ -5,12 +5,12 @@ import type { Billed, BilledLine, InvoiceSheet, PaymentLine, PricedLine, TaxGrou
 import { useCall } from "../../api/hooks";
 import { Link, Section, Subline, TableHead } from "../../components/Blocks";
 import { CorrectButton } from "../correction/CorrectButton";
-import { type Formats, joinParts, useLocale } from "../format";
-import { minorDigits } from "../money";
-import type { SubjectNames } from "../RecordBody";
-import { subjectUrl } from "../route";
-import { StateChip } from "../State";
+import { type Formats, joinParts, useLocale } from "../format/format";
+import { minorDigits } from "../format/money";
+import { subjectUrl } from "../navigation/route";
+import type { SubjectNames } from "../records/RecordBody";
 import { perSellingUnit, soldQuantityText } from "../sales/sellingUnits";
+import { StateChip } from "../subject/State";
 import { PaymentNotes } from "./Money";
 import { deductedOf, plainAmountOf, statedParts } from "./stated";
 import "./billing.css";

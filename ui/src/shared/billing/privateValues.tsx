@@ -13,8 +13,8 @@ import type {
   SupplierLine,
   TaxGroup,
 } from "../../api/generated";
-import { joinParts, useLocale } from "../format";
-import type { SubjectNames } from "../RecordBody";
+import { joinParts, useLocale } from "../format/format";
+import type { SubjectNames } from "../records/RecordBody";
 import { hasReadableDetails } from "../sales/sellingUnits";
 import { AccountFacts } from "./BankNotice";
 import { BilledTable } from "./Tables";

@@ -2,9 +2,9 @@
 
 import { useCall } from "../../api/hooks";
 import { Banner, Link, SecondaryButton } from "../../components/Blocks";
-import { QueryStatus } from "../CallStatus";
-import { useLocale } from "../format";
-import { navigate, subjectUrl } from "../route";
+import { QueryStatus } from "../errors/CallStatus";
+import { useLocale } from "../format/format";
+import { navigate, subjectUrl } from "../navigation/route";
 
 export function AskConsent({ record, reason }: { record: string; reason?: string }) {
   const { t, f } = useLocale();

@@ -3,9 +3,9 @@
 import { useTranslation } from "react-i18next";
 import type { TimelineEntry } from "../../api/generated";
 import { Action } from "../../components/ActionBar";
-import { voidedPayload } from "../payload";
-import { navigate } from "../route";
-import { useSession } from "../session";
+import { navigate } from "../navigation/route";
+import { voidedPayload } from "../records/payload";
+import { useSession } from "../session/session";
 
 export function CorrectButton(props: {
   record: string;

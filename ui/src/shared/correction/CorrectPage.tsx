@@ -5,13 +5,13 @@ import { useEffect, useRef, useState } from "react";
 import type { CorrectionOptions } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
 import { Banner, ButtonRow, PageHead, SecondaryButton, Section, SubmitForm } from "../../components/Blocks";
-import { LoadingSkeleton, QueryError } from "../CallStatus";
-import { useLocale } from "../format";
-import { PrivateFields } from "../PrivateFields";
-import { kindOf } from "../payload";
-import { RecordBody } from "../RecordBody";
-import { ReviewScreen } from "../ReviewScreen";
-import { navigate, parseRoute, type RouteTarget, replaceRoute } from "../route";
+import { LoadingSkeleton, QueryError } from "../errors/CallStatus";
+import { useLocale } from "../format/format";
+import { navigate, parseRoute, type RouteTarget, replaceRoute } from "../navigation/route";
+import { PrivateFields } from "../records/PrivateFields";
+import { kindOf } from "../records/payload";
+import { RecordBody } from "../records/RecordBody";
+import { ReviewScreen } from "../signing/ReviewScreen";
 import { Obstacle, ReasonField, useCorrectionTitle } from "./parts";
 
 interface CorrectPageProps {

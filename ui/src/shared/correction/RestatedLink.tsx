@@ -3,7 +3,7 @@
 import { useTranslation } from "react-i18next";
 import type { UserError } from "../../api/generated";
 import { Link } from "../../components/Blocks";
-import { routeUrl } from "../route";
+import { routeUrl } from "../navigation/route";
 
 export function RestatedLink({ problem }: { problem: UserError }) {
   const { t } = useTranslation();

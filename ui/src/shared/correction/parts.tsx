@@ -2,10 +2,10 @@
 
 import { TextInput } from "@mantine/core";
 import type { CorrectionOptions, UserError } from "../../api/generated";
-import { ErrorBanner } from "../CallStatus";
-import { displayNumber, joinParts, useLocale } from "../format";
-import { kindName } from "../payload";
-import { entryDay } from "../RecordBody";
+import { ErrorBanner } from "../errors/CallStatus";
+import { displayNumber, joinParts, useLocale } from "../format/format";
+import { kindName } from "../records/payload";
+import { entryDay } from "../records/RecordBody";
 import { AskConsent } from "./AskConsent";
 
 export function useCorrectionTitle({ entry, about }: CorrectionOptions): string {

@@ -9,10 +9,10 @@ import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
 import { Hint, SecondaryButton, Section, Warning } from "../../components/Blocks";
 import { base64Of } from "../../components/FileDrop";
-import { FileTypeIcon } from "../Documents";
-import { FIRST_PAGES } from "../exchangePages";
-import { useLocale } from "../format";
-import { useSession } from "../session";
+import { FileTypeIcon } from "../files/Documents";
+import { useLocale } from "../format/format";
+import { FIRST_PAGES } from "../membership/exchangePages";
+import { useSession } from "../session/session";
 
 /** Limits on the bytes per file and the files per record. The core enforces them too. */
 const MAX_FILE_BYTES = 47 * 1_048_576;

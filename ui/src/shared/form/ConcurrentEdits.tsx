@@ -3,10 +3,10 @@
 import { useLayoutEffect, useRef, useState } from "react";
 import type { Detail, Dimensions, JsonValue } from "../../api/generated";
 import { Banner, Facts } from "../../components/Blocks";
-import { sizeText } from "../cartonCells";
-import { joinParts, useLocale } from "../format";
-import { MemberValue, type SubjectNames } from "../RecordBody";
-import { isAmendment, sortedJson } from "../versions";
+import { joinParts, useLocale } from "../format/format";
+import { sizeText } from "../packing/cartonCells";
+import { MemberValue, type SubjectNames } from "../records/RecordBody";
+import { isAmendment, sortedJson } from "../records/versions";
 import { type Conflict, mergeEdits, type Shape } from "./merge";
 import { decimalToTrimmedInput } from "./numbers";
 

@@ -4,10 +4,10 @@ import { Checkbox, Stack } from "@mantine/core";
 import { createContext, type ReactNode } from "react";
 import type { AttachedFile } from "../../api/generated";
 import { Hint, Section } from "../../components/Blocks";
-import { ErrorBanner } from "../CallStatus";
-import { useCertificateFiles } from "../CertificateFiles";
-import { joinParts, useLocale } from "../format";
-import type { Body } from "../payload";
+import { ErrorBanner } from "../errors/CallStatus";
+import { joinParts, useLocale } from "../format/format";
+import { useCertificateFiles } from "../goods/CertificateFiles";
+import type { Body } from "../records/payload";
 import { AttachmentsField, type AttachmentsProps, MAX_FILES } from "./Attachments";
 import type { Form, FormValues } from "./spec";
 

@@ -4,8 +4,7 @@ import { TextInput } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
 import { Fieldset, Soft, SoftParagraph, Subline, TableHead } from "../../components/Blocks";
-import { FieldError } from "../controls";
-import { joinParts, useLocale } from "../format";
+import { joinParts, useLocale } from "../format/format";
 import {
   CURRENCIES,
   CURRENCY_CHOICES,
@@ -14,10 +13,11 @@ import {
   parseMinorUnits,
   preferredCurrency,
   rememberCurrency,
-} from "../money";
-import type { SubjectNames } from "../RecordBody";
-import { SearchSelect } from "../SearchSelect";
-import { useSession } from "../session";
+} from "../format/money";
+import { FieldError } from "../inputs/controls";
+import { SearchSelect } from "../inputs/SearchSelect";
+import type { SubjectNames } from "../records/RecordBody";
+import { useSession } from "../session/session";
 import { baseInputProps, type FieldControl } from "./pickers";
 import { lineTotal, type PricedOrderLine, type PriceInput, type PricesInput, unitPrice } from "./prices";
 

@@ -2,10 +2,10 @@
 
 import { useState } from "react";
 import type { LocalText, Row } from "../../api/generated";
-import { useLocale } from "../format";
-import { usePartySearch } from "../partySearch";
-import type { Body } from "../payload";
-import { type Choice, SearchSelect } from "../SearchSelect";
+import { useLocale } from "../format/format";
+import { type Choice, SearchSelect } from "../inputs/SearchSelect";
+import { usePartySearch } from "../membership/partySearch";
+import type { Body } from "../records/payload";
 import { AddDialog } from "./AddDialog";
 import { baseInputProps, type FieldControl } from "./pickers";
 import type { FormValues } from "./spec";

@@ -6,7 +6,7 @@ import type { Place, PlaceMatch } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Subline } from "../../components/Blocks";
 import { Autocomplete } from "../../components/Select";
-import { joinParts, useLocale } from "../format";
+import { joinParts, useLocale } from "../format/format";
 import { baseInputProps, type FieldControl } from "./pickers";
 
 /** What a location is for. */

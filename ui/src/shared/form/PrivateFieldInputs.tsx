@@ -2,8 +2,8 @@
 
 import type { ReviewPrivateFields } from "../../api/generated";
 import { Hint, Section } from "../../components/Blocks";
-import { InNetwork } from "../alone";
-import { useLocale } from "../format";
+import { useLocale } from "../format/format";
+import { InNetwork } from "../session/alone";
 import { Fields, type FieldsProps } from "./Fields";
 import { INTERNAL_NOTE } from "./notes";
 

@@ -2,8 +2,8 @@
 
 import { type ComponentProps, useState } from "react";
 import type { Row, Unit } from "../../api/generated";
-import { useLocale } from "../format";
-import type { Body } from "../payload";
+import { useLocale } from "../format/format";
+import type { Body } from "../records/payload";
 import { AddDialog } from "./AddDialog";
 import { SubjectField } from "./pickers";
 import type { FormValues } from "./spec";

@@ -3,7 +3,7 @@
 import { useTranslation } from "react-i18next";
 import { useCall } from "../../api/hooks";
 import { Banner } from "../../components/Blocks";
-import { useSession } from "../session";
+import { useSession } from "../session/session";
 
 /** The systems in which roles differ. */
 const DIVIDED_SYSTEMS = ["contracts", "credit", "customs", "logistics", "marketplace"];

@@ -4,7 +4,7 @@ import { IconArrowDown, IconArrowUp, IconTrash } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { Fieldset, IconButton } from "../../components/Blocks";
-import { SearchSelect } from "../SearchSelect";
+import { SearchSelect } from "../inputs/SearchSelect";
 import { type FieldsProps, problemAt } from "./Fields";
 import { PlaceField, type PlaceFunction } from "./PlaceField";
 import { DateTimeField, type FieldControl } from "./pickers";

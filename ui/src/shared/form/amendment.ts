@@ -2,10 +2,10 @@
 // details.
 
 import { AMENDMENT_SHAPE, type JsonValue, type Money } from "../../api/generated";
-import { minorDigits } from "../money";
-import type { Body } from "../payload";
-import { bodyOf } from "../payload";
-import { sortedJson } from "../versions";
+import { minorDigits } from "../format/money";
+import type { Body } from "../records/payload";
+import { bodyOf } from "../records/payload";
+import { sortedJson } from "../records/versions";
 import { assembleBody } from "./assemble";
 import { toFormValues } from "./fill";
 import { mergeEdits, type Shape } from "./merge";

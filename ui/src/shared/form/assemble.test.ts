@@ -2,7 +2,7 @@
 
 import i18next from "i18next";
 import { describe, expect, it } from "vitest";
-import type { Body } from "../payload";
+import type { Body } from "../records/payload";
 import { assembleBody, assemblePrivate, formatTimeInput, parseInstant } from "./assemble";
 import { toFormValues } from "./fill";
 import { decimalToInput, parseDecimal } from "./numbers";

@@ -1,10 +1,10 @@
 // Parses form input into a record body. Nothing is guessed: invalid input becomes an error on its field.
 
 import type { JsonValue, LocalText, UserError } from "../../api/generated";
-import { currentTime } from "../clock";
-import { type MoneyInput, parseMinorUnits } from "../money";
-import type { Body } from "../payload";
-import { asDateOnly, END_OF_DAY, utcOffset } from "../zones";
+import { type MoneyInput, parseMinorUnits } from "../format/money";
+import type { Body } from "../records/payload";
+import { currentTime } from "../time/clock";
+import { asDateOnly, END_OF_DAY, utcOffset } from "../time/zones";
 import { localiseDateInput, parseDate } from "./dates";
 import { ambiguousNumberError, parseAmount, parseDecimal, parseWholeNumber } from "./numbers";
 import { parsePrices, pricedLines } from "./prices";

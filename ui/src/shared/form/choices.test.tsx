@@ -9,8 +9,8 @@ import { expect, it, vi } from "vitest";
 import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
 import { lotRow, ME, type MockTransport, mockTransport, partyChoices, READY_SESSION } from "../../test/mock-core";
-import { SearchMultiSelect, SearchSelect } from "../SearchSelect";
-import { SessionProvider } from "../session";
+import { SearchMultiSelect, SearchSelect } from "../inputs/SearchSelect";
+import { SessionProvider } from "../session/session";
 import { PartyField } from "./PartyField";
 import { type FieldControl, SubjectField } from "./pickers";
 

@@ -1,9 +1,9 @@
 // Country options: ISO 3166-1 alpha-2 codes as used by the UN/LOCODE list (November 2026). Names come from `Intl` in
 // every language.
 
-import { displayNames } from "../displayNames";
-import type { Formats } from "../format";
-import type { Choice } from "../SearchSelect";
+import { displayNames } from "../format/displayNames";
+import type { Formats } from "../format/format";
+import type { Choice } from "../inputs/SearchSelect";
 
 const COUNTRY_CODES =
   "AE AF AG AI AL AM AO AQ AR AS AT AU AW AZ BA BB BD BE BF BG BH BI BJ BM BN BO BQ BR BS BT BW BY BZ CA CC CD " +

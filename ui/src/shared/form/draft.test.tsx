@@ -7,7 +7,7 @@ import { expect, it } from "vitest";
 import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
 import { mockTransport, READY_SESSION } from "../../test/mock-core";
-import { SigningProvider, useSigning } from "../signing";
+import { SigningProvider, useSigning } from "../signing/signing";
 import { useDraft } from "./draft";
 
 function useForm(values: { number: string }) {

@@ -7,10 +7,10 @@ import { asUserError } from "../../api/errors";
 import type { AttachedFile, Correcting, JsonValue, UserError } from "../../api/generated";
 import { call } from "../../api/host";
 import { useReplaced } from "../correction/context";
-import type { Body } from "../payload";
-import { parseRoute, replaceRoute } from "../route";
-import { onDraftSigned } from "../signing";
-import { sortedJson } from "../versions";
+import { parseRoute, replaceRoute } from "../navigation/route";
+import type { Body } from "../records/payload";
+import { sortedJson } from "../records/versions";
+import { onDraftSigned } from "../signing/signing";
 import type { FormValues } from "./spec";
 
 /** A stored draft: the subject the form was opened from, its attachments and its values. */

@@ -1,9 +1,9 @@
 // Converts a record body into form values for prefilled forms. It is the inverse of `assemble`.
 
 import type { EventTime, JsonValue, Money, PartyRef, Prices, Quantity } from "../../api/generated";
-import { toMoneyInput } from "../money";
-import type { Body } from "../payload";
-import { formatTariffCode } from "../Tariff";
+import { formatTariffCode } from "../customs/Tariff";
+import { toMoneyInput } from "../format/money";
+import type { Body } from "../records/payload";
 import { formatTimeInput, toTimeInput } from "./assemble";
 import { localiseDateInput } from "./dates";
 import { decimalToInput, decimalToTrimmedInput } from "./numbers";

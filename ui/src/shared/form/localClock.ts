@@ -1,9 +1,9 @@
 // Hook that keeps a time field in its place's time zone, including daylight saving, until the user chooses an offset.
 
 import { useEffect, useState } from "react";
-import { currentTime } from "../clock";
-import { useTimeZone } from "../LocalTime";
-import { offsetAtWallTime, utcOffset } from "../zones";
+import { currentTime } from "../time/clock";
+import { useTimeZone } from "../time/LocalTime";
+import { offsetAtWallTime, utcOffset } from "../time/zones";
 import { formatTimeInput, parseInstant } from "./assemble";
 import { parseDate } from "./dates";
 import type { FieldControl } from "./pickers";

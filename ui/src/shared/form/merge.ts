@@ -1,6 +1,6 @@
 // Merges what the user entered in a form with what a colleague has saved since it was opened, field by field.
 
-import { sortedJson } from "../versions";
+import { sortedJson } from "../records/versions";
 import type { FormValues } from "./spec";
 
 /** Which parts of a value merge independently. With none of these it is one value, such as a place or an amount. */

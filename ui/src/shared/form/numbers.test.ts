@@ -2,7 +2,7 @@
 
 import i18next from "i18next";
 import { afterAll, describe, expect, it } from "vitest";
-import { parseMinorUnits, parseMoneyAmount } from "../money";
+import { parseMinorUnits, parseMoneyAmount } from "../format/money";
 import { assembleBody } from "./assemble";
 import { toFormValues } from "./fill";
 import { parseWholeNumber } from "./numbers";

@@ -1,8 +1,8 @@
 // Navigation helpers that open a form. The URL carries the prefilled body as `said` and the private fields as
 // `confided`; drafts store such URLs, so these names are fixed.
 
-import type { Body } from "../payload";
-import { navigate, routeUrl } from "../route";
+import { navigate, routeUrl } from "../navigation/route";
+import type { Body } from "../records/payload";
 
 /** The URL of a form, optionally about a subject. */
 export const formPageUrl = (kind: string, about?: string): string => routeUrl(["form", kind], { about });

@@ -9,7 +9,7 @@ import { expect, it } from "vitest";
 import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
 import { lotRow, mockTransport, READY_SESSION } from "../../test/mock-core";
-import { SessionProvider } from "../session";
+import { SessionProvider } from "../session/session";
 import { CountryField } from "./Fields";
 import { LocalTextField, SubjectField } from "./pickers";
 

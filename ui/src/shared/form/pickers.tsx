@@ -9,9 +9,9 @@ import type { LocalText, Place, Row, Table } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Warning } from "../../components/Blocks";
 import { Autocomplete } from "../../components/Select";
-import { displayNumber, joinParts, shortId, useLocale } from "../format";
-import { type AddOption, SearchMultiSelect, SearchSelect } from "../SearchSelect";
-import { useSession } from "../session";
+import { displayNumber, joinParts, shortId, useLocale } from "../format/format";
+import { type AddOption, SearchMultiSelect, SearchSelect } from "../inputs/SearchSelect";
+import { useSession } from "../session/session";
 import { useLocalClock } from "./localClock";
 
 export interface FieldControl {

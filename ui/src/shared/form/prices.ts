@@ -1,8 +1,8 @@
 // Parses the prices of order lines, entered per unit or per line. The record always stores line totals.
 
 import { type JsonValue, PRICE_SCALE, type Prices, type Quantity, type UserError } from "../../api/generated";
-import { minorDigits, multiply, parseMinorUnits, parseMoneyAmount, toMoneyInput } from "../money";
-import type { Body } from "../payload";
+import { minorDigits, multiply, parseMinorUnits, parseMoneyAmount, toMoneyInput } from "../format/money";
+import type { Body } from "../records/payload";
 import { ungrouped } from "./numbers";
 import type { Field, ParsedField } from "./spec";
 

@@ -3,8 +3,8 @@
 
 import { type ComponentType, createContext, type ReactNode } from "react";
 import type { Call, Detail, JsonValue, Payload, Table, UserError } from "../../api/generated";
-import type { Body } from "../payload";
-import type { RouteTarget } from "../route";
+import type { RouteTarget } from "../navigation/route";
+import type { Body } from "../records/payload";
 import type { Conflict } from "./merge";
 
 type FieldType =

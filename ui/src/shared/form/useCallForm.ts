@@ -3,7 +3,7 @@
 import { useRef, useState } from "react";
 import { asUserError } from "../../api/errors";
 import type { UserError } from "../../api/generated";
-import { revealUnpicked } from "../SearchSelect";
+import { revealUnpicked } from "../inputs/SearchSelect";
 import { type StoredDraft, useDraft } from "./draft";
 import type { FormValues } from "./spec";
 

@@ -5,7 +5,7 @@ import { type ClipboardEvent, type KeyboardEvent, memo, type ReactNode, useMemo,
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
-import { RemoveButton } from "../controls";
+import { RemoveButton } from "../inputs/controls";
 import { fillBlock, type GridRow, isBlock, splitBlock } from "./block";
 import "./grid.css";
 

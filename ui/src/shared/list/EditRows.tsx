@@ -8,13 +8,13 @@ import type { Role, RowChange, RowEdits, UserError } from "../../api/generated";
 import { call } from "../../api/host";
 import { ButtonRow, Hint, PlainList, QuietButton, Soft } from "../../components/Blocks";
 import { Select } from "../../components/Select";
-import { ErrorBanner } from "../CallStatus";
-import { Dialog } from "../controls";
+import { ErrorBanner } from "../errors/CallStatus";
 import { countryChoices } from "../form/countries";
-import { displayNumber, joinParts, useLocale } from "../format";
-import { SearchSelect } from "../SearchSelect";
-import { useSigning } from "../signing";
-import { WhenUnlocked } from "../Unlock";
+import { displayNumber, joinParts, useLocale } from "../format/format";
+import { Dialog } from "../inputs/controls";
+import { SearchSelect } from "../inputs/SearchSelect";
+import { WhenUnlocked } from "../session/Unlock";
+import { useSigning } from "../signing/signing";
 import type { Selected } from "./selection";
 
 const TABLES = {

@@ -2,7 +2,7 @@
 
 import { errorMessage } from "../../api/errors";
 import type { Money, Quantity, RowFigures } from "../../api/generated";
-import { useLocale } from "../format";
+import { useLocale } from "../format/format";
 
 export const FIGURE_COLUMNS = [
   "outstanding",

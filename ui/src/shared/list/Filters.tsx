@@ -4,10 +4,10 @@ import { Button, CloseButton, Popover, Textarea, TextInput } from "@mantine/core
 import { IconClipboardList, IconSearch } from "@tabler/icons-react";
 import { type ClipboardEvent, type RefObject, useState } from "react";
 import { IconButton } from "../../components/Blocks";
-import { CopyTextButton } from "../controls";
-import { joinParts, useLocale } from "../format";
-import { usePartySearch } from "../partySearch";
-import { SearchSelect } from "../SearchSelect";
+import { joinParts, useLocale } from "../format/format";
+import { CopyTextButton } from "../inputs/controls";
+import { SearchSelect } from "../inputs/SearchSelect";
+import { usePartySearch } from "../membership/partySearch";
 import type { ListChoices } from "./choices";
 
 /** Shorter words are parts of one number, as in `TBJU 347514 0`. */

@@ -7,12 +7,12 @@ import type { SavedView } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
 import { IconButton, SubmitForm } from "../../components/Blocks";
 import { loadColumnChoice, saveColumnChoice } from "../../components/Table";
-import { ErrorBanner } from "../CallStatus";
-import { currentTime } from "../clock";
-import { useLocale } from "../format";
-import { PRESETS, presetOf, presetPeriod } from "../ListTools";
-import { ResetDamaged } from "../ResetDamaged";
+import { ResetDamaged } from "../backup/ResetDamaged";
+import { ErrorBanner } from "../errors/CallStatus";
+import { useLocale } from "../format/format";
+import { currentTime } from "../time/clock";
 import type { ListChoices } from "./choices";
+import { PRESETS, presetOf, presetPeriod } from "./ListTools";
 
 function ViewLine(props: { name: string; open(): void; remove(): void }) {
   const { t } = useLocale();

@@ -3,10 +3,10 @@
 import type { ReactNode } from "react";
 import type { ListQuery } from "../../api/generated";
 import { QuietButton } from "../../components/Blocks";
-import { ErrorBanner } from "../CallStatus";
-import { useLocale } from "../format";
-import { ExportButtons } from "../ListTools";
+import { ErrorBanner } from "../errors/CallStatus";
+import { useLocale } from "../format/format";
 import { EditRowsButton } from "./EditRows";
+import { ExportButtons } from "./ListTools";
 import type { RowSelection, Selected } from "./selection";
 
 export function SelectionBar(props: {

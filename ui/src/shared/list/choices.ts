@@ -4,10 +4,10 @@
 import { useDebouncedValue, useSessionStorage } from "@mantine/hooks";
 import { useCallback, useEffect, useState } from "react";
 import type { ListFilter, ListPeriod, ListQuery, OfferFilter, Table as TableName } from "../../api/generated";
-import { heldText, holdText } from "../heldText";
-import { periodOf } from "../ListTools";
-import { replaceRoute, setQueryParameter, useRoute } from "../route";
-import { useHasShops } from "../shops";
+import { heldText, holdText } from "../navigation/heldText";
+import { replaceRoute, setQueryParameter, useRoute } from "../navigation/route";
+import { useHasShops } from "../sales/shops";
+import { periodOf } from "./ListTools";
 
 export interface RowFilter {
   our_stock?: boolean;

@@ -6,8 +6,8 @@ import { expect, it } from "vitest";
 import type { RowTransport, SavedView } from "../../api/generated";
 import { lotRow, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
-import { presetPeriod } from "../ListTools";
 import { parseNumbers } from "./Filters";
+import { presetPeriod } from "./ListTools";
 
 const tickOf = (n: number) => screen.findByTestId(`tick-${lotRow(n).subject}`);
 const expectSelected = (count: number) =>

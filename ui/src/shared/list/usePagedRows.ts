@@ -4,7 +4,7 @@ import { useQueries } from "@tanstack/react-query";
 import { useCallback, useState } from "react";
 import type { ListQuery, Rows, Table as TableName } from "../../api/generated";
 import { call } from "../../api/host";
-import type { ListRow } from "../listColumns";
+import type { ListRow } from "./listColumns";
 
 const PAGE_SIZE = 100;
 

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import type { Line, OrderTerms, PriceCalculation, PricedLine, Prices } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Digits, Subline } from "../../components/Blocks";
-import { joinParts, useLocale } from "../format";
+import { joinParts, useLocale } from "../format/format";
 import { perSellingUnit, soldQuantityText } from "./sellingUnits";
 import { priceDigits } from "./terms";
 

@@ -5,9 +5,9 @@ import type { CustomerTerms, Instalment, Money, NamedAddress, OrderTerms, PartyR
 import { useCall } from "../../api/hooks";
 import { Facts, Hint, SecondaryButton, Section, Subline } from "../../components/Blocks";
 import { openForm } from "../form/open";
-import { idOf, useLocale } from "../format";
-import { useSession } from "../session";
-import { WhenUnlocked } from "../Unlock";
+import { idOf, useLocale } from "../format/format";
+import { useSession } from "../session/session";
+import { WhenUnlocked } from "../session/Unlock";
 import { instalmentAmounts, instalmentText, languageText, readAddress, readTerms } from "./terms";
 
 export const CUSTOMER_TERMS_KIND = "sales.customer-terms";

@@ -3,7 +3,7 @@
 import type { TFunction } from "i18next";
 import type { LineDetails, Quantity, SellingUnit, SellingUnitKind } from "../../api/generated";
 import type { Decimal } from "../form/numbers";
-import type { Formats } from "../format";
+import type { Formats } from "../format/format";
 
 export const SELLING_UNITS: SellingUnitKind[] = [
   "carton",

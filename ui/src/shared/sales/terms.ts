@@ -17,8 +17,8 @@ import {
 } from "../../api/generated";
 import type { Decimal } from "../form/numbers";
 import { unitPrice } from "../form/prices";
-import type { Formats } from "../format";
-import { applyBasisPoints, minorDigits, multiply } from "../money";
+import type { Formats } from "../format/format";
+import { applyBasisPoints, minorDigits, multiply } from "../format/money";
 import { hasReadableDetails } from "./sellingUnits";
 
 export const PAYMENT_TRIGGERS: PaymentTrigger[] = ["deposit", "before-shipment", "bl-copy", "letter-of-credit", "net"];

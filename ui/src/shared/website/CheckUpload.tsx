@@ -4,9 +4,9 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import type { WebsitePage } from "../../api/generated";
 import { call } from "../../api/host";
 import { ButtonRow, Link, Paragraph, SecondaryButton, Warning } from "../../components/Blocks";
-import { ErrorBanner } from "../CallStatus";
-import { useLocale } from "../format";
-import { useRoute } from "../route";
+import { ErrorBanner } from "../errors/CallStatus";
+import { useLocale } from "../format/format";
+import { useRoute } from "../navigation/route";
 import { WEBSITE_URL } from "./useWebsite";
 
 interface CheckedPages {

@@ -3,8 +3,8 @@
 import type { WebsitePage } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Hint, Paragraph, Warning } from "../../components/Blocks";
-import { ErrorBanner } from "../CallStatus";
-import { useLocale } from "../format";
+import { ErrorBanner } from "../errors/CallStatus";
+import { useLocale } from "../format/format";
 import { CheckUpload } from "./CheckUpload";
 import { UploadObstacles } from "./Uploads";
 import { UPLOAD_POLL_MS, useWebsite } from "./useWebsite";

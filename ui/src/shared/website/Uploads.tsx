@@ -5,12 +5,12 @@ import { useState } from "react";
 import type { WebsiteStatus } from "../../api/generated";
 import { useCall, useRefreshingMutation } from "../../api/hooks";
 import { ButtonRow, Hint, Link, Paragraph, SecondaryButton, Warning } from "../../components/Blocks";
-import { ErrorBanner } from "../CallStatus";
-import { Dialog } from "../controls";
-import { joinParts, useLocale } from "../format";
-import { subjectUrl } from "../route";
-import { useSession } from "../session";
-import { WhenUnlocked } from "../Unlock";
+import { ErrorBanner } from "../errors/CallStatus";
+import { joinParts, useLocale } from "../format/format";
+import { Dialog } from "../inputs/controls";
+import { subjectUrl } from "../navigation/route";
+import { useSession } from "../session/session";
+import { WhenUnlocked } from "../session/Unlock";
 
 /** The errors that last until a person decides to overwrite the website. */
 const CONFLICTS = ["website.newer", "website.other-ledger"];

@@ -1,7 +1,7 @@
 // The state of the firm's website, kept current while a screen shows it.
 
 import { useCall } from "../../api/hooks";
-import { routeUrl } from "../route";
+import { routeUrl } from "../navigation/route";
 
 export const WEBSITE_URL = routeUrl(["website"]);
 

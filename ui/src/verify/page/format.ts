@@ -1,6 +1,6 @@
 // Formats names, places, times and quantities in the reader's language.
 
-import { findTradePlace } from "../../shared/places";
+import { findTradePlace } from "../../shared/format/places";
 import type { SubjectLabel } from "./evidence-index";
 import { LANGUAGES, type Translator } from "./i18n";
 import type { LocalText, Material, Moment, Place, Quantity } from "./values";

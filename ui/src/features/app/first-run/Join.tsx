@@ -14,7 +14,7 @@ import {
 } from "../../../components/Blocks";
 import { FileDrop } from "../../../components/FileDrop";
 import { useStepFocus } from "../../../components/focus";
-import { shortId, useLocale } from "../../../shared/format";
+import { shortId, useLocale } from "../../../shared/format/format";
 import { type Invitation, readInvitation } from "./invitation";
 import { JoinExisting } from "./JoinExisting";
 import { SetUpForm } from "./SetUp";

@@ -8,8 +8,8 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
 import { useCallMutation } from "../../../api/hooks";
 import { FormFoot, Lead, QuietButton, SubmitForm } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../shared/controls";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../shared/inputs/controls";
 import type { Invitation } from "./invitation";
 import { useEnterLedger } from "./SetUp";
 

@@ -10,12 +10,12 @@ import type { Profile, Session, UserError } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { FormFoot, Lead, QuietButton, SubmitForm } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../shared/controls";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../shared/form/assemble";
 import { VISIBILITY } from "../../../shared/form/commonFields";
 import { Fields } from "../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../shared/form/spec";
+import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../shared/inputs/controls";
 import type { Invitation } from "./invitation";
 
 const TRADE_ROLES = ["manufacturer", "exporter", "buyer", "carrier", "forwarder", "warehouse", "inspector", "lender"];

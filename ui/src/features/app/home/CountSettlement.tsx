@@ -3,11 +3,11 @@
 import { Button, Group } from "@mantine/core";
 import type { HomeEntry } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
-import { useLocale } from "../../../shared/format";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { useSession } from "../../../shared/session";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { useSession } from "../../../shared/session/session";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 
 export function CountSettlement({ entry: { subject, values } }: { entry: HomeEntry }) {
   const { t } = useLocale();

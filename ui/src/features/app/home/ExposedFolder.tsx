@@ -2,9 +2,9 @@
 
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, Paragraph, QuietButton, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
 
 export function ExposedFolderNotice() {
   const { t } = useLocale();

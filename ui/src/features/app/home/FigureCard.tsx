@@ -5,7 +5,7 @@ import type { ReactNode } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { UserError } from "../../../api/generated";
 import { Warning } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 export interface FigureLine {
   id: string;

@@ -4,11 +4,11 @@ import { useQueries } from "@tanstack/react-query";
 import type { AccountSide, Money, SalesReport } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { call } from "../../../api/host";
-import { useMainPages } from "../../../shared/authority";
 import { netBalance } from "../../../shared/billing/Money";
-import { FREIGHT_CHIPS, POSITION_CHIPS } from "../../../shared/FreightCells";
-import { useLocale } from "../../../shared/format";
-import { routeUrl } from "../../../shared/route";
+import { useMainPages } from "../../../shared/customs/authority";
+import { useLocale } from "../../../shared/format/format";
+import { routeUrl } from "../../../shared/navigation/route";
+import { FREIGHT_CHIPS, POSITION_CHIPS } from "../../../shared/shipping/FreightCells";
 import { FigureCard, type FigureLine } from "./FigureCard";
 
 const COUNTS_ONLY = { text: "", sort: "at", descending: true, offset: 0, limit: 1 };

@@ -6,12 +6,12 @@ import type { OrderView } from "../../../api/generated";
 import { useCall, useCallMutation, useSubject } from "../../../api/hooks";
 import { Soft } from "../../../components/Blocks";
 import { fromBase64 } from "../../../components/FileDrop";
-import { ErrorBanner } from "../../../shared/CallStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { verificationUrl } from "../../../shared/files/heldFile";
 import { openForm, openPrefilled } from "../../../shared/form/open";
-import { useLocale } from "../../../shared/format";
-import { verificationUrl } from "../../../shared/heldFile";
-import { routeUrl } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
+import { useLocale } from "../../../shared/format/format";
+import { routeUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
 
 const NEWEST_ROW = { text: "", chip: "all", sort: "at", descending: true, offset: 0, limit: 1 };
 

@@ -6,9 +6,9 @@ import { errorMessage } from "../../../api/errors";
 import type { HomeEntry, PartnerFileReport } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Hint, QuietButton, Warning } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { ShipmentMatchSelect } from "../../../shared/ShipmentMatchSelect";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { ShipmentMatchSelect } from "../../../shared/shipping/ShipmentMatchSelect";
 
 export function PartnerMail({ values }: Pick<HomeEntry, "values">) {
   const { t, f } = useLocale();

@@ -2,8 +2,8 @@
 
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Banner, Paragraph, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
 
 export function ReplacedComputerNotice() {
   const { t } = useLocale();

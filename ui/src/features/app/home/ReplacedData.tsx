@@ -3,8 +3,8 @@
 import type { HomeEntry } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Paragraph, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
 
 /** The data whose keys are the user's own words. */
 const NAMED = ["sanctions-lists", "import-answers", "import-readings", "customs-units", "booking-templates"];

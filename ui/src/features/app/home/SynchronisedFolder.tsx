@@ -2,8 +2,8 @@
 
 import { useLocalStorage } from "@mantine/hooks";
 import { Banner, Paragraph, QuietButton } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
+import { useLocale } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
 
 export function SynchronisedFolderNotice() {
   const { t } = useLocale();

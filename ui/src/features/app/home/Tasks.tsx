@@ -4,8 +4,8 @@ import { IconCheck } from "@tabler/icons-react";
 import { Fragment } from "react";
 import type { GroupPage, Home, HomeColumn, HomeEntry, HomeGroup } from "../../../api/generated";
 import { PlainList, Soft, UnfoldButton } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
-import { Pager } from "../../../shared/Pager";
+import { useLocale } from "../../../shared/format/format";
+import { Pager } from "../../../shared/list/Pager";
 import { EntryItem } from "./Entry";
 
 export const PAGE_ENTRIES = 50;

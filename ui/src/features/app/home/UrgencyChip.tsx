@@ -12,7 +12,7 @@ import {
 } from "@tabler/icons-react";
 import type { Urgency } from "../../../api/generated";
 import { Chip, type Tone } from "../../../components/Chip";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 const STYLES: Record<Urgency, [Tone, Icon]> = {
   critical: ["refused", IconAlertOctagon],

@@ -4,7 +4,7 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { Row } from "../../../api/generated";
-import { parseRoute } from "../../../shared/route";
+import { parseRoute } from "../../../shared/navigation/route";
 import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../test/render";
 import { orderDetail, SELLER } from "../../trade/sales/fixtures";

@@ -2,7 +2,7 @@
 
 import { IconHome } from "@tabler/icons-react";
 import { createElement } from "react";
-import type { Feature } from "../../../shared/feature";
+import type { Feature } from "../../../shared/navigation/feature";
 import { HomePage } from "./Page";
 
 export const home = {

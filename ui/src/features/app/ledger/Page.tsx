@@ -16,14 +16,14 @@ import {
   Soft,
 } from "../../../components/Blocks";
 import { type Column, Table } from "../../../components/Table";
-import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../../shared/CallStatus";
-import { recordTime } from "../../../shared/clock";
+import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../../shared/errors/CallStatus";
 import { parseInstant } from "../../../shared/form/assemble";
-import { type Formats, shortId, useLocale } from "../../../shared/format";
-import { type Body, bodyOf, kindName } from "../../../shared/payload";
-import { navigate, recordUrl, replaceRoute, useRoute } from "../../../shared/route";
-import { RecordStateChip } from "../../../shared/State";
-import { utcOffset } from "../../../shared/zones";
+import { type Formats, shortId, useLocale } from "../../../shared/format/format";
+import { navigate, recordUrl, replaceRoute, useRoute } from "../../../shared/navigation/route";
+import { type Body, bodyOf, kindName } from "../../../shared/records/payload";
+import { RecordStateChip } from "../../../shared/subject/State";
+import { recordTime } from "../../../shared/time/clock";
+import { utcOffset } from "../../../shared/time/zones";
 
 const PAGE_SIZE = 50;
 

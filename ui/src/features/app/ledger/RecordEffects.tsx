@@ -12,10 +12,10 @@ import type {
 import { useCall } from "../../../api/hooks";
 import { Hint, Link, Section, Soft, SoftParagraph } from "../../../components/Blocks";
 import { type FlowEdge, FlowGraph, type FlowNode } from "../../../components/FlowGraph";
-import { useLocale } from "../../../shared/format";
-import { kindOf } from "../../../shared/payload";
-import { SubjectLink } from "../../../shared/RecordBody";
-import { navigate, recordUrl } from "../../../shared/route";
+import { useLocale } from "../../../shared/format/format";
+import { navigate, recordUrl } from "../../../shared/navigation/route";
+import { kindOf } from "../../../shared/records/payload";
+import { SubjectLink } from "../../../shared/records/RecordBody";
 import { systemOf } from "../systems";
 
 /** The row fields whose changes are reported, most informative first. The other fields only identify the subject. */

@@ -14,18 +14,18 @@ import {
   SoftParagraph,
   UnfoldButton,
 } from "../../../components/Blocks";
-import { QueryStatus } from "../../../shared/CallStatus";
 import { CorrectEntry } from "../../../shared/correction/CorrectButton";
-import { DocumentList } from "../../../shared/Documents";
-import { ExportMenu } from "../../../shared/ExportMenu";
-import { useLocale } from "../../../shared/format";
-import { PrivateFields } from "../../../shared/PrivateFields";
-import { bodyOf, kindName } from "../../../shared/payload";
-import { RecordBody, SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
-import { recordUrl, routeUrl } from "../../../shared/route";
-import { RecordStateChip, SourceCount, StateChip } from "../../../shared/State";
-import { useSession } from "../../../shared/session";
-import { awaitsConfirmation, ClockGap } from "../../../shared/Timeline";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
+import { DocumentList } from "../../../shared/files/Documents";
+import { ExportMenu } from "../../../shared/files/ExportMenu";
+import { useLocale } from "../../../shared/format/format";
+import { recordUrl, routeUrl } from "../../../shared/navigation/route";
+import { PrivateFields } from "../../../shared/records/PrivateFields";
+import { bodyOf, kindName } from "../../../shared/records/payload";
+import { RecordBody, SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
+import { useSession } from "../../../shared/session/session";
+import { RecordStateChip, SourceCount, StateChip } from "../../../shared/subject/State";
+import { awaitsConfirmation, ClockGap } from "../../../shared/subject/Timeline";
 import { RecordEffectsSection } from "./RecordEffects";
 
 function ProofStepItem({ step }: { step: ProofStep }) {

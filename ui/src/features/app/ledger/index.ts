@@ -2,7 +2,7 @@
 
 import { IconLink } from "@tabler/icons-react";
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
 
 const LedgerPage = lazyComponent(async () => (await import("./Page")).LedgerPage);
 const RecordPage = lazyComponent(async () => (await import("./RecordPage")).RecordPage);

@@ -7,9 +7,9 @@ import { useEffect } from "react";
 import { errorMessage } from "../../../api/errors";
 import { resetQueriesForParty, useCallMutation } from "../../../api/hooks";
 import { UnfoldButton } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
-import { parseRoute, replaceRoute, routeUrl, useRoute } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
+import { useLocale } from "../../../shared/format/format";
+import { parseRoute, replaceRoute, routeUrl, useRoute } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
 import { FIRMS, SCENES, type Scene, STOP_COUNT, type View } from "./scenes";
 import type { Tour } from "./useTour";
 

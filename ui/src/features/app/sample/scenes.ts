@@ -5,9 +5,9 @@ import { asUserError } from "../../../api/errors";
 import type { Payload, TimelineEntry, UserError } from "../../../api/generated";
 import { call } from "../../../api/host";
 import { fromBase64 } from "../../../components/FileDrop";
-import { verificationUrl } from "../../../shared/heldFile";
-import { buildPayload } from "../../../shared/payload";
-import { recordUrl, routeUrl, subjectUrl } from "../../../shared/route";
+import { verificationUrl } from "../../../shared/files/heldFile";
+import { recordUrl, routeUrl, subjectUrl } from "../../../shared/navigation/route";
+import { buildPayload } from "../../../shared/records/payload";
 
 /** Positions among the parties of `assets/sample/story.json`. */
 export const FIRMS = { exporter: 0, carrier: 2, buyer: 3, customs: 5 } as const;

@@ -6,7 +6,7 @@ import { asUserError } from "../../../api/errors";
 import type { Session, UserError } from "../../../api/generated";
 import { resetQueriesForParty } from "../../../api/hooks";
 import { call } from "../../../api/host";
-import { useSession } from "../../../shared/session";
+import { useSession } from "../../../shared/session/session";
 import { FIRMS, type Firm, LAST_SCENE, SCENES, type Scene, type View } from "./scenes";
 
 const partyOf = (session: Session, firm: Firm) => session.shoes[FIRMS[firm]]?.party ?? "";

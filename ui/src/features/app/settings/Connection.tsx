@@ -6,8 +6,8 @@ import { useState } from "react";
 import type { ProxySetting } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Facts, Hint, SecondaryButton, Section } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
 
 function ProxyForm({ saved }: { saved: ProxySetting }) {
   const { t } = useLocale();

@@ -7,11 +7,11 @@ import { errorMessage } from "../../../api/errors";
 import type { LetterheadSettings } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { Hint, Section } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
-import { useLocale } from "../../../shared/format";
-import { PictureField } from "../../../shared/PictureField";
-import { useSession } from "../../../shared/session";
+import { useLocale } from "../../../shared/format/format";
+import { PictureField } from "../../../shared/inputs/PictureField";
+import { useSession } from "../../../shared/session/session";
 import "./letterhead.css";
 
 const PICTURES = ["logo", "stamp", "signature"] as const;

@@ -18,20 +18,20 @@ import {
   Section,
   UnfoldButton,
 } from "../../../components/Blocks";
+import { DailyBackupSection } from "../../../shared/backup/DailyBackup";
+import { FaultList } from "../../../shared/backup/Faults";
+import { LossesBanner } from "../../../shared/backup/Losses";
+import { RepairButton } from "../../../shared/backup/Repair";
 import { BankAccountsSection } from "../../../shared/billing/BankAccounts";
 import { NumberSeriesSection } from "../../../shared/billing/NumberSeries";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { currentTime } from "../../../shared/clock";
-import { DailyBackupSection } from "../../../shared/DailyBackup";
-import { ExportResult } from "../../../shared/ExportDialog";
-import { FaultList } from "../../../shared/Faults";
-import { useLocale } from "../../../shared/format";
-import { LossesBanner } from "../../../shared/Losses";
-import { RepairButton } from "../../../shared/Repair";
-import { routeUrl, subjectUrl } from "../../../shared/route";
-import { SsccForm } from "../../../shared/SsccSettings";
-import { useSession } from "../../../shared/session";
-import { useExport } from "../../../shared/useExport";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { ExportResult } from "../../../shared/files/ExportDialog";
+import { useExport } from "../../../shared/files/useExport";
+import { useLocale } from "../../../shared/format/format";
+import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
+import { SsccForm } from "../../../shared/packing/SsccSettings";
+import { useSession } from "../../../shared/session/session";
+import { currentTime } from "../../../shared/time/clock";
 import { ConnectionSection } from "./Connection";
 import { LetterheadSection } from "./Letterhead";
 import { ProtectionSection } from "./Protection";

@@ -6,9 +6,9 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
 import { useCallMutation } from "../../../api/hooks";
 import { Banner, FormFoot, Paragraph, QuietButton, SecondaryButton, SubmitForm } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { MIN_PASSPHRASE_LENGTH } from "../../../shared/controls";
-import { useSession } from "../../../shared/session";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { MIN_PASSPHRASE_LENGTH } from "../../../shared/inputs/controls";
+import { useSession } from "../../../shared/session/session";
 
 function PassphraseForm(props: { hasCurrent: boolean; onDone(): void; onCancel(): void }) {
   const { t } = useTranslation();

@@ -4,8 +4,8 @@ import { useTranslation } from "react-i18next";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, Hint, SecondaryButton, Section } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useSession } from "../../../shared/session";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useSession } from "../../../shared/session/session";
 import { ChangePassphrase } from "./Passphrase";
 
 const IDLE_MINUTES = [2, 5, 15, 30, 60, 0];

@@ -6,10 +6,10 @@ import { useState } from "react";
 import { useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, Paragraph, SecondaryButton, Section } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
-import { computerZone } from "../../../shared/zones";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
+import { computerZone } from "../../../shared/time/zones";
 import { matchesZone } from "./zoneSearch";
 
 /** Options that are shown at once; typing finds the others. */

@@ -5,8 +5,8 @@ import { useEffect } from "react";
 import type { Updates } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, SecondaryButton, Section } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
 import "./updates.css";
 
 function Controls({ updates }: { updates: Updates }) {

@@ -2,7 +2,7 @@
 
 import { IconSettings } from "@tabler/icons-react";
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
 
 const SettingsPage = lazyComponent(async () => (await import("./Page")).SettingsPage);
 const WebsitePage = lazyComponent(async () => (await import("./website/Website")).WebsiteSettingsPage);

@@ -3,8 +3,8 @@
 import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
-import { daysFromToday } from "../../../shared/format";
-import { presetPeriod } from "../../../shared/ListTools";
+import { daysFromToday } from "../../../shared/format/format";
+import { presetPeriod } from "../../../shared/list/ListTools";
 import { READY_SESSION } from "../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../test/render";
 import { matchesZone } from "./zoneSearch";

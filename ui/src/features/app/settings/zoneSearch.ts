@@ -1,8 +1,8 @@
 // Finds a time zone by its city, its country in any of our languages, or its offset.
 
-import { displayNames } from "../../../shared/displayNames";
 import { COUNTRIES } from "../../../shared/form/countries";
-import { utcOffset } from "../../../shared/zones";
+import { displayNames } from "../../../shared/format/displayNames";
+import { utcOffset } from "../../../shared/time/zones";
 
 /** China's time is named after Beijing, and its zone after Shanghai. */
 const OTHER_NAMES: Record<string, string[]> = { "Asia/Shanghai": ["Beijing Time", "Peking", "北京时间", "上海"] };

@@ -4,7 +4,7 @@ import { TextInput } from "@mantine/core";
 import type { AssumedGoods } from "../../../api/generated";
 import { Banner } from "../../../components/Blocks";
 import { ambiguousNumberError, decimalToTrimmedInput, parseAmount } from "../../../shared/form/numbers";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 
 /** The quantities that were changed, by product. */
 export type TypedQuantities = Record<string, string>;

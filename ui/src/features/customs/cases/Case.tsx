@@ -5,12 +5,12 @@ import type { CaseFile, Detail, FilingVersionView, FilingView, Prices } from "..
 import { useCall } from "../../../api/hooks";
 import { Facts, Hint, Link, PlainList, Section, Subline, TableHead } from "../../../components/Blocks";
 import { Chip } from "../../../components/Chip";
-import { BadgeLine } from "../../../shared/Badges";
-import { joinParts, useLocale } from "../../../shared/format";
-import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
-import { recordUrl } from "../../../shared/route";
-import { SerialWarnings } from "../../../shared/SerialWarnings";
-import { formatTariffCode, TariffCode } from "../../../shared/Tariff";
+import { formatTariffCode, TariffCode } from "../../../shared/customs/Tariff";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { BadgeLine } from "../../../shared/goods/Badges";
+import { SerialWarnings } from "../../../shared/goods/SerialWarnings";
+import { recordUrl } from "../../../shared/navigation/route";
+import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
 import { translateCitation, useCellName, useFormatHours } from "./names";
 
 /** The goods as currently declared. */

@@ -3,12 +3,12 @@
 import type { FilingDocuments, FilingRequestView, FilingView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Hint, PlainList, Section, Soft } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { NoteFiles } from "../../../shared/Documents";
-import { joinParts, useLocale } from "../../../shared/format";
-import { SubjectLinks, type SubjectNames } from "../../../shared/RecordBody";
-import { useSession } from "../../../shared/session";
-import "../../../shared/conversation.css";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { NoteFiles } from "../../../shared/files/Documents";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { SubjectLinks, type SubjectNames } from "../../../shared/records/RecordBody";
+import { useSession } from "../../../shared/session/session";
+import "../../../shared/subject/conversation.css";
 
 /** Files and texts arrive without a change to the filing. */
 const POLL_MS = 5_000;

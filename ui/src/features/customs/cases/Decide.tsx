@@ -6,7 +6,7 @@ import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Subline } from "../../../components/Blocks";
 import { openPrefilled } from "../../../shared/form/open";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { translateCitation } from "./names";
 
 export const DECISIONS: Decision[] = ["release", "inspect", "hold", "detain", "refuse"];

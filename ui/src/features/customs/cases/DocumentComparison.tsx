@@ -4,10 +4,10 @@ import { type ReactNode, useMemo } from "react";
 import type { CaseFile, CaseFinding, PaperParty, Papers } from "../../../api/generated";
 import { Hint, Link } from "../../../components/Blocks";
 import { parseDecimal } from "../../../shared/form/numbers";
-import { type Formats, useLocale } from "../../../shared/format";
-import { minorDigits } from "../../../shared/money";
-import { SubjectLink } from "../../../shared/RecordBody";
-import { recordUrl } from "../../../shared/route";
+import { type Formats, useLocale } from "../../../shared/format/format";
+import { minorDigits } from "../../../shared/format/money";
+import { recordUrl } from "../../../shared/navigation/route";
+import { SubjectLink } from "../../../shared/records/RecordBody";
 import { documentKindOf, recordForCell, type TradeDocumentKind, valueAt } from "./cells";
 
 const DOCUMENT_KINDS = [

@@ -3,10 +3,10 @@
 import type { CustomsCase, FilingView, Prices } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { KeyFigures } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
-import { totalPrice } from "../../../shared/PrivateFields";
-import { useSession } from "../../../shared/session";
-import { formatTariffCode } from "../../../shared/Tariff";
+import { formatTariffCode } from "../../../shared/customs/Tariff";
+import { useLocale } from "../../../shared/format/format";
+import { totalPrice } from "../../../shared/records/PrivateFields";
+import { useSession } from "../../../shared/session/session";
 import { DOUBTFUL_POINTS } from "./Decide";
 
 export function CaseFigures(props: { view: FilingView; values?: Prices; customsCase?: CustomsCase }) {

@@ -5,8 +5,8 @@ import { type Icon, IconAlertTriangle, IconEye, IconPencilExclamation } from "@t
 import type { CaseFinding, CustomsCase, FindingLevel, Papers } from "../../../api/generated";
 import { Hint, Link, SoftParagraph } from "../../../components/Blocks";
 import { Chip, type Tone } from "../../../components/Chip";
-import { useLocale } from "../../../shared/format";
-import { recordUrl, subjectUrl } from "../../../shared/route";
+import { useLocale } from "../../../shared/format/format";
+import { recordUrl, subjectUrl } from "../../../shared/navigation/route";
 import { documentKindOf, recordForCell } from "./cells";
 import { useCellName } from "./names";
 

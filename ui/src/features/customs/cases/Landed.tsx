@@ -4,10 +4,10 @@ import { Checkbox, TextInput } from "@mantine/core";
 import type { Charge, LandedCost, LandedCostOptions, Papers } from "../../../api/generated";
 import { Section, Soft, SoftParagraph, Subline, Warning } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
+import { formatTariffCode } from "../../../shared/customs/Tariff";
 import { parseDecimal } from "../../../shared/form/numbers";
-import { joinParts, useLocale } from "../../../shared/format";
-import { SearchSelect } from "../../../shared/SearchSelect";
-import { formatTariffCode } from "../../../shared/Tariff";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { SearchSelect } from "../../../shared/inputs/SearchSelect";
 import { RulesDate } from "../filings/Rules";
 import { EU_COUNTRIES, translateCitation } from "./names";
 

@@ -15,9 +15,9 @@ import type {
 import { useCall } from "../../../api/hooks";
 import { Hint, Link, PlainList, Section } from "../../../components/Blocks";
 import { type FieldHints, FieldHintsContext, type FormLayoutProps } from "../../../shared/form/spec";
-import type { Body } from "../../../shared/payload";
-import { viewOf } from "../../../shared/payload";
-import { recordUrl } from "../../../shared/route";
+import { recordUrl } from "../../../shared/navigation/route";
+import type { Body } from "../../../shared/records/payload";
+import { viewOf } from "../../../shared/records/payload";
 import { FilingDataContext } from "../filings/importFormField";
 import { RulesDate } from "../filings/Rules";
 import { fieldForCell, valueAt } from "./cells";

@@ -2,8 +2,8 @@
 
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, Paragraph, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
 
 export function SettleConcerns({ filing, hasReleased }: { filing: string; hasReleased: boolean }) {
   const { t, f } = useLocale();

@@ -4,10 +4,10 @@ import { TextInput } from "@mantine/core";
 import { errorMessage } from "../../../api/errors";
 import type { CebExport, CebUnit, FilingView, StatutoryUnit, StatutoryUnits, UserError } from "../../../api/generated";
 import { Hint, PlainList } from "../../../components/Blocks";
+import { formatTariffCode } from "../../../shared/customs/Tariff";
 import { problemAt } from "../../../shared/form/Fields";
-import { useLocale } from "../../../shared/format";
-import { SearchSelect } from "../../../shared/SearchSelect";
-import { formatTariffCode } from "../../../shared/Tariff";
+import { useLocale } from "../../../shared/format/format";
+import { SearchSelect } from "../../../shared/inputs/SearchSelect";
 import { formatDecimalInput, parseDecimalInput, parseDigits } from "./amounts";
 
 const UNIT_SLOTS = ["first", "second"] as const;

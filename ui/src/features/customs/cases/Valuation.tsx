@@ -8,7 +8,7 @@ import { Facts, Hint } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { INCOTERMS } from "../../../shared/form/commonFields";
 import type { CustomField, CustomFieldProps, ParsedField } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { formatDecimalInput, parseDecimalInput, parseDigits, parseMoney } from "./amounts";
 
 /** The private field `valuation`; in the form its amounts are the typed text. */

@@ -2,7 +2,7 @@
 
 import { ambiguousNumberError, decimalToInput, parseAmount } from "../../../shared/form/numbers";
 import type { ParsedField } from "../../../shared/form/spec";
-import { minorDigits } from "../../../shared/money";
+import { minorDigits } from "../../../shared/format/money";
 
 /** Parses typed text to a decimal string; empty input yields no value. */
 export function parseDecimalInput(text: string | undefined): ParsedField {

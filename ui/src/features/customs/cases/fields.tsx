@@ -9,9 +9,9 @@ import { Digits, Hint } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { decimalToInput, decimalToTrimmedInput, parseDecimal } from "../../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, FormContext, ParsedField } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
-import { viewOf } from "../../../shared/payload";
-import { MemberValue } from "../../../shared/RecordBody";
+import { useLocale } from "../../../shared/format/format";
+import { viewOf } from "../../../shared/records/payload";
+import { MemberValue } from "../../../shared/records/RecordBody";
 import { translateCitation } from "./names";
 
 export const filingViewOf = (from: Pick<FormContext, "detail">): FilingView | null => viewOf(from.detail, "filing");

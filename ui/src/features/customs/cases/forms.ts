@@ -2,13 +2,13 @@
 
 import { lazy } from "react";
 import type { JsonValue } from "../../../api/generated";
-import { currentTime } from "../../../shared/clock";
 import { formatTimeInput, nowInput } from "../../../shared/form/assemble";
 import { AT, NUMBER, QUANTITY, REASON, UNTIL } from "../../../shared/form/commonFields";
 import { toFormValues } from "../../../shared/form/fill";
 import type { Field, Form, FormContext, FormValues } from "../../../shared/form/spec";
 import { customField } from "../../../shared/form/spec";
-import type { Body } from "../../../shared/payload";
+import type { Body } from "../../../shared/records/payload";
+import { currentTime } from "../../../shared/time/clock";
 import { detailsField } from "../export-declaration/detailsField";
 import { importFormField } from "../filings/importFormField";
 import {

@@ -2,7 +2,7 @@
 
 import { useTranslation } from "react-i18next";
 import type { LocalText } from "../../../api/generated";
-import { joinParts, localText } from "../../../shared/format";
+import { joinParts, localText } from "../../../shared/format/format";
 import { documentKindOf, fieldForCell, MEMBER_NAMES } from "./cells";
 import citations from "./citations.json";
 

@@ -4,8 +4,8 @@ import { TextInput } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
 import type { BoxNeed, DeclarationBox, DeclarationDraft, UserError } from "../../../api/generated";
-import { useLocale } from "../../../shared/format";
-import { SearchSelect } from "../../../shared/SearchSelect";
+import { useLocale } from "../../../shared/format/format";
+import { SearchSelect } from "../../../shared/inputs/SearchSelect";
 import { formatDecimalInput } from "../cases/amounts";
 import { forEditing, type Typed } from "./input";
 

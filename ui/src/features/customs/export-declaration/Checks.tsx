@@ -3,7 +3,7 @@
 import { errorMessage } from "../../../api/errors";
 import type { DeclarationBox, DeclarationDraft, UserError } from "../../../api/generated";
 import { Banner, Hint, PlainList, Section } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { AgreedAspects, FindingText, LevelChip } from "../cases/Findings";
 import { RulesDate } from "../filings/Rules";
 

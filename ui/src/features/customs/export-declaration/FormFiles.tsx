@@ -5,8 +5,8 @@ import { useTranslation } from "react-i18next";
 import type { DeclarationInput } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { saveFile } from "../../../shared/saving";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
 
 /** `subject` is a filing, or a shipment with the `input` so far. */
 export function FormFiles({

@@ -3,7 +3,7 @@
 import { useMemo, useState } from "react";
 import type { CebUnit, Quantity, UserError } from "../../../api/generated";
 import { Hint, SecondaryButton } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { splitBlock } from "../../../shared/grid/block";
 import { Grid, type GridColumn, type GridRow } from "../../../shared/grid/Grid";
 import { forEditing, isDecimal, type Typed } from "./input";

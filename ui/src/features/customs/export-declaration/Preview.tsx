@@ -2,7 +2,7 @@
 
 import type { DeclarationBox, DeclarationForm, DeclaredAmount } from "../../../api/generated";
 import { Hint, Section, Subline, TableHead } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { parseDigits, parseMoney } from "../cases/amounts";
 
 const SHOWN_BOXES: DeclarationBox[] = [

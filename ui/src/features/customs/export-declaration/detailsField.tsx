@@ -3,8 +3,8 @@
 import type { DeclarationDetails, JsonValue } from "../../../api/generated";
 import { Facts, PlainList, Soft } from "../../../components/Blocks";
 import type { CustomField } from "../../../shared/form/spec";
-import { joinParts, useLocale } from "../../../shared/format";
-import { SubjectLink } from "../../../shared/RecordBody";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { SubjectLink } from "../../../shared/records/RecordBody";
 
 /** No validator has checked a private field, so anything but text is left out. */
 const textsOf = (value: unknown) =>

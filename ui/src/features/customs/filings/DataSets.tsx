@@ -5,11 +5,11 @@ import type { DataElement, FilingFormat } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Hint, Soft, TableHead } from "../../../components/Blocks";
-import { ErrorBanner, QueryError } from "../../../shared/CallStatus";
-import { ExportResult } from "../../../shared/ExportDialog";
-import { useLocale } from "../../../shared/format";
-import { saveFile } from "../../../shared/saving";
-import { useExport } from "../../../shared/useExport";
+import { ErrorBanner, QueryError } from "../../../shared/errors/CallStatus";
+import { ExportResult } from "../../../shared/files/ExportDialog";
+import { saveFile } from "../../../shared/files/saving";
+import { useExport } from "../../../shared/files/useExport";
+import { useLocale } from "../../../shared/format/format";
 import { Gaps, isFaulty, keyOf, useElementTexts } from "./elements";
 
 const ICON = <IconDownload size={14} />;

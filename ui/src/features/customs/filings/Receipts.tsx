@@ -2,15 +2,15 @@
 
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, Facts, Hint, Mono, SecondaryButton, Section } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
 import {
   ReceiptsButton,
   ReceiptsResult,
   ReceiptTable,
   useReceiptImport,
   useStatusText,
-} from "../../../shared/CustomsReceipts";
-import { useLocale } from "../../../shared/format";
+} from "../../../shared/customs/CustomsReceipts";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
 
 export function FilingReceipts({ filing }: { filing: string }) {
   const { t } = useLocale();

@@ -18,10 +18,10 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { base64Of } from "../../../components/FileDrop";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { routeUrl } from "../../../shared/route";
-import { saveFile } from "../../../shared/saving";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
+import { useLocale } from "../../../shared/format/format";
+import { routeUrl } from "../../../shared/navigation/route";
 
 export const RULES_PATH = ["customs", "rules"];
 

@@ -3,7 +3,7 @@
 import { errorMessage } from "../../../api/errors";
 import type { DataElement } from "../../../api/generated";
 import { PlainList } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 /** More faults than these are only counted. */
 const MAX_LISTED = 20;

@@ -9,7 +9,7 @@ import { Facts, Fieldset, Hint, UnfoldButton } from "../../../components/Blocks"
 import { Select } from "../../../components/Select";
 import { CountryField } from "../../../shared/form/Fields";
 import type { CustomField, CustomFieldProps } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { Gaps, isFaulty, useElementTexts } from "./elements";
 
 type Entries = Record<string, string>;

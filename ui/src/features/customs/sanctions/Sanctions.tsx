@@ -17,11 +17,11 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { base64Of, FileDrop } from "../../../components/FileDrop";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { SanctionsHitList } from "../../../shared/SanctionsHits";
-import { saveFile } from "../../../shared/saving";
-import { firmDay } from "../../../shared/zones";
+import { SanctionsHitList } from "../../../shared/customs/SanctionsHits";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { firmDay } from "../../../shared/time/zones";
 
 /** A list that keeps less than this share of its entries may be a partial file. */
 const USUAL_SHARE_KEPT = 0.9;

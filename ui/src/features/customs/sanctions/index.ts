@@ -1,8 +1,8 @@
 // Declares the feature for sanctions screening.
 
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
-import { routeUrl } from "../../../shared/route";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { routeUrl } from "../../../shared/navigation/route";
 
 const SanctionsPage = lazyComponent(async () => (await import("./Sanctions")).SanctionsPage);
 

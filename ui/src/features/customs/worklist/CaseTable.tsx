@@ -2,9 +2,9 @@
 
 import type { OfficerCase } from "../../../api/generated";
 import { Link, Soft, Subline, TableHead } from "../../../components/Blocks";
-import { joinParts, useLocale } from "../../../shared/format";
-import { routeUrl, subjectUrl } from "../../../shared/route";
-import { RowStates } from "../../../shared/State";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
+import { RowStates } from "../../../shared/subject/State";
 import { useFormatHours } from "../cases/names";
 
 const SHOWN_REASONS = 2;

@@ -6,7 +6,7 @@ import { errorMessage } from "../../../api/errors";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Facts, Mono, SubmitForm, UnfoldButton } from "../../../components/Blocks";
 import type { FormContext } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 interface NumbersProps {
   id: string;

@@ -15,8 +15,8 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { base64Of, FileDrop } from "../../../components/FileDrop";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
 
 /** Below this, the top tenth of the trial has fewer than twenty rows. */
 const FEW_ROWS = 200;

@@ -17,9 +17,9 @@ import {
   Section,
   Warning,
 } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { routeUrl } from "../../../shared/route";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { routeUrl } from "../../../shared/navigation/route";
 import { DECISIONS } from "../cases/Decide";
 import { Assessment } from "./Assessment";
 import { CaseNumbers } from "./Numbers";

@@ -9,12 +9,12 @@ import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/ho
 import { ButtonRow, EmptyState, Hint, QuietButton, SecondaryButton } from "../../../components/Blocks";
 import { FilterChip } from "../../../components/Chip";
 import { base64Of } from "../../../components/FileDrop";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
-import { useLocale } from "../../../shared/format";
-import { Pager } from "../../../shared/Pager";
-import { replaceRoute, useRoute } from "../../../shared/route";
-import { saveFile } from "../../../shared/saving";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
+import { useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { Pager } from "../../../shared/list/Pager";
+import { replaceRoute, useRoute } from "../../../shared/navigation/route";
 import { CaseTable } from "./CaseTable";
 
 const PAGE_CASES = 200;

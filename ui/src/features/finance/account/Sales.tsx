@@ -19,14 +19,14 @@ import {
 import { Select } from "../../../components/Select";
 import { CustomerSelect } from "../../../shared/billing/CustomerSelect";
 import { amountText, BillTable } from "../../../shared/billing/Tables";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { currentYear } from "../../../shared/clock";
-import { joinParts, useLocale } from "../../../shared/format";
-import { minorDigits } from "../../../shared/money";
-import { Pager } from "../../../shared/Pager";
-import { OrderTabs } from "../../../shared/PageTabs";
-import { subjectUrl } from "../../../shared/route";
-import { saveFile } from "../../../shared/saving";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { minorDigits } from "../../../shared/format/money";
+import { Pager } from "../../../shared/list/Pager";
+import { OrderTabs } from "../../../shared/navigation/PageTabs";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { currentYear } from "../../../shared/time/clock";
 import "./sales.css";
 
 const PAGE_SIZE = 50;

@@ -2,9 +2,9 @@
 
 import { createElement } from "react";
 import type { BankTransfer, Money, SupplierLine, TimelineEntry } from "../../../api/generated";
-import { type Feature, lazyComponent } from "../../../shared/feature";
-import { kindOf } from "../../../shared/payload";
-import { type RouteTarget, routeUrl } from "../../../shared/route";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { type RouteTarget, routeUrl } from "../../../shared/navigation/route";
+import { kindOf } from "../../../shared/records/payload";
 
 const BalancesPage = lazyComponent(async () => (await import("./Balances")).BalancesPage);
 const SalesPage = lazyComponent(async () => (await import("./Sales")).SalesPage);

@@ -3,7 +3,7 @@
 import { useTranslation } from "react-i18next";
 import type { CreditProofClaim, JsonValue } from "../../../api/generated";
 import { parseWholeNumber } from "../../../shared/form/numbers";
-import type { Body } from "../../../shared/payload";
+import type { Body } from "../../../shared/records/payload";
 
 export const MAX_SCORE = 1_000;
 

@@ -5,10 +5,10 @@ import { useCall } from "../../../api/hooks";
 import { SecondaryButton, Section, SoftParagraph } from "../../../components/Blocks";
 import { openPrefilled } from "../../../shared/form/open";
 import type { CustomFieldProps } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
-import { GIVE_KIND, GrantLines } from "../../../shared/Grants";
-import { useSession } from "../../../shared/session";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { useLocale } from "../../../shared/format/format";
+import { GIVE_KIND, GrantLines } from "../../../shared/membership/Grants";
+import { useSession } from "../../../shared/session/session";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { CONSENT_DAYS } from "./forms";
 
 /** Our grants, if this ledger has grants. */

@@ -4,13 +4,13 @@ import { type PointerEvent, useId, useRef, useState } from "react";
 import type { CurveParameter, DepositModelPage, DepositPoint, Money } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Digits, Mono } from "../../../components/Blocks";
-import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../shared/form/assemble";
 import { Fields } from "../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../shared/form/spec";
-import { type Formats, useLocale } from "../../../shared/format";
-import { applyBasisPoints, preferredCurrency } from "../../../shared/money";
-import { useSession } from "../../../shared/session";
+import { type Formats, useLocale } from "../../../shared/format/format";
+import { applyBasisPoints, preferredCurrency } from "../../../shared/format/money";
+import { useSession } from "../../../shared/session/session";
 
 /** The inputs, in percent. */
 type Inputs = Record<CurveParameter, number>;

@@ -2,10 +2,10 @@
 
 import type { CreditFileView } from "../../../api/generated";
 import { DetailPage, DetailTop, Facts, PageHead, Section } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
-import { useLocale } from "../../../shared/format";
-import type { DetailProps } from "../../../shared/SubjectLoader";
-import { TimelineSection } from "../../../shared/Timeline";
+import { Actions } from "../../../shared/actions/Actions";
+import { useLocale } from "../../../shared/format/format";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
+import { TimelineSection } from "../../../shared/subject/Timeline";
 import { LoanDetail } from "../lending/Loan";
 import { FinanceDetail } from "./Finance";
 import { GuaranteeDetail } from "./Guarantee";

@@ -4,11 +4,11 @@ import type { ContestableEntry } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { ButtonRow, Link, PlainList, SecondaryButton, Section, Soft } from "../../../components/Blocks";
 import { openPrefilled } from "../../../shared/form/open";
-import { joinParts, useLocale } from "../../../shared/format";
-import type { Body } from "../../../shared/payload";
-import { subjectUrl } from "../../../shared/route";
-import { StateChip } from "../../../shared/State";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
+import type { Body } from "../../../shared/records/payload";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { StateChip } from "../../../shared/subject/State";
 
 function ContestButtons({ line }: { line: ContestableEntry }) {
   const { t } = useLocale();

@@ -3,14 +3,14 @@
 
 import type { Detail, FinanceOfferView, FinanceView } from "../../../api/generated";
 import { Banner, DetailTop, Facts, PageHead, PlainList, Section, SoftParagraph } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
-import { Concerns } from "../../../shared/Concerns";
-import { idOf, nameOf, useLocale } from "../../../shared/format";
-import { kindOf } from "../../../shared/payload";
-import { SubjectLink, SubjectLinks } from "../../../shared/RecordBody";
-import { StateChip } from "../../../shared/State";
-import type { DetailProps } from "../../../shared/SubjectLoader";
-import { useSession } from "../../../shared/session";
+import { Actions } from "../../../shared/actions/Actions";
+import { idOf, nameOf, useLocale } from "../../../shared/format/format";
+import { Concerns } from "../../../shared/goods/Concerns";
+import { kindOf } from "../../../shared/records/payload";
+import { SubjectLink, SubjectLinks } from "../../../shared/records/RecordBody";
+import { useSession } from "../../../shared/session/session";
+import { StateChip } from "../../../shared/subject/State";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { Assessment } from "../lending/Assessment";
 import { invoiceAmountOf, useInvoiceShareFormatter } from "./amounts";
 import { InvoiceChecks } from "./InvoiceChecks";

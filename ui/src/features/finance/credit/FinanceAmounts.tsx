@@ -4,9 +4,9 @@ import { useSubject } from "../../../api/hooks";
 import { Facts } from "../../../components/Blocks";
 import { assembleBody } from "../../../shared/form/assemble";
 import type { FormContext, FormValues } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
-import { applyBasisPoints } from "../../../shared/money";
-import { viewOf } from "../../../shared/payload";
+import { useLocale } from "../../../shared/format/format";
+import { applyBasisPoints } from "../../../shared/format/money";
+import { viewOf } from "../../../shared/records/payload";
 import { Assessment } from "../lending/Assessment";
 import { invoiceAmountOf, OFFER_SHARES } from "./amounts";
 

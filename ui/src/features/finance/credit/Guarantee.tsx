@@ -3,13 +3,13 @@
 import type { GuaranteeSheet, GuaranteeView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { DetailTop, Facts, Hint, PageHead } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
-import { QueryStatus } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { applyBasisPoints } from "../../../shared/money";
-import { SubjectLink } from "../../../shared/RecordBody";
-import { StateChip } from "../../../shared/State";
-import type { DetailProps } from "../../../shared/SubjectLoader";
+import { Actions } from "../../../shared/actions/Actions";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { applyBasisPoints } from "../../../shared/format/money";
+import { SubjectLink } from "../../../shared/records/RecordBody";
+import { StateChip } from "../../../shared/subject/State";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { GuaranteeCalls } from "./GuaranteeCalls";
 
 function CapUsage({ view, sheet }: { view: GuaranteeView; sheet?: GuaranteeSheet }) {

@@ -4,12 +4,12 @@ import { Button } from "@mantine/core";
 import type { CalledClause, CallView, GuaranteeDebt, GuaranteeSheet, GuaranteeView } from "../../../api/generated";
 import { ButtonRow, Facts, Hint, Link, PlainList, Section, Warning } from "../../../components/Blocks";
 import { openPrefilled } from "../../../shared/form/open";
-import { nameOf, useLocale } from "../../../shared/format";
-import { applyBasisPoints } from "../../../shared/money";
-import type { SubjectNames } from "../../../shared/RecordBody";
-import { recordUrl } from "../../../shared/route";
-import { StateChip } from "../../../shared/State";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { nameOf, useLocale } from "../../../shared/format/format";
+import { applyBasisPoints } from "../../../shared/format/money";
+import { recordUrl } from "../../../shared/navigation/route";
+import type { SubjectNames } from "../../../shared/records/RecordBody";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { StateChip } from "../../../shared/subject/State";
 import { useContract } from "./amounts";
 import { GUARANTEE_PAYMENT_KIND } from "./forms";
 

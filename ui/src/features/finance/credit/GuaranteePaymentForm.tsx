@@ -2,15 +2,15 @@
 
 import type { Call, EventTime, GuaranteeDebt, GuaranteeStep, Money } from "../../../api/generated";
 import { useCall, useHasLoaded, useSubject } from "../../../api/hooks";
-import { LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
 import { useReplaced } from "../../../shared/correction/context";
+import { LoadingSkeleton, QueryError } from "../../../shared/errors/CallStatus";
 import { dateInputInDays, formatTimeInput } from "../../../shared/form/assemble";
 import type { StoredDraft } from "../../../shared/form/draft";
 import { NOTE_FIELD } from "../../../shared/form/notes";
 import type { Field, FormPageProps } from "../../../shared/form/spec";
-import { joinParts, nameOf, useLocale } from "../../../shared/format";
-import { toMoneyInput } from "../../../shared/money";
-import { type Body, bodyOf, viewOf } from "../../../shared/payload";
+import { joinParts, nameOf, useLocale } from "../../../shared/format/format";
+import { toMoneyInput } from "../../../shared/format/money";
+import { type Body, bodyOf, viewOf } from "../../../shared/records/payload";
 import { CallForm, prefillOf } from "../lending/CallForm";
 
 const FIELDS: Field[] = [{ path: "amount", type: "money" }, { path: "day", type: "day" }, NOTE_FIELD];

@@ -4,12 +4,12 @@ import { IconCircleCheck, IconCircleDashed, IconEyeOff } from "@tabler/icons-rea
 import type { InvoiceCheck, UnsharedSubject } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { Hint, PlainList, SecondaryButton, Section } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
-import { idOf, useLocale } from "../../../shared/format";
-import { GIVE_KIND } from "../../../shared/Grants";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { idOf, useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { GIVE_KIND } from "../../../shared/membership/Grants";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 
 function CheckLine({ check }: { check: InvoiceCheck }) {
   const { t, f } = useLocale();

@@ -5,10 +5,10 @@ import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import { useCall, useSubject, useSubjects } from "../../../api/hooks";
 import type { CustomFieldProps } from "../../../shared/form/spec";
-import { joinParts, useLocale } from "../../../shared/format";
-import type { ListRow } from "../../../shared/listColumns";
-import { SearchSelect } from "../../../shared/SearchSelect";
-import { useSession } from "../../../shared/session";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { SearchSelect } from "../../../shared/inputs/SearchSelect";
+import type { ListRow } from "../../../shared/list/listColumns";
+import { useSession } from "../../../shared/session/session";
 
 const MAX_CANDIDATES = 40;
 

@@ -3,13 +3,13 @@
 
 import { useTranslation } from "react-i18next";
 import { PageHead } from "../../../components/Blocks";
-import { CreateButton } from "../../../shared/CreateButton";
-import { type ColumnName, SubjectList } from "../../../shared/List";
-import { PageTabs } from "../../../shared/PageTabs";
-import { mainPages } from "../../../shared/roles";
-import { navigate } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { CreateButton } from "../../../shared/actions/CreateButton";
+import { type ColumnName, SubjectList } from "../../../shared/list/List";
+import { PageTabs } from "../../../shared/navigation/PageTabs";
+import { mainPages } from "../../../shared/navigation/roles";
+import { navigate } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { LendingBookPage } from "../lending/Book";
 import { DepositCalculator } from "./DepositCalculator";
 import { CreditDetail } from "./Detail";

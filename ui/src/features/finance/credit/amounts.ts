@@ -3,9 +3,9 @@
 import type { ContractView, Detail, Money } from "../../../api/generated";
 import { useSubject } from "../../../api/hooks";
 import type { Field } from "../../../shared/form/spec";
-import { useFormats } from "../../../shared/format";
-import { applyBasisPoints } from "../../../shared/money";
-import { kindOf, viewOf } from "../../../shared/payload";
+import { useFormats } from "../../../shared/format/format";
+import { applyBasisPoints } from "../../../shared/format/money";
+import { kindOf, viewOf } from "../../../shared/records/payload";
 
 /** The shares of the invoice that a lender offers. */
 export const OFFER_SHARES: Field[] = [

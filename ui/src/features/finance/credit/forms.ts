@@ -2,7 +2,6 @@
 
 import { type ComponentType, lazy } from "react";
 import type { FinanceRequested, JsonValue, Payload } from "../../../api/generated";
-import { lazyComponent } from "../../../shared/feature";
 import { assembleBody, dateInputInDays, generateNumber, nowInput } from "../../../shared/form/assemble";
 import { AT, NUMBER, UNTIL } from "../../../shared/form/commonFields";
 import { NOTE_FIELD } from "../../../shared/form/notes";
@@ -17,7 +16,8 @@ import {
   type FormContext,
   type FormValues,
 } from "../../../shared/form/spec";
-import { buildPayload, viewOf } from "../../../shared/payload";
+import { lazyComponent } from "../../../shared/navigation/feature";
+import { buildPayload, viewOf } from "../../../shared/records/payload";
 import { AnswerText, isThreshold, pointsOf, SealedProof } from "../credit-proof/proofTerms";
 import { OFFER_SHARES } from "./amounts";
 

@@ -2,8 +2,8 @@
 
 import { IconScale } from "@tabler/icons-react";
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
-import { routeUrl } from "../../../shared/route";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { routeUrl } from "../../../shared/navigation/route";
 import { loanForms, STEP_KIND } from "../lending/forms";
 import { forms, GUARANTEE_PAYMENT_KIND } from "./forms";
 

@@ -3,11 +3,11 @@
 import type { AssessedFirm, CreditScore, LendingExposure, Money, PaymentRecord } from "../../../api/generated";
 import { useCall, useLastError } from "../../../api/hooks";
 import { Facts, Hint, Link, Paragraph, Soft, StateRow, Subline, Warning } from "../../../components/Blocks";
-import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
-import { NoScore, ScorePoints, UnpaidDebts, UnratedReason, useShownReport } from "../../../shared/CreditScore";
+import { NoScore, ScorePoints, UnpaidDebts, UnratedReason, useShownReport } from "../../../shared/credit/CreditScore";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { formPageUrl } from "../../../shared/form/open";
-import { useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
+import { useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
 import { AlertChips, UnderCorrection } from "./Figures";
 import { LimitButton, UncoveredChip } from "./LimitDialog";
 

@@ -4,10 +4,10 @@ import { useState } from "react";
 import type { LendingAgeing, LendingExposure, LendingOffer, LendingPosition } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { EmptyState, Link, SecondaryButton, Section, Subline, Warning } from "../../../components/Blocks";
-import { QueryStatus } from "../../../shared/CallStatus";
-import { idOf, joinParts, useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
+import { idOf, joinParts, useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { AlertChips, DaysLate, Export, FigureTable, UnderCorrection } from "./Figures";
 import { LimitButton, LimitDialog, UncoveredChip } from "./LimitDialog";
 

@@ -6,16 +6,16 @@ import { call } from "../../../api/host";
 import { PageHead } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { useShortcuts } from "../../../components/shortcuts";
-import { ErrorBanner } from "../../../shared/CallStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../shared/form/assemble";
 import type { StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
 import { FormFooter } from "../../../shared/form/Footer";
 import type { Field, FormPageProps, FormValues } from "../../../shared/form/spec";
 import { useCallForm } from "../../../shared/form/useCallForm";
-import type { Body } from "../../../shared/payload";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { replaceRoute } from "../../../shared/route";
+import { replaceRoute } from "../../../shared/navigation/route";
+import type { Body } from "../../../shared/records/payload";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 
 /** The members that a form's URL prefills, public and private. */
 export function prefillOf({ prefill, privatePrefill }: FormPageProps): Body {

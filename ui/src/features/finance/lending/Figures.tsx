@@ -6,9 +6,9 @@ import type { LendingAlert, LoanSchedule } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { ButtonRow, SecondaryButton, Subline, Warning } from "../../../components/Blocks";
 import { Chip } from "../../../components/Chip";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { saveFile } from "../../../shared/saving";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
+import { useLocale } from "../../../shared/format/format";
 
 interface FigureTableProps {
   /** The headers; those after the first `texts` are of figures. */

@@ -7,13 +7,13 @@ import type { LendingExposure, Money, PartyRef, UserError } from "../../../api/g
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Hint, SubmitForm, UnfoldButton } from "../../../components/Blocks";
 import { Chip } from "../../../components/Chip";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../shared/form/assemble";
 import { Fields } from "../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../shared/form/spec";
-import { idOf, useLocale } from "../../../shared/format";
-import { type MoneyInput, toMoneyInput } from "../../../shared/money";
+import { idOf, useLocale } from "../../../shared/format/format";
+import { type MoneyInput, toMoneyInput } from "../../../shared/format/money";
+import { Dialog } from "../../../shared/inputs/controls";
 
 const FIRM: Field = { path: "firm", type: "who", label: "lending.columns.firm", wide: true };
 const AMOUNT: Field = { path: "amount", type: "money", label: "lending.columns.limit", wide: true };

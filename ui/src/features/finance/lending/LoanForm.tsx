@@ -9,9 +9,9 @@ import { parseDate } from "../../../shared/form/dates";
 import { toFormValues } from "../../../shared/form/fill";
 import { NOTE_FIELD } from "../../../shared/form/notes";
 import type { Field, FormPageProps, FormValues } from "../../../shared/form/spec";
-import { idOf, useLocale } from "../../../shared/format";
-import type { Body } from "../../../shared/payload";
-import { useSession } from "../../../shared/session";
+import { idOf, useLocale } from "../../../shared/format/format";
+import type { Body } from "../../../shared/records/payload";
+import { useSession } from "../../../shared/session/session";
 import { CallForm, prefillOf } from "./CallForm";
 import { ScheduleTable } from "./Figures";
 

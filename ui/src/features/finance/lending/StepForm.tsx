@@ -2,15 +2,15 @@
 
 import type { Call, EventTime, Money } from "../../../api/generated";
 import { useCall, useHasLoaded, useSubject } from "../../../api/hooks";
-import { LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
 import { useReplaced } from "../../../shared/correction/context";
+import { LoadingSkeleton, QueryError } from "../../../shared/errors/CallStatus";
 import { dateInputInDays, formatTimeInput } from "../../../shared/form/assemble";
 import type { StoredDraft } from "../../../shared/form/draft";
 import { NOTE_FIELD } from "../../../shared/form/notes";
 import type { Field, FormPageProps } from "../../../shared/form/spec";
-import { joinParts, useLocale } from "../../../shared/format";
-import { parseMinorUnits, toMoneyInput } from "../../../shared/money";
-import { type Body, bodyOf } from "../../../shared/payload";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { parseMinorUnits, toMoneyInput } from "../../../shared/format/money";
+import { type Body, bodyOf } from "../../../shared/records/payload";
 import { CallForm, prefillOf } from "./CallForm";
 import { ledgerStep, type PageStep, proposedAmount } from "./steps";
 

@@ -1,7 +1,7 @@
 // A loan's terms and instalments in a line each. No validator has checked the terms, so their shape is checked here.
 
 import type { LoanInstalment, LoanTerms } from "../../../api/generated";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 
 export function TermsText({ value }: { value: unknown }) {
   const { t, f } = useLocale();

@@ -2,9 +2,9 @@
 
 import { type ComponentType, createElement } from "react";
 import type { JsonValue } from "../../../api/generated";
-import { lazyComponent } from "../../../shared/feature";
 import { NUMBER, UNTIL } from "../../../shared/form/commonFields";
 import { asStandalone, customField, type Field, type Form } from "../../../shared/form/spec";
+import { lazyComponent } from "../../../shared/navigation/feature";
 import { InstalmentsText, TermsText } from "./Terms";
 
 export const LOAN_KIND = "credit.loan-proposed";

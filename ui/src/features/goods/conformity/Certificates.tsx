@@ -4,12 +4,12 @@ import { type ReactNode, useState } from "react";
 import type { AttachedFile, GoodsCertificate, GoodsConformity, GoodsRequirement } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Hint, QuietButton, SecondaryButton, Section } from "../../../components/Blocks";
-import { BadgeLine } from "../../../shared/Badges";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { ConformityChip, needsAttention, useConformityText } from "../../../shared/Conformity";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { FilePicker } from "../../../shared/form/Attachments";
-import { joinParts, useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { BadgeLine } from "../../../shared/goods/Badges";
+import { ConformityChip, needsAttention, useConformityText } from "../../../shared/goods/Conformity";
+import { useSession } from "../../../shared/session/session";
 import { type Entry, EntryDialog, labelled, type Reader } from "./EntryDialog";
 import "./conformity.css";
 

@@ -4,9 +4,9 @@ import { FileButton } from "@mantine/core";
 import { useState } from "react";
 import type { SupplierClaimInput, SupplierClaimKind, SupplierClaimSet } from "../../../api/generated";
 import { SecondaryButton, Soft } from "../../../components/Blocks";
-import { currentYear } from "../../../shared/clock";
 import type { Field, FormValues } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
+import { currentYear } from "../../../shared/time/clock";
 import { EntryDialog, labelled, type Reader } from "./EntryDialog";
 
 const PREFIX = "supplier-claims";

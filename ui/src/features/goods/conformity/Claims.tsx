@@ -5,11 +5,11 @@ import { useState } from "react";
 import type * as G from "../../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, Link, QuietButton, SecondaryButton, Section, Subline } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { idOf, joinParts, nameOf, useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
-import { saveFile } from "../../../shared/saving";
-import { useSession } from "../../../shared/session";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
+import { idOf, joinParts, nameOf, useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
 import { useMayChange } from "./Certificates";
 import { ClaimDialog } from "./ClaimDialog";
 

@@ -1,11 +1,11 @@
 // The inspections of a product, lot or item, newest first.
 
 import { PlainList, Section } from "../../../components/Blocks";
-import { BadgeLine, useBadges } from "../../../shared/Badges";
-import { ErrorBanner } from "../../../shared/CallStatus";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
-import { useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { BadgeLine, useBadges } from "../../../shared/goods/Badges";
+import { useSession } from "../../../shared/session/session";
 
 export function InspectionsSection({ subject }: { subject: string }) {
   const { t } = useLocale();

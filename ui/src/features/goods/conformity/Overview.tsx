@@ -7,12 +7,12 @@ import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import * as B from "../../../components/Blocks";
 import { FilterChip } from "../../../components/Chip";
 import { base64Of } from "../../../components/FileDrop";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { ConformityChip, isExpiring, useConformityText } from "../../../shared/Conformity";
-import { joinParts, useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
-import { saveFile } from "../../../shared/saving";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { ConformityChip, isExpiring, useConformityText } from "../../../shared/goods/Conformity";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { CertificateDialog } from "./Certificates";
 
 const PAGE_ROWS = 100;

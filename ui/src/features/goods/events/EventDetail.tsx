@@ -16,12 +16,12 @@ import {
   SoftParagraph,
   UnfoldButton,
 } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
-import { EpcisIdentifier, useVocabularyTerm } from "../../../shared/Epcis";
-import { formatDecimal, useLocale } from "../../../shared/format";
-import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
-import type { DetailProps } from "../../../shared/SubjectLoader";
-import { Timeline } from "../../../shared/Timeline";
+import { Actions } from "../../../shared/actions/Actions";
+import { formatDecimal, useLocale } from "../../../shared/format/format";
+import { EpcisIdentifier, useVocabularyTerm } from "../../../shared/goods/Epcis";
+import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
+import { Timeline } from "../../../shared/subject/Timeline";
 
 /** Formats a decimal amount exactly in the user's locale. */
 function useFormatAmount() {

@@ -14,11 +14,11 @@ import {
   Subline,
   UnfoldButton,
 } from "../../../components/Blocks";
-import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
-import { EpcContents, EpcisIdentifier, useIdentifierText, useVocabularyTerm } from "../../../shared/Epcis";
-import { useLocale } from "../../../shared/format";
-import { Pager } from "../../../shared/Pager";
-import { subjectUrl } from "../../../shared/route";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { EpcContents, EpcisIdentifier, useIdentifierText, useVocabularyTerm } from "../../../shared/goods/Epcis";
+import { Pager } from "../../../shared/list/Pager";
+import { subjectUrl } from "../../../shared/navigation/route";
 
 const FIRST_EVENTS = 5;
 const PAGE_EVENTS = 200;

@@ -5,8 +5,8 @@ import type { LabelFormat, LabelSymbol } from "../../../api/generated";
 import { ButtonRow, Hint, SecondaryButton } from "../../../components/Blocks";
 import { base64Of } from "../../../components/FileDrop";
 import { Select } from "../../../components/Select";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
 import type { LabelForm, Mode } from "./useLabelForm";
 
 const SHEETS = { 8: "105 × 74", 21: "63.5 × 38.1", 24: "70 × 37", 40: "52.5 × 29.7", 65: "38.1 × 21.2" };

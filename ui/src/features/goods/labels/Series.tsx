@@ -4,8 +4,8 @@ import { useState } from "react";
 import { useCall } from "../../../api/hooks";
 import { PlainList, SecondaryButton, Section, Soft } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
-import { useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
+import { useLocale } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
 import { LabelsDialog } from "./Dialog";
 
 export function SeriesSection({ subject, owner }: { subject: string; owner: string }) {

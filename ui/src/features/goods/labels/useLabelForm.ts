@@ -4,7 +4,7 @@ import { useDebouncedValue, useLocalStorage } from "@mantine/hooks";
 import { useMemo, useState } from "react";
 import type { LabelFormat, LabelRequest, LabelSymbol, SerialSource, SerialsPage } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { saveFiles } from "../../../shared/saving";
+import { saveFiles } from "../../../shared/files/saving";
 
 /** Which serial numbers the labels get; the first three are issued first. */
 export type Mode = "range" | "random" | "list" | "existing" | "none";

@@ -12,11 +12,11 @@ import {
 } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Fieldset, Hint, QuietButton, SubmitForm } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
 import { FLAT } from "../../../shared/form/merge";
-import { useLocale } from "../../../shared/format";
-import { PictureField } from "../../../shared/PictureField";
+import { useLocale } from "../../../shared/format/format";
+import { PictureField } from "../../../shared/inputs/PictureField";
 import "./passport.css";
 
 type TextLanguage = keyof PassportText;

@@ -4,7 +4,7 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
 import type { PassportStatus, Payload } from "../../../api/generated";
-import { kindKeys } from "../../../shared/payload";
+import { kindKeys } from "../../../shared/records/payload";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../test/render";
 

@@ -15,12 +15,12 @@ import {
   Subline,
   SubmitForm,
 } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
-import { joinParts, useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
-import { hasWarnings, SerialWarnings } from "../../../shared/SerialWarnings";
-import { useSession } from "../../../shared/session";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { hasWarnings, SerialWarnings } from "../../../shared/goods/SerialWarnings";
+import { Dialog } from "../../../shared/inputs/controls";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { useSession } from "../../../shared/session/session";
 
 /** Alarms shown one by one; the others can be dismissed together. */
 const MAX_SUSPECTS = 3;

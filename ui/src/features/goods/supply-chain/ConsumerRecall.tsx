@@ -5,8 +5,8 @@ import type { Detail } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { openPrefilled } from "../../../shared/form/open";
-import { useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
+import { useLocale } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
 
 const KIND = "supply-chain.recalled";
 

@@ -1,15 +1,15 @@
 // The detail view of another firm's lot or item, of which only its disclosure may be read.
 
 import { DetailPage, DetailTop, Hint, PageHead } from "../../../components/Blocks";
-import { Concerns } from "../../../shared/Concerns";
-import { isLedgerRecall } from "../../../shared/concernWarnings";
-import { DisclosedFacts, Notices } from "../../../shared/DisclosedGoods";
-import { ExpiryDate } from "../../../shared/ExpiryDate";
-import { useLocale } from "../../../shared/format";
-import { RecallBanners, RecallUnknown } from "../../../shared/Recalls";
-import { SubjectLink } from "../../../shared/RecordBody";
-import { RowStates } from "../../../shared/State";
-import type { DetailProps } from "../../../shared/SubjectLoader";
+import { useLocale } from "../../../shared/format/format";
+import { Concerns } from "../../../shared/goods/Concerns";
+import { isLedgerRecall } from "../../../shared/goods/concernWarnings";
+import { DisclosedFacts, Notices } from "../../../shared/goods/DisclosedGoods";
+import { ExpiryDate } from "../../../shared/goods/ExpiryDate";
+import { RecallBanners, RecallUnknown } from "../../../shared/goods/Recalls";
+import { SubjectLink } from "../../../shared/records/RecordBody";
+import { RowStates } from "../../../shared/subject/State";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { ConformitySections } from "../conformity/Sections";
 import { SightingsSection } from "../sightings/Sightings";
 import { TraceView } from "../trace/Trace";

@@ -3,9 +3,9 @@
 import type { Detail, Quantity } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { type KeyFigure, KeyFigures } from "../../../components/Blocks";
-import { ExpiryDate } from "../../../shared/ExpiryDate";
-import { useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
+import { useLocale } from "../../../shared/format/format";
+import { ExpiryDate } from "../../../shared/goods/ExpiryDate";
+import { useSession } from "../../../shared/session/session";
 
 export function GoodsFigures({ detail: { view, row, expires } }: { detail: Detail }) {
   const { t, f } = useLocale();

@@ -4,10 +4,10 @@ import type { ReactNode } from "react";
 import type { Detail } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
-import { Actions, PROOF_OF_ORIGIN } from "../../../shared/Actions";
-import { useLocale } from "../../../shared/format";
-import { routeUrl } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
+import { Actions, PROOF_OF_ORIGIN } from "../../../shared/actions/Actions";
+import { useLocale } from "../../../shared/format/format";
+import { routeUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
 
 const MAKE_LOT = "supply-chain.lot-made";
 const MAKE_ITEM = "supply-chain.serial-made";

@@ -3,8 +3,8 @@
 import type { Detail, LotDetails, LotView } from "../../../api/generated";
 import { useSubject } from "../../../api/hooks";
 import { ButtonRow } from "../../../components/Blocks";
-import { QueryStatus } from "../../../shared/CallStatus";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../shared/form/assemble";
 import { AT, NUMBER, PRODUCT_WITH_UNIT, QUANTITY } from "../../../shared/form/commonFields";
 import { resumeDraft, type StoredDraft } from "../../../shared/form/draft";
@@ -13,9 +13,9 @@ import { DeclaredFormPage } from "../../../shared/form/FormPage";
 import { toFormValues } from "../../../shared/form/fill";
 import type { Field, FormPageProps, FormValues } from "../../../shared/form/spec";
 import { useCallForm } from "../../../shared/form/useCallForm";
-import { useLocale } from "../../../shared/format";
-import type { Body } from "../../../shared/payload";
-import { sortedJson } from "../../../shared/versions";
+import { useLocale } from "../../../shared/format/format";
+import type { Body } from "../../../shared/records/payload";
+import { sortedJson } from "../../../shared/records/versions";
 import { ReviewedForm } from "./ReviewedForm";
 
 const MAKER: Field = { path: "maker", type: "who", optional: true };

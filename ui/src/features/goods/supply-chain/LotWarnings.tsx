@@ -4,7 +4,7 @@ import type { Place } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Warning } from "../../../components/Blocks";
 import type { FormContext, FormValues } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 function AwaitedStock({ values }: { values: FormValues }) {
   const { t, f } = useLocale();

@@ -5,7 +5,7 @@ import type { Detail } from "../../../api/generated";
 import { call } from "../../../api/host";
 import { parseAmount } from "../../../shared/form/numbers";
 import type { FormValues } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 interface MassLine {
   lot?: string;

@@ -3,8 +3,8 @@
 import type { LotView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Hint, Link } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
+import { useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
 import { stockName } from "./Stock";
 
 export function OtherDeliveries({ lot }: { lot: LotView }) {

@@ -4,9 +4,9 @@ import { Group, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
 
 export function OurArticle({ product }: { product: string }) {
   const { t } = useLocale();

@@ -5,7 +5,7 @@ import { useSessionStorage } from "@mantine/hooks";
 import { useTranslation } from "react-i18next";
 import type { Table } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { useSession } from "../../../shared/session";
+import { useSession } from "../../../shared/session/session";
 
 const COUNT = { call: "list", text: "", chip: "all", sort: "at", descending: true, offset: 0, limit: 1 } as const;
 

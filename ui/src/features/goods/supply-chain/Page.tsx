@@ -3,12 +3,12 @@
 import { useTranslation } from "react-i18next";
 import type { Table } from "../../../api/generated";
 import { PageFrame, PageHead } from "../../../components/Blocks";
-import { CreateButton, CreateFirstButton, CreateMenu } from "../../../shared/CreateButton";
-import { ImportButton } from "../../../shared/ImportButton";
-import { type ColumnName, SubjectList } from "../../../shared/List";
-import { PageTabs } from "../../../shared/PageTabs";
-import { navigate } from "../../../shared/route";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { CreateButton, CreateFirstButton, CreateMenu } from "../../../shared/actions/CreateButton";
+import { ImportButton } from "../../../shared/files/ImportButton";
+import { type ColumnName, SubjectList } from "../../../shared/list/List";
+import { PageTabs } from "../../../shared/navigation/PageTabs";
+import { navigate } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { ConformityOverview } from "../conformity/Overview";
 import { Tickets } from "../conformity/Tickets";
 import { GoodsDetail } from "./Detail";

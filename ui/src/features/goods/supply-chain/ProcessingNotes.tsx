@@ -3,7 +3,7 @@
 import { Hint } from "../../../components/Blocks";
 import { useReplaced } from "../../../shared/correction/context";
 import type { FormValues } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { MassBalance } from "./MassBalance";
 
 export function ProcessingNotes({ values }: { values: FormValues }) {

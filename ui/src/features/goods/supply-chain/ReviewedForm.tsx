@@ -6,13 +6,13 @@ import { call } from "../../../api/host";
 import { PageHead } from "../../../components/Blocks";
 import { useStepFocus } from "../../../components/focus";
 import { useShortcuts } from "../../../components/shortcuts";
-import { ErrorBanner } from "../../../shared/CallStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { FormFooter } from "../../../shared/form/Footer";
 import { useRowLabel } from "../../../shared/form/pickers";
 import type { FormPageProps } from "../../../shared/form/spec";
 import type { useCallForm } from "../../../shared/form/useCallForm";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { replaceRoute } from "../../../shared/route";
+import { replaceRoute } from "../../../shared/navigation/route";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 
 interface ReviewedFormProps {
   page: FormPageProps;

@@ -3,7 +3,7 @@
 import { TextInput } from "@mantine/core";
 import { errorMessage } from "../../../api/errors";
 import { parseDate } from "../../../shared/form/dates";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 export const isMistypedDay = (text: string) => text.trim() !== "" && !parseDate(text);
 

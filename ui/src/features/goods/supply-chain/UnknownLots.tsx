@@ -2,9 +2,9 @@
 
 import { useCall } from "../../../api/hooks";
 import { Link, Warning } from "../../../components/Blocks";
-import { QueryError } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { routeUrl } from "../../../shared/route";
+import { QueryError } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { routeUrl } from "../../../shared/navigation/route";
 
 export function UnknownLots({ product, day }: { product: string; day?: string }) {
   const { t, f } = useLocale();

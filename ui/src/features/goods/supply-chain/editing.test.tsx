@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it, onTestFinished } from "vitest";
 import type { Call, Detail, Payload, TimelineEntry } from "../../../api/generated";
 import { i18next, loadLanguage } from "../../../app/i18n";
-import { diffVersions, previousVersions, titleKey } from "../../../shared/versions";
+import { diffVersions, previousVersions, titleKey } from "../../../shared/records/versions";
 import { ENTRY, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 

@@ -3,7 +3,7 @@
 import type { Call, Processed } from "../../../api/generated";
 import { parseDate } from "../../../shared/form/dates";
 import type { Field, FormValues } from "../../../shared/form/spec";
-import type { Body } from "../../../shared/payload";
+import type { Body } from "../../../shared/records/payload";
 
 export const EXPIRES_FIELD: Field = { path: "expires", type: "day", optional: true };
 

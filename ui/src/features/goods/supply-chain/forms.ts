@@ -1,13 +1,13 @@
 // Form definitions for products, lots and items. The fields mirror the record bodies of the supply chain system.
 
 import type { Detail } from "../../../api/generated";
-import { lazyComponent } from "../../../shared/feature";
 import { amendmentForm } from "../../../shared/form/amendment";
 import { assembleBody, formatTimeInput, nowInput } from "../../../shared/form/assemble";
 import { AT, NUMBER, PRODUCT_WITH_UNIT, QUANTITY } from "../../../shared/form/commonFields";
 import { decimalToInput } from "../../../shared/form/numbers";
 import { asStandalone, type Field, type Form, type FormContext } from "../../../shared/form/spec";
-import { kindOf, viewOf } from "../../../shared/payload";
+import { lazyComponent } from "../../../shared/navigation/feature";
+import { kindOf, viewOf } from "../../../shared/records/payload";
 import { EXPIRES_FIELD, processingReviewCall } from "./expiry";
 import { LotWarnings } from "./LotWarnings";
 import { DIFFERENCE_FIELD, lotReviewCall, MATERIALS_FIELD, withBlankRow } from "./materials";

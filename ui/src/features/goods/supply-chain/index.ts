@@ -3,8 +3,8 @@
 import { IconBox } from "@tabler/icons-react";
 import { createElement } from "react";
 import type { TimelineEntry } from "../../../api/generated";
-import { type Feature, lazyComponent } from "../../../shared/feature";
-import type { RouteTarget } from "../../../shared/route";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import type { RouteTarget } from "../../../shared/navigation/route";
 import { forms } from "./forms";
 
 const GoodsPage = lazyComponent(async () => (await import("./Page")).GoodsPage);

@@ -3,7 +3,7 @@
 import type { Call, LotMade, LotMaterial } from "../../../api/generated";
 import { assembleBody } from "../../../shared/form/assemble";
 import type { Field, FormValues } from "../../../shared/form/spec";
-import type { Body } from "../../../shared/payload";
+import type { Body } from "../../../shared/records/payload";
 import { typedExpiry } from "./expiry";
 
 /** The core says which fields a row lacks, since that depends on whether its lot exists. */

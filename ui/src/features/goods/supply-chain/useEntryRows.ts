@@ -2,7 +2,7 @@
 
 import type { AdjustmentReason, Quantity } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { STOCK_PAGE_SIZE, stockName } from "./Stock";
 
 export interface EntryRow {

@@ -6,9 +6,9 @@ import type { Detail, Trace, TraceNode } from "../../../api/generated";
 import { call } from "../../../api/host";
 import { Note, SoftParagraph } from "../../../components/Blocks";
 import { WorldMap } from "../../../components/WorldMap";
-import { LoadingSkeleton } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { useLocate } from "../../../shared/LocalTime";
+import { LoadingSkeleton } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { useLocate } from "../../../shared/time/LocalTime";
 import { useTraceFacts } from "./traceFacts";
 import { placesOf, traceGeometry } from "./traceGeometry";
 

@@ -2,7 +2,7 @@
 
 import { useCallback } from "react";
 import type { TraceNode } from "../../../api/generated";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 interface TraceFacts {
   /** The maker of goods, or to whom a shipment goes. */

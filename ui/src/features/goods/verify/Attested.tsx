@@ -2,9 +2,9 @@
 
 import type { AttestedSummary } from "../../../api/generated";
 import { Hint, Section, Warning } from "../../../components/Blocks";
-import { DisclosedFacts, Notices } from "../../../shared/DisclosedGoods";
-import { useLocale } from "../../../shared/format";
-import { StateChip } from "../../../shared/State";
+import { useLocale } from "../../../shared/format/format";
+import { DisclosedFacts, Notices } from "../../../shared/goods/DisclosedGoods";
+import { StateChip } from "../../../shared/subject/State";
 
 export function AttestedGoodsSummary({ summary }: { summary: AttestedSummary }) {
   const { t, f } = useLocale();

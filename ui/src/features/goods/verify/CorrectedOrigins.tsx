@@ -2,7 +2,7 @@
 
 import type { ShownCorrection } from "../../../api/generated";
 import { Paragraph } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { numberOf } from "../../../verify/page/evidence-index";
 
 export function CorrectedOrigins({ corrections }: { corrections: ShownCorrection[] }) {

@@ -3,9 +3,9 @@
 import { useEffect, useState } from "react";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { Banner, Paragraph, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
-import { ProofOutcome } from "../../../shared/CreditProof";
-import { useLocale } from "../../../shared/format";
+import { ProofOutcome } from "../../../shared/credit/CreditProof";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
 
 /** `file` is base64. */
 export function CreditProofFile({ file }: { file: string }) {

@@ -5,11 +5,11 @@ import { useEffect } from "react";
 import { errorMessage } from "../../../api/errors";
 import { useCallMutation } from "../../../api/hooks";
 import { Banner, Paragraph, PlainList } from "../../../components/Blocks";
-import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { clearImport, useImportState } from "../../../shared/importStore";
-import { useFirm } from "../../../shared/partySearch";
-import { navigate } from "../../../shared/route";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
+import { clearImport, useImportState } from "../../../shared/files/importStore";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { useFirm } from "../../../shared/membership/partySearch";
+import { navigate } from "../../../shared/navigation/route";
 
 /** `content` is evidence that has passed every check, in base64. */
 export function PartnerFileVerdict({ name, content }: { name: string; content: string }) {

@@ -2,9 +2,9 @@
 
 import { IconShieldCheck } from "@tabler/icons-react";
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
-import { heldFile } from "../../../shared/heldFile";
-import { routeUrl } from "../../../shared/route";
+import { heldFile } from "../../../shared/files/heldFile";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { routeUrl } from "../../../shared/navigation/route";
 
 export const VerifyPage = lazyComponent(async () => (await import("./Page")).VerifyPage);
 

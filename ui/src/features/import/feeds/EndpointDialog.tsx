@@ -6,9 +6,9 @@ import { errorMessage } from "../../../api/errors";
 import type { FeedEndpoint, FeedKey, FeedSetting } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, QuietButton, SubmitForm } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
-import { useLocale } from "../../../shared/format";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
 import { NEW_SETTING, OAUTH_SECRETS, secretNames, settingOf, type Values, valuesOf } from "./values";
 
 const KEYS: FeedKey[] = ["any", "container", "bill-of-lading", "booking"];

@@ -19,10 +19,10 @@ import {
   SubmitForm,
   Warning,
 } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { ResetDamaged } from "../../../shared/ResetDamaged";
-import { routeUrl } from "../../../shared/route";
+import { ResetDamaged } from "../../../shared/backup/ResetDamaged";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { routeUrl } from "../../../shared/navigation/route";
 import { EndpointDialog } from "./EndpointDialog";
 
 const REFRESH_MS = 5000;

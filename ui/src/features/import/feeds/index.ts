@@ -1,7 +1,7 @@
 // Declares the feature for status feeds: the watched folder and carriers' endpoints.
 
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
 
 const FeedsPage = lazyComponent(async () => (await import("./Page")).FeedsPage);
 

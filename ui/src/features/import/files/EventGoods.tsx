@@ -4,8 +4,8 @@ import { Checkbox, TextInput } from "@mantine/core";
 import type { EventGoodsLine, EventGoodsReport, ImportOptions, ImportReport } from "../../../api/generated";
 import { Soft } from "../../../components/Blocks";
 import { countryChoices } from "../../../shared/form/countries";
-import { useLocale } from "../../../shared/format";
-import { SearchSelect } from "../../../shared/SearchSelect";
+import { useLocale } from "../../../shared/format/format";
+import { SearchSelect } from "../../../shared/inputs/SearchSelect";
 import { ValuesGrid } from "./Values";
 
 const COUNTS = ["products", "lots", "serials", "changed", "matched", "skipped", "containers"] as const;

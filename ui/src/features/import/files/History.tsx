@@ -3,10 +3,10 @@
 import { useState } from "react";
 import { useCall } from "../../../api/hooks";
 import { Link, PlainList, Section, Soft } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { Pager } from "../../../shared/Pager";
-import { routeUrl } from "../../../shared/route";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { Pager } from "../../../shared/list/Pager";
+import { routeUrl } from "../../../shared/navigation/route";
 
 const PAGE_ROWS = 10;
 

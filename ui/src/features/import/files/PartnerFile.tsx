@@ -7,14 +7,14 @@ import type { PartnerFileChoices, PartnerFileEntry, PartnerFileReport } from "..
 import { useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, Hint, Link, PlainList, Section, Subline, Warning } from "../../../components/Blocks";
 import { InvoiceDifferences } from "../../../shared/billing/InvoiceMatch";
-import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
-import { useImportState } from "../../../shared/importStore";
-import { routeUrl, subjectUrl } from "../../../shared/route";
-import { revealUnpicked } from "../../../shared/SearchSelect";
-import { PartnerSelect } from "../../../shared/SendToPartner";
-import { ShipmentMatchSelect } from "../../../shared/ShipmentMatchSelect";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
+import { useImportState } from "../../../shared/files/importStore";
+import { PartnerSelect } from "../../../shared/files/SendToPartner";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { revealUnpicked } from "../../../shared/inputs/SearchSelect";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
+import { ShipmentMatchSelect } from "../../../shared/shipping/ShipmentMatchSelect";
 
 const urlOf = ({ kind, id }: PartnerFileEntry) =>
   kind === "recall" || kind === "answer" ? routeUrl(["recall", id]) : subjectUrl(id);

@@ -2,7 +2,7 @@
 
 import type { CorrectedCell, ImportOptions, ImportPreview, RowProblem, UnlistedRows } from "../../../api/generated";
 import { Banner } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { CommonValues } from "./CommonValues";
 import { EventGoods, hasGoodsToSign } from "./EventGoods";
 import { affectedRows, countCorrectedRows, countUnlisted, ImportProblems } from "./Problems";

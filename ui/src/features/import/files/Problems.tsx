@@ -5,7 +5,7 @@ import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { CorrectedCell, ImportPreview, RowProblem, UnlistedRows } from "../../../api/generated";
 import { Mono, SecondaryButton, Section, SoftParagraph } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 const MAX_LINES = 200;
 /** Codes whose message needs more than the code and the value, so the core supplies it. */

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { ImportOptions, ImportPreview, ImportQuestion, ImportValue, ValueQuestion } from "../../../api/generated";
 import { SecondaryButton, Section, SoftParagraph } from "../../../components/Blocks";
-import { Pager } from "../../../shared/Pager";
+import { Pager } from "../../../shared/list/Pager";
 import { useFormatValue } from "./useFormatValue";
 import { ValueQuestionField } from "./ValueQuestion";
 

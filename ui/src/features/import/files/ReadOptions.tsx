@@ -5,7 +5,7 @@ import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
 import type { ImportOptions, ImportReport } from "../../../api/generated";
 import { Banner, ButtonRow } from "../../../components/Blocks";
-import type { ImportState } from "../../../shared/importStore";
+import type { ImportState } from "../../../shared/files/importStore";
 
 /** Encodings by their Encoding Standard name, with the i18n key of their description. */
 const ENCODINGS: Record<string, string> = {

@@ -3,7 +3,7 @@
 import { useState } from "react";
 import type { ImportOptions, ImportPreview, Reading } from "../../../api/generated";
 import { SoftParagraph, UnfoldButton, Warning } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { ReadingGrid } from "../readings/ReadingGrid";
 import { ImportQuestions } from "./Questions";
 

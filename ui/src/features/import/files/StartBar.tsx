@@ -4,8 +4,8 @@ import { Button } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { ImportPreview, ReadingTotal } from "../../../api/generated";
 import { ButtonRow, Soft } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
-import { minorDigits } from "../../../shared/money";
+import { useLocale } from "../../../shared/format/format";
+import { minorDigits } from "../../../shared/format/money";
 import { useFormatValue } from "./useFormatValue";
 
 /** The totals whose unit is a currency. */

@@ -5,10 +5,10 @@ import type { ReactNode } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { ShipmentStatus, StatusLine } from "../../../api/generated";
 import { Link, Section, SoftParagraph, Subline, TableHead } from "../../../components/Blocks";
-import { joinParts, useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
-import { useStatusText } from "../../../shared/statusText";
-import { useSlipText } from "../../../shared/WorkingStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { useStatusText } from "../../../shared/shipping/statusText";
+import { useSlipText } from "../../../shared/shipping/WorkingStatus";
 
 /** Shipments named in one row. */
 const MAX_NAMED = 4;

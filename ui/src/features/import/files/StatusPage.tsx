@@ -6,12 +6,12 @@ import type { StatusLine, StatusResolution } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { EmptyState, PageHead, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { SubjectField } from "../../../shared/form/pickers";
-import { useLocale } from "../../../shared/format";
-import { Pager } from "../../../shared/Pager";
-import { routeUrl } from "../../../shared/route";
-import { LockedForm, WhenUnlocked } from "../../../shared/Unlock";
+import { useLocale } from "../../../shared/format/format";
+import { Pager } from "../../../shared/list/Pager";
+import { routeUrl } from "../../../shared/navigation/route";
+import { LockedForm, WhenUnlocked } from "../../../shared/session/Unlock";
 import { StatusLines } from "./StatusLines";
 
 /** Set by the core. */

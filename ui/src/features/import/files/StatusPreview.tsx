@@ -3,7 +3,7 @@
 import type { ComponentProps } from "react";
 import type { StatusReport } from "../../../api/generated";
 import { Soft } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import type { Preview } from "./Preview";
 import { ImportProblems } from "./Problems";
 import { ImportReading } from "./Reading";

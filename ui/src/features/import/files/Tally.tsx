@@ -2,7 +2,7 @@
 
 import type { ImportReport } from "../../../api/generated";
 import { SoftParagraph } from "../../../components/Blocks";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 
 export function RowTally({ report }: { report: ImportReport }) {
   const { t, f } = useLocale();

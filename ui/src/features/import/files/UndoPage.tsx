@@ -15,12 +15,12 @@ import {
   Subline,
   Warning,
 } from "../../../components/Blocks";
-import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
-import { displayNumber, joinParts, useLocale } from "../../../shared/format";
-import { ImportButton } from "../../../shared/ImportButton";
-import { clearImport } from "../../../shared/importStore";
-import { recordUrl, subjectUrl } from "../../../shared/route";
-import { LockedForm, WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/errors/CallStatus";
+import { ImportButton } from "../../../shared/files/ImportButton";
+import { clearImport } from "../../../shared/files/importStore";
+import { displayNumber, joinParts, useLocale } from "../../../shared/format/format";
+import { recordUrl, subjectUrl } from "../../../shared/navigation/route";
+import { LockedForm, WhenUnlocked } from "../../../shared/session/Unlock";
 
 function Counts({ report, group }: { report: UndoReport; group: "removed" | "restored" }) {
   const { t, f } = useLocale();

@@ -4,7 +4,7 @@ import { Group, Radio, TextInput } from "@mantine/core";
 import type { ValueQuestion } from "../../../api/generated";
 import { QuietButton, Warning } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 
 /** More choices than these go into a list. */
 const MAX_RADIOS = 6;

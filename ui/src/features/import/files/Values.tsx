@@ -4,7 +4,7 @@ import { Radio } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { ImportChange, ImportOptions, ImportPreview, ImportRow, ImportValues } from "../../../api/generated";
 import { Paragraph, SecondaryButton, Section, SoftParagraph, TableHead } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { useFormatValue } from "./useFormatValue";
 
 const EMPTY_CELL = "—";

@@ -1,8 +1,8 @@
 // Declares the feature for the import of spreadsheets and EPCIS files.
 
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
-import { routeUrl } from "../../../shared/route";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { routeUrl } from "../../../shared/navigation/route";
 
 const ImportPage = lazyComponent(async () => (await import("./Page")).ImportPage);
 const ReadingsPage = lazyComponent(async () => (await import("../readings/Page")).ReadingsPage);

@@ -1,7 +1,7 @@
 // Hook that formats a value of the import preview in the user's locale.
 
 import type { ImportValue } from "../../../api/generated";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 export function useFormatValue(): (value: ImportValue | null | undefined) => string {
   const { t, f } = useLocale();

@@ -6,8 +6,8 @@ import { asUserError } from "../../../api/errors";
 import type { CorrectedCell, ImportOptions } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { base64Of } from "../../../components/FileDrop";
-import { clearImport, type ImportState, useImportState } from "../../../shared/importStore";
-import { useRoute } from "../../../shared/route";
+import { clearImport, type ImportState, useImportState } from "../../../shared/files/importStore";
+import { useRoute } from "../../../shared/navigation/route";
 
 /** Rows listed for each kind of problem; a long sheet can have the same one in every row. */
 const MAX_PROBLEMS = 2000;

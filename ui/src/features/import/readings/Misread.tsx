@@ -17,10 +17,10 @@ import {
   Subline,
   TableHead,
 } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { Pager } from "../../../shared/Pager";
-import { routeUrl, subjectUrl } from "../../../shared/route";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { Pager } from "../../../shared/list/Pager";
+import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
 
 const PAGE_SUBJECTS = 10;
 /** Shipments and parcels that one call corrects, so that a long run shows its progress. */

@@ -7,9 +7,9 @@ import type { KnownReading, ReadingChoice } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Hint, PageHead, QuietButton, SecondaryButton, Subline, TableHead } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { joinParts } from "../../../shared/format";
-import { Pager } from "../../../shared/Pager";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts } from "../../../shared/format/format";
+import { Pager } from "../../../shared/list/Pager";
 import { MeaningSelect } from "./MeaningSelect";
 import { MisreadSection } from "./Misread";
 

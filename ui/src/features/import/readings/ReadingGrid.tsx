@@ -3,7 +3,7 @@
 import "./readings.css";
 import type { Reading } from "../../../api/generated";
 import { Section, Subline } from "../../../components/Blocks";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 import { MeaningSelect } from "./MeaningSelect";
 
 /** The import confirms all readings, so none is on another page. Beyond these, searchable pickers would be slow. */

@@ -5,7 +5,7 @@ import { useTranslation } from "react-i18next";
 import type { Payload, PendingRecordLine } from "../../../api/generated";
 import { ButtonRow, SecondaryButton } from "../../../components/Blocks";
 import { openPrefilled } from "../../../shared/form/open";
-import { type Body, bodyOf, kindOf } from "../../../shared/payload";
+import { type Body, bodyOf, kindOf } from "../../../shared/records/payload";
 import { DIRECT_EXCHANGE_ROUTE, useRecordTitles } from "../direct-exchange/exchangeHelpers";
 
 const EXCEPTION_KIND = "logistics.exception-raised";

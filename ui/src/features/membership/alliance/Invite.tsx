@@ -6,10 +6,10 @@ import { useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, Paragraph, SoftParagraph } from "../../../components/Blocks";
 import { fromBase64 } from "../../../components/FileDrop";
 import { QrCode } from "../../../components/QrCode";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
-import { useLocale } from "../../../shared/format";
-import { saveFile } from "../../../shared/saving";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
+import { useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
 
 /** The QR code's content: the invitation minified and without its checkpoint, which would not fit. */
 function toQrText(content: string): string {

@@ -4,10 +4,10 @@ import { Button } from "@mantine/core";
 import type { MemberLine, NetworkPage } from "../../../api/generated";
 import { Hint, Link, PlainList, SecondaryButton, Section, Soft, Subline } from "../../../components/Blocks";
 import { openForm, openPrefilled } from "../../../shared/form/open";
-import { shortId, useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
-import { StateChip } from "../../../shared/State";
-import { useSession } from "../../../shared/session";
+import { shortId, useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
+import { StateChip } from "../../../shared/subject/State";
 import { NetworkTable } from "./NetworkTable";
 import { usePartyName } from "./names";
 

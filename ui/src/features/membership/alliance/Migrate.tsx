@@ -17,10 +17,10 @@ import {
   Subline,
   SubmitForm,
 } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { routeUrl } from "../../../shared/route";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { routeUrl } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { NetworkTable } from "./NetworkTable";
 
 /** Goods that are here already can be migrated again for their labels. */

@@ -17,10 +17,10 @@ import {
   Section,
 } from "../../../components/Blocks";
 import { base64Of, FileDrop } from "../../../components/FileDrop";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { recordUrl } from "../../../shared/route";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { recordUrl } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 
 const POLL_INTERVAL_MS = 1000;
 

@@ -2,9 +2,9 @@
 
 import type { NetworkPage, PeerLine } from "../../../api/generated";
 import { Hint, PlainList, Section, Soft, SoftParagraph, Subline, TableHead } from "../../../components/Blocks";
-import { useDurationFormat } from "../../../shared/duration";
-import { shortId, useLocale } from "../../../shared/format";
-import { StateChip } from "../../../shared/State";
+import { shortId, useLocale } from "../../../shared/format/format";
+import { StateChip } from "../../../shared/subject/State";
+import { useDurationFormat } from "../../../shared/time/duration";
 import { NetworkTable } from "./NetworkTable";
 
 function PeerRow({ peer }: { peer: PeerLine }) {

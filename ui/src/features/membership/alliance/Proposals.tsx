@@ -4,11 +4,11 @@ import { Button } from "@mantine/core";
 import type { NetworkPage, PendingDecision, ProposalResult, ProposalView } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Banner, Facts, Link, Paragraph, SecondaryButton, Section, Soft } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { openPrefilled } from "../../../shared/form/open";
-import { joinParts, useLocale } from "../../../shared/format";
-import { recordUrl } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { recordUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
 import { useChangeText, usePartyName } from "./names";
 
 /** The weight needed to pass: more than two thirds (protocol section 13). */

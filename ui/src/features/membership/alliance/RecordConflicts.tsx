@@ -4,11 +4,11 @@ import { IconArrowsDiff } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import type { ConflictLine, PendingRecordLine } from "../../../api/generated";
 import { Hint, Note, SecondaryButton, Section, Soft, TableHead } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { FIRST_PAGES } from "../../../shared/exchangePages";
-import { useLocale } from "../../../shared/format";
-import { bodyOf } from "../../../shared/payload";
-import { RecordMember, useRecordMembers } from "../../../shared/RecordBody";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
+import { bodyOf } from "../../../shared/records/payload";
+import { RecordMember, useRecordMembers } from "../../../shared/records/RecordBody";
 import { useExchangeMutation, useRecordTitles } from "../direct-exchange/exchangeHelpers";
 
 interface ComparisonRow {

@@ -15,15 +15,15 @@ import {
   UnfoldButton,
   Warning,
 } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { FIRST_PAGES } from "../../../shared/exchangePages";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { openPrefilled } from "../../../shared/form/open";
-import { useLocale } from "../../../shared/format";
-import { PrivateFieldList } from "../../../shared/PrivateFields";
-import { type Body, bodyOf, kindOf } from "../../../shared/payload";
-import { FormsContext, RecordBody, SubjectLink } from "../../../shared/RecordBody";
-import { recordUrl } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
+import { useLocale } from "../../../shared/format/format";
+import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
+import { recordUrl } from "../../../shared/navigation/route";
+import { PrivateFieldList } from "../../../shared/records/PrivateFields";
+import { type Body, bodyOf, kindOf } from "../../../shared/records/payload";
+import { FormsContext, RecordBody, SubjectLink } from "../../../shared/records/RecordBody";
+import { useSession } from "../../../shared/session/session";
 import { isOnLedger, useExchangeMutation, useRecordTitles } from "../direct-exchange/exchangeHelpers";
 import { RejectedReturns } from "./RejectedReturns";
 

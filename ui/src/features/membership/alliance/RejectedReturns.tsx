@@ -5,11 +5,11 @@ import { asUserError } from "../../../api/errors";
 import type { RejectedRecordLine } from "../../../api/generated";
 import { call } from "../../../api/host";
 import { Banner, ButtonRow, Link, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { FIRST_PAGES } from "../../../shared/exchangePages";
-import { useLocale } from "../../../shared/format";
-import { bodyOf } from "../../../shared/payload";
-import { subjectUrl } from "../../../shared/route";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { bodyOf } from "../../../shared/records/payload";
 
 const returnOf = (line: RejectedRecordLine) => line.private?.parcel_return as { records?: string[] } | undefined;
 

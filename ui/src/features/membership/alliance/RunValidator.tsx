@@ -6,11 +6,11 @@ import { errorMessage } from "../../../api/errors";
 import type { NetworkPage, OwnApplication, UserError } from "../../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, Note, Paragraph, SecondaryButton, Section, SubmitForm } from "../../../components/Blocks";
-import { ApplicationStatus } from "../../../shared/Applications";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { saveFile } from "../../../shared/saving";
-import { useSession } from "../../../shared/session";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
+import { useLocale } from "../../../shared/format/format";
+import { ApplicationStatus } from "../../../shared/membership/Applications";
+import { useSession } from "../../../shared/session/session";
 
 /** Message keys for the consequences of opening a ledger. */
 const openingConsequences = (confidential: boolean) => [

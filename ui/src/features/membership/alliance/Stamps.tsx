@@ -3,7 +3,7 @@
 import type { StampStatus } from "../../../api/generated";
 import { Facts, Hint, PlainList, SecondaryButton, Section } from "../../../components/Blocks";
 import { openPrefilled } from "../../../shared/form/open";
-import { shortId, useLocale } from "../../../shared/format";
+import { shortId, useLocale } from "../../../shared/format/format";
 
 export function StampsSection({ stamps, mayVote }: { stamps: StampStatus; mayVote: boolean }) {
   const { t, f } = useLocale();

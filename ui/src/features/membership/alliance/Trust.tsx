@@ -5,7 +5,7 @@ import { useTranslation } from "react-i18next";
 import { useCallMutation } from "../../../api/hooks";
 import { Banner, Paragraph } from "../../../components/Blocks";
 import { base64Of, FileDrop } from "../../../components/FileDrop";
-import { ErrorBanner } from "../../../shared/CallStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 
 /** Explains why the node halted and accepts an invitation file. */
 export function RestoreTrustBanner({ fork }: { fork: string | null }) {

@@ -4,7 +4,7 @@ import { useTranslation } from "react-i18next";
 import type { NetworkPage } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Banner, Paragraph, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 
 export function RulesUpgradeBanner(props: { page: NetworkPage }) {
   const { t } = useTranslation();

@@ -8,9 +8,9 @@ import type { NetworkPage, UserError, ValidatorEndpoint } from "../../../api/gen
 import { useCall } from "../../../api/hooks";
 import { useListEntryFocus } from "../../../components/focus";
 import { Autocomplete, Select } from "../../../components/Select";
-import { FieldError, RemoveButton } from "../../../shared/controls";
 import type { CustomFieldProps } from "../../../shared/form/spec";
-import { shortId, useLocale } from "../../../shared/format";
+import { shortId, useLocale } from "../../../shared/format/format";
+import { FieldError, RemoveButton } from "../../../shared/inputs/controls";
 import { usePartyName } from "./names";
 import { CHANGE_ACTIONS, type ChangeAction, type ChangeEntry, mapErrorToLine } from "./validatorChanges";
 

@@ -5,10 +5,10 @@ import { IconDots } from "@tabler/icons-react";
 import type { NetworkPage, ValidatorLine } from "../../../api/generated";
 import { PlainList, Section, Soft } from "../../../components/Blocks";
 import { openPrefilled } from "../../../shared/form/open";
-import { shortId, useLocale } from "../../../shared/format";
-import { recordUrl } from "../../../shared/route";
-import { StateChip } from "../../../shared/State";
-import { useSession } from "../../../shared/session";
+import { shortId, useLocale } from "../../../shared/format/format";
+import { recordUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
+import { StateChip } from "../../../shared/subject/State";
 import { NetworkTable } from "./NetworkTable";
 import type { ChangeAction } from "./validatorChanges";
 

@@ -2,7 +2,7 @@
 
 import type { ValidatorChange } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { joinParts, shortId, useLocale } from "../../../shared/format";
+import { joinParts, shortId, useLocale } from "../../../shared/format/format";
 
 /** Looks up a party's name by its did:key, falling back to the shortened key. */
 export function usePartyName(): (party: string) => string {

@@ -4,7 +4,7 @@ import { cleanup, fireEvent, screen, waitFor, within } from "@testing-library/re
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { ProposalResult } from "../../../api/generated";
-import { shortId } from "../../../shared/format";
+import { shortId } from "../../../shared/format/format";
 import { FIRST_RUN_SESSION, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 import { ALLIANCE_PAGE, INVITATION, NEWCOMER, OFFENCE, OPERATORS, PROPOSAL, SOLO_PAGE, VOTE_KEYS } from "./fixtures";

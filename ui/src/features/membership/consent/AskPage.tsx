@@ -4,11 +4,11 @@ import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { useCallMutation } from "../../../api/hooks";
 import { ButtonRow, PageHead, SecondaryButton, SubmitForm } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { RecordLink } from "../../../shared/RecordBody";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { navigate } from "../../../shared/route";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { navigate } from "../../../shared/navigation/route";
+import { RecordLink } from "../../../shared/records/RecordBody";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 
 export function AskPage({ record, ...entered }: { record: string; reason: string }) {
   const { t } = useLocale();

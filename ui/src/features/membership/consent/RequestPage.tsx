@@ -5,14 +5,14 @@ import { useState } from "react";
 import type { VoidRequestPage } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, Facts, PageHead, SecondaryButton, Section } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
-import { joinParts, useLocale } from "../../../shared/format";
-import { shareText } from "../../../shared/orderValue";
-import { PrivateFields } from "../../../shared/PrivateFields";
-import { kindName, kindOf } from "../../../shared/payload";
-import { RecordBody } from "../../../shared/RecordBody";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { PrivateFields } from "../../../shared/records/PrivateFields";
+import { kindName, kindOf } from "../../../shared/records/payload";
+import { RecordBody } from "../../../shared/records/RecordBody";
+import { shareText } from "../../../shared/sales/orderValue";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 
 export function RequestPage({ request }: { request: string }) {
   const { t, f } = useLocale();

@@ -4,7 +4,7 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Payload, Review, VoidRequestPage } from "../../../api/generated";
-import { subjectUrl } from "../../../shared/route";
+import { subjectUrl } from "../../../shared/navigation/route";
 import { ENTRY, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 

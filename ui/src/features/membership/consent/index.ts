@@ -1,7 +1,7 @@
 // Declares the feature for asking other firms to agree to a correction, and for answering them.
 
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
 
 const AskPage = lazyComponent(async () => (await import("./AskPage")).AskPage);
 const RequestPage = lazyComponent(async () => (await import("./RequestPage")).RequestPage);

@@ -19,12 +19,12 @@ import {
   TableHead,
 } from "../../../components/Blocks";
 import { QrCode } from "../../../components/QrCode";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { CopyTextButton } from "../../../shared/controls";
-import { useDurationFormat } from "../../../shared/duration";
-import { FIRST_PAGES } from "../../../shared/exchangePages";
-import { shortId, useLocale } from "../../../shared/format";
-import { StateChip } from "../../../shared/State";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { shortId, useLocale } from "../../../shared/format/format";
+import { CopyTextButton } from "../../../shared/inputs/controls";
+import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
+import { StateChip } from "../../../shared/subject/State";
+import { useDurationFormat } from "../../../shared/time/duration";
 import { NetworkTable } from "../alliance/NetworkTable";
 import { useExchangeMutation } from "./exchangeHelpers";
 

@@ -5,8 +5,8 @@ import { errorMessage } from "../../../api/errors";
 import type { JsonValue } from "../../../api/generated";
 import { Link } from "../../../components/Blocks";
 import type { CustomFieldProps } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
+import { useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
 
 /** The owner's number in a subject id; malformed percent-encoding is shown as it is. */
 function numberOf(subject: string): string {

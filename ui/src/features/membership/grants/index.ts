@@ -1,8 +1,8 @@
 // Declares the feature for sharing subjects with other firms.
 
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
-import { routeUrl } from "../../../shared/route";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { routeUrl } from "../../../shared/navigation/route";
 import { forms } from "./forms";
 
 const GrantsPage = lazyComponent(async () => (await import("./Page")).GrantsPage);

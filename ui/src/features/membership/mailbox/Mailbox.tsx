@@ -6,7 +6,7 @@ import { errorMessage } from "../../../api/errors";
 import type { OwnMailbox } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Hint, PlainList, Section, SubmitForm } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 /** Polling interval in milliseconds. */
 const POLL_INTERVAL_MS = 3_000;

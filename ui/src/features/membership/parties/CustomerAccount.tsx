@@ -15,10 +15,10 @@ import { AccountConflicts, SupplierInvoices } from "../../../shared/billing/Paya
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { amountText, BillTable, InvoiceTable } from "../../../shared/billing/Tables";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
-import { joinParts, useLocale } from "../../../shared/format";
-import { Pager } from "../../../shared/Pager";
-import { subjectUrl } from "../../../shared/route";
-import { RowStates } from "../../../shared/State";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { Pager } from "../../../shared/list/Pager";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { RowStates } from "../../../shared/subject/State";
 import { StatementButton } from "./Statement";
 
 export const PAGE_SIZE = 25;

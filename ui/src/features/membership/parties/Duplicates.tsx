@@ -4,10 +4,10 @@ import type { Detail, PartyView, Row } from "../../../api/generated";
 import { Link, Note } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { openPrefilled } from "../../../shared/form/open";
-import { useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
-import { SimilarPartners } from "../../../shared/SimilarPartners";
-import { useSession } from "../../../shared/session";
+import { useLocale } from "../../../shared/format/format";
+import { SimilarPartners } from "../../../shared/membership/SimilarPartners";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
 import { MERGE_KIND } from "./forms";
 
 export function Duplicates({ detail, view }: { detail: Detail; view: PartyView }) {

@@ -4,7 +4,7 @@ import type { CustomerAccount } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { type KeyFigure, KeyFigures } from "../../../components/Blocks";
 import { netBalance } from "../../../shared/billing/Money";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { PAGE_SIZE } from "./CustomerAccount";
 
 export function AccountFigures({ subject }: { subject: string }) {

@@ -4,8 +4,7 @@ import { useState } from "react";
 import type { Row, Table } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Facts, Link, PlainList, Section } from "../../../components/Blocks";
-import { BadgeLine, useBadges } from "../../../shared/Badges";
-import { CreditReportView } from "../../../shared/CreditReport";
+import { CreditReportView } from "../../../shared/credit/CreditReport";
 import {
   Attestation,
   NoScore,
@@ -13,14 +12,15 @@ import {
   UnpaidDebts,
   UnratedReason,
   useShownReport,
-} from "../../../shared/CreditScore";
-import { useLocale } from "../../../shared/format";
-import { Opinions } from "../../../shared/Opinions";
-import { Pager } from "../../../shared/Pager";
-import { viewOf } from "../../../shared/payload";
-import { subjectUrl } from "../../../shared/route";
-import { RowStates } from "../../../shared/State";
-import { useSession } from "../../../shared/session";
+} from "../../../shared/credit/CreditScore";
+import { useLocale } from "../../../shared/format/format";
+import { BadgeLine, useBadges } from "../../../shared/goods/Badges";
+import { Pager } from "../../../shared/list/Pager";
+import { Opinions } from "../../../shared/market/Opinions";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { viewOf } from "../../../shared/records/payload";
+import { useSession } from "../../../shared/session/session";
+import { RowStates } from "../../../shared/subject/State";
 import { Vouchers } from "./Vouchers";
 
 const PAGE_ROWS = 10;

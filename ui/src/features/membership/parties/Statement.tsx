@@ -6,15 +6,15 @@ import type { AccountSide, PaperFormat } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { ButtonRow, SecondaryButton } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
 import { dateInputInDays } from "../../../shared/form/assemble";
 import { localiseDateInput, parseDate } from "../../../shared/form/dates";
-import { useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
-import { LANGUAGES } from "../../../shared/PdfMenu";
+import { useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { LANGUAGES } from "../../../shared/papers/PdfMenu";
 import { languageText } from "../../../shared/sales/terms";
-import { saveFile } from "../../../shared/saving";
 
 /** What is no date goes to the core as it is, whose error names it. */
 const dayOf = (text: string) => parseDate(text)?.day ?? text;

@@ -4,8 +4,8 @@ import type { VouchingOperator } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Facts, SecondaryButton, Section } from "../../../components/Blocks";
 import { openPrefilled } from "../../../shared/form/open";
-import { shortId, useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
+import { shortId, useLocale } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
 
 const POLL_INTERVAL_MS = 2_000;
 

@@ -4,7 +4,7 @@ import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { CustomerAccount, Detail } from "../../../api/generated";
-import { subjectUrl } from "../../../shared/route";
+import { subjectUrl } from "../../../shared/navigation/route";
 import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { renderApp } from "../../../test/render";
 

@@ -3,7 +3,7 @@
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
-import { subjectUrl } from "../../../shared/route";
+import { subjectUrl } from "../../../shared/navigation/route";
 import { lotDetail, lotRow, READY_SESSION } from "../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../test/render";
 

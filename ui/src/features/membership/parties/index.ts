@@ -2,7 +2,7 @@
 
 import { IconUsers } from "@tabler/icons-react";
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
 import { forms } from "./forms";
 
 const PartiesPage = lazyComponent(async () => (await import("./Page")).PartiesPage);

@@ -6,11 +6,11 @@ import { useEffect, useState } from "react";
 import type { ContactPerson, ErasurePreview, Mention } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { FormFoot, Hint, Paragraph, PlainList, QuietButton, Warning } from "../../../components/Blocks";
-import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
-import { displayNumber, joinParts, useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
-import { navigate } from "../../../shared/route";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
+import { displayNumber, joinParts, useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { navigate } from "../../../shared/navigation/route";
 
 interface Person {
   subject: string;

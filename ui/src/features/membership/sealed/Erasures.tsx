@@ -3,9 +3,9 @@
 import type { CopyHolder, ErasureLine } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { EmptyState, Hint, Note, PageFrame, PageHead, PlainList, Section, Warning } from "../../../components/Blocks";
-import { QueryStatus } from "../../../shared/CallStatus";
-import { CopyTextButton } from "../../../shared/controls";
-import { joinParts, useLocale } from "../../../shared/format";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { CopyTextButton } from "../../../shared/inputs/controls";
 
 /** Milliseconds between looks for new receipts. */
 const POLL_MS = 3_000;

@@ -3,9 +3,9 @@
 import { useState } from "react";
 import type { ContactPerson, Detail, PartyView, Payload, Profile } from "../../../api/generated";
 import { ButtonRow, PlainList, SecondaryButton, Section, Soft } from "../../../components/Blocks";
-import { joinParts, useLocale } from "../../../shared/format";
-import { type Body, bodyOf } from "../../../shared/payload";
-import { useSession } from "../../../shared/session";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { type Body, bodyOf } from "../../../shared/records/payload";
+import { useSession } from "../../../shared/session/session";
 import { EraseDialog } from "./EraseDialog";
 
 function contactsIn(payload: Payload): ContactPerson[] {

@@ -7,12 +7,12 @@ import type { ParcelPerson } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Paragraph, Warning } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
-import { joinParts, useLocale } from "../../../shared/format";
-import { forgetHeldTexts } from "../../../shared/heldText";
-import { HelpTopic } from "../../../shared/help";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { forgetHeldTexts } from "../../../shared/navigation/heldText";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 
 function Copies({ backups = 0 }: { backups?: number }) {
   const { t } = useLocale();

@@ -22,15 +22,15 @@ import {
   SubmitForm,
   Warning,
 } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { currentYear } from "../../../shared/clock";
-import { Dialog } from "../../../shared/controls";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { localiseDateInput, parseDate } from "../../../shared/form/dates";
-import { joinParts, useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
-import { parseMinorUnits, toMoneyInput } from "../../../shared/money";
-import { WhenUnlocked } from "../../../shared/Unlock";
-import { firmWallTime } from "../../../shared/zones";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { parseMinorUnits, toMoneyInput } from "../../../shared/format/money";
+import { Dialog } from "../../../shared/inputs/controls";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { currentYear } from "../../../shared/time/clock";
+import { firmWallTime } from "../../../shared/time/zones";
 import { EraseDialog } from "./Erasure";
 
 const REASONS: ParcelReturnReason[] = ["withdrawal", "defect", "wrong", "description", "recall", "undelivered", "lost"];

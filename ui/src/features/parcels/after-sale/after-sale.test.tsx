@@ -7,7 +7,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { createQueryClient } from "../../../api/hooks";
 import { setTransport } from "../../../api/host";
-import { SessionProvider } from "../../../shared/session";
+import { SessionProvider } from "../../../shared/session/session";
 import { mockTransport, READY_SESSION } from "../../../test/mock-core";
 import { requestsOf } from "../../../test/render";
 import { Returns } from "./Returns";

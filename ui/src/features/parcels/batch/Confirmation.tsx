@@ -5,9 +5,9 @@ import { useLocalStorage } from "@mantine/hooks";
 import type { ChangeEvent } from "react";
 import { useCallMutation } from "../../../api/hooks";
 import { ButtonRow } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { saveFiles } from "../../../shared/saving";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { saveFiles } from "../../../shared/files/saving";
+import { useLocale } from "../../../shared/format/format";
 import { OrderKeyQuestion } from "./OrderKey";
 import { Problems } from "./Problems";
 

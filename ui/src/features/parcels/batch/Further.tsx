@@ -15,11 +15,11 @@ import {
   SubmitForm,
   Warning,
 } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
-import { StateChip } from "../../../shared/State";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { StateChip } from "../../../shared/subject/State";
 import { NewAddress, useNewAddress } from "../orders/NewAddress";
 import { Problems } from "./Problems";
 

@@ -9,8 +9,8 @@ import { call } from "../../../api/host";
 import { ButtonRow, Paragraph, SecondaryButton, SubmitForm } from "../../../components/Blocks";
 import { base64Of, FileDrop } from "../../../components/FileDrop";
 import { playScanSound } from "../../../components/scanSound";
-import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
+import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
 import { CarrierInput, SaveConfirmation, useCarrier } from "./Confirmation";
 import { Problems } from "./Problems";
 

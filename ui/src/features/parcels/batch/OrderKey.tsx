@@ -4,9 +4,9 @@ import { Button, NativeSelect } from "@mantine/core";
 import type { ShopKeyQuestion, ShopOrderKey } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, Paragraph } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 
 const KEYS: ShopOrderKey[] = ["number", "id"];
 

@@ -1,7 +1,7 @@
 // Lists the orders that an action has left out, grouped by reason.
 
 import { Banner, PlainList } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 export function Problems(props: {
   problems?: Array<{ number: string; reason: string }>;

@@ -3,10 +3,10 @@
 import { useState } from "react";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
-import { Dialog } from "../../../shared/controls";
-import { useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { Booking } from "../booking/Booking";
 import { type ParcelExtension, SENT, type SelectionProps } from "../extensions";
 import { Confirmation } from "./Confirmation";

@@ -5,8 +5,8 @@ import { useDebouncedValue } from "@mantine/hooks";
 import type { BookingColumn, BookingField, BookingTemplate } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { TableHead } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
 
 const GROUPS: Record<"recipient" | "parcel" | "goods", BookingField[]> = {
   recipient: [

@@ -3,7 +3,7 @@
 import { Checkbox, Group, NativeSelect, TextInput } from "@mantine/core";
 import type { BookingService, BookingTemplate } from "../../../api/generated";
 import { Hint } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 const ENCODINGS = ["UTF-8", "windows-1252", "GBK"];
 

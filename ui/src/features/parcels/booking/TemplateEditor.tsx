@@ -6,9 +6,9 @@ import type { BookingTemplate } from "../../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, QuietButton, SubmitForm } from "../../../components/Blocks";
 import { base64Of, FileDrop } from "../../../components/FileDrop";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { HelpTopic } from "../../../shared/navigation/help";
 import { Columns } from "./Columns";
 import { Options } from "./Options";
 

@@ -5,7 +5,7 @@ import { useMemo } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { ParcelCustomsEntry, ParcelCustomsValue, ParcelDeclarations } from "../../../api/generated";
 import { Hint, SecondaryButton, Section } from "../../../components/Blocks";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 import type { GridRow } from "../../../shared/grid/Grid";
 import { GoodsGrid } from "../../customs/export-declaration/Goods";
 import { convert, isDecimal } from "../../customs/export-declaration/input";

@@ -3,7 +3,7 @@
 import { IconAlertTriangle } from "@tabler/icons-react";
 import type { ParcelBorder } from "../../../api/generated";
 import { Chip } from "../../../components/Chip";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 /** Values of the filter `undeclared`, the most telling first. Only China's receipts are read. */
 const OPEN_STATES: Record<ParcelBorder, string[]> = {

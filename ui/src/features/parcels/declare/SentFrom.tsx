@@ -4,8 +4,8 @@ import { Group, NativeSelect } from "@mantine/core";
 import { useState } from "react";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
 import { EU_COUNTRIES } from "../../customs/cases/names";
 
 export function SentFrom({ orders }: { orders: string[] }) {

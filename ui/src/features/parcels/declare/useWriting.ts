@@ -3,7 +3,7 @@
 import { useEffect, useRef } from "react";
 import type { ParcelDeclarations } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
-import { saveFiles, useIsSaved } from "../../../shared/saving";
+import { saveFiles, useIsSaved } from "../../../shared/files/saving";
 
 /** For calls that return at most one file. A failed save may succeed later, from its notice. */
 export function useWriting(onSaved: (reply: ParcelDeclarations) => void) {

@@ -5,9 +5,9 @@ import type { ParcelMark } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Soft } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import type { ParcelExtension, SelectionProps } from "../extensions";
 
 export const EXTENSIONS = Object.values(

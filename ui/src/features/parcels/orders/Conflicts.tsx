@@ -3,7 +3,7 @@
 import { useState } from "react";
 import type { ConsumerOrder } from "../../../api/generated";
 import { Banner } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 export function Conflicts({ order: { conflicts } }: { order: ConsumerOrder }) {
   const { t } = useLocale();

@@ -15,14 +15,14 @@ import {
   Subline,
   Warning,
 } from "../../../components/Blocks";
-import { QueryStatus } from "../../../shared/CallStatus";
-import { Concerns } from "../../../shared/Concerns";
-import { joinParts, useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
-import { routeUrl, subjectUrl } from "../../../shared/route";
-import { StateChip } from "../../../shared/State";
-import { type DetailProps, PanelControls, SubjectLoader } from "../../../shared/SubjectLoader";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { Concerns } from "../../../shared/goods/Concerns";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { StateChip } from "../../../shared/subject/State";
+import { type DetailProps, PanelControls, SubjectLoader } from "../../../shared/subject/SubjectLoader";
 import { ParcelFigures, ParcelRoute } from "../tracking/Journey";
 import { EXTENSIONS, ParcelActions } from "./Actions";
 import { Conflicts } from "./Conflicts";

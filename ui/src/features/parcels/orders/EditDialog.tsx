@@ -5,12 +5,12 @@ import { useState } from "react";
 import type { Consumer, ParcelLineEdit, ParcelSheet } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Hint, QuietButton, SubmitForm } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { countryChoices } from "../../../shared/form/countries";
 import { SubjectField } from "../../../shared/form/pickers";
-import { joinParts, useLocale } from "../../../shared/format";
-import { revealUnpicked, SearchSelect } from "../../../shared/SearchSelect";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { revealUnpicked, SearchSelect } from "../../../shared/inputs/SearchSelect";
 import { ChangedMeanwhile, Conflicts } from "./Conflicts";
 
 const FIELDS = ["name", "company", "street", "postcode", "town", "region", "email", "phone"] as const;

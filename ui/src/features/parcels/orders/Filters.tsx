@@ -8,10 +8,10 @@ import { useCall, useCallMutation } from "../../../api/hooks";
 import { SecondaryButton } from "../../../components/Blocks";
 import { FilterChip } from "../../../components/Chip";
 import { useShortcuts } from "../../../components/shortcuts";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { PeriodFilter } from "../../../shared/ListTools";
-import { saveFile } from "../../../shared/saving";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
+import { useLocale } from "../../../shared/format/format";
+import { PeriodFilter } from "../../../shared/list/ListTools";
 import type { ParcelChoices } from "./list";
 
 const USUAL_STAGES = ["to-ship", "shipped", "delivered", "all"];

@@ -2,7 +2,7 @@
 
 import { useCall } from "../../../api/hooks";
 import { Warning } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 export const useNewAddress = (order: string) => useCall({ call: "parcel", order }).data?.order.consumer?.new_address;
 

@@ -5,15 +5,15 @@ import type { Detail } from "../../../api/generated";
 import { useSubject } from "../../../api/hooks";
 import { ActionBar } from "../../../components/ActionBar";
 import { Section, UnfoldButton } from "../../../components/Blocks";
-import { QueryStatus } from "../../../shared/CallStatus";
-import { ConformityWarning } from "../../../shared/Conformity";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
-import { ExportMenu } from "../../../shared/ExportMenu";
-import { useLocale } from "../../../shared/format";
-import { PackageList } from "../../../shared/Packages";
-import { RecallUnknown } from "../../../shared/Recalls";
-import { ShippedSerials } from "../../../shared/ShippedSerials";
-import { TimelineSection } from "../../../shared/Timeline";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
+import { ExportMenu } from "../../../shared/files/ExportMenu";
+import { useLocale } from "../../../shared/format/format";
+import { ConformityWarning } from "../../../shared/goods/Conformity";
+import { RecallUnknown } from "../../../shared/goods/Recalls";
+import { PackageList } from "../../../shared/packing/Packages";
+import { ShippedSerials } from "../../../shared/packing/ShippedSerials";
+import { TimelineSection } from "../../../shared/subject/Timeline";
 
 export function PackedLots({ shipment }: { shipment: string }) {
   const { t } = useLocale();

@@ -5,9 +5,9 @@ import { useState } from "react";
 import type { RefundQuestion } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, Hint, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 
 export function Refund({ question, onDone }: { question: RefundQuestion; onDone(): void }) {
   const { t, f } = useLocale();

@@ -6,10 +6,10 @@ import { errorMessage } from "../../../api/errors";
 import type { Shop } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { EmptyState, PageFrame, PageHead, Section, Soft, SubmitForm } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { ImportButton } from "../../../shared/ImportButton";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { ImportButton } from "../../../shared/files/ImportButton";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { EXTENSIONS } from "./Actions";
 
 const FIELDS = ["name", "contact", "return_address", "withdrawal_days", "carrier", "ioss", "currency"] as const;

@@ -7,7 +7,7 @@ import { expect, it } from "vitest";
 import type { ParcelSheet } from "../../../api/generated";
 import { createQueryClient } from "../../../api/hooks";
 import { setTransport } from "../../../api/host";
-import { SessionProvider } from "../../../shared/session";
+import { SessionProvider } from "../../../shared/session/session";
 import { mockTransport, READY_SESSION } from "../../../test/mock-core";
 import { requestsOf } from "../../../test/render";
 import { EditDialog } from "./EditDialog";

@@ -6,9 +6,9 @@ import { useCallback, useState } from "react";
 import type { ParcelFilter, ParcelStage } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { call } from "../../../api/host";
-import { heldText } from "../../../shared/heldText";
-import { periodOf } from "../../../shared/ListTools";
-import { replaceRoute, useRoute } from "../../../shared/route";
+import { periodOf } from "../../../shared/list/ListTools";
+import { heldText } from "../../../shared/navigation/heldText";
+import { replaceRoute, useRoute } from "../../../shared/navigation/route";
 
 /** Two blocks are loaded, since the visible rows may span them. */
 const BLOCK_ROWS = 100;

@@ -6,9 +6,9 @@ import { errorMessage } from "../../../api/errors";
 import type { ParcelPageGaps } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, Link, SecondaryButton, SubmitForm, Warning } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { routeUrl } from "../../../shared/route";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { routeUrl } from "../../../shared/navigation/route";
 
 type Props = { gaps: ParcelPageGaps; onSaved?: () => void };
 

@@ -3,7 +3,7 @@
 import { useEffect, useRef } from "react";
 import { useTranslation } from "react-i18next";
 import { useCall } from "../../../api/hooks";
-import { ErrorBanner } from "../../../shared/CallStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { type ParcelData, verifyLots } from "../../../verify/parcel/data";
 import { chooseLanguage } from "../../../verify/parcel/texts";
 import { showParcel } from "../../../verify/parcel/view";

@@ -6,7 +6,7 @@ import { fireEvent, render, screen } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import { createQueryClient } from "../../../api/hooks";
 import * as host from "../../../api/host";
-import { SessionProvider } from "../../../shared/session";
+import { SessionProvider } from "../../../shared/session/session";
 import { findAction } from "../../../test/actions";
 import { mockTransport, READY_SESSION } from "../../../test/mock-core";
 import { requestsOf } from "../../../test/render";

@@ -3,7 +3,7 @@
 import { TextInput } from "@mantine/core";
 import { errorMessage } from "../../../api/errors";
 import type { ParcelCustomsEntry } from "../../../api/generated";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 export type Typed = Record<string, string>;
 const keyOf = ({ about, name }: ParcelCustomsEntry) => `${about} ${name}`;

@@ -2,9 +2,9 @@
 
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { useRoute } from "../../../shared/route";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { useRoute } from "../../../shared/navigation/route";
 
 export function NotNeeded({ orders }: { orders: string[] }) {
   const { t } = useLocale();

@@ -1,7 +1,7 @@
 // Says, before packing slips are printed, whether their QR codes will open a page.
 
 import { ButtonRow, Hint, Link } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { PageStatus, usePages } from "../../../shared/website/PageStatus";
 import { useWebsite, WEBSITE_URL } from "../../../shared/website/useWebsite";
 import { SiteButton } from "../page/Site";

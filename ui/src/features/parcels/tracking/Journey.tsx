@@ -4,7 +4,7 @@ import type { ConsumerOrder, ParcelEventLine, ParcelStatus } from "../../../api/
 import { useCall } from "../../../api/hooks";
 import { KeyFigures } from "../../../components/Blocks";
 import { RouteLine, type RouteStop } from "../../../components/RouteLine";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 
 type Step = "in-transit" | "in-customs" | "out-for-delivery" | "delivered" | "returning" | "returned";
 

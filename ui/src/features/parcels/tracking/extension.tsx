@@ -6,12 +6,12 @@ import type { ParcelEventLine, ParcelStatus } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { ButtonRow, SecondaryButton, Section, Subline, TableHead } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
-import { useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
-import { ImportButton } from "../../../shared/ImportButton";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { ImportButton } from "../../../shared/files/ImportButton";
+import { useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { Problems } from "../batch/Problems";
 import { type ParcelExtension, SENT, type SelectionProps } from "../extensions";
 

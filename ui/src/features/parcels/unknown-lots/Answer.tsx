@@ -5,10 +5,10 @@ import { useState } from "react";
 import type { UnknownLotAnswer, UnknownLotProduct, UnknownLotRow } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Link, Paragraph, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
-import { joinParts, useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { subjectUrl } from "../../../shared/navigation/route";
 import { Problems } from "../batch/Problems";
 
 function Lots({ product, named, set }: { product: UnknownLotProduct; named: string[]; set(lots: string[]): void }) {

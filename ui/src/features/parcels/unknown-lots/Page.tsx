@@ -5,12 +5,12 @@ import { useState } from "react";
 import type { UnknownLotRow } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Link, PageFrame, PageHead, Paragraph } from "../../../components/Blocks";
-import { QueryStatus } from "../../../shared/CallStatus";
-import { joinParts, shortId, useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
-import { Pager } from "../../../shared/Pager";
-import { subjectUrl, useRoute } from "../../../shared/route";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
+import { joinParts, shortId, useLocale } from "../../../shared/format/format";
+import { Pager } from "../../../shared/list/Pager";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { subjectUrl, useRoute } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { Answer } from "./Answer";
 
 const PAGE_SIZE = 50;

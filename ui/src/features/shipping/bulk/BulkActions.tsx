@@ -5,7 +5,7 @@ import { IconChevronDown } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { SecondaryButton } from "../../../components/Blocks";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { ACTION_NAMES, type ActionName } from "./actions";
 import { BulkDialog } from "./BulkDialog";
 

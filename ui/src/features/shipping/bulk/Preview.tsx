@@ -5,8 +5,8 @@ import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { BulkChange, BulkLine, BulkValue, ContractAtRisk, Place } from "../../../api/generated";
 import { Soft, TableHead, UnfoldButton } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
-import { useLocate } from "../../../shared/LocalTime";
+import { useLocale } from "../../../shared/format/format";
+import { useLocate } from "../../../shared/time/LocalTime";
 import { ContractsAtRisk } from "../eta/Outlook";
 
 /** Lines drawn at first; drawing thousands on every keystroke would slow the typing. */

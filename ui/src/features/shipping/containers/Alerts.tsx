@@ -3,10 +3,10 @@
 import type { EtaSlip, Row, ShipmentProgress } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, SecondaryButton, Soft } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { WhenUnlocked } from "../../../shared/Unlock";
-import { useSlipText } from "../../../shared/WorkingStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { useSlipText } from "../../../shared/shipping/WorkingStatus";
 
 function Rollovers({ shipment, progress }: { shipment: string; progress: ShipmentProgress }) {
   const { t } = useLocale();

@@ -2,8 +2,8 @@
 
 import type { Review } from "../../../api/generated";
 import { Paragraph } from "../../../components/Blocks";
-import { Dialog } from "../../../shared/controls";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
+import { Dialog } from "../../../shared/inputs/controls";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 
 export function ReviewDialog(props: {
   title: string;

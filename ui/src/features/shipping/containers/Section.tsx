@@ -23,12 +23,12 @@ import {
   UnfoldButton,
   Warning,
 } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { encodeNumber, subjectUrl } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
-import { useStatusText } from "../../../shared/statusText";
-import { useSlipText } from "../../../shared/WorkingStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { encodeNumber, subjectUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
+import { useStatusText } from "../../../shared/shipping/statusText";
+import { useSlipText } from "../../../shared/shipping/WorkingStatus";
 import { ReviewDialog } from "./ReviewDialog";
 import { SplitDialog } from "./SplitDialog";
 import { StatusDialog } from "./StatusDialog";

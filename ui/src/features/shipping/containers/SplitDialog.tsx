@@ -5,11 +5,11 @@ import { useState } from "react";
 import type { ShipmentProgress, ShipmentView } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, QuietButton, SubmitForm } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { parseAmount, parseWholeNumber } from "../../../shared/form/numbers";
-import { useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
+import { useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { HelpTopic } from "../../../shared/navigation/help";
 import { ReviewDialog } from "./ReviewDialog";
 import { ContainerChoice } from "./StatusDialog";
 

@@ -1,20 +1,20 @@
 // Enters the status, vessel or ETA of containers by hand, or corrects or removes a line of their history.
 
-import { Concerns } from "../../../shared/Concerns";
+import { Concerns } from "../../../shared/goods/Concerns";
 import "./containers.css";
 import { Button, Checkbox, NativeSelect, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { ContainerEvent, StatusKind } from "../../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, QuietButton, SecondaryButton, SubmitForm } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { formatTimeInput } from "../../../shared/form/assemble";
 import { localiseDateInput, parseDate } from "../../../shared/form/dates";
-import { joinParts, useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
-import { useSigning } from "../../../shared/signing";
-import { useStatusText } from "../../../shared/statusText";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { useStatusText } from "../../../shared/shipping/statusText";
+import { useSigning } from "../../../shared/signing/signing";
 import { ReviewDialog } from "./ReviewDialog";
 
 const KINDS: StatusKind[] = [

@@ -13,10 +13,10 @@ import type {
 } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Banner, Link, Paragraph, Soft } from "../../../components/Blocks";
-import { joinParts, useLocale } from "../../../shared/format";
-import { useTimeZone } from "../../../shared/LocalTime";
-import { subjectUrl } from "../../../shared/route";
-import { asDateOnly, utcOffset } from "../../../shared/zones";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { useTimeZone } from "../../../shared/time/LocalTime";
+import { asDateOnly, utcOffset } from "../../../shared/time/zones";
 
 /** The event with which risk passes under each rule. */
 const RISK_EVENTS: Record<Incoterm, string> = {

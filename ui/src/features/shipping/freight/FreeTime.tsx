@@ -4,11 +4,11 @@ import { useState } from "react";
 import type { FreePeriod, FreeTime as FreeTimeView, StatusKind } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Facts, Hint, SecondaryButton, Section } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { DaysOver } from "../../../shared/FreightCells";
-import { joinParts, useLocale } from "../../../shared/format";
-import { setQueryParameter, useRoute } from "../../../shared/route";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { setQueryParameter, useRoute } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { DaysOver } from "../../../shared/shipping/FreightCells";
 import { BulkDialog } from "../bulk/BulkDialog";
 import { StatusDialog } from "../containers/StatusDialog";
 

@@ -2,9 +2,9 @@
 
 import type { BoughtInLot, ShipmentView } from "../../../api/generated";
 import { Hint, Link, PlainList, SecondaryButton, Section, Warning } from "../../../components/Blocks";
-import { joinParts, useLocale } from "../../../shared/format";
-import { navigate, subjectUrl } from "../../../shared/route";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { navigate, subjectUrl } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 
 const count = (about: string) =>
   navigate(["form", "supply-chain.adjusted"], { about, said: JSON.stringify({ reason: "count" }) });

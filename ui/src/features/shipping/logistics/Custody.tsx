@@ -4,11 +4,11 @@
 import { IconChevronRight } from "@tabler/icons-react";
 import type { PartyRef, ShipmentView } from "../../../api/generated";
 import { SignatureSeal } from "../../../components/Chip";
-import { ProofLink } from "../../../shared/controls";
-import { idOf, nameOf, useLocale } from "../../../shared/format";
-import type { SubjectNames } from "../../../shared/RecordBody";
-import { SourceCount } from "../../../shared/State";
-import { useWorksAlone } from "../../../shared/session";
+import { idOf, nameOf, useLocale } from "../../../shared/format/format";
+import { ProofLink } from "../../../shared/inputs/controls";
+import type { SubjectNames } from "../../../shared/records/RecordBody";
+import { useWorksAlone } from "../../../shared/session/session";
+import { SourceCount } from "../../../shared/subject/State";
 
 export function CustodyChain({ view, names }: { view: ShipmentView; names: SubjectNames }) {
   const { t, f } = useLocale();

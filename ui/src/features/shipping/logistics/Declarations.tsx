@@ -2,11 +2,11 @@
 
 import type { ShipmentView } from "../../../api/generated";
 import { PlainList, SecondaryButton, Section, Soft } from "../../../components/Blocks";
-import { idOf, useLocale } from "../../../shared/format";
-import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
-import { navigate } from "../../../shared/route";
-import { RowStates } from "../../../shared/State";
-import { useSession } from "../../../shared/session";
+import { idOf, useLocale } from "../../../shared/format/format";
+import { navigate } from "../../../shared/navigation/route";
+import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
+import { useSession } from "../../../shared/session/session";
+import { RowStates } from "../../../shared/subject/State";
 
 export function ShipmentDeclarations({ view, names }: { view: ShipmentView; names: SubjectNames }) {
   const { t, f } = useLocale();

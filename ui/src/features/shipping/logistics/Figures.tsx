@@ -3,9 +3,9 @@
 import type { Row, ShipmentProgress, ShipmentView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { type KeyFigure, KeyFigures } from "../../../components/Blocks";
-import { DaysOver, runningPeriods } from "../../../shared/FreightCells";
-import { joinParts, useLocale } from "../../../shared/format";
-import { isSamePlace } from "../../../shared/stops";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { DaysOver, runningPeriods } from "../../../shared/shipping/FreightCells";
+import { isSamePlace } from "../../../shared/shipping/stops";
 import { type Journey, journeyOf } from "./journey";
 
 function useLocation({ stops, current, isUnderWay, cargo }: Journey, isMixed: boolean): KeyFigure | undefined {

@@ -3,13 +3,13 @@
 import { useState } from "react";
 import type { Detail, PackingList, ShipmentView } from "../../../api/generated";
 import { ButtonRow, Link, SecondaryButton, Section, UnfoldButton } from "../../../components/Blocks";
-import { idOf, useLocale } from "../../../shared/format";
-import { PackageList } from "../../../shared/Packages";
-import { countPackages } from "../../../shared/packageRanges";
-import { countUrl } from "../../../shared/Receipts";
-import { navigate } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { idOf, useLocale } from "../../../shared/format/format";
+import { navigate } from "../../../shared/navigation/route";
+import { PackageList } from "../../../shared/packing/Packages";
+import { countPackages } from "../../../shared/packing/packageRanges";
+import { useSession } from "../../../shared/session/session";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { countUrl } from "../../../shared/shipping/Receipts";
 import { PackingListView } from "../../trade/packing/PackingTable";
 
 /** Whether the list says more than the packages do. */

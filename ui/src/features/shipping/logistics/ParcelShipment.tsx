@@ -5,19 +5,19 @@ import type { ShipmentView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { DetailPage, PageHead, Section } from "../../../components/Blocks";
-import { LoadingSkeleton } from "../../../shared/CallStatus";
-import { Concerns } from "../../../shared/Concerns";
-import { isLedgerRecall } from "../../../shared/concernWarnings";
-import { ExportMenu } from "../../../shared/ExportMenu";
-import { useLocale } from "../../../shared/format";
-import { PackageList } from "../../../shared/Packages";
-import { RecallBanners, RecallUnknown } from "../../../shared/Recalls";
-import { subjectUrl } from "../../../shared/route";
-import { ShippedSerials } from "../../../shared/ShippedSerials";
-import { RowStates } from "../../../shared/State";
-import { type DetailProps, SubjectLoader } from "../../../shared/SubjectLoader";
-import { ConsumerOrderPage } from "../../../shared/shops";
-import { TimelineSection } from "../../../shared/Timeline";
+import { LoadingSkeleton } from "../../../shared/errors/CallStatus";
+import { ExportMenu } from "../../../shared/files/ExportMenu";
+import { useLocale } from "../../../shared/format/format";
+import { Concerns } from "../../../shared/goods/Concerns";
+import { isLedgerRecall } from "../../../shared/goods/concernWarnings";
+import { RecallBanners, RecallUnknown } from "../../../shared/goods/Recalls";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { PackageList } from "../../../shared/packing/Packages";
+import { ShippedSerials } from "../../../shared/packing/ShippedSerials";
+import { ConsumerOrderPage } from "../../../shared/sales/shops";
+import { RowStates } from "../../../shared/subject/State";
+import { type DetailProps, SubjectLoader } from "../../../shared/subject/SubjectLoader";
+import { TimelineSection } from "../../../shared/subject/Timeline";
 
 /** One that no order shows as its parcel, such as a return or a shipping that was undone. */
 export function ShopShipment({ detail, view, order }: DetailProps & { view: ShipmentView; order?: string }) {

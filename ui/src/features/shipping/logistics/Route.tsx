@@ -4,8 +4,8 @@ import { type Icon, IconPlane, IconShip, IconTrain, IconTruck } from "@tabler/ic
 import type { Mode, Row, ShipmentView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { RouteLine } from "../../../components/RouteLine";
-import { useLocale } from "../../../shared/format";
-import { useTimeZone } from "../../../shared/LocalTime";
+import { useLocale } from "../../../shared/format/format";
+import { useTimeZone } from "../../../shared/time/LocalTime";
 import { type JourneyStop, journeyOf } from "./journey";
 
 const MODE_ICONS: Record<Mode, Icon> = {

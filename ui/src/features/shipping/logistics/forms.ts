@@ -1,18 +1,18 @@
 // Form definitions for logistics records. The fields mirror the record bodies of the logistics system.
 
 import { type Detail, INCOTERM_GROUPS, type Place, type ShipmentView } from "../../../api/generated";
-import { lazyComponent } from "../../../shared/feature";
 import { amendmentForm, asTexts, withPrivateTexts } from "../../../shared/form/amendment";
 import { formatTimeInput, nowInput, toTimeInput } from "../../../shared/form/assemble";
 import { AT, NUMBER, QUANTITY, REASON } from "../../../shared/form/commonFields";
 import { decimalToInput, subtractQuantity } from "../../../shared/form/numbers";
 import { asStandalone, type Field, type Form, type FormContext, type FormValues } from "../../../shared/form/spec";
-import { idOf } from "../../../shared/format";
-import { countPackages } from "../../../shared/packageRanges";
-import { bodyOf, kindOf, viewOf } from "../../../shared/payload";
-import type { RouteTarget } from "../../../shared/route";
-import { EDITABLE_FIELDS, PLAN_FIELDS, shipmentField } from "../../../shared/shipmentFields";
-import { isSamePlace } from "../../../shared/stops";
+import { idOf } from "../../../shared/format/format";
+import { lazyComponent } from "../../../shared/navigation/feature";
+import type { RouteTarget } from "../../../shared/navigation/route";
+import { countPackages } from "../../../shared/packing/packageRanges";
+import { bodyOf, kindOf, viewOf } from "../../../shared/records/payload";
+import { EDITABLE_FIELDS, PLAN_FIELDS, shipmentField } from "../../../shared/shipping/shipmentFields";
+import { isSamePlace } from "../../../shared/shipping/stops";
 
 const ShipPage = lazyComponent(async () => (await import("../../trade/packing/ShipPage")).ShipPage);
 

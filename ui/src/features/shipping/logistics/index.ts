@@ -2,7 +2,7 @@
 
 import { IconShip } from "@tabler/icons-react";
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
 import { forms } from "./forms";
 
 const ShipmentsPage = lazyComponent(async () => (await import("./Page")).ShipmentsPage);

@@ -8,7 +8,7 @@ import { errorMessage } from "../../../api/errors";
 import type { Detail, Payload, TimelineEntry } from "../../../api/generated";
 import { assembleBody } from "../../../shared/form/assemble";
 import type { FormContext } from "../../../shared/form/spec";
-import { latenessOf } from "../../../shared/State";
+import { latenessOf } from "../../../shared/subject/State";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../test/render";
 import { forms } from "./forms";

@@ -3,7 +3,7 @@
 import { IconMap2 } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import { Action } from "../../../components/ActionBar";
-import { routeUrl } from "../../../shared/route";
+import { routeUrl } from "../../../shared/navigation/route";
 
 export function MapLink() {
   const { t } = useTranslation();

@@ -10,13 +10,13 @@ import { Link, PageFrame, PageHead, PlainList, QuietButton, Subline } from "../.
 import { FilterChip } from "../../../components/Chip";
 import { type MapCanvas, MapFrame, MapKey, MapLabel, type MapWay } from "../../../components/map/MapFrame";
 import { useWayFinder } from "../../../components/map/ways";
-import { LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
-import { currentTime } from "../../../shared/clock";
-import { joinParts, useLocale } from "../../../shared/format";
-import { Pager } from "../../../shared/Pager";
-import { navigate, subjectUrl } from "../../../shared/route";
-import { latenessOf, RowStates } from "../../../shared/State";
-import { pointOf } from "../../../shared/stops";
+import { LoadingSkeleton, QueryError } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { Pager } from "../../../shared/list/Pager";
+import { navigate, subjectUrl } from "../../../shared/navigation/route";
+import { pointOf } from "../../../shared/shipping/stops";
+import { latenessOf, RowStates } from "../../../shared/subject/State";
+import { currentTime } from "../../../shared/time/clock";
 import { type Cluster, clusters, type Position, positionOf, waysAhead } from "./positions";
 import "./page.css";
 

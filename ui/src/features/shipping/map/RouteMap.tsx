@@ -6,10 +6,10 @@ import { Section } from "../../../components/Blocks";
 import { MapKey } from "../../../components/map/MapFrame";
 import type { Coordinates } from "../../../components/map/ways";
 import { type MapLine, type MapPoint, WorldMap } from "../../../components/WorldMap";
-import { useLocale } from "../../../shared/format";
-import { useLocate } from "../../../shared/LocalTime";
-import { lastReachedIndex, pointOf, type Stop, shipmentStops } from "../../../shared/stops";
-import { asDateOnly, utcOffset } from "../../../shared/zones";
+import { useLocale } from "../../../shared/format/format";
+import { lastReachedIndex, pointOf, type Stop, shipmentStops } from "../../../shared/shipping/stops";
+import { useLocate } from "../../../shared/time/LocalTime";
+import { asDateOnly, utcOffset } from "../../../shared/time/zones";
 
 type Locale = ReturnType<typeof useLocale>;
 const DAY_MS = 86_400_000;

@@ -9,16 +9,16 @@ import type { AttachedFile, Place, ReceiptInput, ReceiptPreview, UserError } fro
 import { useSubject } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { ButtonRow, Hint, Paragraph, PlainList, QuietButton, UnfoldButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Concerns } from "../../../shared/Concerns";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { FilePicker } from "../../../shared/form/Attachments";
 import { assembleBody } from "../../../shared/form/assemble";
 import { Fields } from "../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
-import { ReceiptFacts } from "../../../shared/Receipts";
-import { useSession } from "../../../shared/session";
-import { isSamePlace, shipmentStops } from "../../../shared/stops";
+import { useLocale } from "../../../shared/format/format";
+import { Concerns } from "../../../shared/goods/Concerns";
+import { useSession } from "../../../shared/session/session";
+import { ReceiptFacts } from "../../../shared/shipping/Receipts";
+import { isSamePlace, shipmentStops } from "../../../shared/shipping/stops";
 import type { Count } from "./useCount";
 
 const optional = (path: string, type: Field["type"], label: string): Field => ({ path, type, label, optional: true });

@@ -4,8 +4,8 @@ import { useState } from "react";
 import type { GoodsReceipt, ReceiptInput, Review } from "../../../api/generated";
 import { call } from "../../../api/host";
 import { PageHead } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
 import { type Replaced, useReplaced } from "../../../shared/correction/context";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../shared/form/assemble";
 import type { StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
@@ -13,11 +13,11 @@ import { FormFooter } from "../../../shared/form/Footer";
 import { toFormValues } from "../../../shared/form/fill";
 import type { Field, FormPageProps } from "../../../shared/form/spec";
 import { useCallForm } from "../../../shared/form/useCallForm";
-import { useLocale } from "../../../shared/format";
-import { bodyOf } from "../../../shared/payload";
-import { ReceiptFacts } from "../../../shared/Receipts";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { replaceRoute } from "../../../shared/route";
+import { useLocale } from "../../../shared/format/format";
+import { replaceRoute } from "../../../shared/navigation/route";
+import { bodyOf } from "../../../shared/records/payload";
+import { ReceiptFacts } from "../../../shared/shipping/Receipts";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 
 const FIELDS: Field[] = [
   { path: "unscanned", type: "count", label: "receiving.received" },

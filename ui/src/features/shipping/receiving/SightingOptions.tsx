@@ -5,9 +5,9 @@ import { useState } from "react";
 import type { LabelAnswer, SightingAct } from "../../../api/generated";
 import { Hint } from "../../../components/Blocks";
 import { countryChoices } from "../../../shared/form/countries";
-import { useLocale } from "../../../shared/format";
-import { SearchSelect } from "../../../shared/SearchSelect";
-import { useSession } from "../../../shared/session";
+import { useLocale } from "../../../shared/format/format";
+import { SearchSelect } from "../../../shared/inputs/SearchSelect";
+import { useSession } from "../../../shared/session/session";
 
 const ACTS: SightingAct[] = ["scan", "sale", "destruction"];
 

@@ -1,9 +1,9 @@
 // Declares the feature for scan mode, which looks up labels, and receives or repacks the packages of a shipment.
 
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
-import { heldText } from "../../../shared/heldText";
-import { routeUrl } from "../../../shared/route";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { heldText } from "../../../shared/navigation/heldText";
+import { routeUrl } from "../../../shared/navigation/route";
 
 const ScanPage = lazyComponent(async () => (await import("./Page")).ScanPage);
 const CountPage = lazyComponent(async () => (await import("./CountPage")).CountPage);

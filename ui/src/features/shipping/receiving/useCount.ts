@@ -5,7 +5,7 @@ import { useRef, useState } from "react";
 import type { CountChange, CountOf, CountSheet, ScanAnswer } from "../../../api/generated";
 import { call } from "../../../api/host";
 import { playScanSound } from "../../../components/scanSound";
-import { navigate } from "../../../shared/route";
+import { navigate } from "../../../shared/navigation/route";
 import type { ScanOutcome } from "./ScanField";
 
 const OUTCOMES = { counted: "ok", moved: "ok", repeated: "double", foreign: "unknown" } as const;

@@ -3,7 +3,7 @@
 import { useElementSize } from "@mantine/hooks";
 import { type PointerEvent, useMemo, useState } from "react";
 import type { TemperatureLimits, TemperatureSeries } from "../../../api/generated";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { celsius, isoOf, type Reading, thinned } from "./readings";
 
 const HEIGHT = 190;

@@ -13,11 +13,11 @@ import type {
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, QuietButton, SubmitForm, Warning } from "../../../components/Blocks";
 import { base64Of, FileDrop } from "../../../components/FileDrop";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { Dialog } from "../../../shared/controls";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
-import { useLocale } from "../../../shared/format";
-import { HelpTopic } from "../../../shared/help";
+import { useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { HelpTopic } from "../../../shared/navigation/help";
 import { parseDegrees } from "./readings";
 import { SeriesView } from "./Series";
 

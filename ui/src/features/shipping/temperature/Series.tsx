@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import type { TemperatureExcursion, TemperatureLimits, TemperatureSeries } from "../../../api/generated";
 import { Hint, PlainList, Soft, Warning } from "../../../components/Blocks";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 import { TemperatureChart } from "./Chart";
 import { celsius, isoOf, thinned } from "./readings";
 import "./temperature.css";

@@ -1,6 +1,6 @@
 // Formats and thins temperature readings: seconds since 1970 and hundredths of a degree Celsius.
 
-import type { Formats } from "../../../shared/format";
+import type { Formats } from "../../../shared/format/format";
 
 export type Reading = [number, number];
 

@@ -4,7 +4,7 @@ import { act, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { Detail, TemperaturePage } from "../../../api/generated";
-import { parseRoute } from "../../../shared/route";
+import { parseRoute } from "../../../shared/navigation/route";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../test/render";
 

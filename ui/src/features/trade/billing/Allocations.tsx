@@ -6,7 +6,7 @@ import type { Allocation, CashReceiptDraft, PayableItem, UserError } from "../..
 import { Hint, SecondaryButton, TableHead } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { BillTable } from "../../../shared/billing/Tables";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 import { moneyText } from "./inputs";
 import {
   type ReceiptValues,

@@ -7,7 +7,7 @@ import { Hint } from "../../../components/Blocks";
 import { plainAmountOf } from "../../../shared/billing/stated";
 import { amountText } from "../../../shared/billing/Tables";
 import { ProductField } from "../../../shared/form/ProductField";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 import { Grid, type GridColumn, type GridRow } from "../../../shared/grid/Grid";
 import { sellingUnitText } from "../../../shared/sales/sellingUnits";
 import { moneyText, TextField } from "./inputs";

@@ -5,7 +5,7 @@ import type { BillingChoice } from "../../../api/generated";
 import { numberOf } from "../../../shared/billing/Tables";
 import { PartyField } from "../../../shared/form/PartyField";
 import { SubjectField } from "../../../shared/form/pickers";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { TextField } from "./inputs";
 import { hasNoOrder, type PartProps } from "./values";
 

@@ -2,7 +2,7 @@
 
 import { Checkbox, Radio } from "@mantine/core";
 import { deductedOf } from "../../../shared/billing/stated";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { finalityOf, freesGoods, type PartProps } from "./values";
 
 export function CreditChoices(part: PartProps) {

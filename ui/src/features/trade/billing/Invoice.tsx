@@ -16,22 +16,22 @@ import {
   Soft,
   Warning,
 } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
-import { AwaitingAction } from "../../../shared/AwaitingAction";
+import { Actions } from "../../../shared/actions/Actions";
+import { AwaitingAction } from "../../../shared/actions/AwaitingAction";
 import { BankWarning } from "../../../shared/billing/BankNotice";
 import { InvoiceMatch } from "../../../shared/billing/InvoiceMatch";
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { numberOf, refinedState } from "../../../shared/billing/Tables";
-import { Concerns } from "../../../shared/Concerns";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
-import { daysFromToday, idOf, joinParts, nameOf, useLocale } from "../../../shared/format";
-import { PartyLink, SubjectLink } from "../../../shared/RecordBody";
-import { subjectUrl } from "../../../shared/route";
-import { SanctionsHits } from "../../../shared/SanctionsHits";
-import { RowStates } from "../../../shared/State";
-import type { DetailProps } from "../../../shared/SubjectLoader";
-import { useSession } from "../../../shared/session";
-import { TimelineSection } from "../../../shared/Timeline";
+import { SanctionsHits } from "../../../shared/customs/SanctionsHits";
+import { daysFromToday, idOf, joinParts, nameOf, useLocale } from "../../../shared/format/format";
+import { Concerns } from "../../../shared/goods/Concerns";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { PartyLink, SubjectLink } from "../../../shared/records/RecordBody";
+import { useSession } from "../../../shared/session/session";
+import { RowStates } from "../../../shared/subject/State";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
+import { TimelineSection } from "../../../shared/subject/Timeline";
 import { useAwaitsButtons } from "../sales/NextStep";
 import { privateField } from "../sales/prefill";
 import { InvoiceOrders, UnconfirmedNotice, useInvoiceAmount } from "../sales/Terms";

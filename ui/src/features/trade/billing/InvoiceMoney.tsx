@@ -2,13 +2,13 @@
 
 import type { Detail, InvoiceSheet, Payable } from "../../../api/generated";
 import { ButtonRow, Facts, Hint, Section } from "../../../components/Blocks";
-import { InNetwork } from "../../../shared/alone";
 import { AccountFacts } from "../../../shared/billing/BankNotice";
 import { MoneyButton } from "../../../shared/billing/Money";
 import { BilledTable, PaymentTable } from "../../../shared/billing/Tables";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
-import { idOf, useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
+import { idOf, useLocale } from "../../../shared/format/format";
+import { InNetwork } from "../../../shared/session/alone";
+import { useSession } from "../../../shared/session/session";
 import { PayableMoney } from "../payables/Invoice";
 
 function Payments({ sheet }: { sheet: InvoiceSheet }) {

@@ -8,11 +8,11 @@ import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
 import { MoneyButton } from "../../../shared/billing/Money";
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { InvoiceTable, PaymentTable } from "../../../shared/billing/Tables";
-import { ErrorBanner } from "../../../shared/CallStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { openForm } from "../../../shared/form/open";
-import { idOf, useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { idOf, useLocale } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { PurchaseBilling, usePurchaseBook } from "../payables/Purchase";
 import { DEPOSIT_KIND } from "./kinds";
 

@@ -5,7 +5,7 @@ import { useCall, useSubject } from "../../../api/hooks";
 import { Banner } from "../../../components/Blocks";
 import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
 import { InvoiceMatch } from "../../../shared/billing/InvoiceMatch";
-import { joinParts, nameOf, useLocale } from "../../../shared/format";
+import { joinParts, nameOf, useLocale } from "../../../shared/format/format";
 
 function Payee({ subject, withAccount }: { subject: string; withAccount: boolean }) {
   const { t, f } = useLocale();

@@ -7,11 +7,11 @@ import type { SetOff } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { Banner, Hint, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { kindOf } from "../../../shared/payload";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { navigate } from "../../../shared/route";
+import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { navigate } from "../../../shared/navigation/route";
+import { kindOf } from "../../../shared/records/payload";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import type { PartProps } from "./values";
 
 const keyOf = ({ contract, clause }: SetOff) => `${contract} ${clause}`;

@@ -3,12 +3,12 @@
 import type { CustomerAccount, PayableBook, PlacedLine } from "../../../api/generated";
 import { useCall, useCallMutation, useHasLoaded, useSubject } from "../../../api/hooks";
 import { SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import type { StoredDraft } from "../../../shared/form/draft";
 import type { FormPageProps } from "../../../shared/form/spec";
-import { joinParts, useLocale } from "../../../shared/format";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { useRoute } from "../../../shared/route";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { useRoute } from "../../../shared/navigation/route";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import { type SupplierTarget, subjectOf } from "./inputs";
 import { SUPPLIER_REFUND_KIND } from "./kinds";
 import { type Claim, PaymentForm } from "./PaymentForm";

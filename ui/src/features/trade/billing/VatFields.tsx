@@ -3,8 +3,8 @@
 import { NativeSelect } from "@mantine/core";
 import type { VatDraft, VatTreatment } from "../../../api/generated";
 import { Banner, ButtonRow, Hint, SecondaryButton } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
-import { navigate } from "../../../shared/route";
+import { useLocale } from "../../../shared/format/format";
+import { navigate } from "../../../shared/navigation/route";
 import { dayText, TextField } from "./inputs";
 import type { PartProps } from "./values";
 

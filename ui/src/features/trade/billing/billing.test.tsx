@@ -14,7 +14,7 @@ import type {
   Review,
   TimelineEntry,
 } from "../../../api/generated";
-import { subjectUrl } from "../../../shared/route";
+import { subjectUrl } from "../../../shared/navigation/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 import * as M from "../sales/fixtures";

@@ -1,7 +1,7 @@
 // Says where Correct leads from an invoice or credit note.
 
 import type { TimelineEntry } from "../../../api/generated";
-import type { RouteTarget } from "../../../shared/route";
+import type { RouteTarget } from "../../../shared/navigation/route";
 
 export function billingCorrection({ payload, private: fields }: TimelineEntry): RouteTarget | undefined {
   if (payload.kind === "marketplace.credited.1") return { parts: ["form", "marketplace.credited"] };

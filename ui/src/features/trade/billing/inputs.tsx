@@ -9,8 +9,8 @@ import { localiseDateInput, parseDate } from "../../../shared/form/dates";
 import type { StoredDraft } from "../../../shared/form/draft";
 import type { FormPageProps, FormValues } from "../../../shared/form/spec";
 import { useCallForm } from "../../../shared/form/useCallForm";
-import { parseMinorUnits, toMoneyInput } from "../../../shared/money";
-import { replaceRoute, routeTarget } from "../../../shared/route";
+import { parseMinorUnits, toMoneyInput } from "../../../shared/format/money";
+import { replaceRoute, routeTarget } from "../../../shared/navigation/route";
 
 /** Marks the values of a draft as those of these forms, and not of the record's plain form. */
 const MARK = "billing";

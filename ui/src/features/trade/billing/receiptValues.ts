@@ -1,7 +1,7 @@
 // What is typed into the form of a receipt, and the input that it gives. What is untouched is left to the core.
 
 import type { AllocationInput, CashReceiptDraft, CashReceiptInput, PayableItem } from "../../../api/generated";
-import { minorDigits } from "../../../shared/money";
+import { minorDigits } from "../../../shared/format/money";
 import { moneyText, Parser } from "./inputs";
 
 export interface TypedAllocation extends Omit<AllocationInput, "amount"> {

@@ -2,13 +2,13 @@
 
 import type { ListingView } from "../../../api/generated";
 import { Hint, Link, PlainList, SecondaryButton, Section, Soft } from "../../../components/Blocks";
-import { currentTime } from "../../../shared/clock";
 import { openForm } from "../../../shared/form/open";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 import { useAllRows } from "../../../shared/list/allRows";
-import { useOpinions } from "../../../shared/Opinions";
-import { subjectUrl } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
+import { useOpinions } from "../../../shared/market/Opinions";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
+import { currentTime } from "../../../shared/time/clock";
 import { TENDER_KIND } from "./buyerForms";
 
 const LATEST_FIRST = { sort: "due", descending: true } as const;

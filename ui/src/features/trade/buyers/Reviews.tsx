@@ -5,10 +5,10 @@ import type { ReviewView } from "../../../api/generated";
 import { Link, Paragraph, PlainList, Section, Soft, SoftParagraph } from "../../../components/Blocks";
 import { openForm } from "../../../shared/form/open";
 import type { FormLayoutProps } from "../../../shared/form/spec";
-import { shortId, useLocale } from "../../../shared/format";
-import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
-import { subjectUrl } from "../../../shared/route";
-import { Stars } from "../../../shared/State";
+import { shortId, useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
+import { Stars } from "../../../shared/subject/State";
 
 const REPLY_KIND = "marketplace.review-answered";
 

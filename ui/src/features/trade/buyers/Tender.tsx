@@ -13,16 +13,16 @@ import {
   SecondaryButton,
   Section,
 } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
-import { ErrorBanner, QueryError } from "../../../shared/CallStatus";
+import { Actions } from "../../../shared/actions/Actions";
+import { ErrorBanner, QueryError } from "../../../shared/errors/CallStatus";
+import { saveFile } from "../../../shared/files/saving";
 import { openForm } from "../../../shared/form/open";
-import { type Formats, joinParts, useLocale } from "../../../shared/format";
-import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
-import { RowStates } from "../../../shared/State";
-import type { DetailProps } from "../../../shared/SubjectLoader";
-import { saveFile } from "../../../shared/saving";
-import { useSession } from "../../../shared/session";
-import { TimelineSection } from "../../../shared/Timeline";
+import { type Formats, joinParts, useLocale } from "../../../shared/format/format";
+import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
+import { useSession } from "../../../shared/session/session";
+import { RowStates } from "../../../shared/subject/State";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
+import { TimelineSection } from "../../../shared/subject/Timeline";
 import { PLEDGE_KIND, PRICE_KIND } from "./buyerForms";
 import { Comparison, PledgeTable } from "./TenderOrders";
 

@@ -5,11 +5,11 @@ import type { ReactNode } from "react";
 import type { TenderOrder } from "../../../api/generated";
 import { Link, Subline, TableHead } from "../../../components/Blocks";
 import { openForm } from "../../../shared/form/open";
-import { joinParts, useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
-import { StateChip } from "../../../shared/State";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
 import { priceDigits } from "../../../shared/sales/terms";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { StateChip } from "../../../shared/subject/State";
 
 const ORDER_KIND = "marketplace.ordered";
 

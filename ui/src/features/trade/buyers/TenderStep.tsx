@@ -5,7 +5,7 @@ import type { Detail, ListingView, Review, TenderStep } from "../../../api/gener
 import { useLastError, useSubject } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { PageHead } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { assembleBody, dateInputInDays } from "../../../shared/form/assemble";
 import type { StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
@@ -13,10 +13,10 @@ import { FormFooter } from "../../../shared/form/Footer";
 import { toFormValues } from "../../../shared/form/fill";
 import type { FormPageProps, FormValues } from "../../../shared/form/spec";
 import { useCallForm } from "../../../shared/form/useCallForm";
-import { useLocale } from "../../../shared/format";
-import { type Body, viewOf } from "../../../shared/payload";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { replaceRoute } from "../../../shared/route";
+import { useLocale } from "../../../shared/format/format";
+import { replaceRoute } from "../../../shared/navigation/route";
+import { type Body, viewOf } from "../../../shared/records/payload";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import { PRICE_KIND } from "./buyerForms";
 
 /** The days that a price is proposed to be valid, and to pay. */

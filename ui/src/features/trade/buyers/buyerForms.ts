@@ -1,12 +1,12 @@
 // Form definitions for opinions, requests for quotation and group orders.
 
 import { createElement } from "react";
-import { lazyComponent } from "../../../shared/feature";
 import { dateInputInDays, localMinuteDigits, ownPrefix } from "../../../shared/form/assemble";
 import { INCOTERMS, NUMBER, QUANTITY, UNTIL } from "../../../shared/form/commonFields";
 import type { Form, FormContext, FormPageProps } from "../../../shared/form/spec";
-import { OPINION_KIND } from "../../../shared/Opinions";
-import { type Body, viewOf } from "../../../shared/payload";
+import { OPINION_KIND } from "../../../shared/market/Opinions";
+import { lazyComponent } from "../../../shared/navigation/feature";
+import { type Body, viewOf } from "../../../shared/records/payload";
 
 export const TENDER_KIND = "marketplace.tender-opened";
 export const PLEDGE_KIND = "buyers.pledge";

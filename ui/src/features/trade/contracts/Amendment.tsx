@@ -6,10 +6,10 @@ import type { AmendmentOffered, ContractView, JsonValue, ThirdParty } from "../.
 import { useSubject } from "../../../api/hooks";
 import { Facts, Link, Section, Soft } from "../../../components/Blocks";
 import type { CustomField, CustomFieldProps, FormLayoutProps } from "../../../shared/form/spec";
-import { nameOf, useLocale } from "../../../shared/format";
-import { type Body, viewOf } from "../../../shared/payload";
-import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
-import { recordUrl } from "../../../shared/route";
+import { nameOf, useLocale } from "../../../shared/format/format";
+import { recordUrl } from "../../../shared/navigation/route";
+import { type Body, viewOf } from "../../../shared/records/payload";
+import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
 import { contractViewOf } from "./Choice";
 import { ClauseTextList } from "./ClauseText";
 

@@ -4,9 +4,9 @@
 import { useState } from "react";
 import type { ExplainedOutcome, Money } from "../../../api/generated";
 import { Soft, UnfoldButton } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
-import { applyBasisPoints } from "../../../shared/money";
-import { RecordLink } from "../../../shared/RecordBody";
+import { useLocale } from "../../../shared/format/format";
+import { applyBasisPoints } from "../../../shared/format/money";
+import { RecordLink } from "../../../shared/records/RecordBody";
 
 export function PenaltyCalculation({
   evaluation,

@@ -5,10 +5,10 @@ import { errorMessage } from "../../../api/errors";
 import type { ContractView, JsonValue } from "../../../api/generated";
 import { Hint } from "../../../components/Blocks";
 import type { CustomField, CustomFieldProps, FormContext } from "../../../shared/form/spec";
-import { joinParts, useLocale } from "../../../shared/format";
-import { useOrderValue, useShareFormatter } from "../../../shared/orderValue";
-import { viewOf } from "../../../shared/payload";
-import { useSession } from "../../../shared/session";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { viewOf } from "../../../shared/records/payload";
+import { useOrderValue, useShareFormatter } from "../../../shared/sales/orderValue";
+import { useSession } from "../../../shared/session/session";
 import { availableActions, type ClauseAction } from "./actions";
 
 export const contractViewOf = (from: Pick<FormContext, "detail">): ContractView | null =>

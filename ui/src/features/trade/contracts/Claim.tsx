@@ -2,10 +2,10 @@
 
 import type { ClauseView, ContractClaimView, Money } from "../../../api/generated";
 import { Link, Paragraph, Soft } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
-import { useShareFormatter } from "../../../shared/orderValue";
-import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
-import { recordUrl } from "../../../shared/route";
+import { useLocale } from "../../../shared/format/format";
+import { recordUrl } from "../../../shared/navigation/route";
+import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
+import { useShareFormatter } from "../../../shared/sales/orderValue";
 import { PenaltyCalculation } from "./Calculation";
 
 /** Shows the originally claimed share next to the current one. */

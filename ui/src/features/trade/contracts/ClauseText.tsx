@@ -3,8 +3,8 @@
 import { useRef } from "react";
 import type { Clause, JsonValue } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { useLocale } from "../../../shared/format";
-import type { Body } from "../../../shared/payload";
+import { useLocale } from "../../../shared/format/format";
+import type { Body } from "../../../shared/records/payload";
 
 /** Keeps showing the last valid text while the clause is incomplete. */
 export function ClauseText(props: { order: string; clause: Clause | null }) {

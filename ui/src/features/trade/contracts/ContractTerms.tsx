@@ -3,9 +3,9 @@
 import type { ContractView } from "../../../api/generated";
 import { Facts, KeyFigures } from "../../../components/Blocks";
 import type { FormLayoutProps } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
-import { useOrderValue } from "../../../shared/orderValue";
-import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
+import { useLocale } from "../../../shared/format/format";
+import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
+import { useOrderValue } from "../../../shared/sales/orderValue";
 import { ThirdPartyName } from "./Amendment";
 
 export function ContractFigures({ view }: { view: ContractView }) {

@@ -1,16 +1,16 @@
 // The contract detail page: parties, facts, clauses with their claims, and history.
 
 import { DetailPage, DetailTop, PageHead, Section } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
-import { AwaitingAction } from "../../../shared/AwaitingAction";
-import { nameOf, useLocale } from "../../../shared/format";
-import { mayShareWith } from "../../../shared/Grants";
-import { useOrderValue } from "../../../shared/orderValue";
-import { viewOf } from "../../../shared/payload";
-import { StateChip } from "../../../shared/State";
-import type { DetailProps } from "../../../shared/SubjectLoader";
-import { useSession } from "../../../shared/session";
-import { TimelineSection } from "../../../shared/Timeline";
+import { Actions } from "../../../shared/actions/Actions";
+import { AwaitingAction } from "../../../shared/actions/AwaitingAction";
+import { nameOf, useLocale } from "../../../shared/format/format";
+import { mayShareWith } from "../../../shared/membership/Grants";
+import { viewOf } from "../../../shared/records/payload";
+import { useOrderValue } from "../../../shared/sales/orderValue";
+import { useSession } from "../../../shared/session/session";
+import { StateChip } from "../../../shared/subject/State";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
+import { TimelineSection } from "../../../shared/subject/Timeline";
 import { SetOffs } from "../billing/SetOffs";
 import { AmendmentList, OfferedAmendment } from "./Amendment";
 import { availableActions } from "./actions";

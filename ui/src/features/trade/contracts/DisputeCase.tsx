@@ -3,13 +3,13 @@
 import type { Detail, DisputeView, OrderView, TimelineEntry } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Facts, Hint, Paragraph, PlainList, Section, Soft } from "../../../components/Blocks";
-import { NoteFiles } from "../../../shared/Documents";
-import { joinParts, useLocale } from "../../../shared/format";
-import { PrivateFieldList } from "../../../shared/PrivateFields";
-import { viewOf } from "../../../shared/payload";
-import { RecordLink, SubjectLink, SubjectLinks } from "../../../shared/RecordBody";
+import { NoteFiles } from "../../../shared/files/Documents";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { PrivateFieldList } from "../../../shared/records/PrivateFields";
+import { viewOf } from "../../../shared/records/payload";
+import { RecordLink, SubjectLink, SubjectLinks } from "../../../shared/records/RecordBody";
 import { ClaimPanel } from "./Claim";
-import "../../../shared/conversation.css";
+import "../../../shared/subject/conversation.css";
 
 /** Forwarded values and files arrive without a change to the dispute. */
 const POLL_MS = 3_000;

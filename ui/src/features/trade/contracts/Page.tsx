@@ -3,9 +3,9 @@
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { PageFrame, PageHead } from "../../../components/Blocks";
-import { type ColumnName, SubjectList } from "../../../shared/List";
-import { OrderTabs } from "../../../shared/PageTabs";
-import { navigate } from "../../../shared/route";
+import { type ColumnName, SubjectList } from "../../../shared/list/List";
+import { OrderTabs } from "../../../shared/navigation/PageTabs";
+import { navigate } from "../../../shared/navigation/route";
 import { ContractsDetail } from "./Detail";
 import { DisputeDetail } from "./Dispute";
 

@@ -8,9 +8,9 @@ import { Warning } from "../../../components/Blocks";
 import { assembleBody } from "../../../shared/form/assemble";
 import { decimalToTrimmedInput } from "../../../shared/form/numbers";
 import type { Field, FormExtraProps } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
-import { applyBasisPoints, parseMinorUnits } from "../../../shared/money";
-import { useOrderValue } from "../../../shared/orderValue";
+import { useLocale } from "../../../shared/format/format";
+import { applyBasisPoints, parseMinorUnits } from "../../../shared/format/money";
+import { useOrderValue } from "../../../shared/sales/orderValue";
 import { contractViewOf } from "./Choice";
 
 const SHARE_FIELD: Field = { path: "share", type: "share" };

@@ -4,7 +4,7 @@ import type { Clause, ClauseTemplate, JsonValue, LocalText, UserError } from "..
 import { assembleBody } from "../../../shared/form/assemble";
 import { toFormValues } from "../../../shared/form/fill";
 import type { Field, FormValues, ParsedField } from "../../../shared/form/spec";
-import type { Body } from "../../../shared/payload";
+import type { Body } from "../../../shared/records/payload";
 
 /** A selectable clause with its field values. */
 export interface ClauseDraft {

@@ -5,7 +5,7 @@ import { localMinuteDigits } from "../../../shared/form/assemble";
 import { NUMBER } from "../../../shared/form/commonFields";
 import { NOTE_FIELD } from "../../../shared/form/notes";
 import type { Field, Form, FormContext, FormLayoutProps, FormValues } from "../../../shared/form/spec";
-import { viewOf } from "../../../shared/payload";
+import { viewOf } from "../../../shared/records/payload";
 import { AddedClauses, AnswerLayout, answerField, endedField } from "./Amendment";
 import { actionsOfKind, contractViewOf, targetField } from "./Choice";
 import { ClausesField } from "./ClausesField";

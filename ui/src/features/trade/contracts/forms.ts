@@ -5,9 +5,9 @@ import type { Clause, JsonValue, OrderView, PartyRef, Prices } from "../../../ap
 import { NUMBER } from "../../../shared/form/commonFields";
 import { NOTE_FIELD } from "../../../shared/form/notes";
 import type { Form, FormContext } from "../../../shared/form/spec";
-import { isProportional, orderPrices, withValueShares } from "../../../shared/orderValue";
-import type { Body } from "../../../shared/payload";
-import { viewOf } from "../../../shared/payload";
+import type { Body } from "../../../shared/records/payload";
+import { viewOf } from "../../../shared/records/payload";
+import { isProportional, orderPrices, withValueShares } from "../../../shared/sales/orderValue";
 import { claimableEvaluation } from "./actions";
 import { actionsOfKind, contractViewOf, targetField } from "./Choice";
 import { ClausesField } from "./ClausesField";

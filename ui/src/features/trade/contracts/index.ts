@@ -1,8 +1,8 @@
 // Declares the feature for contracts, shown as a tab of the orders page.
 
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
-import { routeUrl } from "../../../shared/route";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { routeUrl } from "../../../shared/navigation/route";
 import { forms } from "./forms";
 
 const ContractsPage = lazyComponent(async () => (await import("./Page")).ContractsPage);

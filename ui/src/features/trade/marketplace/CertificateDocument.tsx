@@ -8,7 +8,7 @@ import { Hint, Warning } from "../../../components/Blocks";
 import { useAttachmentUpload } from "../../../shared/form/Attachments";
 import { FormAttachments } from "../../../shared/form/FormFiles";
 import type { CustomField, CustomFieldProps } from "../../../shared/form/spec";
-import { useSession } from "../../../shared/session";
+import { useSession } from "../../../shared/session/session";
 
 /** The file's SHA-256 in hex. The library is loaded lazily; the browser's own digest exists only in secure contexts. */
 async function hashFile(file: File): Promise<string> {

@@ -4,10 +4,10 @@ import { type Icon, IconAlertTriangle, IconCircleDashed, IconCircleX, IconClock 
 import type { Badge, Claim, ClaimStatus, ClaimView, ListingView } from "../../../api/generated";
 import { Hint, PlainList, Section, Soft, Subline } from "../../../components/Blocks";
 import { Chip, type Tone } from "../../../components/Chip";
-import { BadgeList, useBadges } from "../../../shared/Badges";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { SubjectLink, SubjectLinks, type SubjectNames } from "../../../shared/RecordBody";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { BadgeList, useBadges } from "../../../shared/goods/Badges";
+import { SubjectLink, SubjectLinks, type SubjectNames } from "../../../shared/records/RecordBody";
 
 const CLAIM_STYLES: Record<Exclude<ClaimStatus, "backed">, [Tone, Icon]> = {
   "own-word": ["unverified", IconCircleDashed],

@@ -2,12 +2,12 @@
 
 import type { CertificateView, ReviewView } from "../../../api/generated";
 import { Banner, DetailPage, DetailTop, Facts, PageHead } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
-import { Badges } from "../../../shared/Badges";
-import { useLocale } from "../../../shared/format";
-import { SubjectLink } from "../../../shared/RecordBody";
-import type { DetailProps } from "../../../shared/SubjectLoader";
-import { TimelineSection } from "../../../shared/Timeline";
+import { Actions } from "../../../shared/actions/Actions";
+import { useLocale } from "../../../shared/format/format";
+import { Badges } from "../../../shared/goods/Badges";
+import { SubjectLink } from "../../../shared/records/RecordBody";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
+import { TimelineSection } from "../../../shared/subject/Timeline";
 import { ReviewCard } from "../buyers/Reviews";
 import { TenderDetail } from "../buyers/Tender";
 import { CompareDocument } from "./CertificateDocument";

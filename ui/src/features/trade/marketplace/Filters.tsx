@@ -7,7 +7,7 @@ import type { ClaimAbout, OfferFilter } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Select } from "../../../components/Select";
 import { countryChoices } from "../../../shared/form/countries";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { CLAIM_TOPICS } from "./forms";
 import { useStarOptions } from "./Stars";
 

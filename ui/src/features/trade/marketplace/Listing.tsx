@@ -13,19 +13,19 @@ import {
   Subline,
   Warning,
 } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
-import { Concerns } from "../../../shared/Concerns";
-import { isLedgerRecall } from "../../../shared/concernWarnings";
-import { joinParts, useLocale } from "../../../shared/format";
-import { useListPrice } from "../../../shared/ListingCells";
-import { JointOpinions, Opinions } from "../../../shared/Opinions";
-import { RecallBanners } from "../../../shared/Recalls";
-import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
-import { RowStates } from "../../../shared/State";
-import type { DetailProps } from "../../../shared/SubjectLoader";
-import { useSession } from "../../../shared/session";
-import { TariffCode } from "../../../shared/Tariff";
-import { TimelineSection } from "../../../shared/Timeline";
+import { Actions } from "../../../shared/actions/Actions";
+import { TariffCode } from "../../../shared/customs/Tariff";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { Concerns } from "../../../shared/goods/Concerns";
+import { isLedgerRecall } from "../../../shared/goods/concernWarnings";
+import { RecallBanners } from "../../../shared/goods/Recalls";
+import { useListPrice } from "../../../shared/market/ListingCells";
+import { JointOpinions, Opinions } from "../../../shared/market/Opinions";
+import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
+import { useSession } from "../../../shared/session/session";
+import { RowStates } from "../../../shared/subject/State";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
+import { TimelineSection } from "../../../shared/subject/Timeline";
 import { GroupOrders } from "../buyers/GroupOrders";
 import { Reviews } from "../buyers/Reviews";
 import { ClaimList } from "./Claims";

@@ -8,14 +8,14 @@ import type { JsonValue, Picture, UserError } from "../../../api/generated";
 import { call } from "../../../api/host";
 import { Fieldset } from "../../../components/Blocks";
 import { base64Of } from "../../../components/FileDrop";
-import { RemoveButton } from "../../../shared/controls";
 import { assembleBody } from "../../../shared/form/assemble";
 import { problemAt } from "../../../shared/form/Fields";
 import { LocalTextField } from "../../../shared/form/pickers";
 import type { CustomField, CustomFieldProps, Field } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
-import { usePicture } from "../../../shared/ListingCells";
-import { useSession } from "../../../shared/session";
+import { useLocale } from "../../../shared/format/format";
+import { RemoveButton } from "../../../shared/inputs/controls";
+import { usePicture } from "../../../shared/market/ListingCells";
+import { useSession } from "../../../shared/session/session";
 import { shrinkPicture } from "./shrink";
 
 /** Maximum number of pictures per listing. */

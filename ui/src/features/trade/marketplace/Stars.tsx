@@ -3,7 +3,7 @@
 import { errorMessage } from "../../../api/errors";
 import { Select } from "../../../components/Select";
 import type { CustomField, CustomFieldProps } from "../../../shared/form/spec";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 const STAR_COUNTS = [5, 4, 3, 2, 1];
 

@@ -12,8 +12,8 @@ import {
   type FormContext,
   type FormValues,
 } from "../../../shared/form/spec";
-import { type Body, bodyOf, kindOf, viewOf } from "../../../shared/payload";
-import { encodeNumber } from "../../../shared/route";
+import { encodeNumber } from "../../../shared/navigation/route";
+import { type Body, bodyOf, kindOf, viewOf } from "../../../shared/records/payload";
 import { ReplyFormLayout } from "../buyers/Reviews";
 import { documentField } from "./CertificateDocument";
 import { picturesField } from "./Pictures";

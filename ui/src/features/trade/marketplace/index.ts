@@ -2,8 +2,8 @@
 
 import { IconBuildingStore } from "@tabler/icons-react";
 import { createElement } from "react";
-import { type Feature, lazyComponent } from "../../../shared/feature";
-import { routeUrl } from "../../../shared/route";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { routeUrl } from "../../../shared/navigation/route";
 import { buyerForms } from "../buyers/buyerForms";
 import { forms } from "./forms";
 

@@ -5,9 +5,9 @@ import type { GoodsToShip, PackingList, Quantity, UserError } from "../../../api
 import { Hint, SecondaryButton, Warning } from "../../../components/Blocks";
 import { Fields } from "../../../shared/form/Fields";
 import { subtractQuantity } from "../../../shared/form/numbers";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { Grid, type GridColumn, type GridRow } from "../../../shared/grid/Grid";
-import { CARTON_FIELDS } from "../../../shared/UsualPacking";
+import { CARTON_FIELDS } from "../../../shared/packing/UsualPacking";
 import { readSheet, weightsPerCarton } from "./sheet";
 import { defaultCell, type productFinder, type ShipValues } from "./values";
 

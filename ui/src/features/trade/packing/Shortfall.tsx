@@ -3,9 +3,9 @@
 import { Button } from "@mantine/core";
 import type { PackingReview } from "../../../api/generated";
 import { ButtonRow, Paragraph, PlainList, SecondaryButton } from "../../../components/Blocks";
-import { Dialog } from "../../../shared/controls";
-import { shortId, useLocale } from "../../../shared/format";
-import { SigningEffects } from "../../../shared/ReviewScreen";
+import { shortId, useLocale } from "../../../shared/format/format";
+import { Dialog } from "../../../shared/inputs/controls";
+import { SigningEffects } from "../../../shared/signing/ReviewScreen";
 
 /** The warnings about lots that are in stock but were not taken. */
 const HELD_LOT = /^consequence\.stock-(recalled|suspected|expired|younger)-short$/;

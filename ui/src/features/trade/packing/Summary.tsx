@@ -3,9 +3,9 @@
 import type { ConformityQuery, PackingDraft, PackingInput, PackingReview } from "../../../api/generated";
 import { useSubject } from "../../../api/hooks";
 import { Banner, Facts, Hint, Warning } from "../../../components/Blocks";
-import { ConformityWarning } from "../../../shared/Conformity";
-import { currentTime } from "../../../shared/clock";
-import { shortId, useLocale } from "../../../shared/format";
+import { shortId, useLocale } from "../../../shared/format/format";
+import { ConformityWarning } from "../../../shared/goods/Conformity";
+import { currentTime } from "../../../shared/time/clock";
 import { OrderBalance } from "./CartonGrid";
 import { PackingListView } from "./PackingTable";
 

@@ -1,8 +1,8 @@
 // Reads a firm's own packing sheet, pasted with its headings, into the rows of the grid.
 
-import { CellError, gramsText } from "../../../shared/cartonCells";
 import { parseAmount, parseWholeNumber } from "../../../shared/form/numbers";
 import { type GridRow, splitBlock } from "../../../shared/grid/block";
+import { CellError, gramsText } from "../../../shared/packing/cartonCells";
 import { readRange, sharedGramsText } from "./values";
 
 const CARTON = "(?:ctns?|cartons?|kartons?|box(?:es)?|pkgs?|packages?|colli)";

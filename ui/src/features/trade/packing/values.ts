@@ -1,6 +1,11 @@
 // Converts between the input of the packing calls and what the user types.
 
 import type { GoodsToShip, PackingDraft, PackingInput, PackingRow, Pallets, UserError } from "../../../api/generated";
+import { assembleBody, nowInput } from "../../../shared/form/assemble";
+import { toFormValues } from "../../../shared/form/fill";
+import { decimalToInput, parseDecimal, parseWholeNumber } from "../../../shared/form/numbers";
+import type { Field, FormValues } from "../../../shared/form/spec";
+import type { GridRow } from "../../../shared/grid/block";
 import {
   CellError,
   cellReader,
@@ -10,13 +15,8 @@ import {
   readGrams,
   readSize,
   sizeText,
-} from "../../../shared/cartonCells";
-import { assembleBody, nowInput } from "../../../shared/form/assemble";
-import { toFormValues } from "../../../shared/form/fill";
-import { decimalToInput, parseDecimal, parseWholeNumber } from "../../../shared/form/numbers";
-import type { Field, FormValues } from "../../../shared/form/spec";
-import type { GridRow } from "../../../shared/grid/block";
-import type { Body } from "../../../shared/payload";
+} from "../../../shared/packing/cartonCells";
+import type { Body } from "../../../shared/records/payload";
 
 /** The typed form. A route of one leg is `from`, `to` and `mode`; any other is `legs`. */
 export interface ShipValues extends FormValues {

@@ -6,10 +6,10 @@ import type { Payable, SupplierLine, UserError } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, SubmitForm } from "../../../components/Blocks";
 import { InvoiceMatch } from "../../../shared/billing/InvoiceMatch";
-import { ErrorBanner } from "../../../shared/CallStatus";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { dateInputInDays } from "../../../shared/form/assemble";
 import { parseDate } from "../../../shared/form/dates";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { dayText, moneyText, Parser, TextField } from "../billing/inputs";
 import { EarlierYearWarning, EntryDialog, type EntryEvents, RemoveButton } from "./EntryDialog";
 

@@ -5,10 +5,10 @@ import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { Action } from "../../../components/ActionBar";
 import { Warning } from "../../../components/Blocks";
-import { currentYear } from "../../../shared/clock";
-import { Dialog } from "../../../shared/controls";
-import { HelpTopic } from "../../../shared/help";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { Dialog } from "../../../shared/inputs/controls";
+import { HelpTopic } from "../../../shared/navigation/help";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { currentYear } from "../../../shared/time/clock";
 
 export interface EntryEvents {
   onSaved(): void;

@@ -2,9 +2,9 @@
 
 import { useCall } from "../../../api/hooks";
 import { Link, Section } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { recordUrl } from "../../../shared/route";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { recordUrl } from "../../../shared/navigation/route";
 
 export function PayableHistory({ subject, number }: { subject: string; number?: string }) {
   const { t, f } = useLocale();

@@ -17,10 +17,10 @@ import {
 import { InvoiceMatch } from "../../../shared/billing/InvoiceMatch";
 import { MoneyButton } from "../../../shared/billing/Money";
 import { PayableState, PayButton, PurchaseLinks } from "../../../shared/billing/Payables";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { replaceRoute, subjectUrl } from "../../../shared/route";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { replaceRoute, subjectUrl } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { CreditNoteButton } from "./CreditNoteForm";
 import { PayableHistory } from "./History";
 import { OwnLines } from "./Lines";

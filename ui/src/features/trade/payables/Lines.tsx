@@ -5,7 +5,7 @@ import { TableHead } from "../../../components/Blocks";
 import { CorrectPaymentButton, PaymentNotes } from "../../../shared/billing/Money";
 import { ConflictNotice } from "../../../shared/billing/Payables";
 import { BillTable } from "../../../shared/billing/Tables";
-import { joinParts, useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 import { CreditNoteButton } from "./CreditNoteForm";
 
 export function OwnLines({ item, label }: { item: Payable | SupplierAdvance; label: string }) {

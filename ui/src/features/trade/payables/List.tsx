@@ -17,18 +17,18 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { FilterChip } from "../../../components/Chip";
+import { OpenFormButton } from "../../../shared/actions/CreateButton";
 import { netBalance } from "../../../shared/billing/Money";
 import { PAYABLES_PAGE_SIZE, PayableTable, PayButton } from "../../../shared/billing/Payables";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { OpenFormButton } from "../../../shared/CreateButton";
-import { useLocale } from "../../../shared/format";
-import { ImportButton } from "../../../shared/ImportButton";
-import { Pager } from "../../../shared/Pager";
-import { OrderTabs } from "../../../shared/PageTabs";
-import { useFirm } from "../../../shared/partySearch";
-import { replaceRoute, routeUrl, useRoute } from "../../../shared/route";
-import { saveFile } from "../../../shared/saving";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { ImportButton } from "../../../shared/files/ImportButton";
+import { saveFile } from "../../../shared/files/saving";
+import { useLocale } from "../../../shared/format/format";
+import { Pager } from "../../../shared/list/Pager";
+import { useFirm } from "../../../shared/membership/partySearch";
+import { OrderTabs } from "../../../shared/navigation/PageTabs";
+import { replaceRoute, routeUrl, useRoute } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { AnySupplierInvoiceButton } from "./SupplierChoice";
 
 const PATH = ["orders", "supplier-invoices"];

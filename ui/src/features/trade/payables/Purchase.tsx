@@ -7,9 +7,9 @@ import { AccountFacts } from "../../../shared/billing/BankNotice";
 import { PurchaseMatch } from "../../../shared/billing/InvoiceMatch";
 import { MoneyButton } from "../../../shared/billing/Money";
 import { PayableTable } from "../../../shared/billing/Payables";
-import { idOf, useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
+import { idOf, useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
 import { SupplierInvoiceButton } from "./InvoiceForm";
 import { OwnLines } from "./Lines";
 

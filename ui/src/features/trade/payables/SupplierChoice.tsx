@@ -7,10 +7,10 @@ import { Hint } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { CustomerSelect } from "../../../shared/billing/CustomerSelect";
 import { numberOf } from "../../../shared/billing/Tables";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format";
-import { nationalCurrency } from "../../../shared/money";
-import { useSession } from "../../../shared/session";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format/format";
+import { nationalCurrency } from "../../../shared/format/money";
+import { useSession } from "../../../shared/session/session";
 import { EntryDialog, type EntryEvents } from "./EntryDialog";
 import { InvoiceForm } from "./InvoiceForm";
 

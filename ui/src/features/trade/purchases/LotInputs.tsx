@@ -3,7 +3,7 @@
 import { Button, TextInput } from "@mantine/core";
 import { errorMessage } from "../../../api/errors";
 import type { Detail, UserError } from "../../../api/generated";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 import { useProductLabel } from "./ReceivedLots";
 import { isBlank, type LotRow, withFurtherLot } from "./values";
 

@@ -4,12 +4,12 @@ import { useEffect } from "react";
 import type { Detail, GoodsReceiptDraft } from "../../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, PageFrame, SecondaryButton, Section, Warning } from "../../../components/Blocks";
-import { ErrorBanner, QueryError } from "../../../shared/CallStatus";
+import { ErrorBanner, QueryError } from "../../../shared/errors/CallStatus";
 import { openPrefilled } from "../../../shared/form/open";
-import { joinParts, shortId, useLocale } from "../../../shared/format";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { navigate, replaceRoute } from "../../../shared/route";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { joinParts, shortId, useLocale } from "../../../shared/format/format";
+import { navigate, replaceRoute } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import { ReceivedLots } from "./ReceivedLots";
 import { RECEIPT_KIND } from "./values";
 

@@ -3,8 +3,8 @@
 import type { Detail, GoodsReceiptRow } from "../../../api/generated";
 import { Link, Soft } from "../../../components/Blocks";
 import { subtractQuantity } from "../../../shared/form/numbers";
-import { joinParts, shortId, useLocale } from "../../../shared/format";
-import { subjectUrl } from "../../../shared/route";
+import { joinParts, shortId, useLocale } from "../../../shared/format/format";
+import { subjectUrl } from "../../../shared/navigation/route";
 import "./receipts.css";
 
 const HEADINGS = [

@@ -3,7 +3,7 @@
 import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { GoodsReceiptDraft, GoodsReceiptRow } from "../../../api/generated";
-import { subjectUrl } from "../../../shared/route";
+import { subjectUrl } from "../../../shared/navigation/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 import * as M from "../sales/fixtures";

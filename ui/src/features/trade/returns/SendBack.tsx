@@ -5,12 +5,12 @@ import { useState } from "react";
 import type { Detail, PurchasedStock, Quantity } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, PageFrame, PageHead, SecondaryButton, Warning } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { ambiguousNumberError, decimalToInput, parseAmount } from "../../../shared/form/numbers";
-import { joinParts, shortId, useLocale } from "../../../shared/format";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { replaceRoute } from "../../../shared/route";
-import { SubjectLoader } from "../../../shared/SubjectLoader";
+import { joinParts, shortId, useLocale } from "../../../shared/format/format";
+import { replaceRoute } from "../../../shared/navigation/route";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
+import { SubjectLoader } from "../../../shared/subject/SubjectLoader";
 
 type Part = "rejected" | "accepted";
 /** What the user has typed, by `keyOf`. */

@@ -3,10 +3,10 @@
 import type { SupplierReturn } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { ButtonRow, Hint, Link, SecondaryButton, Section } from "../../../components/Blocks";
-import { QueryError } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
-import { navigate, subjectUrl } from "../../../shared/route";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { QueryError } from "../../../shared/errors/CallStatus";
+import { useLocale } from "../../../shared/format/format";
+import { navigate, subjectUrl } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 
 function ReturnItem({ back }: { back: SupplierReturn }) {
   const { t, f } = useLocale();

@@ -4,9 +4,9 @@ import { useState } from "react";
 import type { Detail, OrderView } from "../../../api/generated";
 import { ButtonRow, Hint, Link, SecondaryButton } from "../../../components/Blocks";
 import { formPageUrl } from "../../../shared/form/open";
-import { idOf, joinParts, useLocale } from "../../../shared/format";
-import { routeUrl } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
+import { idOf, joinParts, useLocale } from "../../../shared/format/format";
+import { routeUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
 
 const countUrl = (about: string) =>
   routeUrl(["form", "supply-chain.adjusted"], { about, said: JSON.stringify({ reason: "count" }) });

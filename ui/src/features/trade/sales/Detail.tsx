@@ -1,9 +1,9 @@
 // Picks the detail view for an order or an invoice.
 
 import { useContext } from "react";
-import type { DetailProps } from "../../../shared/SubjectLoader";
-import { useSession } from "../../../shared/session";
-import { ConsumerOrderPage, isConsumerOrder } from "../../../shared/shops";
+import { ConsumerOrderPage, isConsumerOrder } from "../../../shared/sales/shops";
+import { useSession } from "../../../shared/session/session";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { InvoicePage } from "../billing/Invoice";
 import { OrderPage } from "./Order";
 

@@ -3,8 +3,8 @@
 import type { Detail, OrderView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { type KeyFigure, KeyFigures } from "../../../components/Blocks";
-import { daysFromToday, useLocale } from "../../../shared/format";
-import { LocalTime } from "../../../shared/LocalTime";
+import { daysFromToday, useLocale } from "../../../shared/format/format";
+import { LocalTime } from "../../../shared/time/LocalTime";
 import { usePurchaseBook } from "../payables/Purchase";
 
 function useDeliveryDate(view: OrderView, isOpen: boolean): KeyFigure {

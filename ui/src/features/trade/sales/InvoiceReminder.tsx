@@ -5,9 +5,9 @@ import { useTranslation } from "react-i18next";
 import type { OrderView } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner } from "../../../shared/CallStatus";
-import { idOf } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
+import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { idOf } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
 
 export function InvoiceReminder({ view }: { view: OrderView }) {
   const { t } = useTranslation();

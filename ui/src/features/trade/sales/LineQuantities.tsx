@@ -4,11 +4,11 @@ import { TextInput } from "@mantine/core";
 import { errorMessage } from "../../../api/errors";
 import type { JsonValue, Quantity, Unit, UserError } from "../../../api/generated";
 import { Fieldset, Hint } from "../../../components/Blocks";
-import { FieldError } from "../../../shared/controls";
 import { ambiguousNumberError, decimalToInput, parseAmount } from "../../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, ParsedField } from "../../../shared/form/spec";
-import { nameOf, shortId, useLocale } from "../../../shared/format";
-import type { Body } from "../../../shared/payload";
+import { nameOf, shortId, useLocale } from "../../../shared/format/format";
+import { FieldError } from "../../../shared/inputs/controls";
+import type { Body } from "../../../shared/records/payload";
 
 interface QuantityRow {
   product: string;

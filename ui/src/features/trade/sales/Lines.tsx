@@ -4,12 +4,12 @@ import type { Detail, OrderView, Prices, Quantity } from "../../../api/generated
 import { useCall } from "../../../api/hooks";
 import { Subline } from "../../../components/Blocks";
 import { subtractQuantity } from "../../../shared/form/numbers";
-import { idOf, useLocale } from "../../../shared/format";
-import { totalPrice } from "../../../shared/PrivateFields";
-import { SubjectLink } from "../../../shared/RecordBody";
+import { idOf, useLocale } from "../../../shared/format/format";
+import { totalPrice } from "../../../shared/records/PrivateFields";
+import { SubjectLink } from "../../../shared/records/RecordBody";
 import { CalculationTable, useCalculation } from "../../../shared/sales/CalculationTable";
 import { shownPrice } from "../../../shared/sales/terms";
-import { useSession } from "../../../shared/session";
+import { useSession } from "../../../shared/session/session";
 import { useReturns } from "../billing/OrderBilling";
 import { pricesOf, quantityToNumber, termsOf } from "./prefill";
 

@@ -4,11 +4,11 @@ import { type ReactNode, useEffect, useState } from "react";
 import type { OrderView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
-import { ExportResult } from "../../../shared/ExportDialog";
+import { ExportResult } from "../../../shared/files/ExportDialog";
+import { useExport } from "../../../shared/files/useExport";
 import { openForm } from "../../../shared/form/open";
-import { idOf, joinParts, useLocale } from "../../../shared/format";
-import { useSession } from "../../../shared/session";
-import { useExport } from "../../../shared/useExport";
+import { idOf, joinParts, useLocale } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
 import { DEPOSIT_KIND } from "../billing/kinds";
 import { useAwaitsDeposit, useReturns, useUnpaidInvoice } from "../billing/OrderBilling";
 

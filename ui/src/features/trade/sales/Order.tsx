@@ -2,19 +2,19 @@
 
 import type { OrderView, PartyRef, PdfKind } from "../../../api/generated";
 import { Banner, DetailPage, DetailTop, Facts, Hint, PageHead, Section } from "../../../components/Blocks";
-import { Actions } from "../../../shared/Actions";
-import { AwaitingAction } from "../../../shared/AwaitingAction";
-import { onlyReceives } from "../../../shared/actionLabel";
-import { Concerns } from "../../../shared/Concerns";
-import { ConversationSection } from "../../../shared/Conversation";
+import { Actions } from "../../../shared/actions/Actions";
+import { AwaitingAction } from "../../../shared/actions/AwaitingAction";
+import { onlyReceives } from "../../../shared/actions/actionLabel";
 import { CorrectEntry } from "../../../shared/correction/CorrectButton";
-import { idOf, nameOf, useLocale } from "../../../shared/format";
-import { PartyLink } from "../../../shared/RecordBody";
-import { SanctionsHits } from "../../../shared/SanctionsHits";
-import { RowStates } from "../../../shared/State";
-import type { DetailProps } from "../../../shared/SubjectLoader";
-import { useSession } from "../../../shared/session";
-import { TimelineSection } from "../../../shared/Timeline";
+import { SanctionsHits } from "../../../shared/customs/SanctionsHits";
+import { idOf, nameOf, useLocale } from "../../../shared/format/format";
+import { Concerns } from "../../../shared/goods/Concerns";
+import { PartyLink } from "../../../shared/records/RecordBody";
+import { useSession } from "../../../shared/session/session";
+import { ConversationSection } from "../../../shared/subject/Conversation";
+import { RowStates } from "../../../shared/subject/State";
+import type { DetailProps } from "../../../shared/subject/SubjectLoader";
+import { TimelineSection } from "../../../shared/subject/Timeline";
 import {
   OrderBankNotice,
   OrderBilling,

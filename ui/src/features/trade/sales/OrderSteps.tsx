@@ -6,12 +6,12 @@ import type { OrderStep, OrderView } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Hint, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { openPrefilled } from "../../../shared/form/open";
-import { idOf, joinParts } from "../../../shared/format";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { navigate, replaceRoute } from "../../../shared/route";
-import { useSession } from "../../../shared/session";
+import { idOf, joinParts } from "../../../shared/format/format";
+import { navigate, replaceRoute } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import { lacksRejectedGoods } from "./Lines";
 import { hasKeylessSide } from "./OrderChange";
 

@@ -3,14 +3,14 @@
 import { useTranslation } from "react-i18next";
 import { useCall } from "../../../api/hooks";
 import { Hint, Link, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
-import { CreateButton, CreateFirstButton, CreateMenu, OpenFormButton } from "../../../shared/CreateButton";
-import { ImportButton } from "../../../shared/ImportButton";
-import { type ColumnName, SubjectList } from "../../../shared/List";
-import { OrderTabs } from "../../../shared/PageTabs";
-import { isSeller } from "../../../shared/roles";
-import { useSession } from "../../../shared/session";
-import { useHasShops } from "../../../shared/shops";
-import { WhenUnlocked } from "../../../shared/Unlock";
+import { CreateButton, CreateFirstButton, CreateMenu, OpenFormButton } from "../../../shared/actions/CreateButton";
+import { ImportButton } from "../../../shared/files/ImportButton";
+import { type ColumnName, SubjectList } from "../../../shared/list/List";
+import { OrderTabs } from "../../../shared/navigation/PageTabs";
+import { isSeller } from "../../../shared/navigation/roles";
+import { useHasShops } from "../../../shared/sales/shops";
+import { useSession } from "../../../shared/session/session";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { OrdersDetail } from "./Detail";
 import { openStep } from "./OrderSteps";
 

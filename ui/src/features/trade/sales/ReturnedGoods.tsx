@@ -5,13 +5,13 @@ import { useState } from "react";
 import type { Detail, ReturnableLot } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, Link, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { parseDate } from "../../../shared/form/dates";
 import { ambiguousNumberError, parseAmount } from "../../../shared/form/numbers";
-import { joinParts, nameOf, shortId, useLocale } from "../../../shared/format";
-import { ReviewScreen } from "../../../shared/ReviewScreen";
-import { replaceRoute, subjectUrl } from "../../../shared/route";
-import { SubjectLoader } from "../../../shared/SubjectLoader";
+import { joinParts, nameOf, shortId, useLocale } from "../../../shared/format/format";
+import { replaceRoute, subjectUrl } from "../../../shared/navigation/route";
+import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
+import { SubjectLoader } from "../../../shared/subject/SubjectLoader";
 
 const keyOf = ({ goods }: ReturnableLot) => `${goods.received_in} ${goods.subject}`;
 

@@ -2,7 +2,7 @@
 
 import type { OrderView } from "../../../api/generated";
 import { Hint } from "../../../components/Blocks";
-import { useLocale } from "../../../shared/format";
+import { useLocale } from "../../../shared/format/format";
 
 export function StillInStock({ view }: { view: OrderView }) {
   const { t } = useLocale();

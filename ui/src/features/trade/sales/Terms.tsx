@@ -7,12 +7,12 @@ import { Banner, Facts, Hint, PlainList, Section } from "../../../components/Blo
 import { BankWarning } from "../../../shared/billing/BankNotice";
 import { pricedLines } from "../../../shared/form/prices";
 import type { FormLayoutProps } from "../../../shared/form/spec";
-import { idOf, useLocale } from "../../../shared/format";
-import { LocalTime } from "../../../shared/LocalTime";
-import { orderValue } from "../../../shared/orderValue";
-import { PriceTable } from "../../../shared/PrivateFields";
-import { PartyLink, SubjectLink } from "../../../shared/RecordBody";
+import { idOf, useLocale } from "../../../shared/format/format";
+import { PriceTable } from "../../../shared/records/PrivateFields";
+import { PartyLink, SubjectLink } from "../../../shared/records/RecordBody";
+import { orderValue } from "../../../shared/sales/orderValue";
 import { useTermsFacts } from "../../../shared/sales/TermsFacts";
+import { LocalTime } from "../../../shared/time/LocalTime";
 import { invoiceOf, orderOf, pricesOf, privateField, termsOf } from "./prefill";
 
 /** Formats delivery terms: `DAP Duisburg (DEDUI)`. */

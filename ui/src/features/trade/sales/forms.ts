@@ -2,12 +2,12 @@
 // `settlementForms.ts`. Those with lines share one page; their fields order the members of a shown record.
 
 import type { Quantity } from "../../../api/generated";
-import { lazyComponent } from "../../../shared/feature";
 import { nowInput } from "../../../shared/form/assemble";
 import { AT, NUMBER, UNTIL } from "../../../shared/form/commonFields";
 import { NOTE_FIELD, PRINTED_NOTE_FIELD } from "../../../shared/form/notes";
 import { asStandalone, customField, type Field, type Form, type FormContext } from "../../../shared/form/spec";
-import type { Body } from "../../../shared/payload";
+import { lazyComponent } from "../../../shared/navigation/feature";
+import type { Body } from "../../../shared/records/payload";
 import { CUSTOMER_TERMS_KIND } from "../../../shared/sales/TermsFacts";
 import { DELIVERY_FIELD, LINES_FIELD, PERIODS_FIELD, PRICE_LIST_KIND, PRICES_FIELD } from "./fields";
 import { amountText, countedProducts, type LineQuantities, receiptField } from "./LineQuantities";

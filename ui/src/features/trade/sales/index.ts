@@ -3,8 +3,8 @@
 import { IconFileText } from "@tabler/icons-react";
 import { createElement } from "react";
 import type { OrderStep } from "../../../api/generated";
-import { type Feature, lazyComponent } from "../../../shared/feature";
-import { routeUrl } from "../../../shared/route";
+import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { routeUrl } from "../../../shared/navigation/route";
 import { billingCorrection } from "../billing/billingCorrection";
 import { forms } from "./forms";
 import { orderCorrection } from "./orderCorrection";

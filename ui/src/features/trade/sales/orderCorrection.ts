@@ -1,8 +1,8 @@
 // Says where Correct leads from the records of an order.
 
 import type { Detail, TimelineEntry } from "../../../api/generated";
-import { kindOf } from "../../../shared/payload";
-import type { RouteTarget } from "../../../shared/route";
+import type { RouteTarget } from "../../../shared/navigation/route";
+import { kindOf } from "../../../shared/records/payload";
 
 const PLACING_KINDS = ["enquired", "quoted", "quotation-issued", "ordered", "accepted", "order-entered"].map(
   (name) => `marketplace.${name}`,

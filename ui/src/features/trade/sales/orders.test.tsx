@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Call, Detail, OrderView } from "../../../api/generated";
-import { utcOffset } from "../../../shared/zones";
+import { utcOffset } from "../../../shared/time/zones";
 import { findAction } from "../../../test/actions";
 import type { MockTransport } from "../../../test/mock-core";
 import { ME, READY_SESSION } from "../../../test/mock-core";

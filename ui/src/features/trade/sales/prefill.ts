@@ -11,7 +11,7 @@ import type {
   TimelineEntry,
 } from "../../../api/generated";
 import type { FormContext } from "../../../shared/form/spec";
-import { viewOf } from "../../../shared/payload";
+import { viewOf } from "../../../shared/records/payload";
 import { readTerms } from "../../../shared/sales/terms";
 
 export const orderOf = (from: { detail: Detail | null }): OrderView | null => viewOf(from.detail, "order");

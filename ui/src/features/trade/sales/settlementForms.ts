@@ -1,18 +1,18 @@
 // Form definitions for invoices, payments and returns.
 
 import type { Detail, Money, OrderView, ReturnView } from "../../../api/generated";
-import { awaitsSupplierAnswer } from "../../../shared/actionLabel";
-import { currentTime } from "../../../shared/clock";
-import { lazyComponent } from "../../../shared/feature";
+import { awaitsSupplierAnswer } from "../../../shared/actions/actionLabel";
 import { assembleBody, dateInputInDays, formatTimeInput, nowInput } from "../../../shared/form/assemble";
 import { AT, NUMBER } from "../../../shared/form/commonFields";
 import { NOTE_FIELD, PRINTED_NOTE_FIELD } from "../../../shared/form/notes";
 import { subtractQuantity } from "../../../shared/form/numbers";
 import type { Field, Form, FormContext, FormValues } from "../../../shared/form/spec";
 import { customField } from "../../../shared/form/spec";
-import { applyBasisPoints, toMoneyInput } from "../../../shared/money";
-import type { Body } from "../../../shared/payload";
-import { viewOf } from "../../../shared/payload";
+import { applyBasisPoints, toMoneyInput } from "../../../shared/format/money";
+import { lazyComponent } from "../../../shared/navigation/feature";
+import type { Body } from "../../../shared/records/payload";
+import { viewOf } from "../../../shared/records/payload";
+import { currentTime } from "../../../shared/time/clock";
 import {
   DEPOSIT_KIND,
   MOVE_KIND,

@@ -2,9 +2,9 @@
 
 import { useCall, useCallMutation, useRefreshingMutation } from "../../../../api/hooks";
 import { Banner, ButtonRow, Hint, Link, PlainList, SecondaryButton, Warning } from "../../../../components/Blocks";
-import { ErrorBanner } from "../../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../../shared/format";
-import { routeUrl, subjectUrl } from "../../../../shared/route";
+import { ErrorBanner } from "../../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../../shared/format/format";
+import { routeUrl, subjectUrl } from "../../../../shared/navigation/route";
 import { CheckUpload } from "../../../../shared/website/CheckUpload";
 
 const MAX_LISTED = 10;

@@ -6,8 +6,8 @@ import { errorMessage } from "../../../../api/errors";
 import type { StorageSetting, StorageStatus, StorageTest } from "../../../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../../../api/hooks";
 import { ButtonRow, Hint, Paragraph, SecondaryButton, SubmitForm, Warning } from "../../../../components/Blocks";
-import { ErrorBanner } from "../../../../shared/CallStatus";
-import { useLocale } from "../../../../shared/format";
+import { ErrorBanner } from "../../../../shared/errors/CallStatus";
+import { useLocale } from "../../../../shared/format/format";
 import { NO_BUCKET, parseBucketAddress } from "./bucketAddress";
 
 type Values = StorageSetting & { secret: string };

@@ -13,10 +13,10 @@ import {
   SecondaryButton,
   Warning,
 } from "../../../../components/Blocks";
-import { ErrorBanner } from "../../../../shared/CallStatus";
-import { Dialog } from "../../../../shared/controls";
-import { joinParts, useLocale } from "../../../../shared/format";
-import { LockedForm, WhenUnlocked } from "../../../../shared/Unlock";
+import { ErrorBanner } from "../../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../../shared/format/format";
+import { Dialog } from "../../../../shared/inputs/controls";
+import { LockedForm, WhenUnlocked } from "../../../../shared/session/Unlock";
 import { Uploads } from "../../../../shared/website/Uploads";
 import { useWebsite } from "../../../../shared/website/useWebsite";
 import { PrintedCodes } from "./PrintedCodes";

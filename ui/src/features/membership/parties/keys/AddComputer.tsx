@@ -5,13 +5,13 @@ import { useState } from "react";
 import type { KeysPage } from "../../../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../../../api/hooks";
 import { Banner, Hint, Paragraph, SecondaryButton, Section, UnfoldButton } from "../../../../components/Blocks";
-import { PendingDecisions, useApplications } from "../../../../shared/Applications";
-import { ErrorBanner } from "../../../../shared/CallStatus";
+import { ErrorBanner } from "../../../../shared/errors/CallStatus";
+import { saveFile } from "../../../../shared/files/saving";
 import { openForm } from "../../../../shared/form/open";
-import { joinParts, useLocale } from "../../../../shared/format";
-import { navigate } from "../../../../shared/route";
-import { saveFile } from "../../../../shared/saving";
-import { useSession } from "../../../../shared/session";
+import { joinParts, useLocale } from "../../../../shared/format/format";
+import { PendingDecisions, useApplications } from "../../../../shared/membership/Applications";
+import { navigate } from "../../../../shared/navigation/route";
+import { useSession } from "../../../../shared/session/session";
 
 export function Colleagues({ page }: { page: KeysPage }) {
   const { t, f } = useLocale();

@@ -16,11 +16,11 @@ import {
   SubmitForm,
   UnfoldButton,
 } from "../../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../../shared/CallStatus";
-import { BackupPlaceRequest } from "../../../../shared/DailyBackup";
-import { navigate } from "../../../../shared/route";
-import { saveFile } from "../../../../shared/saving";
-import { useSession } from "../../../../shared/session";
+import { BackupPlaceRequest } from "../../../../shared/backup/DailyBackup";
+import { ErrorBanner, QueryStatus } from "../../../../shared/errors/CallStatus";
+import { saveFile } from "../../../../shared/files/saving";
+import { navigate } from "../../../../shared/navigation/route";
+import { useSession } from "../../../../shared/session/session";
 
 const ROLES: ColleagueRole[] = ["sales", "logistics", "accounts", "all"];
 const back = () => navigate(["keys"]);

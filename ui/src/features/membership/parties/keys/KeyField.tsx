@@ -4,7 +4,7 @@ import { NativeSelect } from "@mantine/core";
 import { errorMessage } from "../../../../api/errors";
 import { useCall } from "../../../../api/hooks";
 import { type CustomFieldProps, customField } from "../../../../shared/form/spec";
-import { joinParts, useLocale } from "../../../../shared/format";
+import { joinParts, useLocale } from "../../../../shared/format/format";
 
 /** The names of our keys, and of the chosen one in any case. */
 function useKeyNames(chosen: string): Map<string, string> {

@@ -6,8 +6,8 @@ import { useTranslation } from "react-i18next";
 import type { KeysPage } from "../../../../api/generated";
 import { Banner, ButtonRow, Paragraph } from "../../../../components/Blocks";
 import { QrCode } from "../../../../components/QrCode";
-import { CopyTextButton } from "../../../../shared/controls";
-import { navigate } from "../../../../shared/route";
+import { CopyTextButton } from "../../../../shared/inputs/controls";
+import { navigate } from "../../../../shared/navigation/route";
 
 export function OwnKeyBanner(props: { page: KeysPage }) {
   const { t } = useTranslation();

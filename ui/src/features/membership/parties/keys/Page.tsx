@@ -18,13 +18,13 @@ import {
   Soft,
   SoftParagraph,
 } from "../../../../components/Blocks";
-import { QueryStatus } from "../../../../shared/CallStatus";
+import { NoBackupAdvice } from "../../../../shared/backup/NoBackupAdvice";
+import { QueryStatus } from "../../../../shared/errors/CallStatus";
 import { openPrefilled } from "../../../../shared/form/open";
-import { joinParts, useLocale } from "../../../../shared/format";
-import { NoBackupAdvice } from "../../../../shared/NoBackupAdvice";
-import { navigate, recordUrl, routeUrl, useRoute } from "../../../../shared/route";
-import { StateChip } from "../../../../shared/State";
-import { useSession } from "../../../../shared/session";
+import { joinParts, useLocale } from "../../../../shared/format/format";
+import { navigate, recordUrl, routeUrl, useRoute } from "../../../../shared/navigation/route";
+import { useSession } from "../../../../shared/session/session";
+import { StateChip } from "../../../../shared/subject/State";
 import { InvitationDrop } from "../../alliance/Trust";
 import { AddComputer, Colleagues, LetterOffer } from "./AddComputer";
 import { EditColleaguePage, InviteColleaguePage } from "./Colleague";

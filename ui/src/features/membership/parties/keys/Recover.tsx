@@ -9,17 +9,17 @@ import { errorMessage } from "../../../../api/errors";
 import type { UserError } from "../../../../api/generated";
 import { useCallMutation } from "../../../../api/hooks";
 import { Banner, FormFoot, PageFrame, PageHead, QuietButton, SubmitForm } from "../../../../components/Blocks";
-import { ErrorBanner } from "../../../../shared/CallStatus";
-import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../../shared/controls";
+import { NoBackupAdvice } from "../../../../shared/backup/NoBackupAdvice";
+import { RecoveryPhraseInput } from "../../../../shared/backup/RecoveryPhraseInput";
+import { forgetKit, heldKit, isMainComputer } from "../../../../shared/backup/takeover";
+import { ErrorBanner } from "../../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../../shared/form/assemble";
 import { Fields } from "../../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../../shared/form/spec";
-import { NoBackupAdvice } from "../../../../shared/NoBackupAdvice";
-import { RecoveryPhraseInput } from "../../../../shared/RecoveryPhraseInput";
-import { ReviewScreen } from "../../../../shared/ReviewScreen";
-import { navigate } from "../../../../shared/route";
-import { useSession } from "../../../../shared/session";
-import { forgetKit, heldKit, isMainComputer } from "../../../../shared/takeover";
+import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../../shared/inputs/controls";
+import { navigate } from "../../../../shared/navigation/route";
+import { useSession } from "../../../../shared/session/session";
+import { ReviewScreen } from "../../../../shared/signing/ReviewScreen";
 
 const SUSPECTED_SINCE_FIELDS: Field[] = [{ path: "suspected_since", type: "time", optional: true }];
 

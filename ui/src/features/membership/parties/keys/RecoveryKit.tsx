@@ -8,11 +8,11 @@ import { errorMessage } from "../../../../api/errors";
 import type { KeysPage, KitLine } from "../../../../api/generated";
 import { useCallMutation } from "../../../../api/hooks";
 import { Banner, Facts, Mono, Paragraph, SecondaryButton, Section, SubmitForm } from "../../../../components/Blocks";
-import { ErrorBanner } from "../../../../shared/CallStatus";
+import { RecoveryPhraseInput } from "../../../../shared/backup/RecoveryPhraseInput";
+import { ErrorBanner } from "../../../../shared/errors/CallStatus";
 import { openPrefilled } from "../../../../shared/form/open";
-import { useLocale } from "../../../../shared/format";
-import { RecoveryPhraseInput } from "../../../../shared/RecoveryPhraseInput";
-import { StateChip } from "../../../../shared/State";
+import { useLocale } from "../../../../shared/format/format";
+import { StateChip } from "../../../../shared/subject/State";
 
 function useInvalidateKeys() {
   const client = useQueryClient();

@@ -6,13 +6,13 @@ import { useTranslation } from "react-i18next";
 import type { KeyLine } from "../../../../api/generated";
 import { useCall, useCallMutation } from "../../../../api/hooks";
 import { FormFoot, PageFrame, PageHead, QuietButton, SubmitForm } from "../../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../../shared/CallStatus";
+import { ErrorBanner, QueryStatus } from "../../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../../shared/form/assemble";
 import { Fields } from "../../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../../shared/form/spec";
-import { buildPayload } from "../../../../shared/payload";
-import { ReviewScreen } from "../../../../shared/ReviewScreen";
-import { navigate } from "../../../../shared/route";
+import { navigate } from "../../../../shared/navigation/route";
+import { buildPayload } from "../../../../shared/records/payload";
+import { ReviewScreen } from "../../../../shared/signing/ReviewScreen";
 
 const EXPIRY_FIELDS: Field[] = [{ path: "until", type: "time", optional: true, endOfDay: true }];
 

@@ -3,10 +3,10 @@
 import type { KeysPage } from "../../../../api/generated";
 import { useCallMutation } from "../../../../api/hooks";
 import { Facts, SecondaryButton, Section, Soft } from "../../../../components/Blocks";
-import { ErrorBanner } from "../../../../shared/CallStatus";
+import { ErrorBanner } from "../../../../shared/errors/CallStatus";
 import { openPrefilled } from "../../../../shared/form/open";
-import { useLocale } from "../../../../shared/format";
-import { useSession } from "../../../../shared/session";
+import { useLocale } from "../../../../shared/format/format";
+import { useSession } from "../../../../shared/session/session";
 
 export function RootKeySection(props: { page: KeysPage; canManage: boolean }) {
   const { t, f } = useLocale();

@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { KeysPage } from "../../../../api/generated";
-import { countWords } from "../../../../shared/RecoveryPhraseInput";
+import { countWords } from "../../../../shared/backup/RecoveryPhraseInput";
 import { FIRST_RUN_SESSION, READY_SESSION } from "../../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../../test/render";
 import { INVITATION } from "../../alliance/fixtures";

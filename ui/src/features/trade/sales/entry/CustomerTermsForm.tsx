@@ -3,7 +3,7 @@
 import type { CustomerTerms, Detail } from "../../../../api/generated";
 import { useCall, useSubject } from "../../../../api/hooks";
 import { PageHead } from "../../../../components/Blocks";
-import { QueryStatus } from "../../../../shared/CallStatus";
+import { QueryStatus } from "../../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../../shared/form/assemble";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../../../shared/form/ConcurrentEdits";
 import { resumeDraft, type StoredDraft } from "../../../../shared/form/draft";
@@ -11,8 +11,8 @@ import { Fields } from "../../../../shared/form/Fields";
 import { toFormValues } from "../../../../shared/form/fill";
 import type { Field, FormPageProps } from "../../../../shared/form/spec";
 import { useCallForm } from "../../../../shared/form/useCallForm";
-import { useLocale } from "../../../../shared/format";
-import type { Body } from "../../../../shared/payload";
+import { useLocale } from "../../../../shared/format/format";
+import type { Body } from "../../../../shared/records/payload";
 import { SaveFooter, useSaveAndLeave } from "./SaveFooter";
 import {
   ADDRESS_FIELDS,

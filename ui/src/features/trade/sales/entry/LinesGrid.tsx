@@ -8,10 +8,10 @@ import { useCall } from "../../../../api/hooks";
 import { call } from "../../../../api/host";
 import { ButtonRow, Hint, SecondaryButton, Section } from "../../../../components/Blocks";
 import { base64Of } from "../../../../components/FileDrop";
-import { FieldError } from "../../../../shared/controls";
-import { useLocale } from "../../../../shared/format";
+import { useLocale } from "../../../../shared/format/format";
+import { minorDigits } from "../../../../shared/format/money";
 import { Grid, type GridColumn, type GridRow } from "../../../../shared/grid/Grid";
-import { minorDigits } from "../../../../shared/money";
+import { FieldError } from "../../../../shared/inputs/controls";
 import { SELLING_UNITS } from "../../../../shared/sales/sellingUnits";
 import { sellingKind, stockUnit, withKnownArticle, withoutProductDetails } from "./lineDetails";
 import {

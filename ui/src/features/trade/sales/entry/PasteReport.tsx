@@ -2,8 +2,8 @@
 
 import type { LineColumn, PastedLines } from "../../../../api/generated";
 import { Hint, SecondaryButton, Warning } from "../../../../components/Blocks";
-import { useLocale } from "../../../../shared/format";
-import { parseMinorUnits } from "../../../../shared/money";
+import { useLocale } from "../../../../shared/format/format";
+import { parseMinorUnits } from "../../../../shared/format/money";
 
 const ROLES: LineColumn[] = [
   "number",

@@ -7,9 +7,9 @@ import { useTranslation } from "react-i18next";
 import type { Call, UserError } from "../../../../api/generated";
 import { call } from "../../../../api/host";
 import { QuietButton } from "../../../../components/Blocks";
-import { ErrorBanner } from "../../../../shared/CallStatus";
+import { ErrorBanner } from "../../../../shared/errors/CallStatus";
 import type { Draft } from "../../../../shared/form/draft";
-import { replaceRoute } from "../../../../shared/route";
+import { replaceRoute } from "../../../../shared/navigation/route";
 import "../../../../shared/form/footer.css";
 
 /** Sends a call, if any, then deletes the draft and opens another page. */

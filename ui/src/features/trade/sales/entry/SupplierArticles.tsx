@@ -3,8 +3,8 @@
 import { useCall } from "../../../../api/hooks";
 import { Hint, Section } from "../../../../components/Blocks";
 import { Select } from "../../../../components/Select";
-import { ErrorBanner } from "../../../../shared/CallStatus";
-import { joinParts, useLocale } from "../../../../shared/format";
+import { ErrorBanner } from "../../../../shared/errors/CallStatus";
+import { joinParts, useLocale } from "../../../../shared/format/format";
 import type { OrderFormState } from "./useOrderForm";
 
 const MAX_OPTIONS = 50;

@@ -10,7 +10,7 @@ import type {
   UserError,
 } from "../../../../api/generated";
 import { decimalToTrimmedInput } from "../../../../shared/form/numbers";
-import { toMoneyInput } from "../../../../shared/money";
+import { toMoneyInput } from "../../../../shared/format/money";
 import { priceTimes } from "../../../../shared/sales/terms";
 import { quantityCells } from "./lineDetails";
 import {

@@ -14,8 +14,8 @@ import {
   type UserError,
 } from "../../../../api/generated";
 import { ambiguousNumberError, decimalToInput, parseAmount, ungrouped } from "../../../../shared/form/numbers";
+import { parseMinorUnits } from "../../../../shared/format/money";
 import type { GridRow } from "../../../../shared/grid/Grid";
-import { parseMinorUnits } from "../../../../shared/money";
 import { packedQuantity, stockPrice } from "../../../../shared/sales/sellingUnits";
 import { priceDigits, priceTimes } from "../../../../shared/sales/terms";
 import { sellingKind, stockUnit, withUnit } from "./lineDetails";

@@ -2,8 +2,8 @@
 
 import { useMemo } from "react";
 import type { Row } from "../../../../api/generated";
+import { minorDigits } from "../../../../shared/format/money";
 import { useAllRows } from "../../../../shared/list/allRows";
-import { minorDigits } from "../../../../shared/money";
 import type { LineRow } from "./lines";
 
 /** Unit prices have four decimals. */

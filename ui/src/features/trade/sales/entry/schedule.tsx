@@ -7,7 +7,7 @@ import { Select } from "../../../../components/Select";
 import { assembleBody } from "../../../../shared/form/assemble";
 import { decimalToTrimmedInput } from "../../../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, Field } from "../../../../shared/form/spec";
-import { useLocale } from "../../../../shared/format";
+import { useLocale } from "../../../../shared/format/format";
 import { Grid, type GridColumn, type GridRow } from "../../../../shared/grid/Grid";
 import { instalmentText, PAYMENT_TRIGGERS } from "../../../../shared/sales/terms";
 

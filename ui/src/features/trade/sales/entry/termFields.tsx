@@ -4,9 +4,9 @@ import { errorMessage } from "../../../../api/errors";
 import { Autocomplete } from "../../../../components/Select";
 import { INCOTERMS } from "../../../../shared/form/commonFields";
 import type { CustomField, CustomFieldProps, Field, FormValues } from "../../../../shared/form/spec";
-import { useLocale } from "../../../../shared/format";
-import { CURRENCY_CHOICES } from "../../../../shared/money";
-import { SearchSelect } from "../../../../shared/SearchSelect";
+import { useLocale } from "../../../../shared/format/format";
+import { CURRENCY_CHOICES } from "../../../../shared/format/money";
+import { SearchSelect } from "../../../../shared/inputs/SearchSelect";
 import { languageText } from "../../../../shared/sales/terms";
 import { scheduleField } from "./schedule";
 

@@ -20,9 +20,9 @@ import { INTERNAL_NOTE, PRINTED_NOTE_FIELD } from "../../../../shared/form/notes
 import { decimalToInput } from "../../../../shared/form/numbers";
 import type { PricesInput } from "../../../../shared/form/prices";
 import type { Field, FormValues } from "../../../../shared/form/spec";
-import { idOf, localText } from "../../../../shared/format";
-import { toMoneyInput } from "../../../../shared/money";
-import { type Body, viewOf } from "../../../../shared/payload";
+import { idOf, localText } from "../../../../shared/format/format";
+import { toMoneyInput } from "../../../../shared/format/money";
+import { type Body, viewOf } from "../../../../shared/records/payload";
 import { readTerms, shownPrice, statedPrice } from "../../../../shared/sales/terms";
 import { orderOf, pricesOf, termsOf } from "../prefill";
 import { type ChargeValues, parseCharges, pricingValues, withFreeGoods } from "./charges";

@@ -1,0 +1,203 @@
+// A subject's action bar, built from the actions the core allows. A refused action is listed, with
+// its reason, only if the user can unblock it.
+
+import { Menu, Skeleton } from "@mantine/core";
+import type { ReactNode } from "react";
+import { useTranslation } from "react-i18next";
+import { errorMessage } from "../../api/errors";
+import type { Detail, PdfKind } from "../../api/generated";
+import { Action, ActionBar } from "../../components/ActionBar";
+import { Banner } from "../../components/Blocks";
+import { ExportMenu } from "../files/ExportMenu";
+import { PartnerCopies, SendSubject } from "../files/SendToPartner";
+import { openEditForm, openForm } from "../form/open";
+import { idOf } from "../format/format";
+import { GIVE_KIND, ShareButton, SubjectGrants } from "../membership/Grants";
+import { navigate } from "../navigation/route";
+import { PdfMenu } from "../papers/PdfMenu";
+import { TransportPapers } from "../papers/TransportPapers";
+import { nextStatus } from "../records/versions";
+import { useSession } from "../session/session";
+import { useActionLabel } from "./actionLabel";
+
+/** Action order: the usual next step comes first. */
+const ACTION_ORDER = [
+  "logistics.handover-accepted",
+  "logistics.packed",
+  "logistics.departed",
+  "logistics.arrived",
+  "logistics.delivered",
+  "logistics.handover-offered",
+  "supply-chain.confirmed",
+  "logistics.confirmed",
+  "supply-chain.lot-made",
+  "supply-chain.processed",
+  "supply-chain.serial-made",
+  "logistics.shipment-planned",
+  "supply-chain.inspected",
+  "marketplace.ordered",
+  "marketplace.enquired",
+];
+
+/** Actions that retract something are rarely the reason to open a page, so they come last. */
+const RETRACTION_PATTERN = /(declined|withdrawn|cancelled|-ended)$/;
+
+/** The refusals whose message names a step that lifts them. After any other, the action does not apply. */
+const LIFTABLE_REFUSALS = [
+  "contracts.too-late",
+  "credit.invoice-not-owed",
+  "credit.over",
+  "logistics.offer-open",
+  "marketplace.credit-pledged",
+  "marketplace.not-delivered",
+  "marketplace.offer-over",
+  "marketplace.uncounted",
+  "shared.rule-set",
+];
+
+function actionRank(kind: string): number {
+  const at = ACTION_ORDER.indexOf(kind);
+  return at < 0 ? ACTION_ORDER.length + Number(RETRACTION_PATTERN.test(kind)) : at;
+}
+
+/** A next step that is an export and no kind of record. */
+export const PROOF_OF_ORIGIN = "proof-of-origin";
+
+interface ActionsProps {
+  detail: Detail;
+  /** The page does not know yet which buttons it has. */
+  isLoading?: boolean;
+  /** The kind that usually comes next. */
+  next?: string | null;
+  /** The page's own `Action`s, before and after those that the core allows. */
+  before?: ReactNode;
+  after?: ReactNode;
+  /** One of the page's own buttons is the main one. */
+  hasMain?: boolean;
+  /** Kinds that are still allowed but unlikely at this stage. */
+  later?: readonly string[];
+  /** The PDF documents available at this stage. */
+  pdfs?: readonly PdfKind[];
+}
+
+function RefusedActions({ refused, nameOf }: { refused: Detail["actions"]; nameOf(kind: string): string }) {
+  const { t } = useTranslation();
+  if (refused.length === 0) return null;
+  const items = refused.map((a) => (
+    // Reachable with the arrow keys so that the reason can be read.
+    <Menu.Item key={a.kind} component="div" aria-disabled closeMenuOnClick={false} className="sr-refused-action">
+      {nameOf(a.kind)}
+      <small className="sr-block">{errorMessage(t, { code: a.refused ?? "" })}</small>
+    </Menu.Item>
+  ));
+  return (
+    <Action place="more" items={items}>
+      {t("common.not-now")}
+    </Action>
+  );
+}
+
+export function Actions(props: ActionsProps) {
+  const { t } = useTranslation();
+  return (
+    <>
+      {props.isLoading ? (
+        <ActionBar>
+          <Skeleton height={36} maw={420} />
+        </ActionBar>
+      ) : (
+        <SubjectActions {...props} />
+      )}
+      <PartnerCopies detail={props.detail} />
+      <SubjectGrants detail={props.detail} />
+      {props.detail.archived && <Banner tone="signed" title={t("move.archived-page")} id="archived" />}
+      {props.detail.withheld && !props.detail.grants && (
+        <Banner tone="late" title={t("grants.outdated")} id="copy-withheld">
+          {t("reading.copy-withheld")}
+        </Banner>
+      )}
+    </>
+  );
+}
+
+/** A shipment with goods, orders or movements is cancelled by taking back its plan, which takes these along. */
+function changeStatus(
+  { view, row, timeline }: Detail,
+  kind: string,
+  status: NonNullable<ReturnType<typeof nextStatus>>,
+) {
+  const plan = timeline.find(({ payload }) => payload.kind === "logistics.shipment-planned.1");
+  const isUsed = view.type === "shipment" && (view.movements.length + view.filings.length > 0 || row.transport?.orders);
+  if (plan && isUsed && status === "cancelled") navigate(["correct", plan.id], { void: "1" });
+  else openEditForm(kind, row.subject, status);
+}
+
+function SubjectFiles({ detail, pdfs, isProofMain }: Pick<ActionsProps, "detail" | "pdfs"> & { isProofMain: boolean }) {
+  const { view, row } = detail;
+  return (
+    <>
+      {pdfs && <PdfMenu subject={row.subject} kinds={pdfs} />}
+      {view.type === "shipment" && <TransportPapers shipments={[row.subject]} />}
+      <SendSubject detail={detail} />
+      <ExportMenu
+        isProofMain={isProofMain}
+        subject={row.subject}
+        type={view.type === "disclosed" ? row.type : view.type}
+      />
+    </>
+  );
+}
+
+function SubjectActions(props: ActionsProps) {
+  const { detail, later = [] } = props;
+  const { subject } = detail.row;
+  const nameOf = useActionLabel(detail);
+  const { locked, party } = useSession();
+  // Unless the page suggests another, the action required of us comes first.
+  const next = props.next ?? detail.owed?.find((one) => idOf(one.by) === party)?.kind;
+  const defaultRank = (kind: string) => (later.includes(kind) ? ACTION_ORDER.length + 1 : actionRank(kind));
+  const sortKey = (kind: string) => (kind === next ? -1 : defaultRank(kind));
+  const sorted = (locked ? [] : [...detail.actions]).sort((a, b) => sortKey(a.kind) - sortKey(b.kind));
+  const edit = sorted.find((a) => a.refused === null && `${a.kind}.1` === detail.amendment?.kind);
+  const share = sorted.find((a) => a.refused === null && a.kind === GIVE_KIND);
+  const allowed = sorted.filter((a) => a.refused === null && a !== edit && a !== share);
+  const refused = sorted.filter((a) => a.refused !== null && LIFTABLE_REFUSALS.includes(a.refused));
+  const status = edit && nextStatus(detail);
+  const isProofMain = next === PROOF_OF_ORIGIN;
+  // An unlikely action gets no button of its own, unless the page would have none.
+  const isAllUnlikely = allowed.every(({ kind }) => later.includes(kind) && sortKey(kind) >= 0);
+  const first = props.hasMain && isAllUnlikely ? undefined : allowed[0];
+  const others = allowed.filter((a) => a !== first);
+  const second = others[0] && !later.includes(others[0].kind) ? others[0] : undefined;
+  const main = first && !props.hasMain && !isProofMain && sortKey(first.kind) < ACTION_ORDER.length && first;
+  return (
+    <ActionBar key={subject}>
+      {props.before}
+      {allowed.map((a) => (
+        <Action
+          key={a.kind}
+          isMain={a === main}
+          place={a === first || a === second ? undefined : "more"}
+          onClick={() => openForm(a.kind, subject)}
+          data-testid={`action-${a.kind}`}
+        >
+          {nameOf(a.kind)}
+        </Action>
+      ))}
+      {edit && (
+        <Action isPinned onClick={() => openEditForm(edit.kind, subject)} data-testid={`action-${edit.kind}`}>
+          {nameOf(edit.kind)}
+        </Action>
+      )}
+      {props.after}
+      {share && <ShareButton subject={subject} />}
+      {edit && status && (
+        <Action place="more" onClick={() => changeStatus(detail, edit.kind, status)} data-testid={`action-${status}`}>
+          {nameOf(`${edit.kind}.${status}`)}
+        </Action>
+      )}
+      <RefusedActions refused={refused} nameOf={nameOf} />
+      <SubjectFiles detail={detail} pdfs={props.pdfs} isProofMain={isProofMain} />
+    </ActionBar>
+  );
+}

@@ -1,0 +1,36 @@
+// Warns of names that an English or German letter or label would print in Chinese.
+
+import type { LocalText } from "../../api/generated";
+import { useSubject } from "../../api/hooks";
+import { Warning } from "../../components/Blocks";
+import { useLocale } from "../format/format";
+import { useSession } from "../session/session";
+
+const MAX_NAMED = 3;
+
+function isOnlyChinese(name: LocalText): boolean {
+  const translated = name.en ?? name.de;
+  return /\p{Script=Han}/u.test(translated ?? name.zh ?? "") && !/[a-z]/i.test(translated ?? "");
+}
+
+/** Checks our own name and those of the goods. */
+export function ChineseNames({ goods }: { goods: Array<LocalText | undefined> }) {
+  const { t, f } = useLocale();
+  const all = [useSession().party_view?.profile.name, ...goods];
+  const names = new Set(all.flatMap((name) => (name && isOnlyChinese(name) ? f.local(name) : [])));
+  if (names.size === 0) return null;
+  return (
+    <Warning data-testid="chinese-names">
+      {t("papers.chinese-names", { names: f.list([...names].slice(0, MAX_NAMED)) })}
+    </Warning>
+  );
+}
+
+/** Checks the names that a passport shows: of the goods and their materials. */
+export function ChinesePassportNames({ subject }: { subject: string }) {
+  const detail = useSubject(subject).data;
+  if (!detail) return null;
+  const { view, names, row } = detail;
+  const materials = view.type === "lot" ? view.inputs.map((input) => names[input.subject]?.name) : [];
+  return <ChineseNames goods={[row.name, ...materials]} />;
+}

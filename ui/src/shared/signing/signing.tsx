@@ -1,0 +1,196 @@
+// Signs a review, and confirms it in a bar that outlasts the page.
+
+import { Button } from "@mantine/core";
+import { useQueryClient } from "@tanstack/react-query";
+import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from "react";
+import { useTranslation } from "react-i18next";
+import type { Review, SignResult } from "../../api/generated";
+import { call } from "../../api/host";
+import { Link } from "../../components/Blocks";
+import { isRecall, reviewConcerns } from "../goods/concernWarnings";
+import { FIRST_PAGES } from "../membership/exchangePages";
+import { recordUrl } from "../navigation/route";
+import { voidedPayload } from "../records/payload";
+
+/** Milliseconds without input required after a signing key, so that a slow scanner cannot trigger it. */
+export const SIGN_KEY_QUIET_MS = 200;
+/** How long the confirmation stays visible, in milliseconds. */
+const CONFIRMATION_MS = 8_000;
+
+/** The open sanctions hits of a review. A form that signs in one step shows the review if there are any. */
+export function sanctionsWarnings(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  const hits = effects.filter((effect) => effect.code === "consequence.sanctions-hit");
+  // Several records of one review may name the same firm.
+  return [...new Map(hits.map((hit) => [JSON.stringify(hit), hit])).values()];
+}
+
+/** The shipments whose goods a review takes although they have not been received. */
+export function awaitedShipments(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  const awaited = effects.filter(({ code }) => code === "consequence.stock-under-way");
+  return [...new Set(awaited.map(({ values }) => values.number))];
+}
+
+const RECALL_WARNING = /^consequence\.(lot-recalled-already|recall-covers|recall-may-cover)$/;
+
+export const isRecallWarning = ({ code }: { code: string }) => RECALL_WARNING.test(code);
+
+/** What a review says of lots that a recall covers or may cover, each once. */
+export function recallWarnings(review: Review) {
+  const effects = [...(review.correction ?? []), ...review.records.flatMap((record) => record.consequences)];
+  const recalled = reviewConcerns(review).found.filter(isRecall);
+  const further = effects.filter(
+    ({ code, values }) =>
+      code !== "consequence.recall-covers" || recalled.every(({ number }) => number !== values.number),
+  );
+  return [...new Map(further.filter(isRecallWarning).map((effect) => [JSON.stringify(effect), effect])).values()];
+}
+
+/** The warnings of containers that are under way with another shipment, or not ready to be delivered. */
+export function containerWarnings(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  return effects.filter(({ code }) => /^consequence\.(container-elsewhere|job-repeated|delivers-)/.test(code));
+}
+
+/** The warnings of a sale that may be entered twice, or with the wrong Incoterm. */
+export function saleWarnings(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  return effects.filter(({ code }) => /^consequence\.sale-(repeated|starts-abroad)$/.test(code));
+}
+
+/** The warnings of documents that customs do not get with a declaration. */
+export function enclosureWarnings(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  return effects.filter(({ code }) => code === "consequence.not-enclosed");
+}
+
+/** What a review says of doubtful lots that it takes, and of stock that it leaves out. */
+export function lotWarnings(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  return effects.filter(({ code }) =>
+    /^consequence\.stock-(expired|suspected|recalled|cargo|items|younger)/.test(code),
+  );
+}
+
+/** What a review says of goods that it takes although they have left with their lot unknown. */
+export function unknownLotWarnings(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  return effects.filter(({ code }) => code === "consequence.stock-lot-unknown");
+}
+
+/** Whether an effect compares a supplier's invoice with order and receipt. */
+export const isInvoiceDifference = ({ code }: { code: string }) => code.startsWith("consequence.match-");
+
+const isAboutStock = ({ code }: { code: string }) => code.startsWith("consequence.stock-");
+
+/** Whether a review says something that must be seen even where a form signs in one step. */
+export function hasWarnings(review: Review): boolean {
+  if (reviewConcerns(review).found.length > 0) return true;
+  if (unknownLotWarnings(review).length > 0) return true;
+  if (review.records.some((record) => voidedPayload(record.payload))) return true;
+  if (recallWarnings(review).length > 0 || enclosureWarnings(review).length > 0) return true;
+  if (review.correction?.some(({ code }) => code.startsWith("consequence.earlier-"))) return true;
+  if (lotWarnings(review).length > 0 || review.correction?.some(isAboutStock)) return true;
+  if (awaitedShipments(review).length > 0 || containerWarnings(review).length > 0) return true;
+  const effects = review.records.flatMap((record) => record.consequences);
+  return sanctionsWarnings(review).length > 0 || effects.some(({ code }) => code === "consequence.vat-doubtful");
+}
+
+interface SignRequest {
+  review: string;
+  draft: string | null;
+  kind: string;
+  count: number;
+  /** The rejected record that this one resubmits. */
+  resubmits?: string | null;
+}
+
+interface Confirmation {
+  /** The kind of record, or a text for several records. */
+  about: { kind: string } | { text: string };
+  signed: SignResult;
+}
+
+interface SigningControls {
+  /** Rejects on failure, so that the form can stay open. */
+  sign(plan: SignRequest): Promise<void>;
+  /** Confirms records that another call has signed. */
+  announce(text: string, signed: SignResult): void;
+  confirmation: Confirmation | null;
+  dismiss(): void;
+}
+
+const draftListeners = new Set<(draft: string) => void>();
+
+/** Reports each draft that is signed, until the returned function is called. */
+export function onDraftSigned(listener: (draft: string) => void): () => void {
+  draftListeners.add(listener);
+  return () => {
+    draftListeners.delete(listener);
+  };
+}
+
+const SigningContext = createContext<SigningControls | null>(null);
+
+export function SigningProvider(props: { children: ReactNode }) {
+  const client = useQueryClient();
+  const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
+  useEffect(() => {
+    if (!confirmation) return;
+    const timer = setTimeout(() => setConfirmation(null), CONFIRMATION_MS);
+    return () => clearTimeout(timer);
+  }, [confirmation]);
+  const signing = useMemo<SigningControls>(
+    () => ({
+      confirmation,
+      async sign(plan) {
+        setConfirmation(null);
+        const signed = await call({ call: "sign", review: plan.review, draft: plan.draft });
+        if (plan.draft) for (const listener of draftListeners) listener(plan.draft);
+        // Signing succeeded, so ignore a failure here: the user can dismiss the rejected record by hand.
+        if (plan.resubmits)
+          await call({ call: "aside-done", pages: FIRST_PAGES, id: plan.resubmits }).catch(() => undefined);
+        setConfirmation({ about: { kind: plan.kind }, signed });
+        // The page that opens next must not show what was just changed.
+        client.removeQueries({ predicate: (query) => query.getObserversCount() === 0 });
+        client.invalidateQueries();
+      },
+      announce: (text, signed) => setConfirmation({ about: { text }, signed }),
+      dismiss: () => setConfirmation(null),
+    }),
+    [confirmation, client],
+  );
+  return <SigningContext.Provider value={signing}>{props.children}</SigningContext.Provider>;
+}
+
+export const useHasJustSigned = (): boolean => Boolean(useContext(SigningContext)?.confirmation);
+
+export function useSigning(): SigningControls {
+  const signing = useContext(SigningContext);
+  if (!signing) throw new Error("no signing around this part of the screen");
+  return signing;
+}
+
+/** The bar that confirms what was signed last. */
+export function SigningStrip() {
+  const { t } = useTranslation();
+  const { confirmation, dismiss } = useSigning();
+  if (!confirmation) return null;
+  const { about, signed } = confirmation;
+  const what = "kind" in about ? t(`kinds.${about.kind}`, about.kind) : about.text;
+  const [record, status = "signed"] = signed.records[0] ?? [];
+  return (
+    <div className="sr-strip sr-strip-signed" role="status" data-testid="signing-signed">
+      <span>{t("signing.signed", { what, state: t(`states.${status}`) })}</span>
+      {record && "kind" in about && (
+        <Link href={recordUrl(record)} data-testid="signed-record">
+          {t("signing.see")}
+        </Link>
+      )}
+      <Button size="xs" variant="subtle" onClick={dismiss}>
+        {t("common.close")}
+      </Button>
+    </div>
+  );
+}
