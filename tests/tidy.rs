@@ -65,6 +65,7 @@ rules! {
     architecture::no_cycle_crosses_a_folder,
     architecture::tauri_stays_in_the_shell,
     architecture::database_stays_in_node,
+    architecture::hooks_are_listed,
     architecture::system_layers,
     architecture::state_variants_stay_private,
     paths::named_paths_exist,

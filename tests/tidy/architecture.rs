@@ -279,6 +279,38 @@ pub mod database_stays_in_node {
     }
 }
 
+/// `app` lists every implementation of a hook under its trait. One that is missing there would never be called.
+pub mod hooks_are_listed {
+    use super::super::tree::{Example, Offence, Tree, has_word};
+
+    const LISTS_FILE: &str = "src-tauri/app/src/business_systems.rs";
+    const LISTS_EXAMPLE: (&str, &str) = (LISTS_FILE, "pages: &[&trade::Sales],\nreview: &[&trade::Billing],\n");
+    pub const BAD: Example = &[LISTS_EXAMPLE, ("src/a.rs", "impl PageHooks for Billing {}\n")];
+    pub const GOOD: Example = &[LISTS_EXAMPLE, ("src/a.rs", "impl ReviewHooks for Billing {}\n")];
+
+    pub fn check(tree: &Tree) -> Vec<Offence> {
+        let file = tree.rust_sources().find(|source| source.path == LISTS_FILE).unwrap();
+        let list_of = |topic: &str| {
+            let starts = ["", "s"].map(|ending| format!("{}{ending}: &[", topic.to_lowercase()));
+            let (_, rest) = starts.iter().find_map(|start| file.code.split_once(start))?;
+            rest.split(']').next()
+        };
+        let mut found = Vec::new();
+        for source in tree.rust_sources() {
+            for (number, line) in source.product.lines().enumerate() {
+                let Some((topic, rest)) = line.trim_start_matches("impl ").split_once("Hooks for ") else {
+                    continue;
+                };
+                let system = rest.trim_end_matches([' ', '{', '}']);
+                if !list_of(topic).is_some_and(|list| has_word(list, system)) {
+                    found.push(source.offence(number, format!("list {system} for {topic}Hooks in {LISTS_FILE}")));
+                }
+            }
+        }
+        found
+    }
+}
+
 /// Within `systems`, a system may use another's records but not its rules, state or view. Within a system the layers
 /// are records, state, rules; `view` reads the first two, and only `lib.rs` reads it.
 pub mod system_layers {

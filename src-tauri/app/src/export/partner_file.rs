@@ -24,7 +24,7 @@ use trade::billing::query::read_invoice;
 use trade::papers::issued::{self, Wanted};
 use trade::papers::render::wording::Languages;
 use trade::papers::types::PdfKind;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::StorageHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{disclosures, names, recalls};
@@ -50,7 +50,7 @@ impl Details for SentAdvice {
 /// Erases a partner's name from the advices that we have sent.
 pub(crate) struct Advices;
 
-impl BusinessSystem for Advices {
+impl StorageHooks for Advices {
     fn personal_fields(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(Hash, &'static str)>> {
         let mut fields = Vec::new();
         for record in DetailsReader::new(workspace)?.versions::<SentAdvice>(partner)? {

@@ -7,18 +7,15 @@ use trade::consumers::is_shop_subject;
 use trade::payables::owed_on;
 use workspace::hooks;
 use workspace::hooks::home_entries::entry_with_party;
-use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::hooks::system::HomeColumn;
+use workspace::hooks::traits::DerivationHooks;
 use workspace::query::names::display_name;
 use workspace::read_model::Derivation;
 
 /// Asks all systems. Each declares in its own derivation when the time changes what it answers.
 pub(crate) struct Answers;
 
-impl BusinessSystem for Answers {
-    fn code_version(&self) -> &'static str {
-        env!("SOURCE_HASH")
-    }
-
+impl DerivationHooks for Answers {
     fn derived_types(&self) -> &'static [&'static str] {
         &[
             "order",

@@ -277,7 +277,7 @@ fn assemble_workspace(
         folder,
         local_store,
         listeners,
-        SYSTEMS,
+        &SYSTEMS,
     ));
     warn_on_error("apply the time zone", time_zone::apply(&workspace));
     warn_on_error("restore members' goods", disclosed_goods::restore_on_open(&workspace));

@@ -107,7 +107,7 @@ impl SourceLedger {
             LedgerFolder::Own(&folder, 0),
             local_store,
             &Listeners::default(),
-            SYSTEMS,
+            &SYSTEMS,
         );
         let private = Arc::clone(&ledger.private);
         let mut source = Self {

@@ -8,7 +8,8 @@ use node::StoredRecord;
 use systems::Payload;
 use systems::parties::state::{Mandate, PartyState};
 use workspace::hooks::effects::effect_message;
-use workspace::hooks::system::{BusinessSystem, SigningContext};
+use workspace::hooks::system::SigningContext;
+use workspace::hooks::traits::{ReviewHooks, SigningHooks};
 use workspace::keys::SUSPECT_FORMER_ROOT;
 use workspace::open_ledger::Workspace;
 use workspace::records::subjects::parse_payload;
@@ -50,7 +51,7 @@ pub(super) fn new_mandate(firm: &PartyState, stored: &StoredRecord) -> Option<u8
 /// Another root key would leave the copies behind under a party that nobody uses. Only a theft or loss cannot wait.
 pub(crate) struct KeptWhileMoving;
 
-impl BusinessSystem for KeptWhileMoving {
+impl SigningHooks for KeptWhileMoving {
     fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
         let can_wait = matches!(payload, Payload::RootReplaced(replaced) if replaced.suspected_since.is_none());
         if can_wait && request::load(workspace)?.is_some() {
@@ -58,7 +59,9 @@ impl BusinessSystem for KeptWhileMoving {
         }
         Ok(())
     }
+}
 
+impl ReviewHooks for KeptWhileMoving {
     /// A move that was stopped can go on only under the same key.
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         if let Payload::RootReplaced(_) = signing.payload

@@ -15,7 +15,7 @@ use systems::KindId;
 use systems::shared::goods::PartyRef;
 use trade::purchases::{changed_receipts, drop_made_shipment, may_sign};
 use workspace::hooks::effects::effect_message;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::reads::if_here;
@@ -24,7 +24,7 @@ use workspace::signing::correction::Correction;
 /// Makes the books independent of whether the file or the receipt came first.
 pub struct LateFiles;
 
-impl BusinessSystem for LateFiles {
+impl CorrectionHooks for LateFiles {
     fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
         for changed in changed_receipts(correction) {
             let Some(links) = if_here(Links::read(workspace, &changed))? else {

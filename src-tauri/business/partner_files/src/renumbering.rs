@@ -8,7 +8,7 @@ use goods::supply_chain::receiving::suppliers::{Deliveries, foreign_key, own_sub
 use ledger::{Hash, Subject};
 use systems::Payload;
 use trade::purchases::expected::advised_lots;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{self, Change};
 use workspace::signing::correction::{Correction, Step};
@@ -16,7 +16,7 @@ use workspace::signing::correction::{Correction, Step};
 /// Keeps partners' files and recalls finding what was renumbered.
 pub struct Renumbering;
 
-impl BusinessSystem for Renumbering {
+impl CorrectionHooks for Renumbering {
     fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
         let Some(target) = correction.target.filter(|_| correction.is_replaced) else {
             return Ok(());

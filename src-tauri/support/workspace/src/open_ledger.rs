@@ -1,6 +1,6 @@
 //! The workspace: an open ledger with its keys, caches and our identity on it.
 
-use crate::hooks::system::BusinessSystem;
+use crate::hooks::Systems;
 use crate::listeners::Listeners;
 use crate::{keys, shifted_clock};
 use base::background::BackgroundTask;
@@ -31,7 +31,7 @@ pub struct Workspace {
     pub clock: Arc<dyn Clock>,
     pub listeners: Listeners,
     /// The business systems, which live in the crates above this one.
-    pub systems: &'static [&'static dyn BusinessSystem],
+    pub systems: &'static Systems,
     /// State that higher layers keep while the ledger is open, by type.
     extensions: Mutex<BTreeMap<TypeId, Arc<dyn Any + Send + Sync>>>,
     background: Mutex<Vec<BackgroundTask>>,
@@ -78,7 +78,7 @@ impl Workspace {
         place: LedgerFolder,
         local_store: Arc<LocalStore>,
         listeners: &Listeners,
-        systems: &'static [&'static dyn BusinessSystem],
+        systems: &'static Systems,
     ) -> Self {
         local_store.use_storage_key(opened.keys.as_ref().and_then(Keystore::storage_key));
         let notifier = listeners.clone();

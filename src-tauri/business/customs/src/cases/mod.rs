@@ -39,18 +39,18 @@ pub(crate) use filings::find_filing;
 pub use rule_files::packs;
 
 use crate::sanctions::query::CLEARANCES_NAMESPACE;
-use crate::sanctions::warnings::{batch_warnings, sanctions_warnings};
+use crate::sanctions::warnings::sanctions_warnings;
 use base::error::Result;
 use base::i18n::translate;
 use case::check;
 use ceb::export as messages;
 use draft::draft_declaration;
-use ledger::{Subject, Time};
 use systems::Payload;
 use systems::customs::records::FilingWithdrawn;
 use systems::view::Row;
 use workspace::firm_data::Shared;
-use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
+use workspace::hooks::system::{AvailableAction, PendingAction, SigningContext, Viewer};
+use workspace::hooks::traits::{CorrectionHooks, DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::TradeFacts;
@@ -72,7 +72,7 @@ pub const DETAILS: &[Declaration] = &[
 /// The customs system.
 pub struct Customs;
 
-impl BusinessSystem for Customs {
+impl DerivationHooks for Customs {
     fn derived_types(&self) -> &'static [&'static str] {
         &["filing", "lot", "product"]
     }
@@ -87,7 +87,9 @@ impl BusinessSystem for Customs {
             _ => derive::derive(derivation),
         }
     }
+}
 
+impl PageHooks for Customs {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
         list::row_facts(pending, row)
     }
@@ -105,15 +107,15 @@ impl BusinessSystem for Customs {
             _ => Vec::new(),
         }
     }
+}
 
+impl SigningHooks for Customs {
     fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
         enclosed::derived_private_fields(workspace, payload)
     }
+}
 
-    fn hold_by_receipt(&self, workspace: &Workspace, filing: &Subject) -> Result<Option<(String, Time)>> {
-        receipts::open_hold(workspace, filing)
-    }
-
+impl ReviewHooks for Customs {
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         match payload {
             Payload::FilingMade(_) | Payload::FilingAmended(_) => Some("consequence.amended"),
@@ -128,15 +130,9 @@ impl BusinessSystem for Customs {
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         sanctions_warnings(signing)
     }
+}
 
-    fn sanctions_hits(
-        &self,
-        workspace: &Workspace,
-        changes: &[(Payload, PrivateValues)],
-    ) -> Result<Vec<SigningEffect>> {
-        batch_warnings(workspace, changes)
-    }
-
+impl CorrectionHooks for Customs {
     fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
         let created = created_subjects(&original.payload, original.record.party()).pop();
         let (Payload::FilingMade(_), Some(filing)) = (&original.payload, created) else {
@@ -157,7 +153,9 @@ impl BusinessSystem for Customs {
     fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
         outdated::explain(workspace, correction)
     }
+}
 
+impl StorageHooks for Customs {
     fn shared_namespaces(&self) -> Vec<Shared> {
         shared::namespaces()
     }

@@ -71,7 +71,7 @@ pub(crate) fn of_filing(
 }
 
 /// The text and time of the newest receipt that holds the goods of a filing, until it is ended or marked as handled.
-pub(super) fn open_hold(workspace: &Workspace, filing: &Subject) -> Result<Option<(String, Time)>> {
+pub fn open_hold(workspace: &Workspace, filing: &Subject) -> Result<Option<(String, Time)>> {
     if filing.owner() != Some(workspace.party()) {
         return Ok(None);
     }

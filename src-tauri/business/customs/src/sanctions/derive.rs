@@ -10,7 +10,7 @@ use parking_lot::Mutex;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{self, Derivation, Role};
 
@@ -34,7 +34,7 @@ struct LastScreening {
 /// The screening of partners.
 pub struct Sanctions;
 
-impl BusinessSystem for Sanctions {
+impl DerivationHooks for Sanctions {
     fn derived_types(&self) -> &'static [&'static str] {
         SCREENED.types
     }

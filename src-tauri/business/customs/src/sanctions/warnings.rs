@@ -120,10 +120,7 @@ pub(crate) fn sanctions_warnings(signing: &SigningContext<'_>) -> Result<Vec<Sig
 }
 
 /// Like [`sanctions_warnings`], for all records of a batch together.
-pub(crate) fn batch_warnings(
-    workspace: &Workspace,
-    changes: &[(Payload, PrivateValues)],
-) -> Result<Vec<SigningEffect>> {
+pub fn batch_warnings(workspace: &Workspace, changes: &[(Payload, PrivateValues)]) -> Result<Vec<SigningEffect>> {
     let screening = screen_firms(workspace, |firms, pending| {
         changes
             .iter()

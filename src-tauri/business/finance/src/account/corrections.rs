@@ -16,7 +16,7 @@ use trade::billing::query::payable::MoneyHolder;
 use trade::billing::query::read_invoice;
 use trade::billing::{money_text, settlement, supplier_payment};
 use workspace::hooks::effects::effect_message;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -28,7 +28,7 @@ use workspace::signing::types::SigningEffect;
 /// The money side of corrections.
 pub struct Accounts;
 
-impl BusinessSystem for Accounts {
+impl CorrectionHooks for Accounts {
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
         match &original.payload {
             Payload::Invoiced(_) => clear(workspace, correction, &main_subject(&original.record)?),

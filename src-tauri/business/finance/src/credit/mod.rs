@@ -19,7 +19,8 @@ use ledger::{Party, Record};
 use report::{credit_page, deposit_model};
 use systems::Payload;
 use trade::marketplace::unread_amount::unread_amount_error;
-use workspace::hooks::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, SigningContext, Viewer};
+use workspace::hooks::system::{AvailableAction, HomeNote, PendingAction, SigningContext, Viewer};
+use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
@@ -29,11 +30,7 @@ use workspace::signing::types::SigningEffect;
 /// The credit system.
 pub struct Credit;
 
-impl BusinessSystem for Credit {
-    fn on_open(&self, workspace: &Workspace) {
-        workspace.node.prefetch_credit_files();
-    }
-
+impl DerivationHooks for Credit {
     fn derived_types(&self) -> &'static [&'static str] {
         &["inquiry", "guarantee", "finance"]
     }
@@ -41,7 +38,9 @@ impl BusinessSystem for Credit {
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         derive::derive(derivation)
     }
+}
 
+impl PageHooks for Credit {
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
         let us = &viewer.us;
         match view {
@@ -72,7 +71,9 @@ impl BusinessSystem for Credit {
             _ => Vec::new(),
         }
     }
+}
 
+impl SigningHooks for Credit {
     fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
         report::derived_private_fields(workspace, payload)
     }
@@ -88,7 +89,9 @@ impl BusinessSystem for Credit {
         sign_preview::agreed_amount(workspace, payload)?
             .map_or(Ok(None), |theirs| unread_amount_error(workspace, &theirs))
     }
+}
 
+impl ReviewHooks for Credit {
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         match payload {
             Payload::FinanceOffered(_) => Some("consequence.finance-offer-changeable"),
@@ -101,5 +104,11 @@ impl BusinessSystem for Credit {
         let mut effects = sign_preview::signing_effects(signing)?;
         effects.extend(lending::signing_effects(signing)?);
         Ok(effects)
+    }
+}
+
+impl StorageHooks for Credit {
+    fn on_open(&self, workspace: &Workspace) {
+        workspace.node.prefetch_credit_files();
     }
 }

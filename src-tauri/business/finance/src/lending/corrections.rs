@@ -13,7 +13,7 @@ use systems::shared::money::Money;
 use systems::{Payload, RuleSet, State};
 use trade::billing::query::invoice::AMOUNT_FIELD;
 use workspace::hooks::effects::effect_message;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::overwritten::void_with_figures;
@@ -26,7 +26,7 @@ use workspace::signing::types::SigningEffect;
 /// The corrections of loans and financings.
 pub struct LendingCorrections;
 
-impl BusinessSystem for LendingCorrections {
+impl CorrectionHooks for LendingCorrections {
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
         match &original.payload {
             _ if !has_voids(workspace) => return Ok(()),

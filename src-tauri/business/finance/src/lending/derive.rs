@@ -15,7 +15,8 @@ use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use systems::view::Row;
 use workspace::hooks::home_entries::entry_with_party;
-use workspace::hooks::system::{BusinessSystem, HomeColumn, SigningContext};
+use workspace::hooks::system::{HomeColumn, SigningContext};
+use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
@@ -28,7 +29,7 @@ use workspace::signing::types::SigningEffect;
 /// Financings, loans and guarantees in money. The credit system declares when their views change.
 pub struct Lending;
 
-impl BusinessSystem for Lending {
+impl DerivationHooks for Lending {
     fn derived_types(&self) -> &'static [&'static str] {
         TYPES
     }
@@ -85,18 +86,9 @@ impl BusinessSystem for Lending {
         }
         Ok(())
     }
+}
 
-    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
-        match payload {
-            Payload::GuaranteeCalled(call) => guarantees::call_fields(workspace, call),
-            _ => Ok(PrivateValues::new()),
-        }
-    }
-
-    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-        guarantees::sign_preview::signing_effects(signing)
-    }
-
+impl PageHooks for Lending {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
         if !TYPES.contains(&row.r#type.as_str()) {
             return Ok(None);
@@ -104,6 +96,21 @@ impl BusinessSystem for Lending {
         Ok(figures::read(pending, &parse_subject(&row.subject)?)?
             .as_ref()
             .map(facts_of))
+    }
+}
+
+impl SigningHooks for Lending {
+    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
+        match payload {
+            Payload::GuaranteeCalled(call) => guarantees::call_fields(workspace, call),
+            _ => Ok(PrivateValues::new()),
+        }
+    }
+}
+
+impl ReviewHooks for Lending {
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        guarantees::sign_preview::signing_effects(signing)
     }
 }
 

@@ -27,14 +27,12 @@ pub(super) fn check_shipment(
         check_exceptions(pending, shipment, findings)?;
     }
     for (filing, _) in shipment.filings() {
-        for system in pending.workspace.systems {
-            if let Some((text, since)) = system.hold_by_receipt(pending.workspace, filing)? {
-                findings.add(Concern {
-                    what: LocalText::in_all_languages(&text),
-                    since: Some(since.to_string()),
-                    ..concern(pending, ConcernKind::Hold, filing, None)?
-                });
-            }
+        if let Some((text, since)) = (pending.workspace.systems.questions.hold_by_receipt)(pending.workspace, filing)? {
+            findings.add(Concern {
+                what: LocalText::in_all_languages(&text),
+                since: Some(since.to_string()),
+                ..concern(pending, ConcernKind::Hold, filing, None)?
+            });
         }
     }
     Ok(())

@@ -21,7 +21,7 @@ use base::error::Result;
 use base::logging::warn_on_error;
 use ledger::Subject;
 use types::Concerns;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::{DerivationHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::Derivation;
 use workspace::signing::types::{ReviewRecord, SigningEffect};
@@ -51,7 +51,7 @@ fn for_page(workspace: &Workspace, subject: &Subject) -> Result<Concerns> {
 /// Shows concerns in reviews and on Home.
 pub struct GoodsConcerns;
 
-impl BusinessSystem for GoodsConcerns {
+impl DerivationHooks for GoodsConcerns {
     fn derived_types(&self) -> &'static [&'static str] {
         &["lot", "shipment", "order", "invoice"]
     }
@@ -62,7 +62,9 @@ impl BusinessSystem for GoodsConcerns {
         }
         home::derive(derivation)
     }
+}
 
+impl ReviewHooks for GoodsConcerns {
     fn review_warnings(&self, workspace: &Workspace, records: &[ReviewRecord]) -> Vec<SigningEffect> {
         review::of_records(workspace, records)
     }

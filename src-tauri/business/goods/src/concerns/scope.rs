@@ -157,12 +157,11 @@ impl<'a> Scope<'a> {
             return Ok(());
         };
         let mut lacks_shipment = false;
-        let mut unbilled = Vec::new();
-        if let Some(invoice) = invoice {
-            for system in self.pending.workspace.systems {
-                unbilled.extend(system.shipments_outside_invoice(&self.pending, invoice, &order)?);
-            }
-        }
+        let questions = &self.pending.workspace.systems.questions;
+        let unbilled = match invoice {
+            Some(invoice) => (questions.shipments_outside_invoice)(&self.pending, invoice, &order)?,
+            None => Vec::new(),
+        };
         for tracked in order.shipments.iter().filter(|one| !unbilled.contains(&one.subject)) {
             let shipment = parse_subject(&tracked.subject)?;
             lacks_shipment |= current_state(&self.pending, &shipment)?.is_none();
@@ -262,10 +261,9 @@ impl<'a> Scope<'a> {
         }
         let state = self.pending.signed_state(shipment)?;
         if matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.container.is_some()) {
-            for system in self.pending.workspace.systems {
-                let eta = if_here(system.last_container_eta(&self.pending, shipment))?.flatten();
-                announced = announced.max(eta.map(days::day_of));
-            }
+            let questions = &self.pending.workspace.systems.questions;
+            let eta = if_here((questions.last_container_eta)(&self.pending, shipment))?.flatten();
+            announced = announced.max(eta.map(days::day_of));
         }
         Ok(announced)
     }

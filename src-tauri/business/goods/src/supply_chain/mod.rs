@@ -26,7 +26,8 @@ use recalls::{blocking, recall_cases};
 use receiving::{inbound, receipts, rejected, suppliers};
 use systems::Payload;
 use systems::view::Row;
-use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
+use workspace::hooks::system::{AvailableAction, SigningContext, Viewer};
+use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
@@ -60,7 +61,7 @@ pub const DETAILS: &[Declaration] = &[
 /// The supply chain system.
 pub struct SupplyChain;
 
-impl BusinessSystem for SupplyChain {
+impl DerivationHooks for SupplyChain {
     fn derived_types(&self) -> &'static [&'static str] {
         derive::TYPES
     }
@@ -68,11 +69,9 @@ impl BusinessSystem for SupplyChain {
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         derive::derive(derivation)
     }
+}
 
-    fn carton_number(&self, pending: &PendingView<'_>, lot: &ledger::Subject) -> Result<Option<String>> {
-        lot_identity::carton_number(pending, lot).map(Some)
-    }
-
+impl PageHooks for SupplyChain {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
         if row.r#type != "lot" {
             return Ok(None);
@@ -88,7 +87,9 @@ impl BusinessSystem for SupplyChain {
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
         actions::available_actions(view, viewer)
     }
+}
 
+impl SigningHooks for SupplyChain {
     fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         // The rules refuse a second item with a serial number, but do not look into series.
         if let Payload::SerialMade(item) = payload
@@ -102,7 +103,9 @@ impl BusinessSystem for SupplyChain {
         }
         blocking::find_blocked(workspace, payload, earlier)
     }
+}
 
+impl ReviewHooks for SupplyChain {
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         match payload {
             Payload::LotMade(_) | Payload::SerialMade(_) | Payload::Processed(_) | Payload::Inspected(_) => {

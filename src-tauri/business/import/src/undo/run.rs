@@ -141,7 +141,7 @@ impl<'a> Run<'a> {
         let receipts = submit_with_timeout(workspace, batch.records.clone())?;
         private::discard_refused(workspace, &receipts)?;
         signed_from_receipts(receipts)?;
-        for system in workspace.systems {
+        for system in workspace.systems.signing {
             system.on_signed(workspace, &batch.records);
         }
         workspace.node.wait_for_views();

@@ -24,7 +24,8 @@ pub mod vouching;
 
 use base::error::{ErrorCode, Result};
 use systems::Payload;
-use workspace::hooks::system::{BusinessSystem, SigningContext};
+use workspace::hooks::system::SigningContext;
+use workspace::hooks::traits::{DerivationHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::Derivation;
 use workspace::signing::types::SigningEffect;
@@ -32,7 +33,7 @@ use workspace::signing::types::SigningEffect;
 /// The alliance system.
 pub struct Alliance;
 
-impl BusinessSystem for Alliance {
+impl DerivationHooks for Alliance {
     fn derived_types(&self) -> &'static [&'static str] {
         decisions::VOTED_ON.types
     }
@@ -40,7 +41,9 @@ impl BusinessSystem for Alliance {
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         decisions::derive(derivation)
     }
+}
 
+impl SigningHooks for Alliance {
     fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
         match payload {
             // A solo firm would decide this at once, and its ledger would then wait forever for votes that cannot reach
@@ -51,7 +54,9 @@ impl BusinessSystem for Alliance {
             _ => Ok(()),
         }
     }
+}
 
+impl ReviewHooks for Alliance {
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         match payload {
             Payload::MemberVoted(_)

@@ -14,7 +14,8 @@ use systems::shared::consent::{AskedVoid, ConsentAnswered, ConsentAsked, Consent
 use systems::shared::goods::PartyRef;
 use types::NeededConsent;
 use workspace::hooks::effects::{effect_message, party_effect};
-use workspace::hooks::system::{BusinessSystem, SigningContext};
+use workspace::hooks::system::SigningContext;
+use workspace::hooks::traits::{CorrectionHooks, DerivationHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::overwritten::void_with_figures;
@@ -31,7 +32,7 @@ use workspace::signing::types::{Correcting, Review, SigningEffect};
 /// The system of consents.
 pub struct Consents;
 
-impl BusinessSystem for Consents {
+impl DerivationHooks for Consents {
     fn derived_types(&self) -> &'static [&'static str] {
         &["consent", "order", "lot", "item"]
     }
@@ -43,7 +44,9 @@ impl BusinessSystem for Consents {
             lost_rights::derive(derivation)
         }
     }
+}
 
+impl SigningHooks for Consents {
     /// Refuses to agree to figures that our own copy of the records does not give. No rule can check them.
     fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
         let Payload::ConsentAnswered(ConsentAnswered { request, agreed: true }) = payload else {
@@ -60,7 +63,9 @@ impl BusinessSystem for Consents {
         }
         Ok(None)
     }
+}
 
+impl ReviewHooks for Consents {
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         matches!(payload, Payload::ConsentAsked(_) | Payload::ConsentAnswered(_)).then_some("consequence.consent-open")
     }
@@ -82,7 +87,9 @@ impl BusinessSystem for Consents {
         }
         Ok(effects)
     }
+}
 
+impl CorrectionHooks for Consents {
     fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
         let (Payload::ConsentAsked(_) | Payload::ConsentAnswered(ConsentAnswered { agreed: true, .. })) =
             original.payload

@@ -14,7 +14,8 @@ use lists::grants_page;
 use std::collections::BTreeSet;
 use systems::grants::is_grantable;
 use systems::{KindId, Payload, RuleSet};
-use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext};
+use workspace::hooks::system::{AvailableAction, SigningContext};
+use workspace::hooks::traits::{DerivationHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::firm_zone;
 use workspace::read_model::Derivation;
@@ -24,7 +25,7 @@ use workspace::signing::types::SigningEffect;
 /// The system of grants.
 pub struct Grants;
 
-impl BusinessSystem for Grants {
+impl DerivationHooks for Grants {
     fn derived_types(&self) -> &'static [&'static str] {
         lists::NEWS.types
     }
@@ -32,7 +33,9 @@ impl BusinessSystem for Grants {
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         lists::derive(derivation)
     }
+}
 
+impl SigningHooks for Grants {
     /// The ledger accepts a grant by anybody, but it would have no effect.
     fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         let Payload::GrantGiven(grant) = payload else {
@@ -42,7 +45,9 @@ impl BusinessSystem for Grants {
         let may_grant = is_new || parties_to(workspace, &grant.subject)?.contains(&workspace.party());
         Ok((!may_grant).then(|| ErrorCode::GrantNotAParty.at("subject").with("value", &grant.subject)))
     }
+}
 
+impl ReviewHooks for Grants {
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         match payload {
             Payload::GrantGiven(_) => Some("consequence.grant-irreversible"),

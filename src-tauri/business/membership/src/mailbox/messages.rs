@@ -13,7 +13,8 @@ use systems::shared::entitlement::scope_of;
 use systems::shared::goods::PartyRef;
 use workspace::device;
 use workspace::hooks::home_entries::entry_with_party;
-use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::hooks::system::HomeColumn;
+use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -169,7 +170,7 @@ pub(crate) fn mark_read(workspace: &Workspace, ids: &[String]) -> Result<Done> {
 /// all orders would be derived again with every message.
 pub struct UnreadMessages;
 
-impl BusinessSystem for UnreadMessages {
+impl DerivationHooks for UnreadMessages {
     fn derived_types(&self) -> &'static [&'static str] {
         &["party"]
     }

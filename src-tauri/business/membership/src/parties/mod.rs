@@ -21,7 +21,8 @@ use node::RowQuery;
 use systems::Payload;
 use systems::parties::records::PartnerNamed;
 use systems::view::RowFilter;
-use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
+use workspace::hooks::system::{AvailableAction, SigningContext, Viewer};
+use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
@@ -31,11 +32,7 @@ use workspace::signing::types::SigningEffect;
 /// The parties system.
 pub struct Parties;
 
-impl BusinessSystem for Parties {
-    fn on_open(&self, workspace: &Workspace) {
-        warn_on_error("restore the sealed names", profiles::restore_names(workspace));
-    }
-
+impl DerivationHooks for Parties {
     fn derived_types(&self) -> &'static [&'static str] {
         duplicates::KNOWN_AS.types
     }
@@ -43,11 +40,15 @@ impl BusinessSystem for Parties {
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         duplicates::derive(derivation)
     }
+}
 
+impl PageHooks for Parties {
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
         actions::available_actions(view, viewer)
     }
+}
 
+impl SigningHooks for Parties {
     fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
         identifiers::check_payload(workspace, payload)?;
         match payload {
@@ -57,6 +58,13 @@ impl BusinessSystem for Parties {
         }
     }
 
+    fn on_signed(&self, workspace: &Workspace, records: &[Record]) {
+        // The background thread tries again once the records are confirmed.
+        warn_on_error("share profiles", sealed::on_signed(workspace, records));
+    }
+}
+
+impl ReviewHooks for Parties {
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         match payload {
             Payload::PartnerNamed(_) | Payload::PartnerAmended(_) => Some("consequence.editable"),
@@ -71,10 +79,11 @@ impl BusinessSystem for Parties {
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::signing_effects(signing)
     }
+}
 
-    fn on_signed(&self, workspace: &Workspace, records: &[Record]) {
-        // The background thread tries again once the records are confirmed.
-        warn_on_error("share profiles", sealed::on_signed(workspace, records));
+impl StorageHooks for Parties {
+    fn on_open(&self, workspace: &Workspace) {
+        warn_on_error("restore the sealed names", profiles::restore_names(workspace));
     }
 }
 

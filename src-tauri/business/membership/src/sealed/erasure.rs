@@ -117,7 +117,7 @@ fn find_person(
         return Err(ErrorCode::ErasureUnknownContact.at("contact").with("value", contact));
     }
     if contact.is_none() {
-        for system in workspace.systems {
+        for system in workspace.systems.storage {
             let held = system.personal_fields(workspace, &subject)?.into_iter();
             fields.extend(held.map(|(record, name)| FieldId {
                 name: name.to_owned(),
@@ -193,7 +193,7 @@ pub fn backups_here(workspace: &Workspace) -> Result<u32> {
 fn unfinished_business(workspace: &Workspace, partner: &Subject) -> Result<BTreeMap<String, Vec<String>>> {
     let mut found = BTreeSet::new();
     for alias in parties::with_duplicates(workspace, vec![partner.clone()])? {
-        for system in workspace.systems {
+        for system in workspace.systems.storage {
             found.extend(system.unfinished_with(workspace, &alias)?);
         }
     }

@@ -120,10 +120,13 @@ impl PersonalValues {
     pub(super) fn local_entries(&self, workspace: &Workspace) -> Result<Vec<(&'static str, String, Value)>> {
         let mut found = Vec::new();
         let namespaces = [drafts::NAMESPACE, saved_views::NAMESPACE].into_iter();
-        for namespace in namespaces
-            .chain(import_history::NAMESPACES)
-            .chain(workspace.systems.iter().flat_map(|system| system.personal_namespaces()))
-        {
+        for namespace in namespaces.chain(import_history::NAMESPACES).chain(
+            workspace
+                .systems
+                .storage
+                .iter()
+                .flat_map(|system| system.personal_namespaces()),
+        ) {
             let entries = workspace.local_store.list(namespace)?.into_iter();
             let entries = entries.filter(|(_, value, _)| self.find(value).is_some());
             found.extend(entries.map(|(key, value, _)| (namespace, key, value)));

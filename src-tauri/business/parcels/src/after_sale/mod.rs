@@ -20,7 +20,8 @@ pub(crate) use returns::unreturned_lines;
 use base::error::{ErrorCode, Result};
 use systems::Payload;
 use trade::consumers::{self, types::ConsumerOrder};
-use workspace::hooks::system::{BusinessSystem, SigningContext};
+use workspace::hooks::system::SigningContext;
+use workspace::hooks::traits::{CorrectionHooks, DerivationHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
@@ -38,7 +39,7 @@ pub const DETAILS: &[Declaration] = &[
 /// Lists consumers for erasure, and takes the goods of a void return out of stock.
 pub struct AfterSale;
 
-impl BusinessSystem for AfterSale {
+impl DerivationHooks for AfterSale {
     fn derived_types(&self) -> &'static [&'static str] {
         &["order"]
     }
@@ -48,14 +49,18 @@ impl BusinessSystem for AfterSale {
         persons::derive(derivation)?;
         concurrent::derive(derivation)
     }
+}
 
+impl ReviewHooks for AfterSale {
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         let Payload::Packed(packed) = signing.payload else {
             return Ok(Vec::new());
         };
         Ok(if_here(wrong_goods::warnings(&PendingView::new(signing.workspace), packed))?.unwrap_or_default())
     }
+}
 
+impl CorrectionHooks for AfterSale {
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
         returns::take_back_goods(workspace, correction, original)
     }

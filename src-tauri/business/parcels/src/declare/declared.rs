@@ -22,7 +22,7 @@ use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use workspace::alias::as_before;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
@@ -308,7 +308,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
 /// Derives [`PARCEL_UNDECLARED`].
 pub struct ParcelCustoms;
 
-impl BusinessSystem for ParcelCustoms {
+impl DerivationHooks for ParcelCustoms {
     fn derived_types(&self) -> &'static [&'static str] {
         TYPES
     }

@@ -9,7 +9,8 @@ use trade::consumers::derive::{derived_order, is_consumer_order};
 use workspace::firm_data::Shared;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
-use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::hooks::system::HomeColumn;
+use workspace::hooks::traits::{DerivationHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
@@ -20,7 +21,7 @@ pub(super) const OUTDATED_LOT: Role = Role::new("outdated-parcel-lot", &["lot"])
 
 pub struct ParcelPages;
 
-impl BusinessSystem for ParcelPages {
+impl DerivationHooks for ParcelPages {
     fn derived_types(&self) -> &'static [&'static str] {
         &["order", "lot"]
     }
@@ -31,7 +32,9 @@ impl BusinessSystem for ParcelPages {
             _ => derive_order(derivation).and(online::derive_order(derivation)),
         }
     }
+}
 
+impl StorageHooks for ParcelPages {
     fn shared_namespaces(&self) -> Vec<Shared> {
         let mut all = SHARED_NAMESPACES.to_vec();
         all.push(Shared::new(online::KEPT, PRICES_SCOPE));

@@ -10,7 +10,8 @@ use trade::consumers::derive::{derived_order, is_consumer_order};
 use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStage, ParcelStatus};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
-use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::hooks::system::HomeColumn;
+use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
@@ -35,7 +36,7 @@ pub(crate) fn is_concern(name: &str) -> bool {
 
 pub struct ParcelTracking;
 
-impl BusinessSystem for ParcelTracking {
+impl DerivationHooks for ParcelTracking {
     fn derived_types(&self) -> &'static [&'static str] {
         PARCEL_STATUS.types
     }

@@ -16,7 +16,8 @@ use systems::shared::stock::uses;
 use trade::consumers::is_shop_subject;
 use trade::dispatches::{self, unknown};
 use workspace::hooks::effects::effect_message;
-use workspace::hooks::system::{BusinessSystem, SigningContext};
+use workspace::hooks::system::SigningContext;
+use workspace::hooks::traits::ReviewHooks;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::read_model;
@@ -26,7 +27,7 @@ use workspace::signing::types::SigningEffect;
 /// Compares what a record takes with the stock less the goods whose lot is unknown.
 pub struct UnknownLotWarning;
 
-impl BusinessSystem for UnknownLotWarning {
+impl ReviewHooks for UnknownLotWarning {
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         if !matches!(signing.payload, Payload::Packed(_) | Payload::Processed(_)) {
             return Ok(Vec::new());

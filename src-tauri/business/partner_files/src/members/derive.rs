@@ -10,7 +10,7 @@ use ledger::Subject;
 use systems::parties::sealed::neutral_name;
 use systems::shared::goods::PartyRef;
 use systems::{Payload, State};
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::{DerivationHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::{FLAGGED, RECALLED};
@@ -128,7 +128,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
     Ok(())
 }
 
-impl BusinessSystem for Twins {
+impl DerivationHooks for Twins {
     fn derived_types(&self) -> &'static [&'static str] {
         &["order", "shipment", "invoice", "partner", "product"]
     }
@@ -143,33 +143,9 @@ impl BusinessSystem for Twins {
             _ => derive_business(derivation),
         }
     }
+}
 
-    fn hides(&self, workspace: &Workspace, subject: &Subject) -> Result<bool> {
-        // Another firm's entry for us is no partner of ours.
-        if subject.type_name() == "partner"
-            && workspace.try_state(subject)?.and_then(|state| state.linked_party()) == Some(workspace.party())
-        {
-            return Ok(true);
-        }
-        if subject
-            .owner()
-            .map_or(Ok(None), |owner| twins::partner_of(workspace, &owner))?
-            .is_none()
-        {
-            return Ok(false);
-        }
-        let us = PartyRef::Party(workspace.party());
-        match subject.type_name() {
-            "partner" => Ok(true),
-            // Its bought-in lot of our goods.
-            "lot" => match LotRecords::read(&PendingView::new(workspace), subject)?.and_then(|records| records.maker) {
-                Some(maker @ PartyRef::Partner(_)) => Ok(names::resolve(workspace, &maker)? == us),
-                _ => Ok(false),
-            },
-            _ => Ok(our_copy(workspace, subject)?.is_some() || is_with_others(workspace, subject)?),
-        }
-    }
-
+impl SigningHooks for Twins {
     /// Confirming a twin would make a second binding order of it.
     fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
         if let Payload::OrderConfirmed(confirmed) = payload
@@ -178,5 +154,32 @@ impl BusinessSystem for Twins {
             return Err(ErrorCode::PartnerMailTwin.with("number", names::number_of(&ours)));
         }
         Ok(())
+    }
+}
+
+/// Whether another firm's subject only repeats one of ours, so that nothing is derived from it.
+pub fn repeats_ours(workspace: &Workspace, subject: &Subject) -> Result<bool> {
+    // Another firm's entry for us is no partner of ours.
+    if subject.type_name() == "partner"
+        && workspace.try_state(subject)?.and_then(|state| state.linked_party()) == Some(workspace.party())
+    {
+        return Ok(true);
+    }
+    if subject
+        .owner()
+        .map_or(Ok(None), |owner| twins::partner_of(workspace, &owner))?
+        .is_none()
+    {
+        return Ok(false);
+    }
+    let us = PartyRef::Party(workspace.party());
+    match subject.type_name() {
+        "partner" => Ok(true),
+        // Its bought-in lot of our goods.
+        "lot" => match LotRecords::read(&PendingView::new(workspace), subject)?.and_then(|records| records.maker) {
+            Some(maker @ PartyRef::Partner(_)) => Ok(names::resolve(workspace, &maker)? == us),
+            _ => Ok(false),
+        },
+        _ => Ok(our_copy(workspace, subject)?.is_some() || is_with_others(workspace, subject)?),
     }
 }

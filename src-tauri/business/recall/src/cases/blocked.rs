@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
-use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge};
@@ -70,30 +69,26 @@ pub(super) fn release(workspace: &Workspace, id: &str, is_released: bool) -> Res
     sign_changes(workspace, vec![change])
 }
 
-/// Tells stock and picking what suppliers have recalled.
-pub struct SupplierRecalls;
-
-impl BusinessSystem for SupplierRecalls {
-    fn recalled_by_suppliers(&self, workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
-        let mut notices = mail::notices(workspace)?;
-        notices.retain(|notice| notice.status != RecallStatus::Withdrawn);
-        let mut found = Vec::new();
-        if notices.is_empty() {
-            return Ok(found);
-        }
-        let cases = recall_cases::all(workspace)?;
-        for notice in notices {
-            let case = cases
-                .iter()
-                .rfind(|case| case.details.notice.as_ref() == Some(&notice.id));
-            let goods = match case.map(Case::status) {
-                None => unreleased(workspace, &notice)?.same,
-                Some(RecallStatus::Withdrawn) => continue,
-                // Our own recall does not name what has come since.
-                Some(_) => notice.goods,
-            };
-            found.extend(goods.into_iter().map(|one| (one, notice.since)));
-        }
-        Ok(found)
+/// The goods that suppliers have recalled and that nobody here has released, each with the time of the recall.
+pub fn recalled_by_suppliers(workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
+    let mut notices = mail::notices(workspace)?;
+    notices.retain(|notice| notice.status != RecallStatus::Withdrawn);
+    let mut found = Vec::new();
+    if notices.is_empty() {
+        return Ok(found);
     }
+    let cases = recall_cases::all(workspace)?;
+    for notice in notices {
+        let case = cases
+            .iter()
+            .rfind(|case| case.details.notice.as_ref() == Some(&notice.id));
+        let goods = match case.map(Case::status) {
+            None => unreleased(workspace, &notice)?.same,
+            Some(RecallStatus::Withdrawn) => continue,
+            // Our own recall does not name what has come since.
+            Some(_) => notice.goods,
+        };
+        found.extend(goods.into_iter().map(|one| (one, notice.since)));
+    }
+    Ok(found)
 }

@@ -5,12 +5,12 @@ use base::error::Result;
 use goods::supply_chain::recalls::recall_cases;
 use goods::supply_chain::recalls::recall_types::RecallStatus;
 use ledger::Subject;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::StorageHooks;
 use workspace::open_ledger::Workspace;
 
 pub struct OpenRecalls;
 
-impl BusinessSystem for OpenRecalls {
+impl StorageHooks for OpenRecalls {
     fn unfinished_with(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(&'static str, String)>> {
         let notices = mail::notices(workspace)?;
         let mut open = Vec::new();

@@ -10,11 +10,12 @@ use goods::publications::Publication as _;
 use goods::supply_chain::lot_identity::{LotIndex, LotNumber, carton_number};
 use goods::supply_chain::recalls::recall_cases::{self, Case};
 use goods::supply_chain::recalls::recall_types::RecallStatus;
-use ledger::{Hash, Subject, Time};
+use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
 use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
-use workspace::hooks::system::{BusinessSystem, SigningContext};
+use workspace::hooks::system::SigningContext;
+use workspace::hooks::traits::{CorrectionHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
@@ -115,15 +116,13 @@ pub(super) fn identified_lots(workspace: &Workspace, correction: &Correction) ->
 /// Recalls a further delivery of a recalled lot in the steps that enter it, and names the lots that may be one.
 pub struct LaterDeliveries;
 
-impl BusinessSystem for LaterDeliveries {
-    fn suspected_lots(&self, workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
-        suspects::all(workspace)
-    }
-
+impl ReviewHooks for LaterDeliveries {
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         warnings::of_use(signing)
     }
+}
 
+impl CorrectionHooks for LaterDeliveries {
     fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
         warnings::of_arrival(workspace, correction)
     }

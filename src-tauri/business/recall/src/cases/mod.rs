@@ -15,7 +15,7 @@ pub mod mail;
 mod met;
 pub mod page;
 mod render;
-mod suspects;
+pub mod suspects;
 mod templates;
 pub mod types;
 pub mod untraced;

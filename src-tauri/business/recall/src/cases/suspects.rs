@@ -121,7 +121,7 @@ pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice]) ->
 }
 
 /// The lots that any recall or notice asks about, each with the time of that.
-pub(super) fn all(workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
+pub fn all(workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
     let cases = recall_cases::all(workspace)?;
     let notices = mail::notices(workspace)?;
     let mut found = Vec::new();

@@ -261,10 +261,7 @@ pub(crate) fn preview(workspace: &Workspace, input: &BulkInput) -> Result<BulkPr
             .map(|(name, _, sealed)| (name, sealed["value"].clone()));
         changes.push((Payload::parse(record.kind(), record.body_json())?, fields.collect()));
     }
-    let mut sanctions = Vec::new();
-    for system in workspace.systems {
-        sanctions.extend(system.sanctions_hits(workspace, &changes)?);
-    }
+    let sanctions = (workspace.systems.questions.sanctions_hits)(workspace, &changes)?;
     let payloads = Vec::from_iter(changes.into_iter().map(|(payload, _)| payload));
     Ok(BulkPreview {
         lines: prepared.lines,

@@ -12,7 +12,7 @@ use node::PlannedRecords;
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::void::is_void;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::{CorrectionHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
 use workspace::signing::correction::{Correction, Step};
 use workspace::signing::types::SigningEffect;
@@ -20,7 +20,7 @@ use workspace::signing::types::SigningEffect;
 /// The corrections of packings, movements, custody, exceptions and receipts.
 pub struct ShipmentCorrections;
 
-impl BusinessSystem for ShipmentCorrections {
+impl SigningHooks for ShipmentCorrections {
     fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
         if PlannedRecords::any(is_void) {
             reenter::fit_into_journey(workspace, payload)?;
@@ -30,7 +30,9 @@ impl BusinessSystem for ShipmentCorrections {
         }
         Ok(None)
     }
+}
 
+impl CorrectionHooks for ShipmentCorrections {
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
         take_back::dependents(workspace, correction, original)
     }

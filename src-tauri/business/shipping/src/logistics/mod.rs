@@ -18,7 +18,8 @@ use ledger::{Record, Subject, Time};
 use systems::Payload;
 use systems::marketplace::records::Delivery;
 use systems::view::Row;
-use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
+use workspace::hooks::system::{AvailableAction, SigningContext, Viewer};
+use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
@@ -29,7 +30,7 @@ use workspace::signing::types::SigningEffect;
 /// The logistics system.
 pub struct Logistics;
 
-impl BusinessSystem for Logistics {
+impl DerivationHooks for Logistics {
     fn derived_types(&self) -> &'static [&'static str] {
         &["shipment", "partner"]
     }
@@ -37,23 +38,13 @@ impl BusinessSystem for Logistics {
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         derive::derive(derivation)
     }
+}
 
+impl PageHooks for Logistics {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
         (row.r#type == "shipment")
             .then(|| facts::read(pending, row))
             .transpose()
-    }
-
-    fn last_container_eta(&self, pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Time>> {
-        let progress = crate::containers::progress(pending, shipment)?;
-        Ok(progress
-            .and_then(|progress| progress.final_eta.or(progress.eta))
-            .map(|eta| eta.time))
-    }
-
-    fn awaits_container(&self, pending: &PendingView<'_>, shipment: &Subject, delivery: &Delivery) -> Result<bool> {
-        let progress = crate::containers::progress(pending, shipment)?;
-        Ok(progress.is_some_and(|progress| progress.is_part_delivered(delivery)))
     }
 
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
@@ -62,14 +53,18 @@ impl BusinessSystem for Logistics {
             _ => Vec::new(),
         }
     }
+}
 
+impl SigningHooks for Logistics {
     fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         match payload {
             Payload::Packed(packed) => package_marks::find_conflict(workspace, packed, earlier),
             _ => former_readers::find_conflict(workspace, payload),
         }
     }
+}
 
+impl ReviewHooks for Logistics {
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         match payload {
             Payload::ShipmentPlanned(_) | Payload::ShipmentAmended(_) => Some("consequence.editable"),
@@ -89,4 +84,18 @@ impl BusinessSystem for Logistics {
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         sign_preview::signing_effects(signing)
     }
+}
+
+/// The latest ETA of a shipment's containers.
+pub fn last_container_eta(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Time>> {
+    let progress = crate::containers::progress(pending, shipment)?;
+    Ok(progress
+        .and_then(|progress| progress.final_eta.or(progress.eta))
+        .map(|eta| eta.time))
+}
+
+/// Whether only some of a shipment's containers are delivered on these terms.
+pub fn awaits_container(pending: &PendingView<'_>, shipment: &Subject, delivery: &Delivery) -> Result<bool> {
+    let progress = crate::containers::progress(pending, shipment)?;
+    Ok(progress.is_some_and(|progress| progress.is_part_delivered(delivery)))
 }

@@ -213,7 +213,7 @@ pub fn take_back(workspace: &Workspace, shipment: &Subject, changed: &ChangedRea
         }
         return Err(error);
     }
-    for system in workspace.systems {
+    for system in workspace.systems.signing {
         system.on_signed(workspace, &records);
     }
     Ok(())

@@ -13,7 +13,7 @@ use systems::Payload;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::Money;
 use workspace::hooks::effects::effect_message;
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -23,7 +23,7 @@ use workspace::signing::types::SigningEffect;
 /// Corrections of invoices and credit notes.
 pub struct InvoiceCorrections;
 
-impl BusinessSystem for InvoiceCorrections {
+impl CorrectionHooks for InvoiceCorrections {
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
         set_off::reopen_penalty(workspace, correction, original)?;
         take_back_later_notes(workspace, correction, original)?;

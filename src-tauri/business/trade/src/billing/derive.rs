@@ -32,7 +32,8 @@ use systems::shared::money::Money;
 use systems::view::{InvoiceView, Row};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::home_types::HomeEntry;
-use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::hooks::system::HomeColumn;
+use workspace::hooks::traits::{DerivationHooks, PageHooks};
 use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -52,7 +53,7 @@ const FORWARDED_DAYS: chrono::Days = chrono::Days::new(90);
 /// Invoices, payments and customers' accounts.
 pub struct Billing;
 
-impl BusinessSystem for Billing {
+impl DerivationHooks for Billing {
     fn derived_types(&self) -> &'static [&'static str] {
         MONEY_HOLDERS
     }
@@ -66,7 +67,9 @@ impl BusinessSystem for Billing {
             _ => derive_money_on_account(derivation),
         }
     }
+}
 
+impl PageHooks for Billing {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
         if row.r#type != "invoice" {
             return Ok(None);

@@ -23,7 +23,8 @@ use disputes::contestable_entries;
 use ledger::Record;
 use replay::replay;
 use systems::{Payload, RuleSet};
-use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
+use workspace::hooks::system::{AvailableAction, PendingAction, SigningContext, Viewer};
+use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
@@ -33,7 +34,7 @@ use workspace::signing::types::SigningEffect;
 /// The contracts system.
 pub struct Contracts;
 
-impl BusinessSystem for Contracts {
+impl DerivationHooks for Contracts {
     fn derived_types(&self) -> &'static [&'static str] {
         &["contract", "dispute"]
     }
@@ -42,7 +43,9 @@ impl BusinessSystem for Contracts {
         derive::declare_moments(derivation)?;
         home::derive(derivation)
     }
+}
 
+impl PageHooks for Contracts {
     fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
         match view {
             View::Dispute(view) => disputes::complete_view(workspace, view),
@@ -66,7 +69,9 @@ impl BusinessSystem for Contracts {
             _ => Vec::new(),
         }
     }
+}
 
+impl SigningHooks for Contracts {
     fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
         earlier::complete_payload(workspace, payload)
     }
@@ -86,7 +91,9 @@ impl BusinessSystem for Contracts {
         sign_preview::agreed_amount(workspace, payload)?
             .map_or(Ok(None), |theirs| unread_amount_error(workspace, &theirs))
     }
+}
 
+impl ReviewHooks for Contracts {
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         let mut effects = sign_preview::signing_effects(signing)?;
         effects.extend(amendments::signing_effects(signing)?);

@@ -9,7 +9,7 @@ use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 
 /// None unless we read the invoice's lines and the shipments that it names hold them all: any other may bring the rest.
-pub(super) fn others(pending: &PendingView<'_>, invoice: &Subject, order: &OrderView) -> Result<Vec<String>> {
+pub fn others(pending: &PendingView<'_>, invoice: &Subject, order: &OrderView) -> Result<Vec<String>> {
     if order.shipments.len() < 2 {
         return Ok(Vec::new());
     }

@@ -8,7 +8,7 @@ mod cargo;
 mod claim_warnings;
 pub mod dates;
 mod derive;
-mod invoiced_shipments;
+pub mod invoiced_shipments;
 mod payer;
 mod pictures;
 mod rejected_billing;
@@ -24,9 +24,10 @@ use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{Hash, Record, Subject};
 use systems::Payload;
-use systems::view::{OrderView, Row};
+use systems::view::Row;
 use unread_amount::{incomplete_balance_warning, unread_amount_error};
-use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
+use workspace::hooks::system::{AvailableAction, PendingAction, SigningContext, Viewer};
+use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::TradeFacts;
 use workspace::query::names::number_of;
@@ -43,7 +44,7 @@ pub const DETAILS: &[Declaration] = &[Declaration::of::<unbilled::Dismissal>()];
 /// The marketplace system.
 pub struct Marketplace;
 
-impl BusinessSystem for Marketplace {
+impl DerivationHooks for Marketplace {
     fn derived_types(&self) -> &'static [&'static str] {
         &["order", "listing", "certificate", "opinion", "tender"]
     }
@@ -51,7 +52,9 @@ impl BusinessSystem for Marketplace {
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         derive::subject(derivation)
     }
+}
 
+impl PageHooks for Marketplace {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
         match row.r#type.as_str() {
             "order" => facts::read(pending, &parse_subject(&row.subject)?, row).map(Some),
@@ -70,15 +73,6 @@ impl BusinessSystem for Marketplace {
             }
             _ => Ok(()),
         }
-    }
-
-    fn shipments_outside_invoice(
-        &self,
-        pending: &PendingView<'_>,
-        invoice: &Subject,
-        order: &OrderView,
-    ) -> Result<Vec<String>> {
-        invoiced_shipments::others(pending, invoice, order)
     }
 
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
@@ -112,7 +106,9 @@ impl BusinessSystem for Marketplace {
             _ => Vec::new(),
         }
     }
+}
 
+impl SigningHooks for Marketplace {
     fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
         payer::restore_payment(workspace, payload)?;
         payer::name_partner(workspace, payload)?;
@@ -128,6 +124,17 @@ impl BusinessSystem for Marketplace {
             .map_or(Ok(None), |theirs| unread_amount_error(workspace, &theirs))
     }
 
+    fn complete_private_fields(
+        &self,
+        workspace: &Workspace,
+        payload: &Payload,
+        private: &mut PrivateValues,
+    ) -> Result<()> {
+        attach_account(workspace, payload, private)
+    }
+}
+
+impl ReviewHooks for Marketplace {
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         match payload {
             Payload::Listed(_) | Payload::ListingChanged(_) | Payload::ListingEnded(_) => {
@@ -148,16 +155,9 @@ impl BusinessSystem for Marketplace {
         effects.extend(incomplete_balance_warning(signing.workspace, signing.payload)?);
         Ok(effects)
     }
+}
 
-    fn complete_private_fields(
-        &self,
-        workspace: &Workspace,
-        payload: &Payload,
-        private: &mut PrivateValues,
-    ) -> Result<()> {
-        attach_account(workspace, payload, private)
-    }
-
+impl StorageHooks for Marketplace {
     fn unfinished_with(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(&'static str, String)>> {
         let orders = derive::UNBILLED_TO.subjects(workspace, partner.as_str())?;
         Ok(orders.iter().map(|order| ("unbilled", number_of(order))).collect())

@@ -4,7 +4,8 @@ use crate::dispatches::{unknown, unpacked};
 use base::error::Result;
 use systems::State;
 use systems::shared::goods::PartyRef;
-use workspace::hooks::system::{BusinessSystem, SigningContext};
+use workspace::hooks::system::SigningContext;
+use workspace::hooks::traits::{DerivationHooks, ReviewHooks};
 use workspace::query::names::subject_of;
 use workspace::read_model::{Derivation, Role};
 use workspace::signing::types::SigningEffect;
@@ -16,13 +17,9 @@ pub(super) const ANYBODY: &str = "";
 /// Packing's part of the read model.
 pub struct Packings;
 
-impl BusinessSystem for Packings {
+impl DerivationHooks for Packings {
     fn derived_types(&self) -> &'static [&'static str] {
         SHIPPED_TO.types
-    }
-
-    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-        unpacked::warnings(signing)
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
@@ -38,5 +35,11 @@ impl BusinessSystem for Packings {
             unknown::derive_shipment(derivation)?;
         }
         Ok(())
+    }
+}
+
+impl ReviewHooks for Packings {
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        unpacked::warnings(signing)
     }
 }

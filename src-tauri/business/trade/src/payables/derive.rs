@@ -28,7 +28,8 @@ use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::HomeEntry;
-use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::hooks::system::HomeColumn;
+use workspace::hooks::traits::{CorrectionHooks, DerivationHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
@@ -74,7 +75,7 @@ pub(super) fn list_name(scope: &str, unpaid: bool) -> String {
 /// Suppliers' invoices and our payments.
 pub struct Payables;
 
-impl BusinessSystem for Payables {
+impl DerivationHooks for Payables {
     fn derived_types(&self) -> &'static [&'static str] {
         MONEY_HOLDERS
     }
@@ -93,7 +94,9 @@ impl BusinessSystem for Payables {
         }
         Ok(())
     }
+}
 
+impl CorrectionHooks for Payables {
     /// No record reports money to a member before there is an invoice for it.
     fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
         let pending = PendingView::new(workspace);

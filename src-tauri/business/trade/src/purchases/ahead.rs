@@ -31,7 +31,7 @@ pub(super) fn repeated_by(workspace: &Workspace, purchase: &Purchase, sent: &Sub
 }
 
 /// Whether a shipment may repeat such a receipt, and has none of its own.
-pub(super) fn is_undecided(workspace: &Workspace, sent: &Subject) -> Result<bool> {
+pub fn is_undecided(workspace: &Workspace, sent: &Subject) -> Result<bool> {
     let mut may_repeat = false;
     for purchase in if_here(purchases_of(workspace, sent))?.unwrap_or_default() {
         if if_here(has_receipt(workspace, &purchase, sent))? == Some(true) {

@@ -1,6 +1,6 @@
 //! Buying: suppliers' articles, and the goods receipt, which sets our stock whichever way a supplier reports.
 
-mod ahead;
+pub mod ahead;
 pub(crate) mod arrival;
 pub mod articles;
 mod billable;
@@ -29,7 +29,8 @@ use crate::sales::outstanding::Outstanding;
 use base::error::Result;
 use ledger::Subject;
 use systems::Payload;
-use workspace::hooks::system::{BusinessSystem, SigningContext};
+use workspace::hooks::system::SigningContext;
+use workspace::hooks::traits::{CorrectionHooks, DerivationHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::Derivation;
 use workspace::records::details::Declaration;
@@ -51,7 +52,7 @@ pub(crate) fn outstanding(workspace: &Workspace, order: &Subject) -> Result<Outs
 /// Keeps stock equal to the goods receipts. It precedes the corrections of goods, which complete its steps.
 pub struct GoodsReceipts;
 
-impl BusinessSystem for GoodsReceipts {
+impl DerivationHooks for GoodsReceipts {
     fn derived_types(&self) -> &'static [&'static str] {
         &["order"]
     }
@@ -65,11 +66,9 @@ impl BusinessSystem for GoodsReceipts {
         }
         warnings::derive(derivation)
     }
+}
 
-    fn may_repeat_receipt(&self, workspace: &Workspace, shipment: &Subject) -> Result<bool> {
-        ahead::is_undecided(workspace, shipment)
-    }
-
+impl ReviewHooks for GoodsReceipts {
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         warnings::of_packed_items(signing.workspace, signing.payload)
     }
@@ -82,7 +81,9 @@ impl BusinessSystem for GoodsReceipts {
         };
         invoice_match::invoice_warnings(signing.workspace, invoice)
     }
+}
 
+impl CorrectionHooks for GoodsReceipts {
     fn has_further_steps(&self, workspace: &Workspace, payload: &Payload) -> Result<bool> {
         match payload {
             Payload::GoodsReceived(count) => by_product::changes_stock(workspace, count),

@@ -20,7 +20,7 @@ use systems::shared::money::Money;
 use systems::shared::void::Void;
 use systems::view::OrderView;
 use workspace::hooks::effects::{effect_message, entered_prices, order_total_by_subject, party_effect, prices_total};
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::{CorrectionHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -41,7 +41,13 @@ fn order_of(workspace: &Workspace, step: &Step) -> Result<OrderView> {
     load_order(workspace, order.ok_or(ErrorCode::BadRecord)?)
 }
 
-impl BusinessSystem for OrderCorrections {
+impl ReviewHooks for OrderCorrections {
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        matches!(payload, Payload::OrderEntered(_)).then_some("consequence.order-correctable")
+    }
+}
+
+impl CorrectionHooks for OrderCorrections {
     fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
         match &original.payload {
             Payload::Enquired(_)
@@ -66,10 +72,6 @@ impl BusinessSystem for OrderCorrections {
             },
         }
         Ok(true)
-    }
-
-    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
-        matches!(payload, Payload::OrderEntered(_)).then_some("consequence.order-correctable")
     }
 
     fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {

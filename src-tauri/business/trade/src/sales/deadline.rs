@@ -95,10 +95,8 @@ fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
         if is_delivered(&pending, &shipment)? {
             continue;
         }
-        for system in workspace.systems {
-            if system.awaits_container(&pending, &shipment, delivery)? {
-                return Ok(true);
-            }
+        if (workspace.systems.questions.awaits_container)(&pending, &shipment, delivery)? {
+            return Ok(true);
         }
     }
     Ok(false)

@@ -16,7 +16,7 @@ use ledger::{Party, Record};
 use systems::Payload;
 use systems::shared::goods::PartyRef;
 use workspace::firm_data::{EVERYONE, Shared};
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::{DerivationHooks, SigningHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::parties::is_shop;
 use workspace::query::timeline::{self, DecodedRecord};
@@ -130,7 +130,7 @@ fn add_numbers(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> Result
 /// The series of the firm's documents.
 pub struct Numbering;
 
-impl BusinessSystem for Numbering {
+impl DerivationHooks for Numbering {
     fn derived_types(&self) -> &'static [&'static str] {
         TYPES
     }
@@ -152,14 +152,18 @@ impl BusinessSystem for Numbering {
         records.extend(waiting);
         add_numbers(derivation, &records)
     }
+}
 
+impl SigningHooks for Numbering {
     fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
         let Payload::Credited(note) = payload else {
             return Ok(None);
         };
         unique::check(workspace, note)
     }
+}
 
+impl StorageHooks for Numbering {
     fn shared_namespaces(&self) -> Vec<Shared> {
         vec![Shared::new(settings::NAMESPACE, EVERYONE).entered()]
     }

@@ -118,7 +118,11 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
     };
     let round = progress.round;
     let mut outcome = Ok(());
-    let of_systems = workspace.systems.iter().flat_map(|system| system.shared_namespaces());
+    let of_systems = workspace
+        .systems
+        .storage
+        .iter()
+        .flat_map(|system| system.shared_namespaces());
     for shared in namespaces::GENERAL.iter().copied().chain(of_systems) {
         if was_written(shared.namespace) || was_written(&node::topic_space(&shared.topic())) {
             progress.due.insert(shared.namespace, round);

@@ -1,4 +1,4 @@
-//! The shared namespaces whose entries are independent of each other. Others come from `BusinessSystem`.
+//! The shared namespaces whose entries are independent of each other. Others come from `StorageHooks`.
 
 use super::{EVERYONE, Shared};
 use crate::local::import_history as imports;

@@ -25,11 +25,7 @@ pub fn row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
 /// The number on a lot's cartons; of any other subject, [`number_of`].
 pub fn shown_number(pending: &PendingView<'_>, subject: &Subject) -> Result<String> {
     if subject.type_name() == "lot" {
-        for system in pending.workspace.systems {
-            if let Some(number) = system.carton_number(pending, subject)? {
-                return Ok(number);
-            }
-        }
+        return (pending.workspace.systems.questions.carton_number)(pending, subject);
     }
     Ok(number_of(subject))
 }

@@ -25,11 +25,7 @@ pub fn members_met(workspace: &Workspace) -> Result<u32> {
 pub fn is_hidden(workspace: &Workspace, subject: &Subject) -> Result<bool> {
     let is_foreign = workspace.is_alliance() && subject.owner() != Some(workspace.party());
     if is_foreign && HIDDEN.types.contains(&subject.type_name()) {
-        for system in workspace.systems {
-            if system.hides(workspace, subject)? {
-                return Ok(true);
-            }
-        }
+        return (workspace.systems.questions.repeats_ours)(workspace, subject);
     }
     Ok(false)
 }

@@ -66,7 +66,7 @@ pub(super) fn derive(
                 return;
             }
         }
-        let systems = workspace.systems.iter();
+        let systems = workspace.systems.derivation.iter();
         result = systems
             .filter(|system| system.derived_types().contains(&subject.type_name()))
             .try_for_each(|system| derivation.or_mark(system.derive(&derivation)).map(drop));

@@ -77,6 +77,10 @@ pub fn preview(pending: &PendingView<'_>, subject: &Subject) -> Result<DerivedRo
 
 /// The types of all subjects that have rows.
 pub fn derived_types(workspace: &Workspace) -> Vec<&'static str> {
-    let types = workspace.systems.iter().flat_map(|system| system.derived_types());
+    let types = workspace
+        .systems
+        .derivation
+        .iter()
+        .flat_map(|system| system.derived_types());
     Vec::from_iter(types.copied().collect::<std::collections::BTreeSet<_>>())
 }

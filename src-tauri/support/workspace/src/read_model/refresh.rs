@@ -75,7 +75,7 @@ impl Collected {
         let snapshot = Arc::new(OutboxSnapshot::default());
         let outbox = snapshot.records(&workspace.node)?;
         workspace.node.wait_for_views();
-        let code: String = workspace.systems.iter().map(|system| system.code_version()).collect();
+        let code = workspace.systems.code_version;
         let zone = firm_zone().name();
         let scope = ModelScope {
             context: &format!("{code} {us} {zone} {:?}", workspace.node.rule_status().current),

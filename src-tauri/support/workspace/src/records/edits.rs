@@ -20,7 +20,7 @@ const REJECTED_NAMESPACE: &str = "rejected-edits";
 
 /// The rules of the details or publications with this name; `None` if their versions are not merged.
 fn declared_rules(workspace: &Workspace, name: &str, is_publication: bool) -> Option<MergeRules> {
-    let lists = workspace.systems.iter().flat_map(|system| system.details());
+    let lists = workspace.systems.details.iter();
     lists
         .flat_map(|list| list.iter())
         .find(|declared| declared.name == name && declared.is_publication == is_publication)?

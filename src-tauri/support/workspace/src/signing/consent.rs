@@ -105,7 +105,7 @@ pub fn missing(workspace: &Workspace, corrects: &Correcting) -> Result<MissingCo
     ASSUMED.set(Some(MissingConsents::new()));
     let replaced = Correction::of(workspace, corrects, true).map(drop);
     let voided = Correction::of(workspace, corrects, false).and_then(|mut correction| {
-        let mut systems = workspace.systems.iter();
+        let mut systems = workspace.systems.corrections.iter();
         systems.try_for_each(|system| system.complete_correction(workspace, &mut correction))
     });
     replaced.or(voided)?;

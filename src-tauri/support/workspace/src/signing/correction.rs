@@ -146,10 +146,10 @@ impl Correction {
         if *original.record.party() != workspace.party() {
             return Err(ErrorCode::SharedVoidAuthor.into());
         }
-        for system in workspace.systems {
+        for system in workspace.systems.corrections {
             system.before_void(workspace, self, original)?;
         }
-        for system in workspace.systems {
+        for system in workspace.systems.corrections {
             if system.take_back(workspace, self, original)? {
                 return Ok(());
             }
@@ -197,7 +197,7 @@ impl Correction {
         attached: Vec<String>,
         private: &[PrivateValues],
     ) -> Result<Vec<Hash>> {
-        for system in workspace.systems {
+        for system in workspace.systems.corrections {
             system.before_steps(workspace, self, payloads)?;
         }
         let mut batch = Batch::compose(workspace, payloads, attached, private)?;
@@ -232,11 +232,11 @@ impl Correction {
     /// Lets the systems add what follows, and returns the signed steps with their private fields, for a caller that has
     /// a preview of its own and submits many corrections together.
     pub fn into_records(mut self, workspace: &Workspace) -> Result<(Vec<Record>, Vec<SaltedFields>)> {
-        for system in workspace.systems {
+        for system in workspace.systems.corrections {
             system.complete_correction(workspace, &mut self)?;
         }
         if late_entry::answer().is_some() {
-            for system in workspace.systems {
+            for system in workspace.systems.corrections {
                 system.close_correction(workspace, &mut self)?;
             }
         }
@@ -245,13 +245,13 @@ impl Correction {
 
     /// Lets the systems add and explain what follows, and opens the review of all steps.
     pub fn review(mut self, workspace: &Workspace) -> Result<Review> {
-        for system in workspace.systems {
+        for system in workspace.systems.corrections {
             system.complete_correction(workspace, &mut self)?;
         }
-        for system in workspace.systems {
+        for system in workspace.systems.corrections {
             system.close_correction(workspace, &mut self)?;
         }
-        for system in workspace.systems {
+        for system in workspace.systems.corrections {
             let effects = system.explain_correction(workspace, &self)?;
             self.effects.extend(effects);
         }

@@ -119,7 +119,7 @@ impl Batch {
 
     /// Adds the warnings about the whole to the effects of the last record.
     pub(super) fn add_warnings(&mut self, workspace: &Workspace) {
-        for system in workspace.systems {
+        for system in workspace.systems.review {
             let warnings = system.review_warnings(workspace, &self.shown);
             if let Some(last) = self.shown.last_mut() {
                 last.consequences.extend(warnings);
@@ -235,7 +235,7 @@ fn inspect(workspace: &Workspace, payloads: &[Payload], batch: &Batch, is_valid:
             plan.push(record.clone(), compose::record_openings(record.id(), salted.clone()));
         }
     }
-    let mut systems = workspace.systems.iter();
+    let mut systems = workspace.systems.review.iter();
     systems.try_for_each(|system| system.inspect_review(workspace, payloads, is_valid))
 }
 
@@ -420,7 +420,7 @@ fn submit_reviewed(workspace: &Workspace, prepared: &PreparedReview, draft: Opti
     // As in the review, a document in parts is its closing record.
     let mut is_part = records.iter().map(|record| systems::parts::is_part_kind(record.kind()));
     signed.records.retain(|_| is_part.next() != Some(true));
-    for system in workspace.systems {
+    for system in workspace.systems.signing {
         system.on_signed(workspace, &records);
     }
     // Wait for the views, so that the next query sees the signed records.

@@ -37,7 +37,7 @@ pub fn compose_all(
     let composed = payloads.iter().zip(private).map(|(payload, private)| {
         let mut private = private.clone();
         private.extend(hooks::derived_private_fields(workspace, payload)?);
-        for system in workspace.systems {
+        for system in workspace.systems.signing {
             system.complete_private_fields(workspace, payload, &mut private)?;
         }
         composer.draft_document(&identity.party, payload, &private, now)

@@ -2,7 +2,7 @@
 
 use super::correction::{Correction, Step};
 use crate::hooks::effects::effect_message;
-use crate::hooks::system::BusinessSystem;
+use crate::hooks::traits::CorrectionHooks;
 use crate::open_ledger::Workspace;
 use crate::query::amendment::{initial_amendment, private_fields};
 use crate::query::pending::{PendingSubject, PendingView};
@@ -127,7 +127,7 @@ pub fn retire(found: &PendingSubject, reason: Option<&str>) -> Result<Payload> {
 /// Takes back amendments and new partners. The reason of a correction is private, so the amendment states none.
 pub struct Versions;
 
-impl BusinessSystem for Versions {
+impl CorrectionHooks for Versions {
     fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
         if let (Payload::PartnerNamed(_), [partner]) = (&original.payload, original.record.subjects()) {
             let found = load(workspace, partner)?;

@@ -21,7 +21,7 @@ use systems::shared::reservation::{Release, bound_by};
 use systems::shared::void::Void;
 use systems::supply_chain::records::{Corrected, CorrectionReason, Published, StockAdjusted, made_goods};
 use systems::{KindId, Payload, RuleSet};
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::recalls::collect_recalls;
@@ -33,7 +33,7 @@ use workspace::signing::types::SigningEffect;
 /// The corrections of products, lots, items and stock.
 pub struct GoodsCorrections;
 
-impl BusinessSystem for GoodsCorrections {
+impl CorrectionHooks for GoodsCorrections {
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
         // Its labels would be answered as unknown.
         if let Payload::SeriesMade(series) = &original.payload

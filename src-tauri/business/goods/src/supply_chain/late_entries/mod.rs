@@ -29,7 +29,8 @@ use systems::Payload;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::AdjustmentReason;
 use workspace::hooks::effects::effect_message;
-use workspace::hooks::system::{BusinessSystem, SigningContext};
+use workspace::hooks::system::SigningContext;
+use workspace::hooks::traits::{CorrectionHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::pending::PendingView;
@@ -42,7 +43,7 @@ use workspace::signing::types::SigningEffect;
 /// Asks about the counts that follow an entry, and acts on the answer.
 pub struct LateEntries;
 
-impl BusinessSystem for LateEntries {
+impl ReviewHooks for LateEntries {
     /// Names the goods that a movement takes before the day on which they came.
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         let workspace = signing.workspace;
@@ -67,6 +68,16 @@ impl BusinessSystem for LateEntries {
         Ok(warnings)
     }
 
+    fn inspect_review(&self, workspace: &Workspace, payloads: &[Payload], is_valid: bool) -> Result<()> {
+        if is_valid {
+            let affected = affected_counts(workspace, &Vec::from_iter(payloads), &[])?;
+            return affected.iter().try_for_each(|one| one.ask(workspace));
+        }
+        counts_in_the_way(workspace, payloads).map(drop)
+    }
+}
+
+impl CorrectionHooks for LateEntries {
     fn before_steps(&self, workspace: &Workspace, correction: &mut Correction, payloads: &[Payload]) -> Result<()> {
         for stored in counts_in_the_way(workspace, payloads)? {
             if late_entry::answer() == Some(true) {
@@ -90,14 +101,6 @@ impl BusinessSystem for LateEntries {
             }
         }
         Ok(())
-    }
-
-    fn inspect_review(&self, workspace: &Workspace, payloads: &[Payload], is_valid: bool) -> Result<()> {
-        if is_valid {
-            let affected = affected_counts(workspace, &Vec::from_iter(payloads), &[])?;
-            return affected.iter().try_for_each(|one| one.ask(workspace));
-        }
-        counts_in_the_way(workspace, payloads).map(drop)
     }
 }
 

@@ -107,10 +107,8 @@ pub fn suspected_at<'a>(
     goods: impl IntoIterator<Item = &'a Subject>,
     at: Time,
 ) -> Result<BTreeSet<Subject>> {
-    let mut named = BTreeSet::new();
-    for system in workspace.systems {
-        named.extend(in_force(system.suspected_lots(workspace)?, at));
-    }
+    let suspected = (workspace.systems.questions.suspected_lots)(workspace)?;
+    let named = BTreeSet::from_iter(in_force(suspected, at));
     stemming_from(&PendingView::new(workspace), goods, &named)
 }
 
@@ -134,19 +132,13 @@ fn in_force(mut recalled: Vec<(Subject, Time)>, at: Time) -> impl Iterator<Item 
 
 /// The goods of suppliers' notices.
 fn under_notice(workspace: &Workspace, at: Time) -> Result<BTreeSet<Subject>> {
-    let mut named = BTreeSet::new();
-    for system in workspace.systems {
-        named.extend(in_force(system.recalled_by_suppliers(workspace)?, at));
-    }
-    Ok(named)
+    let recalled = (workspace.systems.questions.recalled_by_suppliers)(workspace)?;
+    Ok(BTreeSet::from_iter(in_force(recalled, at)))
 }
 
 /// The goods that suppliers' notices and our cases recall without a record on the ledger, each with the time.
 pub(crate) fn recalled_off_ledger(workspace: &Workspace) -> Result<BTreeMap<Subject, Time>> {
-    let mut recalled = BTreeMap::new();
-    for system in workspace.systems {
-        recalled.extend(system.recalled_by_suppliers(workspace)?);
-    }
+    let mut recalled = BTreeMap::from_iter((workspace.systems.questions.recalled_by_suppliers)(workspace)?);
     let mut cases = recall_cases::all(workspace)?;
     cases.retain(|case| case.status() != RecallStatus::Withdrawn);
     for case in cases {

@@ -74,10 +74,9 @@ impl<'a> Delivery<'a> {
         }
         let workspace = derivation.workspace;
         if delivery.handed_over.is_some() && shipment.owner() != Some(workspace.party()) {
-            for system in workspace.systems {
-                if derivation.or_mark(system.may_repeat_receipt(workspace, shipment))? == Some(true) {
-                    delivery.handed_over = None;
-                }
+            let may_repeat = (workspace.systems.questions.may_repeat_receipt)(workspace, shipment);
+            if derivation.or_mark(may_repeat)? == Some(true) {
+                delivery.handed_over = None;
             }
         }
         Ok(delivery)

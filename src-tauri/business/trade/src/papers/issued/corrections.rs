@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::goods::LocalText;
 use workspace::hooks::effects::{effect_message, load_order};
-use workspace::hooks::system::BusinessSystem;
+use workspace::hooks::traits::{CorrectionHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::subjects::topic;
@@ -21,7 +21,7 @@ use workspace::signing::types::SigningEffect;
 
 pub struct IssuedPapers;
 
-impl BusinessSystem for IssuedPapers {
+impl CorrectionHooks for IssuedPapers {
     fn before_void(&self, _workspace: &Workspace, _correction: &mut Correction, original: &Step) -> Result<()> {
         store::paper_of(&original.record).map_or(Ok(()), |_| Err(ErrorCode::PaperIssued.into()))
     }
@@ -50,7 +50,9 @@ impl BusinessSystem for IssuedPapers {
         ];
         Ok(codes.into_iter().filter_map(sentence).collect())
     }
+}
 
+impl StorageHooks for IssuedPapers {
     fn personal_namespaces(&self) -> Vec<&'static str> {
         vec![store::NAMESPACE]
     }

@@ -1,0 +1,42 @@
+//! The questions that a lower crate asks one particular higher crate.
+
+use crate::open_ledger::Workspace;
+use crate::query::pending::PendingView;
+use crate::records::compose::PrivateValues;
+use crate::signing::types::SigningEffect;
+use base::error::Result;
+use ledger::{Subject, Time};
+use systems::Payload;
+use systems::marketplace::records::Delivery;
+use systems::view::OrderView;
+
+/// Lots and items, each with the time of its recall.
+type RecalledGoods = Vec<(Subject, Time)>;
+/// The text and time of a customs receipt.
+type HoldReceipt = (String, Time);
+/// A payload with its private fields.
+type Change = (Payload, PrivateValues);
+
+/// The function that answers each question. None has a default, so `app` does not compile while one is unanswered.
+pub struct Questions {
+    /// The number that people know a lot by, which may differ from the one in its subject.
+    pub carton_number: fn(&PendingView<'_>, lot: &Subject) -> Result<String>,
+    /// Whether another firm's shipment may repeat goods that we have booked, so that only its receipt adds stock.
+    pub may_repeat_receipt: fn(&Workspace, shipment: &Subject) -> Result<bool>,
+    /// The shipments of an order that are known to carry none of an invoice's goods.
+    pub shipments_outside_invoice: fn(&PendingView<'_>, invoice: &Subject, &OrderView) -> Result<Vec<String>>,
+    /// The latest ETA of a shipment's containers. A derivation may ask.
+    pub last_container_eta: fn(&PendingView<'_>, shipment: &Subject) -> Result<Option<Time>>,
+    /// Whether only some of a shipment's containers are delivered on these terms. A derivation may ask.
+    pub awaits_container: fn(&PendingView<'_>, shipment: &Subject, &Delivery) -> Result<bool>,
+    /// The receipt by which an authority outside the ledger holds the goods of a filing.
+    pub hold_by_receipt: fn(&Workspace, filing: &Subject) -> Result<Option<HoldReceipt>>,
+    /// The open sanctions hits of a batch that has a preview of its own, as a review warns of them.
+    pub sanctions_hits: fn(&Workspace, &[Change]) -> Result<Vec<SigningEffect>>,
+    /// The goods that suppliers have recalled and that nobody here has released.
+    pub recalled_by_suppliers: fn(&Workspace) -> Result<RecalledGoods>,
+    /// The lots that may hold recalled goods and about which nobody has decided.
+    pub suspected_lots: fn(&Workspace) -> Result<RecalledGoods>,
+    /// Whether another firm's subject only repeats one of ours, so that nothing is derived from it.
+    pub repeats_ours: fn(&Workspace, &Subject) -> Result<bool>,
+}
