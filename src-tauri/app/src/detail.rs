@@ -300,7 +300,7 @@ fn allowed_actions(
     let awaits_us = |open: &PendingConfirmation| match (&open.who, view) {
         // Orders are entered only on behalf of partners; the party linked to the partner confirms.
         (PartyRef::Partner(partner), View::Order(_)) => {
-            let partner = lookups.value(workspace.try_state(partner));
+            let partner = lookups.value(workspace.confirmed_state(partner));
             partner.and_then(|partner| partner.linked_party()) == Some(us)
         }
         (who, _) => *who == PartyRef::Party(us),

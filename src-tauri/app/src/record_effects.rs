@@ -198,7 +198,7 @@ fn subject_effects(
     let stored = &decoded.stored;
     let id = stored.record.id();
     let transition = |subject: &Subject| transitions.get(&(id, subject.clone()));
-    let present = |subject: &Subject| lookups.value(workspace.try_state(subject));
+    let present = |subject: &Subject| lookups.value(workspace.confirmed_state(subject));
     // A row may depend on another subject that the same record changed.
     let then = |subject: &Subject| {
         transition(subject).map_or_else(|| present(subject), |transition| transition.before.clone())

@@ -43,7 +43,7 @@ pub(crate) fn resolve(app: &App, request: &mut Value) -> Result<()> {
     named.retain(|lot| {
         lot.owner() == Some(us)
             && matches!(workspace.node.entry(lot), Ok(None))
-            && matches!(pending.signed_state(lot), Ok(None))
+            && matches!(pending.state_with_outbox(lot), Ok(None))
     });
     if named.is_empty() {
         return Ok(());

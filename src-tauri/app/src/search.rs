@@ -224,7 +224,7 @@ fn search_pages(tables: &Tables<'_>, text: &str, limit: u32) -> Result<Vec<Row>,
 }
 
 fn is_parcel_or_return(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
-    if let Some(State::Shipment(state)) = pending.try_state(shipment)?.as_deref()
+    if let Some(State::Shipment(state)) = pending.confirmed_or_new_state(shipment)?.as_deref()
         && matches!(&state.consignor, PartyRef::Partner(partner) if is_shop(partner))
     {
         return Ok(true);

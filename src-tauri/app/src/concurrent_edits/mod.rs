@@ -241,7 +241,7 @@ fn sign_merged(
     let rules = target.rules(workspace)?;
     let mut about = Subject::deserialize(&edit.body()["about"]).unwrap_or_else(|_| target.subject.clone());
     // A register or a key has no page.
-    if workspace.try_state(&about)?.is_none() {
+    if workspace.confirmed_state(&about)?.is_none() {
         about = Subject::party(&workspace.party());
     }
     // Two valid edits may break a rule together. Then theirs counts alone.

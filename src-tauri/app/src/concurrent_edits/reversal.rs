@@ -97,7 +97,7 @@ impl Reversal {
             Some(_) if !values::is_consistent(workspace, &rules, about, &wanted)? => return Ok(None),
             Some(_) => versions::opened(workspace, newest)?,
             None => {
-                let found = PendingView::new(workspace).find(&target.subject)?;
+                let found = PendingView::new(workspace).find_with_pending_deals(&target.subject)?;
                 let next = found.and_then(|found| initial_amendment(&found.entry.state, &found.records));
                 next.ok_or(ErrorCode::BadRecord)?
             }

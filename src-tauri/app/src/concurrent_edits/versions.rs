@@ -140,7 +140,7 @@ pub(super) fn changes(
     if let Some(name) = target.name() {
         return values::changes(workspace, name, &target.rules(workspace)?, ours, current, wanted);
     }
-    let found = PendingView::new(workspace).find(&target.subject)?;
+    let found = PendingView::new(workspace).find_with_pending_deals(&target.subject)?;
     let next = found.and_then(|found| initial_amendment(&found.entry.state, &found.records));
     let mut body = next.ok_or(ErrorCode::BadRecord)?.body();
     // Only what differs, since the next amendment also holds the ETA of a later exception.

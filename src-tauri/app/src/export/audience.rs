@@ -45,7 +45,7 @@ pub(super) fn audience_of(who: &PartyRef) -> Audience {
 
 /// The firms that a subject names, its recipient first.
 fn named_firms(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartyRef>> {
-    let Some(state) = workspace.try_state(subject)? else {
+    let Some(state) = workspace.confirmed_state(subject)? else {
         return Ok(Vec::new());
     };
     let mut firms = match &*state {
@@ -77,7 +77,9 @@ fn resolved(workspace: &Workspace, who: PartyRef) -> Result<PartyRef> {
     let PartyRef::Partner(partner) = &who else {
         return Ok(who);
     };
-    let linked = workspace.try_state(partner)?.and_then(|state| state.linked_party());
+    let linked = workspace
+        .confirmed_state(partner)?
+        .and_then(|state| state.linked_party());
     Ok(linked.map_or(who, PartyRef::Party))
 }
 
@@ -95,7 +97,7 @@ fn related_firms(workspace: &Workspace, subject: &Subject) -> Result<(Vec<PartyR
     let mut adjacent = Vec::new();
     for deal in &deals {
         named.push(named_firms(workspace, deal)?);
-        if let Some(state) = workspace.try_state(deal)? {
+        if let Some(state) = workspace.confirmed_state(deal)? {
             adjacent.extend(state.links().into_iter().chain(state.subscribers().iter().cloned()));
         }
     }
@@ -155,7 +157,7 @@ pub(super) fn is_full(wanted: &str) -> bool {
 
 /// Resolves `public`, or the id, partner number or name of ourselves or of a firm that has to do with the subject.
 pub(super) fn resolve(workspace: &Workspace, subject: &Subject, wanted: &str) -> Result<Audience> {
-    if workspace.try_state(subject)?.is_none() && !workspace.node.is_withheld(subject)? {
+    if workspace.confirmed_state(subject)?.is_none() && !workspace.node.is_withheld(subject)? {
         return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
     }
     let wanted = wanted.trim();

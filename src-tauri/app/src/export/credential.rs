@@ -29,7 +29,7 @@ const MAX_DEPTH: usize = 24;
 /// Issues a credential on a subject's state in our ledger.
 pub(super) fn for_subject(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>> {
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", subject);
-    let view = views::load_view(workspace, subject)?.ok_or_else(unknown)?;
+    let view = views::confirmed_view(workspace, subject)?.ok_or_else(unknown)?;
     let head = workspace.node.head().ok_or_else(unknown)?;
     let history = timeline::history(workspace, subject)?;
     let records: Vec<Hash> = history.iter().map(|decoded| decoded.stored.record.id()).collect();

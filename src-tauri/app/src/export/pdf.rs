@@ -39,7 +39,7 @@ pub(crate) fn export_pdf(
     let subject = parse_subject(subject)?;
     let language = parse_language(language)?;
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
-    let view = views::load_view(workspace, &subject)?.ok_or_else(unknown)?;
+    let view = views::confirmed_view(workspace, &subject)?.ok_or_else(unknown)?;
     let pdf_data = build_pdf_data(workspace, kind, &view)?;
     let evidence = if embed {
         EmbeddedEvidence::build(workspace, &subject, &pdf_data.source_records)?
@@ -82,7 +82,7 @@ impl EmbeddedEvidence {
             is_omitted: true,
             ..Self::default()
         };
-        let Some(view) = views::load_view(workspace, subject)? else {
+        let Some(view) = views::confirmed_view(workspace, subject)? else {
             return Ok(omitted);
         };
         let addressee = audience::addressee(workspace, subject, &view)?;

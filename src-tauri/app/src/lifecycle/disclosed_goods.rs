@@ -290,7 +290,7 @@ impl Refresher {
             }
         }
         publish(workspace, &goods, &[])?;
-        Lookups::run(|lookups| related.retain(|subject| lookups.value(workspace.try_state(subject)).is_none()))?;
+        Lookups::run(|lookups| related.retain(|subject| lookups.value(workspace.confirmed_state(subject)).is_none()))?;
         workspace.request_subjects(related.into_iter().collect())?;
         let held = Held {
             statement,

@@ -55,7 +55,7 @@ fn release_abandoned(workspace: &Workspace, abandoned: &mut BTreeSet<Subject>) -
     let outbox = workspace.node.outbox()?;
     for row in rows {
         let subject = parse_subject(&row.subject)?;
-        let state = workspace.try_state(&subject)?;
+        let state = workspace.confirmed_state(&subject)?;
         let is_open = matches!(state.as_deref(), Some(State::Reservation(state)) if state.is_open());
         if is_open && !outbox.iter().any(|record| record.subjects().contains(&subject)) {
             abandoned.insert(subject);

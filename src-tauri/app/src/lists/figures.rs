@@ -50,12 +50,12 @@ fn order(pending: &PendingView<'_>, subject: &Subject) -> Result<RowFigures> {
 }
 
 fn listing(pending: &PendingView<'_>, subject: &Subject) -> Result<RowFigures> {
-    let state = pending.signed_state(subject)?;
+    let state = pending.state_with_outbox(subject)?;
     let Some(State::Listing(listing)) = state.as_deref() else {
         return Ok(RowFigures::default());
     };
     let views = Lookups::run(|lookups| {
-        let lookup = |other: &Subject| lookups.value(pending.try_state(other));
+        let lookup = |other: &Subject| lookups.value(pending.confirmed_or_new_state(other));
         evaluate_claims(subject, listing, pending.workspace.clock.now(), &lookup)
     })?;
     let mut backed = Vec::new();

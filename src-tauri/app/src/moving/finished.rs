@@ -102,7 +102,7 @@ impl Deals {
         for subject in written {
             let is_open = match subject.type_name() {
                 // Validators that knew of more stock than there is would let two clerks sell the same goods.
-                "lot" => !matches!(old.try_state(subject)?.as_deref(), Some(State::Lot(lot)) if lot.left == 0),
+                "lot" => !matches!(old.confirmed_state(subject)?.as_deref(), Some(State::Lot(lot)) if lot.left == 0),
                 "order" | "shipment" | "invoice" | "contract" | "filing" => {
                     matches!(
                         old.node

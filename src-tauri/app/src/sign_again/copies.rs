@@ -37,7 +37,9 @@ struct Finder<'a> {
 }
 
 fn is_on_ledger(workspace: &Workspace, subject: &Subject) -> Result<bool> {
-    Ok(workspace.try_state(subject)?.is_some_and(|state| !state.is_vacant()))
+    Ok(workspace
+        .confirmed_state(subject)?
+        .is_some_and(|state| !state.is_vacant()))
 }
 
 impl<'a> Finder<'a> {

@@ -101,12 +101,12 @@ impl<'a> Rejected<'a> {
                 output.map(|output| output.product.clone())
             }
             _ => {
-                let links = pending.try_state(goods)?.map(|state| state.links());
+                let links = pending.confirmed_or_new_state(goods)?.map(|state| state.links());
                 return Ok(links.into_iter().flatten().find(|link| link.type_name() == "product"));
             }
         };
         let Some(product) = product else { return Ok(None) };
-        Ok(pending.try_state(&product)?.map(|_| product))
+        Ok(pending.confirmed_or_new_state(&product)?.map(|_| product))
     }
 
     /// The product of each lot; `None` if the ledger lacks one.
@@ -248,7 +248,7 @@ impl<'a> Rejected<'a> {
             // A colleague has shipped the same order.
             let number = second_number(&plan.number, original);
             let second = Subject::owned("shipment", &workspace.party(), &number).map_err(UserError::bad_reply)?;
-            if pending.signed_state(&second)?.is_none() {
+            if pending.state_with_outbox(&second)?.is_none() {
                 let plan = ShipmentPlanned { number, ..plan.clone() };
                 changes.push((Payload::ShipmentPlanned(plan), PrivateValues::new()));
             }
@@ -281,7 +281,7 @@ impl<'a> Rejected<'a> {
         {
             return Ok(None);
         }
-        let found = workspace.try_state(self.shipment)?;
+        let found = workspace.confirmed_state(self.shipment)?;
         let Some(State::Shipment(state)) = found.as_deref() else {
             let is_awaited = self
                 .plan()

@@ -150,7 +150,7 @@ impl Numbers {
             else {
                 continue;
             };
-            if pending.try_state(subject)?.is_none() {
+            if pending.confirmed_or_new_state(subject)?.is_none() {
                 continue;
             }
             let planned = planned.entry(subject.type_name()).or_default();

@@ -46,7 +46,9 @@ pub(super) fn shop_copy(workspace: &Workspace, payload: &Payload, creates: &[Sub
     let Some(subject) = shop_subject(payload, creates) else {
         return Ok(None);
     };
-    let exists = workspace.try_state(subject)?.is_some_and(|state| !state.is_vacant());
+    let exists = workspace
+        .confirmed_state(subject)?
+        .is_some_and(|state| !state.is_vacant());
     Ok(exists.then(|| subject.clone()))
 }
 

@@ -41,7 +41,7 @@ fn has_missed_turn(workspace: &Workspace, old: &Record) -> Result<bool> {
 /// An order or a loan never loses a subscriber, and a financing that is over becomes one again only if both sides agree.
 fn has_outdated_subscribers(workspace: &Workspace, old: &Record, copy: &Record) -> Result<bool> {
     for subject in old.subjects() {
-        let state = workspace.try_state(subject)?;
+        let state = workspace.confirmed_state(subject)?;
         let is_outdated = match (subject.type_name(), state.as_deref()) {
             ("order" | "loan", state) => {
                 let named = workspace.node.withheld_subscribers(subject, state.is_some())?;

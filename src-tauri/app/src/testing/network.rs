@@ -78,7 +78,7 @@ impl Machine {
     /// The confirmed state of a subject.
     pub fn state(&self, subject: &str) -> std::sync::Arc<systems::State> {
         let workspace = self.app().workspace().unwrap();
-        workspace.try_state(&subject.parse().unwrap()).unwrap().unwrap()
+        workspace.confirmed_state(&subject.parse().unwrap()).unwrap().unwrap()
     }
 
     /// Polls a call until its reply satisfies the predicate, and returns the reply.

@@ -146,5 +146,5 @@ fn only_its_sides_read_a_large_order_in_an_alliance() {
     other.wait_until(&json!({ "call": "session" }), "the part is withheld", |_| {
         outsider.node.is_withheld(&part).unwrap()
     });
-    assert!(outsider.try_state(&part).unwrap().is_none());
+    assert!(outsider.confirmed_state(&part).unwrap().is_none());
 }

@@ -195,7 +195,7 @@ fn member_proves_its_true_score_and_nobody_else_can() {
     for validator in &network.validators {
         let workspace = validator.app().workspace().unwrap();
         validator.wait_until(&json!({ "call": "session" }), "the firm is suspended", |_| {
-            let state = workspace.try_state(&member).unwrap();
+            let state = workspace.confirmed_state(&member).unwrap();
             matches!(state.as_deref(), Some(State::Member(one)) if one.standing == MemberStatus::Suspended)
         });
     }

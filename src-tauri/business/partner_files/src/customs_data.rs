@@ -84,7 +84,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         if derivation.is_past(since.plus_millis(ON_HOME_MILLIS)) {
             continue;
         }
-        let state = derivation.pending.signed_state(derivation.subject)?;
+        let state = derivation.pending.state_with_outbox(derivation.subject)?;
         for difference in stated.differences(derivation.subject, state.as_deref()) {
             let is_code = difference.code == ErrorCode::PartnerFileProductCode;
             let code = if is_code {

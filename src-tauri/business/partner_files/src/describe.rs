@@ -194,7 +194,7 @@ impl<'a> Outgoing<'a> {
         let pending = PendingView::new(self.workspace);
         let mut products = Vec::new();
         for id in subjects {
-            let state = pending.signed_state(id)?;
+            let state = pending.state_with_outbox(id)?;
             let Some(State::Product(product)) = state.as_deref() else {
                 return Err(ErrorCode::UnknownSubject.with("value", id));
             };
@@ -390,7 +390,7 @@ fn lots(
             "item" => unit_of(workspace, &content.subject)?.map_or(content.subject.clone(), |(lot, _)| lot),
             _ => content.subject.clone(),
         };
-        let state = pending.signed_state(&id)?;
+        let state = pending.state_with_outbox(&id)?;
         let product = product_of(workspace, &id)?;
         let (Some(State::Lot(state)), Some(product), Some(leg)) = (state.as_deref(), product, plan.legs.first()) else {
             return Err(ErrorCode::UnknownSubject.with("value", id));

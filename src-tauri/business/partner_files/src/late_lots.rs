@@ -145,7 +145,7 @@ fn describe(workspace: &Workspace, shipment: &Subject, lots: BTreeSet<Subject>) 
     let pending = PendingView::new(workspace);
     let mut found = Vec::new();
     for lot in lots {
-        if let Some(State::Lot(state)) = pending.signed_state(&lot)?.as_deref()
+        if let Some(State::Lot(state)) = pending.state_with_outbox(&lot)?.as_deref()
             && !state.void
             && let Some(product) = product_of(workspace, &lot)?
         {

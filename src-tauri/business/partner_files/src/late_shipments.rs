@@ -43,7 +43,7 @@ const PARTS_TOLERANCE: i128 = 10;
 
 pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
     let workspace = derivation.workspace;
-    if let Some(State::Shipment(state)) = derivation.pending.signed_state(derivation.subject)?.as_deref()
+    if let Some(State::Shipment(state)) = derivation.pending.state_with_outbox(derivation.subject)?.as_deref()
         && state.stage != Stage::Cancelled
         && state.consignee == PartyRef::Party(workspace.party())
         && state.amounts.is_empty()

@@ -23,7 +23,7 @@ pub const DECRYPTION_KEY: &str = "reading";
 
 /// A party's state with its keys; `None` until it is registered and synced.
 pub fn party_state(workspace: &Workspace, party: &Party) -> Result<Option<PartyState>> {
-    Ok(match workspace.try_state(&Subject::party(party))?.as_deref() {
+    Ok(match workspace.confirmed_state(&Subject::party(party))?.as_deref() {
         Some(State::Party(state)) => Some(state.clone()),
         _ => None,
     })

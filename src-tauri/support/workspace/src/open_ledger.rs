@@ -190,7 +190,7 @@ impl Workspace {
 
     /// The confirmed state of a subject, with its name if that is sealed; of withheld goods, what their disclosure shows.
     /// A failure to read it is an error.
-    pub fn try_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>> {
+    pub fn confirmed_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>> {
         if let Some(state) = self.node.disclosed_goods(subject)?.and_then(|goods| goods.as_state()) {
             return Ok(Some(Arc::new(state)));
         }

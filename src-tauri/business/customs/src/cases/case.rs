@@ -432,7 +432,7 @@ pub(super) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<Ca
 
 /// Where and when a lot was made. A withheld lot has no record to show.
 fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>> {
-    Ok(match views::load_view(workspace, lot)? {
+    Ok(match views::confirmed_view(workspace, lot)? {
         Some(View::Lot(view)) => {
             goods::creating_record_id(&PendingView::new(workspace), lot)?.map(|record| CaseOrigin {
                 lot: view.subject,

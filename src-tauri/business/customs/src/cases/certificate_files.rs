@@ -61,7 +61,7 @@ fn has_issuers_file(derivation: &Derivation<'_>, certificate: &Subject) -> Resul
     if issuer == derivation.workspace.party() || sent.iter().all(|note| documents::committed_files(note) == 0) {
         return Ok(false);
     }
-    let state = derivation.pending.try_state(certificate)?;
+    let state = derivation.pending.confirmed_or_new_state(certificate)?;
     let facts = state.as_deref().and_then(|state| state.certificate());
     Ok(facts.is_some_and(|facts| !facts.revoked && !derivation.is_past(facts.valid_until)))
 }

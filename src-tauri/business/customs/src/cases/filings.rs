@@ -35,7 +35,9 @@ pub fn undecided_goods(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
     let pending = PendingView::new(workspace);
     let mut goods = BTreeSet::new();
     for filing in undecided_filings(workspace)? {
-        if let Some(View::Shipment(shipment)) = pending.signed_view(&parse_subject(&filing.shipment)?)? {
+        if let Some(View::Shipment(shipment)) =
+            pending.disclosure_or_view_with_outbox(&parse_subject(&filing.shipment)?)?
+        {
             let contents = shipment.packages.iter().flat_map(|package| &package.contents);
             goods.extend(contents.map(|content| content.subject.clone()));
         }

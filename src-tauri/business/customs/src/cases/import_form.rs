@@ -51,7 +51,7 @@ pub(super) fn without_other_firms(
     persons: Persons,
     cargo: &Cargo,
 ) -> Result<Persons> {
-    let earlier = match views::load_view(workspace, &parse_subject(&filing.shipment)?)? {
+    let earlier = match views::confirmed_view(workspace, &parse_subject(&filing.shipment)?)? {
         Some(View::Shipment(shipment)) => Some((shipment.consignor, shipment.consignee)),
         _ => None,
     };

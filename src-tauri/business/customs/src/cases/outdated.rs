@@ -126,7 +126,7 @@ fn origin_correction(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<
 }
 
 fn subscribers(pending: &PendingView<'_>, shipment: &Subject, type_name: &str) -> Result<Vec<Subject>> {
-    let state = pending.signed_state(shipment)?;
+    let state = pending.state_with_outbox(shipment)?;
     let all = state.iter().flat_map(|state| state.subscribers());
     Ok(all
         .filter(|subject| subject.type_name() == type_name)
@@ -276,7 +276,7 @@ impl<'a> Filed<'a> {
         {
             let correction = origin_correction(self.pending, lot)?.filter(|decoded| self.precedes(decoded));
             let now = correction.as_ref().and_then(|decoded| corrected_origin(decoded, lot));
-            let Some((now, state)) = now.zip(self.pending.try_state(lot)?) else {
+            let Some((now, state)) = now.zip(self.pending.confirmed_or_new_state(lot)?) else {
                 continue;
             };
             let mut lines = self.view.declaration.lines.iter();

@@ -122,7 +122,7 @@ fn finding_texts(
 /// The manufacturer of a lot: its owner, unless the lot names another.
 fn manufacturer_name(workspace: &Workspace, lot: &str) -> Result<LocalText> {
     let lot = parse_subject(lot)?;
-    let other = match views::load_view(workspace, &lot)? {
+    let other = match views::confirmed_view(workspace, &lot)? {
         Some(View::Lot(view)) => view.maker,
         _ => None,
     };

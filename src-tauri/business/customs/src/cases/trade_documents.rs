@@ -132,7 +132,7 @@ impl Cargo {
     ) -> Result<Self> {
         let subject = parse_subject(shipment)?;
         let pending = &PendingView::new(workspace);
-        let Some(View::Shipment(shipment)) = pending.signed_view(&subject)? else {
+        let Some(View::Shipment(shipment)) = pending.disclosure_or_view_with_outbox(&subject)? else {
             return Err(ErrorCode::UnknownSubject.at("shipment").with("value", subject));
         };
         let orders = shipment_orders(pending, &subject)?;
@@ -285,7 +285,7 @@ impl Cargo {
 
 /// The numbers of the orders in a filing's shipment, without reading the orders.
 pub(super) fn order_numbers(pending: &PendingView<'_>, filing: &FilingView) -> Result<Vec<String>> {
-    let state = pending.signed_state(&parse_subject(&filing.shipment)?)?;
+    let state = pending.state_with_outbox(&parse_subject(&filing.shipment)?)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     Ok(subscribers
         .filter(|subject| subject.type_name() == "order")
@@ -295,11 +295,11 @@ pub(super) fn order_numbers(pending: &PendingView<'_>, filing: &FilingView) -> R
 
 /// The orders whose goods a shipment carries.
 pub(super) fn shipment_orders(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<OrderView>> {
-    let state = pending.signed_state(shipment)?;
+    let state = pending.state_with_outbox(shipment)?;
     let mut orders = Vec::new();
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
-        if let Some(View::Order(view)) = pending.signed_view(order)? {
+        if let Some(View::Order(view)) = pending.disclosure_or_view_with_outbox(order)? {
             orders.push(view);
         }
     }
@@ -557,7 +557,10 @@ pub(super) fn whole_lots<'a>(
     for one in packed {
         let mut lot = None;
         if one.type_name() == "item" {
-            let links = pending.try_state(one)?.map(|state| state.links()).unwrap_or_default();
+            let links = pending
+                .confirmed_or_new_state(one)?
+                .map(|state| state.links())
+                .unwrap_or_default();
             lot = links.into_iter().find(|link| link.type_name() == "lot");
         }
         lots.insert(lot.unwrap_or_else(|| one.clone()));
@@ -591,7 +594,7 @@ fn load_certificates(pending: &PendingView<'_>, goods: &Subject) -> Result<Vec<C
 /// Loads a certificate that does not belong to the packed goods.
 fn other_certificate(pending: &PendingView<'_>, subject: &str) -> Result<Option<Certificate>> {
     let subject = parse_subject(subject)?;
-    let Some(View::Certificate(view)) = pending.signed_view(&subject)? else {
+    let Some(View::Certificate(view)) = pending.disclosure_or_view_with_outbox(&subject)? else {
         return Ok(None);
     };
     Ok(Some(Certificate {

@@ -182,7 +182,7 @@ fn stated_goods(
 
 /// Our export filing on the shipment that can still be amended, if it has this regime.
 fn open_filing(workspace: &Workspace, shipment: &Subject, regime: Option<Regime>) -> Result<Option<FilingView>> {
-    let state = PendingView::new(workspace).signed_state(shipment)?;
+    let state = PendingView::new(workspace).state_with_outbox(shipment)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     let is_ours = |one: &&Subject| one.as_str().starts_with("filing:") && one.owner() == Some(workspace.party());
     for subject in subscribers.filter(is_ours) {

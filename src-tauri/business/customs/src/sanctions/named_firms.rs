@@ -64,7 +64,7 @@ impl NamedFirms {
 
     /// Adds the firms of an order and of its shipments, which its invoices print.
     pub(crate) fn add_invoiced(&mut self, pending: &PendingView<'_>, order: &Subject) -> Result<()> {
-        if let Some(View::Order(view)) = pending.view(order)? {
+        if let Some(View::Order(view)) = pending.view_with_pending_deals(order)? {
             for shipment in &view.shipments {
                 self.add(pending, &parse_subject(&shipment.subject)?)?;
             }

@@ -86,7 +86,7 @@ pub(crate) fn recorded_mrn(pending: &PendingView<'_>, view: &FilingView) -> Resu
     {
         // A reader loads the whole outbox.
         if pending
-            .try_state(&notes_subject(&author, &subject, Acceptance::IS_SHARED))?
+            .confirmed_or_new_state(&notes_subject(&author, &subject, Acceptance::IS_SHARED))?
             .is_none()
         {
             continue;

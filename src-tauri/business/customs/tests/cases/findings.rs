@@ -66,9 +66,9 @@ fn ship_and_draft(
 }
 
 fn printed_customs_value(trade: &TradeFixture, filing: &str) -> i64 {
-    use workspace::query::{view_types::View, views::load_view};
+    use workspace::query::{view_types::View, views::confirmed_view};
     let firm = trade.app.workspace().unwrap();
-    let Some(View::Filing(view)) = load_view(&firm, &filing.parse().unwrap()).unwrap() else {
+    let Some(View::Filing(view)) = confirmed_view(&firm, &filing.parse().unwrap()).unwrap() else {
         panic!("no filing")
     };
     let case = customs::cases::pdf::case_pdf(&firm, &view).unwrap().content;

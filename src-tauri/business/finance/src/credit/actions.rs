@@ -33,7 +33,8 @@ pub(crate) fn invoice_actions(view: &InvoiceView, viewer: &Viewer<'_>) -> Vec<Av
         return Vec::new();
     }
     // The view does not tell of credit notes and part payments.
-    let state = parse_subject(&view.subject).and_then(|invoice| PendingView::new(viewer.workspace).try_state(&invoice));
+    let state = parse_subject(&view.subject)
+        .and_then(|invoice| PendingView::new(viewer.workspace).confirmed_or_new_state(&invoice));
     let state = viewer.lookups.value(state);
     let is_reduced = state
         .as_deref()

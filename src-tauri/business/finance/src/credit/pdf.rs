@@ -56,7 +56,7 @@ fn build_report_pdf(
     let about = parse_party(&report.party).ok_or(ErrorCode::PaperTooEarly)?;
     let as_of: Option<Time> = report.time.parse().ok();
     let file = match report.party.parse() {
-        Ok(party) => views::load_view(workspace, &credit_file(&party))?,
+        Ok(party) => views::confirmed_view(workspace, &credit_file(&party))?,
         Err(_) => None,
     };
     // The file is as of now, the report may be older.

@@ -33,7 +33,7 @@ pub(crate) fn credit_page(workspace: &Workspace, about: &str) -> Result<CreditPa
     if let Ok(party) = about.parse::<Party>() {
         return build_credit_page(workspace, &CreditQuestion::Firm(party));
     }
-    match views::load_view(workspace, &parse_subject(about)?)? {
+    match views::confirmed_view(workspace, &parse_subject(about)?)? {
         Some(View::Inquiry(view)) => inquiry_page(workspace, &view),
         _ => Err(ErrorCode::UnknownSubject.at("about").with("value", about)),
     }

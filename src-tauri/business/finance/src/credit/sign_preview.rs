@@ -44,7 +44,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
             ])
         }
         Payload::GuaranteeAccepted(record) => {
-            let Some(View::Guarantee(view)) = views::view_with_pending(workspace, &record.guarantee)? else {
+            let Some(View::Guarantee(view)) = views::view_with_pending_deals(workspace, &record.guarantee)? else {
                 return Ok(Vec::new());
             };
             let (Some(guarantor), Ok(until)) = (parse_party(&view.guarantor), view.until.parse::<Time>()) else {
@@ -57,7 +57,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         }
         Payload::GuaranteeCalled(record) => {
             let (Some(View::Guarantee(view)), Some(guarantor)) = (
-                views::view_with_pending(workspace, &record.guarantee)?,
+                views::view_with_pending_deals(workspace, &record.guarantee)?,
                 record.guarantee.owner(),
             ) else {
                 return Ok(Vec::new());
@@ -103,7 +103,7 @@ fn guarantee_values(
 
 /// Before a guarantee is accepted there is nothing to give up.
 fn release_effects(workspace: &Workspace, guarantee: &Subject) -> Result<Vec<SigningEffect>> {
-    match (views::view_with_pending(workspace, guarantee)?, guarantee.owner()) {
+    match (views::view_with_pending_deals(workspace, guarantee)?, guarantee.owner()) {
         (Some(View::Guarantee(view)), Some(guarantor)) if view.stage == GuaranteeStage::Standing => {
             Ok(vec![party_effect(
                 workspace,
@@ -150,7 +150,7 @@ fn offer_effects(workspace: &Workspace, record: &FinanceOffered) -> Result<Vec<S
 
 /// The effect of transferring the advance from one side to the other.
 fn transfer_effects(workspace: &Workspace, us: &Party, subject: &Subject, code: &str) -> Result<Vec<SigningEffect>> {
-    let Some(View::Finance(finance)) = views::view_with_pending(workspace, subject)? else {
+    let Some(View::Finance(finance)) = views::view_with_pending_deals(workspace, subject)? else {
         return Ok(Vec::new());
     };
     let Some(offer) = finance.offers.first() else {
@@ -171,8 +171,8 @@ fn transfer_effects(workspace: &Workspace, us: &Party, subject: &Subject, code: 
 
 /// The effect of accepting a lender's offer.
 fn acceptance_effects(workspace: &Workspace, record: &FinanceAccepted) -> Result<Vec<SigningEffect>> {
-    let finance = views::view_with_pending(workspace, &record.finance)?;
-    let invoice = views::view_with_pending(workspace, &record.invoice)?;
+    let finance = views::view_with_pending_deals(workspace, &record.finance)?;
+    let invoice = views::view_with_pending_deals(workspace, &record.invoice)?;
     let (Some(View::Finance(finance)), Some(View::Invoice(invoice))) = (finance, invoice) else {
         return Ok(Vec::new());
     };

@@ -58,7 +58,10 @@ fn prove(workspace: &Workspace, terms: &CreditProofTerms) -> Result<(Vec<u8>, Cr
         return Err(ErrorCode::ProofNoVerifier.at("verifier"));
     }
     // An applicant does not know the network's rule set yet.
-    if workspace.try_state(&Subject::party(&workspace.party()))?.is_none() {
+    if workspace
+        .confirmed_state(&Subject::party(&workspace.party()))?
+        .is_none()
+    {
         return Err(ErrorCode::ProofRefused.into());
     }
     if workspace.node.rule_status().current < RuleSet::Two {

@@ -47,7 +47,7 @@ impl<'a> Sharing<'a> {
             return Ok(sharing);
         };
         for order in invoiced_orders(pending, invoice)? {
-            if let Some(View::Order(order)) = pending.view(&order)? {
+            if let Some(View::Order(order)) = pending.view_with_pending_deals(&order)? {
                 for shipment in &order.shipments {
                     sharing.add_shipment(parse_subject(&shipment.subject)?, seller)?;
                 }
@@ -58,7 +58,7 @@ impl<'a> Sharing<'a> {
 
     fn add_shipment(&mut self, subject: Subject, seller: Party) -> Result<()> {
         let pending = self.pending;
-        let Some(state) = pending.try_state(&subject)? else {
+        let Some(state) = pending.confirmed_or_new_state(&subject)? else {
             let owner = BTreeSet::from_iter(subject.owner());
             self.subjects.insert(subject, owner);
             return Ok(());
@@ -69,7 +69,9 @@ impl<'a> Sharing<'a> {
             }
         }
         let parties = Lookups::run(|lookups| {
-            systems::access::parties(&subject, &state, &|other| lookups.value(pending.try_state(other)))
+            systems::access::parties(&subject, &state, &|other| {
+                lookups.value(pending.confirmed_or_new_state(other))
+            })
         })?;
         self.subjects.insert(subject, parties);
         Ok(())
@@ -146,7 +148,7 @@ fn grant(subject: Subject, reader: Party, until: Time) -> Payload {
 
 /// A grant that lasts longer already is left as it is.
 fn missing_grants(pending: &PendingView<'_>, invoice: &Subject, lenders: &[Party]) -> Result<Vec<Payload>> {
-    let state = pending.try_state(invoice)?;
+    let state = pending.confirmed_or_new_state(invoice)?;
     let Some(facts) = state.as_deref().and_then(State::invoice) else {
         return Ok(Vec::new());
     };
@@ -186,7 +188,7 @@ pub(super) fn review_request(
 /// Reviews the grants that the lenders of an open request or financing lack.
 pub(super) fn review_grants(workspace: &Workspace, finance: &Subject) -> Result<Review> {
     let pending = PendingView::new(workspace);
-    let Some(View::Finance(view)) = pending.view(finance)? else {
+    let Some(View::Finance(view)) = pending.view_with_pending_deals(finance)? else {
         return Err(ErrorCode::UnknownSubject.at("finance").with("value", finance));
     };
     let grants = missing_grants(&pending, &parse_subject(&view.invoice)?, &open_lenders(&view))?;

@@ -20,12 +20,12 @@ pub(super) fn report(workspace: &Workspace, subject: &Subject) -> Result<BadgeRe
         claims: Vec::new(),
     };
     let pending = PendingView::new(workspace);
-    let state = pending.signed_state(subject)?;
+    let state = pending.state_with_outbox(subject)?;
     let Some(State::Listing(listing)) = state.as_deref() else {
         return Ok(report);
     };
     let views = Lookups::run(|lookups| {
-        let lookup = |other: &Subject| lookups.value(pending.try_state(other));
+        let lookup = |other: &Subject| lookups.value(pending.confirmed_or_new_state(other));
         evaluate_claims(subject, listing, workspace.clock.now(), &lookup)
     })?;
     for (claim, view) in listing.claims.iter().zip(views) {

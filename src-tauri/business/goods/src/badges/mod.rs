@@ -94,7 +94,7 @@ pub fn of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Badge>> {
 }
 
 fn of_certificate(workspace: &Workspace, subject: &Subject) -> Result<Option<Badge>> {
-    let state = PendingView::new(workspace).signed_state(subject)?;
+    let state = PendingView::new(workspace).state_with_outbox(subject)?;
     let Some(State::Certificate(certificate)) = state.as_deref() else {
         return Ok(None);
     };

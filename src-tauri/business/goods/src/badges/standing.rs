@@ -23,7 +23,7 @@ pub(super) fn unknown_issuer(party: Option<&Party>) -> Issuer {
 /// A party as the issuer of a certificate or inspection for the goods of `owners`, as it stands now.
 pub fn issuer(workspace: &Workspace, party: &Party, owners: &[Party]) -> Result<Issuer> {
     let mut issuer = unknown_issuer(Some(party));
-    if let Some(State::Party(profile)) = workspace.try_state(&Subject::party(party))?.as_deref() {
+    if let Some(State::Party(profile)) = workspace.confirmed_state(&Subject::party(party))?.as_deref() {
         issuer.name.clone_from(&profile.name);
         issuer.roles.clone_from(&profile.roles);
     }

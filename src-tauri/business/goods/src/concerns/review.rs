@@ -128,7 +128,8 @@ impl<'a> Reviewed<'a> {
 
     /// Whether the subject exists only once the review is signed, so that nothing about it is unknown.
     fn is_new(&self, subject: &Subject) -> Result<bool> {
-        Ok(subject.owner() == Some(self.pending.workspace.party()) && self.pending.signed_state(subject)?.is_none())
+        Ok(subject.owner() == Some(self.pending.workspace.party())
+            && self.pending.state_with_outbox(subject)?.is_none())
     }
 
     fn add_goods(&mut self, goods: &Subject, country: Option<&str>, day: Option<NaiveDate>) -> Result<()> {
@@ -151,7 +152,7 @@ impl<'a> Reviewed<'a> {
     fn add(&mut self, payload: &Payload, target: &Target<'_>) -> Result<()> {
         // In a correction the delivery has ended reported holds already.
         if let Payload::Delivered(delivery) = payload
-            && let Some(State::Shipment(shipment)) = self.pending.signed_state(&delivery.shipment)?.as_deref()
+            && let Some(State::Shipment(shipment)) = self.pending.state_with_outbox(&delivery.shipment)?.as_deref()
         {
             holds::check_exceptions(&self.pending, shipment, &mut self.scope.findings)?;
         }

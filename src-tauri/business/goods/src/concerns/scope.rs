@@ -25,7 +25,7 @@ use workspace::reads::if_here;
 /// The state of a subject, unless the reader lacks it or has only the copy of a grant that has ended.
 pub(super) fn current_state(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Arc<State>>> {
     let workspace = pending.workspace;
-    let state = pending.signed_state(subject)?;
+    let state = pending.state_with_outbox(subject)?;
     let is_foreign = state.is_some() && subject.owner() != Some(workspace.party());
     if is_foreign && workspace.node.is_withheld(subject)? {
         return Ok(None);
@@ -138,7 +138,7 @@ impl<'a> Scope<'a> {
 
     /// The country to which a shipment or an order goes.
     pub(super) fn destination(&self, subject: &Subject) -> Result<Option<String>> {
-        if let Some(State::Shipment(shipment)) = self.pending.signed_state(subject)?.as_deref()
+        if let Some(State::Shipment(shipment)) = self.pending.state_with_outbox(subject)?.as_deref()
             && let Some(code) = &shipment.destination.locode
         {
             return Ok(code.get(..2).map(str::to_owned));
@@ -220,7 +220,7 @@ impl<'a> Scope<'a> {
         if self.has_expired_grant(subject, shipment)? {
             self.findings.unknown.extend(ConcernKind::ALL);
         }
-        let expanded = expand(state, |part| self.pending.signed_state(part))?;
+        let expanded = expand(state, |part| self.pending.state_with_outbox(part))?;
         let mut contents = expanded.links;
         contents.retain(|link| matches!(link.type_name(), "lot" | "item"));
         let lacks_lots = shipment.cargo.is_some() || (contents.is_empty() && shipment.stage != Stage::Planned);
@@ -259,7 +259,7 @@ impl<'a> Scope<'a> {
                 announced = Some(day);
             }
         }
-        let state = self.pending.signed_state(shipment)?;
+        let state = self.pending.state_with_outbox(shipment)?;
         if matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.container.is_some()) {
             let questions = &self.pending.workspace.systems.questions;
             let eta = if_here((questions.last_container_eta)(&self.pending, shipment))?.flatten();
@@ -284,7 +284,7 @@ impl<'a> Scope<'a> {
         }
         let mut has_expired = false;
         for party in &parties {
-            if let Some(State::Grant(grants)) = workspace.try_state(&grant_subject(party, &us))?.as_deref() {
+            if let Some(State::Grant(grants)) = workspace.confirmed_state(&grant_subject(party, &us))?.as_deref() {
                 let expiry = grants.expiry(subject);
                 if let Some((derivation, expiry)) = self.derivation.zip(expiry) {
                     derivation.expire_after(expiry);

@@ -249,7 +249,7 @@ fn is_missing_link(workspace: &Workspace, from: &Subject, to: &Subject) -> Resul
     let Some(state) = state.filter(|state| matches!(&**state, State::Lot(lot) if !lot.void)) else {
         return Ok(false);
     };
-    Ok(!expand(&state, |subject| workspace.try_state(subject))?
+    Ok(!expand(&state, |subject| workspace.confirmed_state(subject))?
         .links
         .contains(from))
 }

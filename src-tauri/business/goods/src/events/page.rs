@@ -59,8 +59,8 @@ fn named_in<'a>(
     resolver: &mut Resolver<'_>,
     goods: &Subject,
 ) -> Result<Vec<&'a Named>> {
-    let product =
-        serials::query::product_of(workspace, goods)?.map_or(Ok(None), |product| workspace.try_state(&product))?;
+    let product = serials::query::product_of(workspace, goods)?
+        .map_or(Ok(None), |product| workspace.confirmed_state(&product))?;
     let gtin = match product.as_deref() {
         Some(State::Product(product)) => product.gtin.clone(),
         _ => None,

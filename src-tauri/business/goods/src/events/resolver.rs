@@ -93,7 +93,7 @@ impl<'a> Resolver<'a> {
         Ok(
             match self
                 .pending
-                .try_state(lot)?
+                .confirmed_or_new_state(lot)?
                 .as_deref()
                 .filter(|state| !state.is_vacant())
             {
@@ -124,7 +124,7 @@ impl<'a> Resolver<'a> {
         for lot in index.own_lots(&name.number, None)? {
             let links = self
                 .pending
-                .try_state(&lot)?
+                .confirmed_or_new_state(&lot)?
                 .map(|state| state.links())
                 .unwrap_or_default();
             if self.products(name).iter().any(|(product, _)| links.contains(product)) {
@@ -136,7 +136,7 @@ impl<'a> Resolver<'a> {
 
     fn find_lot(&self, lookups: &Lookups, name: &LotName) -> Option<Subject> {
         let links_of = |lot: &Subject| match lookups
-            .value(self.pending.try_state(lot))
+            .value(self.pending.confirmed_or_new_state(lot))
             .as_deref()
             .filter(|state| !state.is_vacant())
         {
@@ -197,7 +197,7 @@ impl<'a> Resolver<'a> {
 
     fn lot_of_item(&self, item: Option<Subject>) -> Result<Option<Subject>> {
         let Some(item) = item else { return Ok(None) };
-        Ok(match self.pending.try_state(&item)?.as_deref() {
+        Ok(match self.pending.confirmed_or_new_state(&item)?.as_deref() {
             Some(State::Serial(state)) if !state.void => {
                 let mut links = state.links.iter();
                 links.find(|link| link.as_str().starts_with("lot:")).cloned()

@@ -65,7 +65,7 @@ fn if_unlocked<T>(read: Result<T>) -> Result<Option<T>> {
 /// A lot or item, unless a correction voided it. Its labels may be on goods all the same, so that hides no recall.
 fn unless_void(workspace: &Workspace, goods: Option<Subject>) -> Result<Option<Subject>> {
     let Some(goods) = goods else { return Ok(None) };
-    let is_void = match workspace.try_state(&goods)?.as_deref() {
+    let is_void = match workspace.confirmed_state(&goods)?.as_deref() {
         Some(State::Lot(lot)) => lot.void,
         Some(State::Serial(item)) => item.void,
         _ => false,
@@ -212,7 +212,7 @@ fn code_claimants(workspace: &Workspace, code: &str) -> Result<Vec<Subject>> {
     let Ok(code) = code.parse::<Subject>() else {
         return Ok(Vec::new());
     };
-    Ok(match workspace.try_state(&code)?.as_deref() {
+    Ok(match workspace.confirmed_state(&code)?.as_deref() {
         Some(State::Code(code)) => code.claims.iter().map(|claim| claim.subject.clone()).collect(),
         _ => Vec::new(),
     })
@@ -260,7 +260,7 @@ fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result
             .iter()
             .filter_map(|number| Subject::owned("lot", &product.owner()?, number).ok());
         for lot in own.chain(others.iter().cloned()) {
-            if let Some(State::Lot(state)) = workspace.try_state(&lot)?.as_deref()
+            if let Some(State::Lot(state)) = workspace.confirmed_state(&lot)?.as_deref()
                 && state.links.contains(product)
                 && unless_void(workspace, Some(lot.clone()))?.is_some()
             {
@@ -350,7 +350,7 @@ impl ParsedQuery {
             resolve_unit(workspace, goods, &mut resolved)?;
         }
         if let Some(subject) = &self.subject
-            && let Some(state) = workspace.try_state(subject)?
+            && let Some(state) = workspace.confirmed_state(subject)?
         {
             let claim = match &*state {
                 State::Code(code) => code.claims.first(),

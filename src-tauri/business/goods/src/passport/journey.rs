@@ -111,7 +111,7 @@ pub(super) fn choices(workspace: &Workspace, goods: &Subject) -> Result<Vec<Pass
     let shown = chosen(workspace, goods)?;
     let mut found = Vec::new();
     for subject in trace::shipments_containing(workspace, goods)?.union(&shown) {
-        if let Some(State::Shipment(state)) = workspace.try_state(subject)?.as_deref()
+        if let Some(State::Shipment(state)) = workspace.confirmed_state(subject)?.as_deref()
             && (state.stage != Stage::Cancelled || shown.contains(subject))
         {
             found.push(PassportShipment {

@@ -66,7 +66,7 @@ pub fn mark_all_outdated(store: &node::LocalStore) -> Result<()> {
 
 /// The items of a lot.
 pub(super) fn items(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subject>> {
-    let mut derived = match workspace.try_state(goods)?.as_deref() {
+    let mut derived = match workspace.confirmed_state(goods)?.as_deref() {
         Some(State::Lot(lot)) if lot.items > 0 => workspace.node.derived_from(goods)?,
         _ => Vec::new(),
     };

@@ -54,7 +54,7 @@ fn common(workspace: &Workspace, sides: [(&Subject, &SerialSeries); 2]) -> Resul
 fn find(workspace: &Workspace, product: &Subject, lot: &Subject) -> Result<Option<(String, Subject)>> {
     let mut all = Vec::new();
     for other in query::lots_of(workspace, product)? {
-        let is_void = matches!(workspace.try_state(&other)?.as_deref(), Some(State::Lot(state)) if state.void);
+        let is_void = matches!(workspace.confirmed_state(&other)?.as_deref(), Some(State::Lot(state)) if state.void);
         if other.owner() == lot.owner() && !is_void {
             all.extend(
                 query::series(workspace, &other)?

@@ -171,7 +171,7 @@ pub fn made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Made> 
 /// The state of goods, from their disclosure or with the outbox applied.
 pub(crate) fn state(workspace: &Workspace, goods: &Subject) -> Result<Option<Arc<State>>> {
     match workspace.node.disclosed_goods(goods)? {
-        Some(_) => workspace.try_state(goods),
+        Some(_) => workspace.confirmed_state(goods),
         None => workspace.pending_state(goods),
     }
 }
@@ -337,7 +337,7 @@ fn first_taken(
             }
         }
         if let Some(serial) = taken
-            && !matches!(workspace.try_state(&lot)?.as_deref(), Some(State::Lot(lot)) if lot.void)
+            && !matches!(workspace.confirmed_state(&lot)?.as_deref(), Some(State::Lot(lot)) if lot.void)
         {
             return Ok(Some((serial, carton_number(&PendingView::new(workspace), &lot)?)));
         }

@@ -57,7 +57,7 @@ pub fn read(workspace: &Workspace, lot: &Subject) -> Result<SerialWarnings> {
 
 /// The warnings of a lot as the screens show them; none if we do not know it.
 pub(crate) fn of_lot(workspace: &Workspace, lot: &Subject) -> Result<LotWarnings> {
-    let known = workspace.try_state(lot)?.map(|_| read(workspace, lot));
+    let known = workspace.confirmed_state(lot)?.map(|_| read(workspace, lot));
     let warnings = known.transpose()?.unwrap_or_default();
     Ok(LotWarnings {
         lot: lot.to_string(),

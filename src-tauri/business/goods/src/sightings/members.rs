@@ -78,7 +78,7 @@ pub fn take_in(workspace: &Workspace) -> Result<()> {
 fn record(workspace: &Workspace, report: &Report, sent: Time) -> Result<()> {
     let named = &report.goods;
     let serial = report.serial.as_str();
-    let is_ours = named.owner() == Some(workspace.party()) && workspace.try_state(named)?.is_some();
+    let is_ours = named.owner() == Some(workspace.party()) && workspace.confirmed_state(named)?.is_some();
     let mut lots = match type_of(named) {
         _ if !is_ours || report.act == Act::Claim || !codes::is_serial(serial) => return Ok(()),
         "lot" => vec![named.clone()],

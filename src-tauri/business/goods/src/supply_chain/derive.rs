@@ -51,9 +51,9 @@ fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
         derivation.set_facts(lot_facts(records), None);
     }
     let state = if derivation.is_ours() {
-        pending.signed_state(subject)?
+        pending.state_with_outbox(subject)?
     } else {
-        pending.try_state(subject)?
+        pending.confirmed_or_new_state(subject)?
     };
     let lot = match state.as_deref() {
         Some(State::Lot(lot)) => Some(lot),

@@ -154,7 +154,7 @@ impl ExportedLot {
         let product = serials::query::product_of(workspace, lot)?;
         let state = product
             .as_ref()
-            .map_or(Ok(None), |product| workspace.try_state(product))?;
+            .map_or(Ok(None), |product| workspace.confirmed_state(product))?;
         let (name, gtin) = match state.as_deref() {
             Some(State::Product(product)) => (Some(any_language(&product.name).to_owned()), product.gtin.clone()),
             _ => (None, None),
@@ -403,7 +403,7 @@ fn item_epc(workspace: &Workspace, item: &Subject) -> Result<String> {
 
 /// A lot by GTIN and lot number where its product has a GTIN, a product by its GTIN.
 fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String> {
-    let state = |subject: &Subject| workspace.try_state(subject);
+    let state = |subject: &Subject| workspace.confirmed_state(subject);
     let product = match state(goods)?.as_deref() {
         Some(State::Lot(lot)) => lot
             .links

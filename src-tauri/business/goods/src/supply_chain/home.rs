@@ -202,7 +202,7 @@ fn is_handled(workspace: &Workspace, goods: &Subject) -> Result<bool> {
 /// Whether we send, hold or receive a shipment, or bought or sold what it carries.
 fn is_involved_in(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
     let us = workspace.party();
-    let state = workspace.try_state(shipment)?;
+    let state = workspace.confirmed_state(shipment)?;
     let Some(shipment) = state.as_deref().and_then(State::shipment) else {
         return Ok(false);
     };
@@ -210,7 +210,7 @@ fn is_involved_in(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
         return Ok(true);
     }
     for subscriber in shipment.subscribers {
-        let state = workspace.try_state(subscriber)?;
+        let state = workspace.confirmed_state(subscriber)?;
         let order = state.as_deref().and_then(State::order);
         if order.is_some_and(|order| order.counterparty(&us).is_some()) {
             return Ok(true);

@@ -89,7 +89,11 @@ fn has_prefix(subject: &Subject, prefix: &str) -> bool {
 fn incoming_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
     let records = match type_of(subject) {
         "shipment" => timeline::history_of_kinds(workspace, subject, &[KindId::Packed])?,
-        "lot" | "item" if !workspace.try_state(subject)?.is_some_and(|state| state.is_vacant()) => {
+        "lot" | "item"
+            if !workspace
+                .confirmed_state(subject)?
+                .is_some_and(|state| state.is_vacant()) =>
+        {
             let founding = workspace.node.creation(subject)?;
             Vec::from_iter(founding.map(|one| timeline::decode_whole(workspace, one)).transpose()?)
         }
@@ -117,7 +121,7 @@ fn outgoing_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>>
     let records = timeline::history_of_kinds(workspace, subject, &USES)?;
     let flows = records.iter().flat_map(record_flows);
     let mut flows: Vec<Flow> = flows.filter(|flow| flow.from == *subject).collect();
-    if matches!(workspace.try_state(subject)?.as_deref(), Some(State::Lot(lot)) if lot.items > 0) {
+    if matches!(workspace.confirmed_state(subject)?.as_deref(), Some(State::Lot(lot)) if lot.items > 0) {
         flows.extend(flows_of_items(workspace, subject)?.into_iter().map(|flow| Flow {
             from: subject.clone(),
             ..flow
@@ -262,7 +266,7 @@ fn trace_node(workspace: &Workspace, subject: &Subject, step: i32) -> Result<Tra
         country: None,
         day: None,
     };
-    let (time, origin, place) = match workspace.try_state(subject)?.as_deref() {
+    let (time, origin, place) = match workspace.confirmed_state(subject)?.as_deref() {
         Some(State::Lot(lot)) => (lot.at, lot.origin.clone(), country_of(&lot.place)),
         Some(State::Serial(item)) => (item.at, None, country_of(&item.place)),
         Some(State::Shipment(shipment)) => {

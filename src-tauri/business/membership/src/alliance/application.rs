@@ -167,14 +167,14 @@ fn tally(workspace: &Workspace, own: &Applicant, set: &ValidatorSet) -> Result<(
     Ok(match &own.application.purpose {
         Purpose::Device => (DecisionKind::Device, 0, 0),
         Purpose::Member => {
-            let votes = match workspace.try_state(&Subject::member(&own.party))?.as_deref() {
+            let votes = match workspace.confirmed_state(&Subject::member(&own.party))?.as_deref() {
                 Some(State::Member(member)) => weight_of(set, |by| member.vote_of(by) == Some(MemberVote::Admitted)),
                 _ => 0,
             };
             (DecisionKind::Member, votes, admission_weight(set))
         }
         Purpose::Validator(offered) => {
-            let votes = match workspace.try_state(&Subject::validators())?.as_deref() {
+            let votes = match workspace.confirmed_state(&Subject::validators())?.as_deref() {
                 Some(State::Validators(state)) => {
                     let proposals = state.proposals.iter();
                     let ours = proposals.filter(|one| one.changes.iter().any(|change| change.key == offered.vote));

@@ -99,7 +99,7 @@ impl Governance<'_> {
     fn state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
         match self.outbox.get(subject) {
             Some(entry) => Ok(Some(Arc::clone(&entry.state))),
-            None => self.workspace.try_state(subject),
+            None => self.workspace.confirmed_state(subject),
         }
     }
 
@@ -133,7 +133,7 @@ impl Governance<'_> {
         line.needed = saturating_u32(member_vote_weight(&self.set, standing));
         line.voted = wants(&self.workspace.party());
         line.member = member.standing.may_submit();
-        let confirmed_vote = match self.workspace.try_state(&Subject::member(&party))?.as_deref() {
+        let confirmed_vote = match self.workspace.confirmed_state(&Subject::member(&party))?.as_deref() {
             Some(State::Member(confirmed)) => confirmed.vote_of(&self.workspace.party()),
             _ => None,
         };
@@ -355,7 +355,12 @@ pub fn page(workspace: &Workspace, fresh: bool) -> Result<ApplicationsPage> {
     let has_mandate = own.as_ref().is_none_or(|own| own.kind != DecisionKind::Device);
     if let Some(network) = workspace.network() {
         network.applications().watch();
-        if fresh && has_mandate && workspace.try_state(&Subject::party(&workspace.party()))?.is_some() {
+        if fresh
+            && has_mandate
+            && workspace
+                .confirmed_state(&Subject::party(&workspace.party()))?
+                .is_some()
+        {
             network.applications().review(&[])?;
         }
     }
@@ -366,7 +371,7 @@ pub fn page(workspace: &Workspace, fresh: bool) -> Result<ApplicationsPage> {
 }
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
-    let state = derivation.pending.signed_state(derivation.subject)?;
+    let state = derivation.pending.state_with_outbox(derivation.subject)?;
     if matches!(state.as_deref(), Some(State::Member(member)) if !member.votes.is_empty()) {
         derivation.relate(VOTED_ON, "");
     }

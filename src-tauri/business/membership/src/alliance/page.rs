@@ -102,7 +102,7 @@ fn validators_view(
     set: &ValidatorSet,
     records: &[DecodedRecord],
 ) -> Result<view::ValidatorsView> {
-    let state = workspace.try_state(&Subject::validators())?;
+    let state = workspace.confirmed_state(&Subject::validators())?;
     let state = match state.as_deref() {
         Some(State::Validators(state)) => Some(state),
         _ => None,
@@ -219,7 +219,7 @@ fn removed_offenders(
 /// The party's registered name, read from its state so that it works without indexes; otherwise the name in its
 /// validator file.
 pub(super) fn party_name(workspace: &Workspace, party: &Party, descriptor: Option<&str>) -> Result<LocalText> {
-    if let Some(State::Party(state)) = workspace.try_state(&Subject::party(party))?.as_deref() {
+    if let Some(State::Party(state)) = workspace.confirmed_state(&Subject::party(party))?.as_deref() {
         return Ok(state.name.clone());
     }
     Ok(descriptor.map_or_else(LocalText::default, LocalText::in_all_languages))

@@ -102,7 +102,7 @@ fn applicant_name(workspace: &Workspace, party: &Party) -> Result<Option<String>
 
 fn member_tally(workspace: &Workspace, vote: &MemberVoted) -> Result<VoteTally> {
     let set = current_validators(&workspace.node)?;
-    let member = match workspace.try_state(&Subject::member(&vote.party))?.as_deref() {
+    let member = match workspace.confirmed_state(&Subject::member(&vote.party))?.as_deref() {
         Some(State::Member(member)) => member.clone(),
         _ => MemberState::default(),
     };

@@ -113,7 +113,7 @@ fn contracts_of(workspace: &Workspace, original: &Record) -> Result<BTreeSet<Sub
     {
         contracts.extend(
             workspace
-                .try_state(order)?
+                .confirmed_state(order)?
                 .and_then(|state| state.order()?.contract.cloned()),
         );
     }
@@ -140,7 +140,7 @@ fn penalty_changes(workspace: &Workspace, originals: &[Record]) -> Result<Vec<Pe
     let heard = heard.collect::<Result<Vec<_>>>()?;
     let mut changes = Vec::new();
     for subject in heard.iter().flatten().collect::<BTreeSet<_>>() {
-        let Some(now) = workspace.try_state(subject)? else {
+        let Some(now) = workspace.confirmed_state(subject)? else {
             continue;
         };
         let mut then = State::clone(&now);

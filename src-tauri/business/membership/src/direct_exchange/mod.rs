@@ -405,7 +405,7 @@ impl<'a> PageContext<'a> {
         if *record.party() == self.own_party || last.map(Record::id) != Some(record.id()) {
             return Ok(false);
         }
-        let view = self.pending.view(&about)?;
+        let view = self.pending.view_with_pending_deals(&about)?;
         let owed = view
             .as_ref()
             .map(|view| hooks::pending_actions(self.workspace, view))

@@ -94,7 +94,7 @@ pub fn grants_of_subject(workspace: &Workspace, subject: &Subject, outbox: &[Rec
             .into_iter()
             .filter(|pair| pair.owner() == Some(us))
         {
-            let state = workspace.try_state(&pair)?;
+            let state = workspace.confirmed_state(&pair)?;
             let is_granted = matches!(state.as_deref(), Some(State::Grant(grants)) if grants.covers(subject, now));
             if is_granted || pending.contains(&pair) {
                 pairs.push(pair);

@@ -71,7 +71,9 @@ fn parties_to(workspace: &Workspace, subject: &Subject) -> Result<BTreeSet<Party
         return Ok(BTreeSet::new());
     };
     Lookups::run(|lookups| {
-        systems::access::parties(subject, &state, &|other| lookups.value(workspace.try_state(other)))
+        systems::access::parties(subject, &state, &|other| {
+            lookups.value(workspace.confirmed_state(other))
+        })
     })
 }
 

@@ -182,7 +182,7 @@ impl DerivationHooks for UnreadMessages {
         for topic in [ORDER_TOPIC, SHIPMENT_TOPIC] {
             for (subject, mut messages) in load(derivation.workspace, topic)? {
                 messages.retain(|message| message.unread);
-                if !messages.is_empty() && derivation.workspace.try_state(&subject)?.is_some() {
+                if !messages.is_empty() && derivation.workspace.confirmed_state(&subject)?.is_some() {
                     derivation.or_mark(add_tasks(derivation, &subject, &messages))?;
                 }
             }

@@ -30,7 +30,7 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
     let mut needs: BTreeMap<Subject, Vec<Introduction>> = BTreeMap::new();
     let mut numbers: BTreeMap<Party, Vec<Opening>> = BTreeMap::new();
     for shipment in affected_shipments(workspace, records)? {
-        let state = workspace.try_state(&shipment)?;
+        let state = workspace.confirmed_state(&shipment)?;
         let Some(State::Shipment(state)) = state.as_deref() else {
             continue;
         };
@@ -97,7 +97,7 @@ fn affected_shipments(workspace: &Workspace, records: &[Record]) -> Result<BTree
 fn linked_member(workspace: &Workspace, end: &PartyRef) -> Result<Option<Party>> {
     let us = workspace.party();
     Ok(match end {
-        PartyRef::Partner(subject) => match workspace.try_state(subject)?.as_deref() {
+        PartyRef::Partner(subject) => match workspace.confirmed_state(subject)?.as_deref() {
             Some(State::Partner(partner)) if subject.owner() == Some(us) => partner.linked,
             _ => None,
         },

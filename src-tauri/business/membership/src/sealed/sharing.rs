@@ -84,9 +84,11 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
     let mut needs: BTreeMap<Subject, Vec<Introduction>> = BTreeMap::new();
     for record in records.iter().filter(|record| *record.party() == us) {
         let Some(payload) = parse_payload(record) else { continue };
-        for introduction in
-            Lookups::run(|lookups| introductions(&payload, &us, &|subject| lookups.value(states.try_state(subject))))?
-        {
+        for introduction in Lookups::run(|lookups| {
+            introductions(&payload, &us, &|subject| {
+                lookups.value(states.confirmed_or_new_state(subject))
+            })
+        })? {
             needs
                 .entry(introduction.profile.clone())
                 .or_default()

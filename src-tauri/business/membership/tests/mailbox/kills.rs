@@ -80,7 +80,7 @@ fn kill_at_every_save_point(victim: Victim) -> u32 {
                     .app()
                     .workspace()
                     .unwrap()
-                    .try_state(&subject.parse().unwrap())
+                    .confirmed_state(&subject.parse().unwrap())
                     .unwrap()
                     .is_none()
             ),

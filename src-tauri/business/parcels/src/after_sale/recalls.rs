@@ -53,7 +53,12 @@ fn terms_of(workspace: &Workspace, lots: &[Subject]) -> Result<Vec<RecallTerms>>
     let mut all = Vec::new();
     let mut goods = lots.to_vec();
     for lot in lots {
-        goods.extend(workspace.try_state(lot)?.map(|state| state.links()).unwrap_or_default());
+        goods.extend(
+            workspace
+                .confirmed_state(lot)?
+                .map(|state| state.links())
+                .unwrap_or_default(),
+        );
     }
     // Ours first: they name our contact, and one of a supplier's goods is not on the ledger.
     for case in recall_cases::all(workspace)? {

@@ -80,7 +80,7 @@ fn enter(
         count += 1;
         let number = format!("{}-P{count}", whole.number);
         let subject = consumers::order_subject(workspace, &shop, &number)?;
-        if pending.signed_state(&subject)?.is_none() {
+        if pending.state_with_outbox(&subject)?.is_none() {
             break (subject, number);
         }
     };

@@ -56,7 +56,7 @@ pub fn contents(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<
             continue;
         };
         for content in packed.total_contents().filter(|_| packed.shipment == *shipment) {
-            let state = pending.try_state(&content.subject)?;
+            let state = pending.confirmed_or_new_state(&content.subject)?;
             let product = state
                 .iter()
                 .flat_map(|state| state.links())

@@ -173,12 +173,12 @@ impl ParcelReader {
 }
 
 fn origin_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<String>> {
-    Ok(match pending.signed_state(subject)?.as_deref() {
+    Ok(match pending.state_with_outbox(subject)?.as_deref() {
         Some(State::Lot(lot)) => lot
             .origin
             .clone()
             .or_else(|| lot.place.locode.as_ref()?.get(..2).map(str::to_owned)),
-        _ => match pending.signed_view(subject)? {
+        _ => match pending.disclosure_or_view_with_outbox(subject)? {
             Some(View::Disclosed(lot)) => lot.facts.and_then(|facts| facts.origin),
             _ => None,
         },

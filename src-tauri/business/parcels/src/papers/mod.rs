@@ -110,7 +110,7 @@ fn products(pending: &PendingView<'_>, parcels: &[Parcel]) -> Result<Products> {
     let all = parcels.iter().flat_map(|parcel| &parcel.goods).map(|goods| &goods.0);
     let mut products = Products::new();
     for subject in all.collect::<BTreeSet<_>>() {
-        if let Some(View::Product(view)) = pending.signed_view(subject)? {
+        if let Some(View::Product(view)) = pending.disclosure_or_view_with_outbox(subject)? {
             products.insert(subject.clone(), view);
         }
     }

@@ -57,7 +57,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, order: &ConsumerOrder, last: O
         );
     }
     for subject in &shipments {
-        let state = derivation.pending.signed_state(subject)?;
+        let state = derivation.pending.state_with_outbox(subject)?;
         if let Some(State::Shipment(shipment)) = state.as_deref() {
             carried.extend(shipment.contents().cloned());
         }
@@ -77,7 +77,7 @@ fn products_in_recall(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
     for text in open.flat_map(|case| &case.details.scope.subjects) {
         let named = parse_subject(text)?;
         let links = pending
-            .try_state(&named)?
+            .confirmed_or_new_state(&named)?
             .map(|state| state.links())
             .unwrap_or_default();
         for product in links.iter().chain([&named]).filter(|one| one.type_name() == "product") {

@@ -120,7 +120,7 @@ pub fn totals(
     let mut wanted = BTreeMap::<Subject, Vec<UnknownGoods>>::new();
     for product in products(workspace, &by_events)? {
         // The SKU of an unexplained line may be that of a gift card.
-        if is_wanted(&product) && pending.try_state(&product)?.is_some() {
+        if is_wanted(&product) && pending.confirmed_or_new_state(&product)?.is_some() {
             wanted.insert(product, Vec::new());
         }
     }

@@ -53,7 +53,7 @@ pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<Unkno
     let mut known = BTreeMap::new();
     for product in BTreeSet::from_iter(all.iter().map(|goods| &goods.product)) {
         // The SKU of an unexplained line may be that of a gift card.
-        if pending.try_state(product)?.is_some() {
+        if pending.confirmed_or_new_state(product)?.is_some() {
             let stocks = stocks_of(&pending, product)?;
             known.insert(product, (unit_of(&pending, product)?, included_since(&stocks)));
             reply.products.push(describe_product(&pending, product, &stocks)?);

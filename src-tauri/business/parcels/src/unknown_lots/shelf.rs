@@ -44,7 +44,7 @@ impl Held {
 
 pub(super) fn unit_of(pending: &PendingView<'_>, product: &Subject) -> Result<Unit> {
     let unit = pending
-        .try_state(product)?
+        .confirmed_or_new_state(product)?
         .and_then(|state| Some(state.product()?.unit));
     unit.ok_or_else(|| ErrorCode::UnknownSubject.at("product").with("value", product))
 }
@@ -55,7 +55,7 @@ pub(super) fn stocks_of(pending: &PendingView<'_>, product: &Subject) -> Result<
     let mut all = Vec::new();
     for balance in model.stock_balances(&our_product(pending, product)?, true)? {
         let stock = Stock::new(&balance.lot, balance.received_in.as_ref());
-        let made = match pending.try_state(&stock.lot)?.as_deref() {
+        let made = match pending.confirmed_or_new_state(&stock.lot)?.as_deref() {
             Some(State::Lot(lot)) => Some(lot.at),
             _ => None,
         };

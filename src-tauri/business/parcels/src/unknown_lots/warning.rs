@@ -50,7 +50,7 @@ fn taken_by(pending: &PendingView<'_>, payload: &Payload) -> Result<BTreeMap<Sto
         }
     }
     if let Payload::Packed(packed) = payload
-        && pending.signed_state(&packed.shipment)?.is_some()
+        && pending.state_with_outbox(&packed.shipment)?.is_some()
     {
         for former in dispatches::packings_with_marks(pending, &packed.shipment, &packed.packages)? {
             for used in uses(&Payload::Packed(former)) {

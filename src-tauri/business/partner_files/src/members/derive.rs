@@ -52,7 +52,7 @@ fn our_copy(workspace: &Workspace, theirs: &Subject) -> Result<Option<Subject>> 
 /// Whether we hold a member's business with its other partners only because we validate.
 fn is_with_others(workspace: &Workspace, theirs: &Subject) -> Result<bool> {
     let us = workspace.party();
-    let firms = sides(workspace.try_state(theirs)?.as_deref());
+    let firms = sides(workspace.confirmed_state(theirs)?.as_deref());
     if workspace.node.is_light()? || firms.iter().all(|firm| matches!(firm, PartyRef::Party(_))) {
         return Ok(false);
     }
@@ -94,7 +94,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
         row,
         ..
     } = *derivation;
-    let mut firms = sides(pending.try_state(subject)?.as_deref());
+    let mut firms = sides(pending.confirmed_or_new_state(subject)?.as_deref());
     if row.r#type == "shipment" && !firms.iter().any(|firm| parties::is_shop(&names::subject_of(firm))) {
         let links = if_here(Links::read(workspace, subject))?.unwrap_or_default();
         if !links.by.is_empty() {
@@ -161,7 +161,10 @@ impl SigningHooks for Twins {
 pub fn repeats_ours(workspace: &Workspace, subject: &Subject) -> Result<bool> {
     // Another firm's entry for us is no partner of ours.
     if subject.type_name() == "partner"
-        && workspace.try_state(subject)?.and_then(|state| state.linked_party()) == Some(workspace.party())
+        && workspace
+            .confirmed_state(subject)?
+            .and_then(|state| state.linked_party())
+            == Some(workspace.party())
     {
         return Ok(true);
     }

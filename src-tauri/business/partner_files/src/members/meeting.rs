@@ -58,7 +58,7 @@ fn is_linked(workspace: &Workspace, pin: &Pin) -> Result<bool> {
 
 fn link(workspace: &Workspace, pin: &Pin) -> Result<()> {
     let registration = Subject::party(&pin.party);
-    if workspace.try_state(&registration)?.is_none() {
+    if workspace.confirmed_state(&registration)?.is_none() {
         if workspace.node.synced_height(&registration)?.is_none() {
             workspace.request_subjects(vec![registration])?;
         }

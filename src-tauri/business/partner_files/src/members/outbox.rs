@@ -48,7 +48,7 @@ fn send_amounts(workspace: &Workspace, network: &Network, subject: &Subject, mem
         let readers = Lookups::run(|lookups| {
             decoded
                 .payload
-                .readers(&us, &|one: &Subject| lookups.value(workspace.try_state(one)))
+                .readers(&us, &|one: &Subject| lookups.value(workspace.confirmed_state(one)))
         })?;
         let mut openings = private::readable_openings(workspace, &record.id())?;
         openings.retain(|opening| {
@@ -68,7 +68,7 @@ fn send_amounts(workspace: &Workspace, network: &Network, subject: &Subject, mem
 
 /// Whether a shipment is under way for an order of which the partner has a copy.
 fn follows_order(workspace: &Workspace, shipment: &Subject, partner: &Subject) -> Result<bool> {
-    let Some(state) = workspace.try_state(shipment)? else {
+    let Some(state) = workspace.confirmed_state(shipment)? else {
         return Ok(false);
     };
     if let State::Shipment(state) = &*state

@@ -126,7 +126,7 @@ pub(crate) fn spreadsheet(
 
 fn papers<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<RecallPapers<'a>> {
     let gtin = |lookups: &Lookups, product: &String| {
-        let state = lookups.value(workspace.try_state(&product.parse().ok()?))?;
+        let state = lookups.value(workspace.confirmed_state(&product.parse().ok()?))?;
         Some((product.clone(), state.product()?.gtin?.to_owned()))
     };
     // A picture that is missing or cannot be printed must not hold up a recall.

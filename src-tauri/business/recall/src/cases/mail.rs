@@ -124,7 +124,7 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
                 continue;
             }
             let is_known = matches!(type_of(&one), "lot" | "item")
-                && (workspace.node.disclosed_goods(&one)?.is_some() || workspace.try_state(&one)?.is_some());
+                && (workspace.node.disclosed_goods(&one)?.is_some() || workspace.confirmed_state(&one)?.is_some());
             if is_known && is_from_supplier(workspace, &shipment, &mail.from)? {
                 goods.insert(one);
             }
@@ -186,7 +186,9 @@ pub(super) fn party_of(workspace: &Workspace, holder: &str) -> Result<Option<Par
     }
     Ok(match (holder.parse::<Party>(), holder.parse::<Subject>()) {
         (Ok(party), _) => Some(party),
-        (_, Ok(partner)) => workspace.try_state(&partner)?.and_then(|state| state.linked_party()),
+        (_, Ok(partner)) => workspace
+            .confirmed_state(&partner)?
+            .and_then(|state| state.linked_party()),
         _ => None,
     })
 }

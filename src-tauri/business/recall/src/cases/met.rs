@@ -30,8 +30,7 @@ pub(super) fn bought_in(
 ) -> Result<BoughtIn> {
     let us = PartyRef::Party(workspace.party());
     let mut found = BoughtIn::default();
-    let is_direct =
-        matches!(workspace.try_state(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == us);
+    let is_direct = matches!(workspace.confirmed_state(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == us);
     let named = match goods.type_name() {
         "lot" if !is_direct => Some((goods.clone(), Vec::new())),
         "item" if !is_direct => unit_of(workspace, goods)?.map(|(lot, serial)| (lot, vec![serial])),

@@ -185,7 +185,7 @@ pub(super) fn add(
             continue;
         }
         let unit = pending
-            .try_state(product)?
+            .confirmed_or_new_state(product)?
             .and_then(|state| Some(state.product()?.unit));
         let goods = ImpactGoods {
             product: product.to_string(),

@@ -457,7 +457,7 @@ impl<'a> Report<'a> {
             let member = match &who {
                 PartyRef::Party(party) => Some(*party),
                 PartyRef::Partner(partner) => {
-                    let state = self.snapshot.workspace.try_state(partner)?;
+                    let state = self.snapshot.workspace.confirmed_state(partner)?;
                     state.and_then(|state| state.linked_party())
                 }
             };

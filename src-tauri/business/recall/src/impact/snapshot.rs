@@ -96,7 +96,7 @@ impl<'a> Snapshot<'a> {
                 self.has_read_outbox.store(true, Ordering::Relaxed);
                 Ok(Some(Arc::clone(&entry.state)))
             }
-            None => self.workspace.try_state(subject),
+            None => self.workspace.confirmed_state(subject),
         }
     }
 

@@ -55,7 +55,7 @@ fn readers(workspace: &Workspace, payload: &Payload) -> Result<BTreeSet<PartyRef
     }
     let resolve = |firm: PartyRef| -> Result<PartyRef> {
         let linked = workspace
-            .try_state(&subject_of(&firm))?
+            .confirmed_state(&subject_of(&firm))?
             .and_then(|state| state.linked_party());
         Ok(linked.map_or(firm, PartyRef::Party))
     };

@@ -26,7 +26,7 @@ pub(super) fn eta_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEff
         return Ok(Vec::new());
     };
     let pending = PendingView::new(signing.workspace);
-    if matches!(pending.try_state(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.expected == Some(arrival))
+    if matches!(pending.confirmed_or_new_state(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.expected == Some(arrival))
     {
         return Ok(Vec::new());
     }

@@ -100,7 +100,7 @@ impl Journey {
         let log = if_here(reader.read::<StatusLog>(subject))?;
         let mut others = Lookups::run(|lookups| {
             systems::access::parties(subject, &found.entry.state, &|other: &Subject| {
-                lookups.value(pending.try_state(other))
+                lookups.value(pending.confirmed_or_new_state(other))
             })
         })?;
         others.remove(&pending.workspace.party());

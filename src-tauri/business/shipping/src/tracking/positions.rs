@@ -54,7 +54,7 @@ impl<'a> Positions<'a> {
             return None;
         }
         let mut others = systems::access::parties(shipment, &entry.state, &|other: &Subject| {
-            lookups.value(pending.try_state(other))
+            lookups.value(pending.confirmed_or_new_state(other))
         });
         others.remove(&pending.workspace.party());
         let reports = lookups.value(if_here(read_logs(

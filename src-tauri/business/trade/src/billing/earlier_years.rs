@@ -62,7 +62,7 @@ fn money_holders(workspace: &Workspace, correction: &Correction) -> Result<BTree
     // An invoice's use of a deposit has its other half on the order.
     let mut orders = Vec::new();
     for subject in subjects.iter().filter(|subject| subject.type_name() == "invoice") {
-        if let Some(State::Invoice(invoice)) = pending.signed_state(subject)?.as_deref() {
+        if let Some(State::Invoice(invoice)) = pending.state_with_outbox(subject)?.as_deref() {
             orders.extend(invoice.links.iter().cloned());
         }
     }

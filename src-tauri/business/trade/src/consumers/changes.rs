@@ -57,7 +57,7 @@ pub fn ledger_lines(pending: &PendingView<'_>, sale: &ShopSale) -> Result<Vec<Li
             continue;
         }
         let unit = pending
-            .try_state(product)?
+            .confirmed_or_new_state(product)?
             .and_then(|state| Some(state.product()?.unit));
         let quantity = Quantity {
             value: line.quantity.into(),
@@ -75,7 +75,7 @@ pub fn ledger_lines(pending: &PendingView<'_>, sale: &ShopSale) -> Result<Vec<Li
 
 /// Whether the consumer of a void order with this number was erased.
 fn was_erased(pending: &PendingView<'_>, order: &Subject) -> Result<bool> {
-    if pending.signed_state(order)?.is_some() {
+    if pending.state_with_outbox(order)?.is_some() {
         for decoded in pending.signed_history(order)? {
             if pending
                 .workspace

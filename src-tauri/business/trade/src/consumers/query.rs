@@ -98,7 +98,7 @@ pub fn country_place(country: &str) -> Place {
 /// Whether it is a shop's partner, or an order or shipment for one. Only the subject's own state is read.
 pub fn is_shop_subject(pending: &PendingView<'_>, subject: &Subject) -> Result<bool> {
     let is_for_shop = |who: &PartyRef| matches!(who, PartyRef::Partner(partner) if is_shop(partner));
-    Ok(match pending.signed_state(subject)?.as_deref() {
+    Ok(match pending.state_with_outbox(subject)?.as_deref() {
         Some(State::Order(order)) => is_for_shop(&order.buyer),
         Some(State::Shipment(shipment)) => is_for_shop(&shipment.consignee),
         _ => is_shop(subject),
@@ -343,7 +343,7 @@ fn parcels_of(pending: &PendingView<'_>, order: &PendingSubject, buyer: &PartyRe
             && plan.consignee == *buyer
             && let Ok(subject) = Subject::owned("shipment", decoded.stored.record.party(), &plan.number)
             && parcels.iter().all(|known| known.shipment != subject)
-            && let Some(state) = pending.signed_state(&subject)?
+            && let Some(state) = pending.state_with_outbox(&subject)?
             && state
                 .version()
                 .is_none_or(|version| version.lifecycle != Lifecycle::Cancelled)
@@ -409,7 +409,7 @@ pub fn by_number_in(pending: &PendingView<'_>, shops: &[(Subject, Shop)], number
         .chain([number.trim().to_owned()]);
     let mut found = Vec::new();
     for order in numbers.filter_map(|number| Subject::owned("order", &pending.workspace.party(), &number).ok()) {
-        if let Some(State::Order(state)) = pending.signed_state(&order)?.as_deref()
+        if let Some(State::Order(state)) = pending.state_with_outbox(&order)?.as_deref()
             && !state.void
             && shops
                 .iter()

@@ -43,7 +43,7 @@ pub(crate) fn clause_templates(workspace: &Workspace, order: &str) -> Result<Vec
 /// Renders a clause of a contract on this order as text.
 pub(crate) fn clause_text(workspace: &Workspace, order: &str, clause: &Clause) -> Result<LocalText> {
     Lookups::run(|lookups| {
-        let lookup = |subject: &Subject| lookups.value(workspace.try_state(subject));
+        let lookup = |subject: &Subject| lookups.value(workspace.confirmed_state(subject));
         with_order(workspace, order, |order| {
             let by = order.deadline;
             let place = order.place;

@@ -50,8 +50,12 @@ pub(crate) fn contestable_entries(workspace: &Workspace) -> Result<Vec<Contestab
 
 /// An order's contract and its arbitrator.
 fn arbitrator_of(workspace: &Workspace, lookups: &Lookups, order: &Subject) -> Option<(Subject, ThirdParty)> {
-    let subject = lookups.value(workspace.try_state(order))?.order()?.contract?.clone();
-    let state = lookups.value(workspace.try_state(&subject))?;
+    let subject = lookups
+        .value(workspace.confirmed_state(order))?
+        .order()?
+        .contract?
+        .clone();
+    let state = lookups.value(workspace.confirmed_state(&subject))?;
     let State::Contract(contract) = &*state else {
         return None;
     };
@@ -128,7 +132,7 @@ pub(super) fn complete_view(workspace: &Workspace, view: &mut DisputeView) -> Re
             .chain(&view.contract)
         {
             let subject = parse_subject(subject)?;
-            if workspace.try_state(&subject)?.is_none() {
+            if workspace.confirmed_state(&subject)?.is_none() {
                 missing.push(subject);
             }
         }
@@ -220,7 +224,7 @@ fn answer_effect(workspace: &Workspace, record: &DisputeAnswered) -> Result<Sign
         return Ok(effect_message(code, []));
     };
     let mut value = None;
-    if let Some(View::Dispute(mut view)) = views::view_with_pending(workspace, &record.dispute)? {
+    if let Some(View::Dispute(mut view)) = views::view_with_pending_deals(workspace, &record.dispute)? {
         complete_view(workspace, &mut view)?;
         value = view.value;
     }

@@ -23,12 +23,12 @@ fn replay_order(
 ) -> Result<Option<(ContractState, EarlierFacts)>> {
     let pending = PendingView::new(workspace);
     let has_set_2 = workspace.node.rule_status().current >= RuleSet::Two;
-    let Some(found) = pending.find(&offer.order)?.filter(|_| has_set_2) else {
+    let Some(found) = pending.find_with_pending_deals(&offer.order)?.filter(|_| has_set_2) else {
         return Ok(None);
     };
     let whole = Lookups::run(|lookups| {
         systems::parts::whole_state(&found.entry.state, &|part: &Subject| {
-            lookups.value(pending.try_state(part))
+            lookups.value(pending.confirmed_or_new_state(part))
         })
     })?;
     let order = whole.as_deref().and_then(State::order);
@@ -46,7 +46,9 @@ fn replay_order(
 
 /// The payloads of a contract's records, oldest first.
 fn payloads_of(workspace: &Workspace, contract: &Subject) -> Result<Vec<Payload>> {
-    let records = PendingView::new(workspace).find(contract)?.map(|found| found.records);
+    let records = PendingView::new(workspace)
+        .find_with_pending_deals(contract)?
+        .map(|found| found.records);
     Ok(records.into_iter().flatten().map(|one| one.payload).collect())
 }
 

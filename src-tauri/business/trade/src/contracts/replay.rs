@@ -35,7 +35,7 @@ pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>)
     let [state, ledger] = [&now, &entry.state].map(|state| Hash::of(&state.to_canonical()).to_string());
     let entry_at_height = Entry { state: then, ..entry };
     let contract = Lookups::run(|lookups| {
-        let lookup = |subject: &Subject| lookups.value(workspace.try_state(subject));
+        let lookup = |subject: &Subject| lookups.value(workspace.confirmed_state(subject));
         view::contract_view(&subject, &entry_at_height, &committed, time, &lookup)
     })?;
     Ok(ContractReplay {

@@ -78,7 +78,7 @@ impl UnknownGoods {
 
 /// What a shipment carries without a packing.
 pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<UnknownGoods>> {
-    let found = pending.signed_state(shipment)?;
+    let found = pending.state_with_outbox(shipment)?;
     let Some(State::Shipment(state)) = found.as_deref() else {
         return Ok(Vec::new());
     };
@@ -191,7 +191,7 @@ fn of_overdrafts(workspace: &Workspace) -> Result<Vec<UnknownGoods>> {
     let mut found = BTreeMap::new();
     for overdraft in overdrawn::all(workspace)? {
         let shipment = &overdraft.packed.shipment;
-        let state = pending.signed_state(shipment)?;
+        let state = pending.state_with_outbox(shipment)?;
         let Some(State::Shipment(state)) = state.as_deref() else {
             continue;
         };

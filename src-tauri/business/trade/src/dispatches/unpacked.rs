@@ -51,7 +51,7 @@ fn relate(derivation: &Derivation<'_>, product: &Subject, position: i64, sale: &
 
 fn has_cargo(pending: &PendingView<'_>, order: &OrderView) -> Result<bool> {
     for tracked in &order.shipments {
-        if let Some(State::Shipment(state)) = pending.signed_state(&parse_subject(&tracked.subject)?)?.as_deref()
+        if let Some(State::Shipment(state)) = pending.state_with_outbox(&parse_subject(&tracked.subject)?)?.as_deref()
             && state.stage != Stage::Cancelled
             && (state.cargo.is_some() || (state.has_departed() && state.packages == 0))
         {
@@ -96,7 +96,7 @@ fn cargo_left_at(pending: &PendingView<'_>, order: &OrderView) -> Result<Vec<Tim
     let mut times = Vec::new();
     for tracked in &order.shipments {
         let shipment = parse_subject(&tracked.subject)?;
-        if matches!(pending.signed_state(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.cargo.is_some())
+        if matches!(pending.state_with_outbox(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.cargo.is_some())
         {
             let history = pending.history(&shipment)?;
             let movements = history.iter().filter_map(|decoded| match &decoded.payload {
@@ -255,7 +255,7 @@ pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
     }
     let mut products = Vec::new();
     for order in plan.orders.iter().flatten() {
-        if let Some(View::Order(view)) = PendingView::new(workspace).view(order)? {
+        if let Some(View::Order(view)) = PendingView::new(workspace).view_with_pending_deals(order)? {
             for line in &view.lines {
                 products.push(parse_subject(&line.product)?);
             }

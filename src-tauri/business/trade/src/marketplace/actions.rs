@@ -150,7 +150,7 @@ pub(crate) fn linked_payer_action(viewer: &Viewer<'_>, view: &InvoiceView) -> Op
     };
     let linked = viewer
         .lookups
-        .value(viewer.workspace.try_state(partner))?
+        .value(viewer.workspace.confirmed_state(partner))?
         .linked_party()?;
     let is_open = view.standing != InvoiceStatus::Settled && view.owed != Some(true);
     let is_early = viewer.workspace.node.rule_status().current < RuleSet::Three;
@@ -173,7 +173,7 @@ pub(crate) fn shipment_action(viewer: &Viewer<'_>, shipment: &str) -> Option<Ava
     let orders = lookups.value(packing::query::orders_of(workspace, &shipment.parse().ok()?).map(Some))?;
     let pending = PendingView::new(workspace);
     let sells = orders.iter().any(|order| {
-        let state = lookups.value(pending.try_state(order));
+        let state = lookups.value(pending.confirmed_or_new_state(order));
         let facts = state.as_ref().and_then(|state| state.order());
         facts.is_some_and(|facts| *facts.seller == PartyRef::Party(*us))
     });

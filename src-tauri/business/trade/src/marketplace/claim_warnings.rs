@@ -38,7 +38,7 @@ pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
     };
     let pending = PendingView::new(signing.workspace);
     let views = Lookups::run(|lookups| {
-        let lookup = |other: &Subject| lookups.value(pending.try_state(other));
+        let lookup = |other: &Subject| lookups.value(pending.confirmed_or_new_state(other));
         evaluate_claims(subject, &planned, signing.workspace.clock.now(), &lookup)
     })?;
     let mut effects = Vec::new();

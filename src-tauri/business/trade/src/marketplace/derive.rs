@@ -36,7 +36,7 @@ pub(super) fn subject(derivation: &Derivation<'_>) -> Result<()> {
         "opinion" | "tender" if !derivation.is_open() => return Ok(()),
         _ => {}
     }
-    match derivation.pending.signed_state(derivation.subject)?.as_deref() {
+    match derivation.pending.state_with_outbox(derivation.subject)?.as_deref() {
         Some(State::Certificate(state)) => certificate(derivation, state),
         Some(State::Listing(state)) if state.is_on_offer() => listing(derivation, state)?,
         Some(State::Opinion(state)) => buyers::derive::opinion(derivation, state)?,
@@ -131,7 +131,7 @@ fn certificate(derivation: &Derivation<'_>, state: &CertificateState) {
 
 fn listing(derivation: &Derivation<'_>, state: &ListingState) -> Result<()> {
     let claims = Lookups::run(|lookups| {
-        let lookup = |subject: &Subject| lookups.value(derivation.pending.try_state(subject));
+        let lookup = |subject: &Subject| lookups.value(derivation.pending.confirmed_or_new_state(subject));
         evaluate_claims(derivation.subject, state, derivation.workspace.clock.now(), &lookup)
     })?;
     derivation.expire_after_each(claims.iter().filter_map(|claim| claim.until.as_ref()));

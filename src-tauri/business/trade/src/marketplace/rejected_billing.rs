@@ -26,7 +26,7 @@ pub(super) fn warning(signing: &SigningContext<'_>) -> Result<Option<SigningEffe
     let mut subjects = BTreeSet::from([about.to_string()]);
     // The same money may have been entered as the order's deposit.
     if about.type_name() == "invoice"
-        && let Some(View::Invoice(invoice)) = PendingView::new(signing.workspace).view(about)?
+        && let Some(View::Invoice(invoice)) = PendingView::new(signing.workspace).view_with_pending_deals(about)?
     {
         subjects.extend(invoice.orders().map(str::to_owned));
     }

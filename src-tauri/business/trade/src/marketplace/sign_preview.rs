@@ -114,7 +114,7 @@ fn preview_further_invoice(workspace: &Workspace, record: &Invoiced) -> Result<V
 }
 
 fn preview_invoice_acknowledgement(workspace: &Workspace, record: &InvoiceAnswered) -> Result<Vec<SigningEffect>> {
-    let Some(View::Invoice(invoice)) = views::view_with_pending(workspace, &record.invoice)? else {
+    let Some(View::Invoice(invoice)) = views::view_with_pending_deals(workspace, &record.invoice)? else {
         return Ok(Vec::new());
     };
     let amount = invoice_amount(workspace, &invoice)?;

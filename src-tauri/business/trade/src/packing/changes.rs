@@ -185,7 +185,7 @@ const EXPIRED_LEFT: &str = "consequence.stock-expired-left";
 /// Names the first lot in stock that a packing could not take only because of its date, which may be the mistake.
 fn younger_lot(pending: &PendingView<'_>, product: &Subject, made_by: Time) -> Result<Option<SigningEffect>> {
     for held in on_hand(pending.workspace, [product])? {
-        if matches!(pending.try_state(&held.lot)?.as_deref(), Some(State::Lot(lot)) if lot.at > made_by) {
+        if matches!(pending.confirmed_or_new_state(&held.lot)?.as_deref(), Some(State::Lot(lot)) if lot.at > made_by) {
             let number = names::shown_number(pending, &held.lot)?;
             return Ok(Some(effect_message(MADE_FOR_YOUNGER, []).with_value("lot", number)));
         }

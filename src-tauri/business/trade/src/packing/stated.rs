@@ -55,7 +55,7 @@ pub(super) fn carton(pending: &PendingView<'_>, product: &Subject) -> Result<Opt
         Some(UsualPacking {
             per_carton: Quantity::from_millionths(
                 scaled("per_carton", 6)?,
-                lookups.value(pending.try_state(product))?.product()?.unit,
+                lookups.value(pending.confirmed_or_new_state(product))?.product()?.unit,
             ),
             net_grams: scaled("net_each", 3),
             gross_grams: scaled("gross_each", 3),

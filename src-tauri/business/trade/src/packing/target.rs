@@ -73,7 +73,7 @@ impl Target {
         }
         let pending = PendingView::new(workspace);
         let us = workspace.party();
-        let mut target = match pending.view(subject)? {
+        let mut target = match pending.view_with_pending_deals(subject)? {
             Some(View::Order(order)) if order.seller == PartyRef::Party(us) => Self {
                 subject: subject.clone(),
                 existing: None,
@@ -110,7 +110,7 @@ impl Target {
         };
         self.is_moved = self.existing.is_some();
         for subject in orders {
-            match pending.view(subject)? {
+            match pending.view_with_pending_deals(subject)? {
                 Some(View::Order(order)) if is_over(&order) => {
                     return Err(UserError::relayed("marketplace.stage")
                         .at("orders")
@@ -189,7 +189,7 @@ impl Target {
         };
         let mut orders = Vec::new();
         for order in orders_of(pending.workspace, subject)? {
-            if let Some(View::Order(order)) = pending.view(&order)? {
+            if let Some(View::Order(order)) = pending.view_with_pending_deals(&order)? {
                 orders.push(order);
             }
         }

@@ -44,7 +44,7 @@ pub(super) fn type_of(subject: &Subject) -> &str {
 /// Fails for a subject that we do not read.
 pub(super) fn require_known(pending: &PendingView<'_>, subject: &Subject) -> Result<()> {
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", subject);
-    pending.try_state(subject)?.map(drop).ok_or_else(unknown)
+    pending.confirmed_or_new_state(subject)?.map(drop).ok_or_else(unknown)
 }
 
 /// The trade document of this type about a subject, from the present data.
@@ -273,7 +273,9 @@ fn of_order(pending: &PendingView<'_>, kind: PdfKind, subject: &Subject) -> Resu
 }
 
 fn of_contract(pending: &PendingView<'_>, subject: &Subject) -> Result<Content> {
-    let found = pending.find(subject)?.ok_or(ErrorCode::PaperTooEarly)?;
+    let found = pending
+        .find_with_pending_deals(subject)?
+        .ok_or(ErrorCode::PaperTooEarly)?;
     let Some(View::Contract(view)) = views::build_view(pending, subject, &found.entry, &found.records)? else {
         return Err(ErrorCode::PaperTooEarly.into());
     };

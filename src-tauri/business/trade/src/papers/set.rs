@@ -61,7 +61,9 @@ pub(crate) fn whole_set(
             continue;
         };
         let contract = found.view.contract.as_deref().map(parse_subject).transpose()?;
-        let is_read = pending.try_state(contract.as_ref().unwrap_or(&order))?.is_some();
+        let is_read = pending
+            .confirmed_or_new_state(contract.as_ref().unwrap_or(&order))?
+            .is_some();
         if is_read && order_kinds(&found).contains(&PdfKind::SalesContract) {
             papers.push((choice(PdfKind::SalesContract), order));
         }

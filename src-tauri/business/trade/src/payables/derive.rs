@@ -174,7 +174,7 @@ impl Account<'_> {
     /// Home asks for one.
     fn has_own_copy(&mut self) -> Result<bool> {
         let derivation = self.derivation;
-        let state = derivation.pending.signed_state(derivation.subject)?;
+        let state = derivation.pending.state_with_outbox(derivation.subject)?;
         let Some(State::Invoice(invoice)) = state.as_deref() else {
             return Ok(false);
         };

@@ -173,7 +173,7 @@ pub fn add_line(workspace: &Workspace, item: &str, line: SupplierLine) -> Result
 /// Returns whether the rules allow that. Our own books must not wait for the supplier's consent.
 fn void_report(reader: &Reader<'_>, correction: &mut Correction, invoice: &Subject, report: &Hash) -> Result<bool> {
     let workspace = reader.pending.workspace;
-    let state = reader.pending.signed_state(invoice)?;
+    let state = reader.pending.state_with_outbox(invoice)?;
     let is_unconfirmed =
         matches!(state.as_deref(), Some(State::Invoice(state)) if !state.settled && state.paid.contains(report));
     if !is_unconfirmed || workspace.node.rule_status().current < RuleSet::Three {

@@ -24,7 +24,7 @@ use workspace::signing::correction::Correction;
 use workspace::signing::versions;
 
 pub(crate) fn shipment_state(workspace: &Workspace, shipment: &Subject) -> Result<ShipmentState> {
-    match PendingView::new(workspace).signed_state(shipment)?.as_deref() {
+    match PendingView::new(workspace).state_with_outbox(shipment)?.as_deref() {
         Some(State::Shipment(state)) => Ok(ShipmentState::clone(state)),
         _ => Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment)),
     }
@@ -46,9 +46,9 @@ pub fn may_sign(workspace: &Workspace, kind: KindId) -> Result<bool> {
 /// Whether the rules let us count a shipment on its order.
 pub(super) fn is_countable(workspace: &Workspace, order: &Subject, shipment: &Subject) -> Result<bool> {
     let pending = PendingView::new(workspace);
-    let sent = pending.signed_state(shipment)?;
+    let sent = pending.state_with_outbox(shipment)?;
     let facts = sent.as_ref().and_then(|state| state.shipment());
-    Ok(match pending.signed_state(order)?.as_deref() {
+    Ok(match pending.state_with_outbox(order)?.as_deref() {
         Some(State::Order(order)) => order.countable_shipment(shipment, facts, &workspace.party()).is_some(),
         _ => false,
     })

@@ -192,7 +192,7 @@ pub(crate) fn translate(workspace: &Workspace, input: &mut OrderInput, chosen: &
 
 /// Ties a member's product to one of our article numbers, or unties it.
 pub(crate) fn save(workspace: &Workspace, theirs: &Subject, ours: Option<&str>) -> Result<SignResult> {
-    let state = workspace.try_state(theirs)?;
+    let state = workspace.confirmed_state(theirs)?;
     let unit = state.and_then(|state| Some(state.product()?.unit));
     let unit = unit.ok_or_else(|| ErrorCode::UnknownSubject.at("product").with("value", theirs))?;
     let member = theirs.owner().filter(|owner| *owner != workspace.party());

@@ -153,7 +153,7 @@ impl<'a> Delivery<'a> {
         if self.lot(lot).is_some() {
             return Ok(true);
         }
-        let state = pending.signed_state(lot)?;
+        let state = pending.state_with_outbox(lot)?;
         let Some(State::Lot(state)) = state.as_deref() else {
             return Ok(false);
         };

@@ -138,7 +138,7 @@ impl Booking<'_> {
         let mut origin = self.entry.origin.clone();
         let mut expires = None;
         if let Some(lot) = stated
-            && let Some(state) = pending.try_state(lot)?
+            && let Some(state) = pending.confirmed_or_new_state(lot)?
         {
             origin = lot_origin(&pending, lot, &state)?.or(origin);
             expires = expiry::of(&pending, lot)?;

@@ -111,7 +111,7 @@ pub(super) struct Purchase {
 
 /// Whether we are the buyer of an order.
 pub(super) fn is_purchase(workspace: &Workspace, order: &Subject) -> Result<bool> {
-    let state = PendingView::new(workspace).signed_state(order)?;
+    let state = PendingView::new(workspace).state_with_outbox(order)?;
     let facts = state.as_ref().and_then(|state| state.order());
     Ok(facts.is_some_and(|facts| *facts.buyer == PartyRef::Party(workspace.party())))
 }

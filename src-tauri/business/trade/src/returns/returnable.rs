@@ -50,7 +50,7 @@ fn stocks_of(pending: &PendingView<'_>, order: &Subject, delivery: &Subject) -> 
 }
 
 fn is_with_us(pending: &PendingView<'_>, delivery: &Subject) -> Result<bool> {
-    let state = pending.signed_state(delivery)?;
+    let state = pending.state_with_outbox(delivery)?;
     Ok(matches!(state.as_deref(), Some(State::Shipment(state)) if state.is_with_consignee()))
 }
 
@@ -96,7 +96,7 @@ fn is_customer_return(pending: &PendingView<'_>, lot: &Subject, shipment: &Subje
     for content in view.packages.iter().flat_map(|package| &package.contents) {
         if content.subject == *lot
             && let Some(source) = &content.received_in
-            && let Some(State::Shipment(sent)) = pending.try_state(source)?.as_deref()
+            && let Some(State::Shipment(sent)) = pending.confirmed_or_new_state(source)?.as_deref()
             && sent.consignor == PartyRef::Party(us)
         {
             return Ok(true);

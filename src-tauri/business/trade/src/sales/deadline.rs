@@ -60,13 +60,13 @@ fn is_short(workspace: &Workspace, view: &OrderView) -> Result<bool> {
 }
 
 fn is_delivered(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
-    let state = pending.signed_state(shipment)?;
+    let state = pending.state_with_outbox(shipment)?;
     Ok(matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.stage == Stage::Delivered))
 }
 
 /// Reads only states, which spares a list the history of each finished order.
 fn has_open_shipment(pending: &PendingView<'_>, order: &Subject) -> Result<bool> {
-    let state = pending.signed_state(order)?;
+    let state = pending.state_with_outbox(order)?;
     let Some(State::Order(order)) = state.as_deref() else {
         return Ok(false);
     };

@@ -50,7 +50,7 @@ pub fn order_changes(workspace: &Workspace, input: OrderInput) -> Result<Vec<Cha
 }
 
 pub(crate) fn load_order(workspace: &Workspace, order: &Subject) -> Result<OrderView> {
-    match views::view_with_pending(workspace, order)? {
+    match views::view_with_pending_deals(workspace, order)? {
         Some(View::Order(view)) => Ok(view),
         _ => Err(ErrorCode::UnknownSubject.at("order").with("value", order)),
     }
@@ -197,7 +197,7 @@ fn is_weighed_by_value(workspace: &Workspace, order: &OrderView) -> Result<bool>
     let Some(contract) = &order.contract else {
         return Ok(false);
     };
-    let Some(View::Contract(contract)) = views::view_with_pending(workspace, &parse_subject(contract)?)? else {
+    let Some(View::Contract(contract)) = views::view_with_pending_deals(workspace, &parse_subject(contract)?)? else {
         return Ok(false);
     };
     let mut clauses = contract.clauses.iter();

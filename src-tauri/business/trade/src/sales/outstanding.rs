@@ -63,7 +63,7 @@ pub(crate) fn awaiting_departure(workspace: &Workspace, view: &OrderView, shippe
     for (tracked, part) in view.shipments.iter().zip(&shipped.shipments) {
         if !tracked.counted
             && tracked.arrived.is_none()
-            && let Some(State::Shipment(sent)) = pending.signed_state(&part.shipment)?.as_deref()
+            && let Some(State::Shipment(sent)) = pending.state_with_outbox(&part.shipment)?.as_deref()
             && matches!(sent.stage, Stage::Planned | Stage::Packed)
         {
             for (sum, packed) in sums.iter_mut().zip(&part.quantities) {

@@ -76,7 +76,7 @@ pub fn customer_terms(workspace: &Workspace, customer: &PartyRef) -> Result<Opti
 pub fn order_sheet(workspace: &Workspace, order: &Subject) -> Result<OrderSheet> {
     let unknown = || ErrorCode::UnknownSubject.at("order").with("value", order);
     let pending = PendingView::new(workspace);
-    let found = pending.find(order)?.ok_or_else(unknown)?;
+    let found = pending.find_with_pending_deals(order)?.ok_or_else(unknown)?;
     match views::build_view(&pending, order, &found.entry, &found.records)? {
         Some(View::Order(view)) => sheet_of(workspace, view, &found.records),
         _ => Err(unknown()),

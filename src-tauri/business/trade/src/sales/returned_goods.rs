@@ -59,7 +59,7 @@ pub(super) fn returnable(workspace: &Workspace, order: &Subject, with_packed: bo
             let product = catalogue.product_of(lot);
             let held = Lookups::run(|lookups| {
                 received(&us, &shipment, lot, &|subject: &Subject| {
-                    lookups.value(pending.signed_state(subject))
+                    lookups.value(pending.state_with_outbox(subject))
                 })
             })?;
             let (left, _) = held.ok_or(ErrorCode::DetailsNotHere)?;

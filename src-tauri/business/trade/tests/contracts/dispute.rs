@@ -143,7 +143,7 @@ impl Case {
         workspace.request_subjects(vec![subject.parse().unwrap()]).unwrap();
         let session = json!({ "call": "session" });
         (self.arbitrator).wait_until(&session, subject, |_| workspace.node.is_withheld(&id).unwrap());
-        assert!(workspace.try_state(&id).unwrap().is_none());
+        assert!(workspace.confirmed_state(&id).unwrap().is_none());
     }
 
     fn arbitrate(&self, claim: &str) {

@@ -302,7 +302,7 @@ fn contract_and_penalties_export_as_pdf() {
 /// Asserts that the penalty keeps running after a two-day claim is met, while the goods are still missing.
 fn assert_penalty_continues_after_claim(deal: &ContractFixture) {
     let firm = deal.app.workspace().unwrap();
-    let view = views::load_view(&firm, &deal.contract_subject().parse().unwrap()).unwrap();
+    let view = views::confirmed_view(&firm, &deal.contract_subject().parse().unwrap()).unwrap();
     let Some(View::Contract(mut view)) = view else {
         panic!("no contract")
     };

@@ -47,7 +47,7 @@ impl SigningEffect {
 
 /// Loads an order, including pending records.
 pub fn load_order(workspace: &Workspace, subject: &Subject) -> Result<Option<OrderView>> {
-    Ok(match views::view_with_pending(workspace, subject)? {
+    Ok(match views::view_with_pending_deals(workspace, subject)? {
         Some(View::Order(order)) => Some(order),
         _ => None,
     })

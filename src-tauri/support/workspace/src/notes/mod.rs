@@ -112,7 +112,7 @@ pub(crate) fn add(
     is_shared: bool,
 ) -> Result<SignResult> {
     let about = parse_subject(subject)?;
-    if workspace.pending_state(&about)?.is_none() && workspace.try_state(&about)?.is_none() {
+    if workspace.pending_state(&about)?.is_none() && workspace.confirmed_state(&about)?.is_none() {
         return Err(ErrorCode::UnknownSubject.with("value", subject));
     }
     if text.trim().is_empty() && attached.is_empty() {
@@ -247,12 +247,15 @@ pub fn shared_files(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(St
         subjects.extend(view.plan.iter().flat_map(|plan| plan.orders.iter().flatten()).cloned());
         let contents = view.packages.iter().flat_map(|package| &package.contents);
         for goods in contents.map(|content| &content.subject).collect::<BTreeSet<_>>() {
-            let links = pending.try_state(goods)?.map(|state| state.links()).unwrap_or_default();
+            let links = pending
+                .confirmed_or_new_state(goods)?
+                .map(|state| state.links())
+                .unwrap_or_default();
             subjects.extend(links.into_iter().filter(|link| type_of(link) == "product"));
             subjects.insert(goods.clone());
         }
     }
-    if let Some(state) = pending.try_state(shipment)? {
+    if let Some(state) = pending.confirmed_or_new_state(shipment)? {
         subjects.extend(
             state
                 .subscribers()

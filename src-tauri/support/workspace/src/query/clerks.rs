@@ -77,7 +77,7 @@ pub fn signer(workspace: &Workspace, record: &Record) -> Result<Option<String>> 
     if *record.party() != workspace.party() {
         return Ok(None);
     }
-    let state = workspace.try_state(&Subject::party(record.party()))?;
+    let state = workspace.confirmed_state(&Subject::party(record.party()))?;
     let Some(State::Party(firm)) = state.as_deref() else {
         return Ok(None);
     };

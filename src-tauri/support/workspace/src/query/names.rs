@@ -134,7 +134,7 @@ pub fn survivor(workspace: &Workspace, who: &PartyRef) -> Result<PartyRef> {
     // The states that a light node holds may be of different ages, and so form a cycle.
     let mut seen = Vec::new();
     while let Some(into) = workspace
-        .try_state(&partner)?
+        .confirmed_state(&partner)?
         .and_then(|state| state.merged_into().cloned())
         && !seen.contains(&into)
     {
@@ -147,7 +147,9 @@ pub fn survivor(workspace: &Workspace, who: &PartyRef) -> Result<PartyRef> {
 pub fn resolve(workspace: &Workspace, who: &PartyRef) -> Result<PartyRef> {
     let who = &survivor(workspace, who)?;
     let linked = match who {
-        PartyRef::Partner(partner) => workspace.try_state(partner)?.and_then(|state| state.linked_party()),
+        PartyRef::Partner(partner) => workspace
+            .confirmed_state(partner)?
+            .and_then(|state| state.linked_party()),
         PartyRef::Party(_) => None,
     };
     Ok(linked.map_or_else(|| who.clone(), PartyRef::Party))

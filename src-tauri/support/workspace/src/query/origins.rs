@@ -17,10 +17,10 @@ pub fn nearest_origins(workspace: &Workspace, subject: &Subject, limit: usize) -
     let mut queue = VecDeque::from([subject.clone()]);
     let mut found = Vec::new();
     while let Some(next) = queue.pop_front() {
-        let Some(state) = workspace.try_state(&next)? else {
+        let Some(state) = workspace.confirmed_state(&next)? else {
             continue;
         };
-        for link in expand(&state, |subject| workspace.try_state(subject))?.links {
+        for link in expand(&state, |subject| workspace.confirmed_state(subject))?.links {
             if goods(&link) && found.len() < limit && seen.insert(link.clone()) {
                 found.push(link.clone());
                 queue.push_back(link);

@@ -212,7 +212,7 @@ pub fn aliases(workspace: &Workspace, firm: &PartyRef) -> Result<Vec<Subject>> {
 pub fn with_duplicates(workspace: &Workspace, mut firms: Vec<Subject>) -> Result<Vec<Subject>> {
     let mut next = 0;
     while let Some(firm) = firms.get(next) {
-        if let Some(State::Partner(partner)) = workspace.try_state(firm)?.as_deref() {
+        if let Some(State::Partner(partner)) = workspace.confirmed_state(firm)?.as_deref() {
             let mut duplicates = partner.duplicates.clone();
             duplicates.retain(|duplicate| !firms.contains(duplicate));
             firms.extend(duplicates);

@@ -12,8 +12,8 @@ use std::sync::Arc;
 use systems::shared::corrections::void_pairs;
 use systems::{Entry, State};
 
-/// Subject types that two firms can agree on by direct exchange, without a validator. They are shown with their pending
-/// records applied.
+/// The *deals*: subject types that two firms can agree on by direct exchange, without a validator. They are shown with
+/// their pending records applied.
 const BILATERAL_TYPES: [&str; 7] = [
     "order",
     "invoice",
@@ -100,8 +100,8 @@ impl<'a> PendingView<'a> {
     }
 
     /// The confirmed state of a subject, or its pending state if it has no confirmed one.
-    pub fn try_state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
-        if let Some(state) = self.workspace.try_state(subject)? {
+    pub fn confirmed_or_new_state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
+        if let Some(state) = self.workspace.confirmed_state(subject)? {
             return Ok(Some(state));
         }
         let entry = match self.pending_entries() {
@@ -124,7 +124,7 @@ impl<'a> PendingView<'a> {
     }
 
     /// Looks up a subject, with pending records applied if its type is one of `BILATERAL_TYPES`.
-    pub fn find(&self, subject: &Subject) -> Result<Option<PendingSubject>> {
+    pub fn find_with_pending_deals(&self, subject: &Subject) -> Result<Option<PendingSubject>> {
         if is_bilateral(subject) {
             self.find_with_outbox(subject)
         } else {
@@ -132,7 +132,7 @@ impl<'a> PendingView<'a> {
         }
     }
 
-    /// Like [`PendingView::find`], but applies pending records to any type of subject.
+    /// Like [`PendingView::find_with_pending_deals`], but applies pending records to any type of subject.
     pub fn find_with_outbox(&self, subject: &Subject) -> Result<Option<PendingSubject>> {
         self.find_with_pending(subject, self.unconfirmed(subject)?)
     }
@@ -190,28 +190,29 @@ impl<'a> PendingView<'a> {
         Ok(Some(PendingSubject::without_voids(subject, entry, records, confirmed)))
     }
 
-    /// The view of a subject as [`PendingView::find`] returns it.
-    pub fn view(&self, subject: &Subject) -> Result<Option<View>> {
-        self.build_view(subject, self.find(subject)?)
+    /// The view of a subject as [`PendingView::find_with_pending_deals`] returns it.
+    pub fn view_with_pending_deals(&self, subject: &Subject) -> Result<Option<View>> {
+        self.build_view(subject, self.find_with_pending_deals(subject)?)
     }
 
-    /// Like [`PendingView::view`], but applies pending records to any type of subject.
+    /// Like [`PendingView::view_with_pending_deals`], but applies pending records to any type of subject.
     pub fn view_with_outbox(&self, subject: &Subject) -> Result<Option<View>> {
         self.build_view(subject, self.find_with_outbox(subject)?)
     }
 
     /// Like [`PendingView::view_with_outbox`], but of withheld goods what was disclosed to us.
-    pub fn signed_view(&self, subject: &Subject) -> Result<Option<View>> {
+    pub fn disclosure_or_view_with_outbox(&self, subject: &Subject) -> Result<Option<View>> {
         match disclosed::view(self.workspace, subject)? {
             Some(goods) => Ok(Some(View::Disclosed(Box::new(goods)))),
             None => self.view_with_outbox(subject),
         }
     }
 
-    /// The state of a subject with its pending records applied. The outbox is replayed only if it has any.
-    pub fn signed_state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
+    /// The state of a subject with its pending records applied. If it has none, this is the confirmed state, and the
+    /// outbox is not replayed. If it has any, a sealed name is not filled in.
+    pub fn state_with_outbox(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
         if self.outbox_of(subject)?.is_empty() {
-            return self.workspace.try_state(subject);
+            return self.workspace.confirmed_state(subject);
         }
         Ok(self.entry(subject)?.map(|entry| entry.state))
     }

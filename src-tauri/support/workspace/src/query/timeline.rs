@@ -110,7 +110,7 @@ pub fn history_of_kinds(workspace: &Workspace, goods: &Subject, kinds: &[KindId]
 
 /// The record that has bound a reservation.
 fn closing_record(workspace: &Workspace, reservation: &Subject) -> Result<Option<StoredRecord>> {
-    let closed = match workspace.try_state(reservation)?.as_deref() {
+    let closed = match workspace.confirmed_state(reservation)?.as_deref() {
         Some(State::Reservation(state)) => state.closed,
         _ => None,
     };
@@ -245,7 +245,7 @@ pub fn unconfirmed_entry(workspace: &Workspace, record: &Record, payload: Payloa
 /// The undisclosed fields of an entry that this device will receive.
 fn awaited_fields(workspace: &Workspace, record: &Record, entry: &TimelineEntry) -> Result<Vec<String>> {
     let readers = |lookups: &Lookups| {
-        let lookup = |subject: &Subject| lookups.value(workspace.try_state(subject));
+        let lookup = |subject: &Subject| lookups.value(workspace.confirmed_state(subject));
         entry.payload.readers(record.party(), &lookup)
     };
     // A profile may be missing because it was erased.

@@ -12,9 +12,9 @@ use systems::marketplace::state::ListingState;
 use systems::parties::view::PartyView;
 use systems::{Entry, State, view};
 
-/// The view of a subject with its pending records applied.
-pub fn view_with_pending(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
-    PendingView::new(workspace).view(subject)
+/// The view of a subject, with its pending records applied only if it is a deal, such as an order or an invoice.
+pub fn view_with_pending_deals(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
+    PendingView::new(workspace).view_with_pending_deals(subject)
 }
 
 /// The records from which a subject's view is built, void ones included.
@@ -39,7 +39,7 @@ pub fn build_view(
     let now = pending.workspace.clock.now();
     let mut view = Lookups::run(|lookups| {
         view_of(subject, entry, records, now, |other| {
-            lookups.value(pending.try_state(other))
+            lookups.value(pending.confirmed_or_new_state(other))
         })
     })?;
     if let Some(View::Lot(lot)) = &mut view {
@@ -106,8 +106,8 @@ fn view_of(
     }
 }
 
-/// The view of one subject.
-pub fn load_view(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
+/// The view of a subject from its confirmed records; of withheld goods, what their disclosure shows.
+pub fn confirmed_view(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
     if let Some(goods) = disclosed::view(workspace, subject)? {
         return Ok(Some(View::Disclosed(Box::new(goods))));
     }
@@ -121,7 +121,7 @@ pub fn load_view(workspace: &Workspace, subject: &Subject) -> Result<Option<View
 
 /// A party or partner as the screens show it.
 pub fn party_view(workspace: &Workspace, subject: &Subject) -> Result<Option<PartyView>> {
-    Ok(match load_view(workspace, subject)? {
+    Ok(match confirmed_view(workspace, subject)? {
         Some(View::Party(view) | View::Partner(view)) => Some(view),
         _ => None,
     })

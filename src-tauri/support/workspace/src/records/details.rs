@@ -139,7 +139,7 @@ pub fn other_parties(workspace: &Workspace, about: &Subject) -> Result<Vec<Party
     };
     let mut parties = Lookups::run(|lookups| {
         systems::access::parties(about, &state, &|subject: &Subject| {
-            lookups.value(workspace.try_state(subject))
+            lookups.value(workspace.confirmed_state(subject))
         })
     })?;
     // A certificate names its holder only through the goods.

@@ -34,7 +34,7 @@ fn is_annotation(record: &Record) -> bool {
 
 /// A key that was granted single kinds has no role, and may do all that these allow.
 fn role_of_signer(workspace: &Workspace, record: &Record) -> Result<ColleagueRole> {
-    let state = workspace.try_state(&Subject::party(record.party()))?;
+    let state = workspace.confirmed_state(&Subject::party(record.party()))?;
     let Some(State::Party(firm)) = state.as_deref() else {
         return Ok(ColleagueRole::All);
     };

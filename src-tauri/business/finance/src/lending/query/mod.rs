@@ -39,7 +39,7 @@ pub(crate) fn book_page(workspace: &Workspace) -> Result<LendingBook> {
 /// The orders that an invoice bills; none if it is not held here.
 pub(super) fn invoiced_orders(pending: &PendingView<'_>, invoice: &Subject) -> Result<Vec<Subject>> {
     let mut orders = pending
-        .try_state(invoice)?
+        .confirmed_or_new_state(invoice)?
         .map(|state| state.links())
         .unwrap_or_default();
     orders.retain(|link| link.type_name() == "order");

@@ -300,7 +300,7 @@ fn read_node(workspace: &Workspace, subject: &Subject, is_input: bool, mail: &[M
     if let Some(state) = workspace.pending_state(subject)?
         && matches!(&*state, systems::State::Lot(lot) if lot.has_inputs())
     {
-        node.inputs = expand(&state, |one| workspace.try_state(one))?.links;
+        node.inputs = expand(&state, |one| workspace.confirmed_state(one))?.links;
         node.inputs.retain(|link| type_of(link) == "lot");
     }
     Ok(node)
@@ -382,12 +382,14 @@ pub(crate) fn deliveries(workspace: &Workspace, lot: &Subject) -> Result<BTreeSe
     let party = |who: &PartyRef| -> Result<Option<Party>> {
         Ok(match who {
             PartyRef::Party(party) => Some(*party),
-            PartyRef::Partner(partner) => workspace.try_state(partner)?.and_then(|state| state.linked_party()),
+            PartyRef::Partner(partner) => workspace
+                .confirmed_state(partner)?
+                .and_then(|state| state.linked_party()),
         })
     };
     let mut sides = BTreeSet::new();
     for shipment in shipments_of(workspace, lot)? {
-        let state = workspace.try_state(&shipment)?;
+        let state = workspace.confirmed_state(&shipment)?;
         if let Some(facts) = state.as_ref().and_then(|state| state.shipment()) {
             sides.extend(party(facts.consignor)?.zip(party(facts.consignee)?));
         }

@@ -47,7 +47,7 @@ pub(crate) fn items_held(
     }
     for (product, held) in received_items::held(workspace, goods, past_day)? {
         let unit = pending
-            .try_state(&product)?
+            .confirmed_or_new_state(&product)?
             .and_then(|state| Some(state.product()?.unit));
         found
             .entry(product)

@@ -159,7 +159,7 @@ impl Stock {
 
     /// The stock whose counts cover this one: that with which a surplus was found, or else itself.
     pub(crate) fn counted_with(&self, pending: &PendingView<'_>) -> Result<Self> {
-        let state = pending.signed_state(&self.lot)?;
+        let state = pending.state_with_outbox(&self.lot)?;
         if self.received_in.is_none() && matches!(state.as_deref(), Some(State::Lot(lot)) if lot.found_with.is_some()) {
             for decoded in history::standing(pending, &self.lot, &[KindId::StockAdjusted])? {
                 if let Payload::StockAdjusted(entry) = &decoded.payload

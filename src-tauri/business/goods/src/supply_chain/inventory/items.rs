@@ -34,7 +34,7 @@ fn journeys(pending: &PendingView<'_>, lot: &Subject, day: NaiveDate) -> Result<
     let mut last = HashMap::<Subject, Journey>::new();
     let mut shipments = Vec::new();
     for shipment in pending.workspace.node.shipments_of_items(lot)? {
-        let Some(state) = pending.signed_state(&shipment)? else {
+        let Some(state) = pending.state_with_outbox(&shipment)? else {
             continue;
         };
         let State::Shipment(sent) = &*state else { continue };
@@ -62,7 +62,7 @@ fn journeys(pending: &PendingView<'_>, lot: &Subject, day: NaiveDate) -> Result<
             })
         };
         if let Some(journey) = journey.filter(|journey| journey.packed <= day) {
-            for item in expand(&state, |part| pending.signed_state(part))?.links {
+            for item in expand(&state, |part| pending.state_with_outbox(part))?.links {
                 let known = last.entry(item).or_insert(journey);
                 *known = journey.max(*known);
             }
@@ -80,7 +80,7 @@ fn items_of(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<Subject>> {
 /// The millionths of a lot that are with us as items at the end of a day, and those that are not. As in the lot's
 /// balance, they count as items from its making on.
 pub(crate) fn held_and_sent(pending: &PendingView<'_>, lot: &Subject, day: NaiveDate) -> Result<(i64, i64)> {
-    let state = pending.signed_state(lot)?;
+    let state = pending.state_with_outbox(lot)?;
     let is_ours = lot.owner() == Some(pending.workspace.party());
     if !is_ours || !matches!(state.as_deref(), Some(State::Lot(made)) if made.singled > 0 && day_of(made.at) <= day) {
         return Ok((0, 0));
@@ -154,8 +154,7 @@ pub fn free(
 ) -> Result<Vec<FreeItem>> {
     let mut found = Vec::new();
     for lot in WITH_ITEMS.subjects(pending.workspace, product.as_str())? {
-        let is_fit =
-            matches!(pending.signed_state(&lot)?.as_deref(), Some(State::Lot(state)) if !has_failed(&state.standing));
+        let is_fit = matches!(pending.state_with_outbox(&lot)?.as_deref(), Some(State::Lot(state)) if !has_failed(&state.standing));
         if !is_fit || expiry::of(pending, &lot)?.is_some_and(|expires| expires < day_of(time)) {
             continue;
         }
@@ -164,7 +163,7 @@ pub fn free(
         for item in items_of(pending, &lot)? {
             if (open > 0 || is_named(&item))
                 && !journeys.contains_key(&item)
-                && let Some(State::Serial(state)) = pending.signed_state(&item)?.as_deref()
+                && let Some(State::Serial(state)) = pending.state_with_outbox(&item)?.as_deref()
                 && !state.void
                 && state.at <= time
                 && state.standing.recalls.is_empty()

@@ -91,14 +91,14 @@ pub struct Candidate {
 fn state_of(pending: &PendingView<'_>, stock: &Stock) -> Result<Option<Arc<State>>> {
     let us = pending.workspace.party();
     if let Some(shipment) = &stock.received_in
-        && !matches!(pending.signed_state(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == PartyRef::Party(us))
+        && !matches!(pending.state_with_outbox(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == PartyRef::Party(us))
     {
         return Ok(None);
     }
     if stock.lot.owner() == Some(us) {
-        pending.signed_state(&stock.lot)
+        pending.state_with_outbox(&stock.lot)
     } else {
-        pending.try_state(&stock.lot)
+        pending.confirmed_or_new_state(&stock.lot)
     }
 }
 

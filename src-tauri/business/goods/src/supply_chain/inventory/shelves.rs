@@ -95,7 +95,7 @@ fn settle_overdrafts(
 pub fn labelled_lot(pending: &PendingView<'_>, lot: &Subject) -> Result<Subject> {
     let mut lot = lot.clone();
     loop {
-        let found_with = match pending.signed_state(&lot)?.as_deref() {
+        let found_with = match pending.state_with_outbox(&lot)?.as_deref() {
             Some(State::Lot(state)) if lot.owner() == Some(pending.workspace.party()) => state.found_with.clone(),
             _ => None,
         };

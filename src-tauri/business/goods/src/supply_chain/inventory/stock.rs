@@ -456,7 +456,7 @@ pub(crate) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: O
 
 /// The moves of a reservation, until a packing or processing takes them over.
 pub(crate) fn derive_reservation(derivation: &Derivation<'_>) -> Result<()> {
-    let state = derivation.pending.signed_state(derivation.subject)?;
+    let state = derivation.pending.state_with_outbox(derivation.subject)?;
     if !matches!(state.as_deref(), Some(State::Reservation(reservation)) if reservation.is_open()) {
         return Ok(());
     }
@@ -482,7 +482,7 @@ pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
         subject,
         ..
     } = *derivation;
-    let state = pending.signed_state(subject)?;
+    let state = pending.state_with_outbox(subject)?;
     let Some(State::Shipment(shipment)) = state.as_deref() else {
         return Ok(());
     };
@@ -524,7 +524,7 @@ pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
 fn open_received(derivation: &Derivation<'_>, found: &PendingSubject, packing: &Record, day: NaiveDate) -> Result<()> {
     let delivery = Delivery::read(derivation, derivation.subject, found)?;
     for (lot, (millionths, unit)) in inbound::packed_lots(derivation.subject, &found.records) {
-        let named = match derivation.pending.try_state(&lot)?.as_deref() {
+        let named = match derivation.pending.confirmed_or_new_state(&lot)?.as_deref() {
             Some(State::Lot(lot)) => product_of(lot).cloned(),
             _ => None,
         };

@@ -162,7 +162,7 @@ impl Selection {
 }
 
 fn product_name(pending: &PendingView<'_>, product: &Subject) -> Result<LocalText> {
-    let state = pending.signed_state(product)?;
+    let state = pending.state_with_outbox(product)?;
     Ok(match state.as_ref().and_then(|state| state.product()) {
         Some(facts) => facts.name.clone(),
         None => names::row(pending.workspace, product)?.name,

@@ -79,7 +79,7 @@ fn moves_of(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<S
     for subject in subjects {
         let row = Row::from_subject(subject);
         let derivation = Derivation::new(&pending, subject, &row, Participation::None);
-        match pending.signed_state(subject)?.as_deref() {
+        match pending.state_with_outbox(subject)?.as_deref() {
             Some(State::Lot(lot)) if derivation.is_ours() => {
                 stock::derive_lot(&derivation, lot, LotRecords::read(&pending, subject)?.as_ref())?;
             }

@@ -29,7 +29,7 @@ impl LotIndex<'_> {
         let stored = Subject::owned("lot", &us, number).ok();
         let mut found = Vec::new();
         for lot in stored.into_iter().chain(self.numbered(number)?) {
-            let state = pending.signed_state(&lot)?;
+            let state = pending.state_with_outbox(&lot)?;
             let Some(State::Lot(state)) = state.as_deref() else {
                 continue;
             };

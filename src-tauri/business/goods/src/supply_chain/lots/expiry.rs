@@ -108,7 +108,7 @@ pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>>
     if let Some(day) = published_or_noted(pending, lot)? {
         return Ok(Some(day));
     }
-    match pending.try_state(lot)?.as_deref() {
+    match pending.confirmed_or_new_state(lot)?.as_deref() {
         Some(State::Lot(state)) => state
             .found_with
             .as_ref()
@@ -145,7 +145,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let pending = derivation.pending;
     for opening in derivation.stock_moves().iter().filter(|moved| moved.product.is_some()) {
         let is_spent = opening.received_in.is_none()
-            && matches!(pending.signed_state(&opening.lot)?.as_deref(), Some(State::Lot(lot)) if lot.left == 0);
+            && matches!(pending.state_with_outbox(&opening.lot)?.as_deref(), Some(State::Lot(lot)) if lot.left == 0);
         if !is_spent && of(pending, &opening.lot)?.is_some_and(|day| derivation.is_day_past(day)) {
             derivation.relate_ranked(EXPIRED, "", 0, Some(opening.lot.to_string()));
         }

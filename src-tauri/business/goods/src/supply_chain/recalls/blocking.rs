@@ -187,7 +187,12 @@ fn stems_from(pending: &PendingView<'_>, goods: &Subject, named: &BTreeSet<Subje
             return Ok(true);
         }
         if matches!(next.type_name(), "lot" | "item" | "reservation") && seen.insert(next.clone()) {
-            open.extend(pending.try_state(&next)?.map(|state| state.links()).unwrap_or_default());
+            open.extend(
+                pending
+                    .confirmed_or_new_state(&next)?
+                    .map(|state| state.links())
+                    .unwrap_or_default(),
+            );
         }
     }
     Ok(false)
@@ -252,7 +257,10 @@ fn refused_at<'a>(
             continue;
         }
         for one in goods.iter().copied() {
-            let links = workspace.try_state(one)?.map(|state| state.links()).unwrap_or_default();
+            let links = workspace
+                .confirmed_state(one)?
+                .map(|state| state.links())
+                .unwrap_or_default();
             if named.contains(one) || links.iter().any(|link| named.contains(link)) {
                 blocked.insert(one.clone());
             }

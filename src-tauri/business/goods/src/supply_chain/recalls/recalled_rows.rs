@@ -65,7 +65,7 @@ fn reached(workspace: &Workspace, wanted: &str) -> Result<BTreeMap<String, u32>>
         } else if goods.type_name() == "item" {
             lots.extend(
                 workspace
-                    .try_state(&goods)?
+                    .confirmed_state(&goods)?
                     .map(|state| state.links())
                     .unwrap_or_default(),
             );
@@ -76,7 +76,7 @@ fn reached(workspace: &Workspace, wanted: &str) -> Result<BTreeMap<String, u32>>
     let pending = PendingView::new(workspace);
     let mut counted = BTreeMap::<Subject, BTreeSet<Subject>>::new();
     for lot in &lots {
-        if let Some(State::Lot(state)) = pending.try_state(lot)?.as_deref()
+        if let Some(State::Lot(state)) = pending.confirmed_or_new_state(lot)?.as_deref()
             && !state.void
             && let Some(product) = state.links.iter().find(|link| link.type_name() == "product")
         {

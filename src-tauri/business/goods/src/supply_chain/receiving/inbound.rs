@@ -36,7 +36,7 @@ pub fn awaited_in(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Sub
     let Some(ArrivesIn(shipment)) = if_here(DetailsReader::sharing(pending)?.read::<ArrivesIn>(lot))?.flatten() else {
         return Ok(None);
     };
-    match pending.signed_state(&shipment)?.as_deref() {
+    match pending.state_with_outbox(&shipment)?.as_deref() {
         Some(State::Shipment(state)) if !state.is_with_consignee() && state.stage != Stage::Cancelled => {}
         _ => return Ok(None),
     }

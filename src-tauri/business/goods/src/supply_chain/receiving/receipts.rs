@@ -271,7 +271,7 @@ pub fn ledger_balance(pending: &PendingView<'_>, stock: &Stock) -> Result<i64> {
         return Ok(lot_state(workspace, &stock.lot)?.left);
     };
     let held = Lookups::run(|lookups| {
-        let lookup = |subject: &Subject| lookups.value(pending.signed_state(subject));
+        let lookup = |subject: &Subject| lookups.value(pending.state_with_outbox(subject));
         received(&workspace.party(), shipment, &stock.lot, &lookup)
     })?;
     let (left, _) = held.ok_or_else(|| ErrorCode::StockNotHeld.with("value", number_of(&stock.lot)))?;

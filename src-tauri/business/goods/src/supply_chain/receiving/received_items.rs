@@ -79,7 +79,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, shipment: &ShipmentState, reco
             }
             if let Some(source) = &content.received_in
                 && *decoded.stored.record.party() == us
-                && let Some(State::Shipment(came)) = pending.signed_state(source)?.as_deref()
+                && let Some(State::Shipment(came)) = pending.state_with_outbox(source)?.as_deref()
             {
                 let kind = if came.consignor == shipment.consignee {
                     Kind::SentBack
@@ -89,7 +89,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, shipment: &ShipmentState, reco
                 moves.push((source, kind, booking_day(&packed.at)));
             }
             for (delivery, kind, day) in moves {
-                let state = pending.try_state(&content.subject)?;
+                let state = pending.confirmed_or_new_state(&content.subject)?;
                 let mut links = state.iter().flat_map(|state| state.links());
                 if let Some(named) = links.find(|link| link.type_name() == "product") {
                     let product = stock_product(pending, delivery, &content.subject, &named)?;

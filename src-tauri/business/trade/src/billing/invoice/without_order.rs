@@ -82,7 +82,10 @@ fn lines_of(request: &Request<'_>, entered: &[BillingQuantity]) -> Result<Vec<Co
     for (index, entry) in entered.iter().enumerate() {
         let product = parse_subject(&entry.product)?;
         let field = format!("lines.{index}");
-        let is_product = matches!(request.pending.try_state(&product)?.as_deref(), Some(State::Product(_)));
+        let is_product = matches!(
+            request.pending.confirmed_or_new_state(&product)?.as_deref(),
+            Some(State::Product(_))
+        );
         if !is_product
             || lines
                 .iter()

@@ -30,7 +30,10 @@ use workspace::query::view_types::View;
 /// The buyer's deposits that were settled under an order's contract.
 fn contract_deposits(pending: &PendingView<'_>, order: &OrderView, total: i64) -> Result<i64> {
     let contract = order.contract.as_deref().map(parse_subject).transpose()?;
-    let Some(Some(View::Contract(view))) = contract.map(|contract| pending.view(&contract)).transpose()? else {
+    let Some(Some(View::Contract(view))) = contract
+        .map(|contract| pending.view_with_pending_deals(&contract))
+        .transpose()?
+    else {
         return Ok(0);
     };
     let of_buyer = view.clauses.iter().filter(|one| one.clause.debtor() == Side::Buyer);

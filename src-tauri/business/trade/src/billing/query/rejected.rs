@@ -22,7 +22,7 @@ fn customer_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Su
             sides.map(|(_, buyer)| subject_of(&buyer))
         }
         "invoice" if subject.owner() == Some(us) => {
-            let state = pending.try_state(subject)?;
+            let state = pending.confirmed_or_new_state(subject)?;
             state
                 .as_deref()
                 .and_then(State::invoice)

@@ -34,7 +34,7 @@ use workspace::signing::types::{Review, SigningEffect};
 
 /// The orders behind an invoice, contract or order that have a contract.
 fn books_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Vec<OrderBook>> {
-    let orders = match pending.signed_state(subject)?.as_deref() {
+    let orders = match pending.state_with_outbox(subject)?.as_deref() {
         Some(State::Invoice(invoice)) => invoice.links.clone(),
         Some(State::Contract(contract)) => Vec::from_iter(contract.order().cloned()),
         Some(State::Order(_)) => vec![subject.clone()],
@@ -42,7 +42,8 @@ fn books_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Vec<OrderBoo
     };
     let mut books = Vec::new();
     for order in &orders {
-        if matches!(pending.signed_state(order)?.as_deref(), Some(State::Order(state)) if state.contract.is_some()) {
+        if matches!(pending.state_with_outbox(order)?.as_deref(), Some(State::Order(state)) if state.contract.is_some())
+        {
             books.extend(OrderBook::find(pending, order)?);
         }
     }

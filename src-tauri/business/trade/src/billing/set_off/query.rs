@@ -42,7 +42,7 @@ pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> R
     let Some(subject) = book.view.contract.as_deref().map(parse_subject).transpose()? else {
         return Ok(Vec::new());
     };
-    let Some(state) = pending.signed_state(&subject)? else {
+    let Some(state) = pending.state_with_outbox(&subject)? else {
         return Ok(Vec::new());
     };
     let State::Contract(contract) = &*state else {

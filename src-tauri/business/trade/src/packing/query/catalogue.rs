@@ -50,7 +50,7 @@ impl Catalogue {
         if self.articles.contains_key(product) {
             return Ok(());
         }
-        let state = pending.try_state(product)?;
+        let state = pending.confirmed_or_new_state(product)?;
         if let Some(facts) = state.as_ref().and_then(|state| state.product()) {
             let article = Article {
                 name: facts.name.clone(),
@@ -79,8 +79,8 @@ impl Catalogue {
             }
             self.add_carton_number(pending, &content.subject)?;
             // A correction of the origin may be unconfirmed.
-            let state = match pending.signed_state(&content.subject)? {
-                None => pending.try_state(&content.subject)?,
+            let state = match pending.state_with_outbox(&content.subject)? {
+                None => pending.confirmed_or_new_state(&content.subject)?,
                 signed => signed,
             };
             let mut links = state.iter().flat_map(|state| state.links());

@@ -107,7 +107,7 @@ impl<'a> Shares<'a> {
         for subject in &subjects {
             if subjects.len() == 1 {
                 orders.push(asked.clone());
-            } else if let Some(View::Order(order)) = self.pending.view(subject)? {
+            } else if let Some(View::Order(order)) = self.pending.view_with_pending_deals(subject)? {
                 orders.push(order);
             }
         }

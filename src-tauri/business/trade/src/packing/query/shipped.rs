@@ -14,7 +14,7 @@ use workspace::query::view_types::View;
 
 /// How much of an order has been packed, by line and by shipment, unconfirmed records included.
 pub fn shipped(workspace: &Workspace, order: &Subject) -> Result<Shipped> {
-    match PendingView::new(workspace).view(order)? {
+    match PendingView::new(workspace).view_with_pending_deals(order)? {
         Some(View::Order(view)) => shipped_of(workspace, &view),
         _ => Err(ErrorCode::UnknownSubject.at("subject").with("value", order)),
     }

@@ -149,10 +149,12 @@ fn listed_origin(pending: &PendingView<'_>, product: &ProductView) -> Result<Opt
     let Some(listing) = &product.listing else {
         return Ok(None);
     };
-    Ok(match views::load_view(pending.workspace, &parse_subject(listing)?)? {
-        Some(View::Listing(listing)) => Some(listing.page.origin),
-        _ => None,
-    })
+    Ok(
+        match views::confirmed_view(pending.workspace, &parse_subject(listing)?)? {
+            Some(View::Listing(listing)) => Some(listing.page.origin),
+            _ => None,
+        },
+    )
 }
 
 /// Gives the lines the origins of their packed goods, and the measures where the quantities are equal. The lines of one

@@ -315,7 +315,7 @@ fn contract_deductions(
     let Some(contract) = order.contract.as_deref().map(parse_subject).transpose()? else {
         return Ok(Vec::new());
     };
-    let Some(View::Contract(view)) = views::load_view(workspace, &contract)? else {
+    let Some(View::Contract(view)) = views::confirmed_view(workspace, &contract)? else {
         return Ok(Vec::new());
     };
     let history = timeline::history(workspace, &contract)?;

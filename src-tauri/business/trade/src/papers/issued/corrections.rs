@@ -99,7 +99,7 @@ pub fn affected_subjects(workspace: &Workspace, correction: &Correction) -> Resu
     // An invoice prints the cartons and weights of its shipments.
     let pending = PendingView::new(workspace);
     for subject in subjects.clone() {
-        if subject.type_name() == "shipment" && pending.try_state(&subject)?.is_some() {
+        if subject.type_name() == "shipment" && pending.confirmed_or_new_state(&subject)?.is_some() {
             subjects.extend(invoices_of_shipment(workspace, &subject)?);
         }
     }
