@@ -10,11 +10,11 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 use std::time::Instant;
 use workspace::call::{Context, Handler, Host, call_name};
+use workspace::context::guarding;
 use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
 use workspace::records::submit::reporting_stored_records;
 use workspace::signing::late_entry;
-use workspace::signing::restatement::guarding;
 
 macro_rules! route {
     ($($($module:ident)::+),+ $(,)?) => {

@@ -9,9 +9,9 @@ use membership::alliance::validators::is_sole_validator;
 use std::sync::Weak;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
+use workspace::context::is_guarded;
 use workspace::follow_up;
 use workspace::open_ledger::Workspace;
-use workspace::signing::restatement::is_guarded;
 
 const PAUSE: Duration = Duration::from_secs(2);
 

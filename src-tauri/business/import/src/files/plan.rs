@@ -33,8 +33,8 @@ use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::mpsc::sync_channel;
 use systems::Payload;
+use workspace::context::hand_over;
 use workspace::open_ledger::Workspace;
-use workspace::signing::restatement::{guarding, is_guarded};
 
 /// Sections that are planned at the same time, if there are as many cores.
 const MAX_THREADS: usize = 4;
@@ -349,9 +349,8 @@ impl SheetPlanner<'_> {
                 let (sender, queue) = sync_channel(1);
                 let mut own = sections.iter().skip(first).step_by(count);
                 let work = move || own.all(|section| sender.send(self.plan_section(section)).is_ok());
-                let guarded = is_guarded();
                 let thread = std::thread::Builder::new().name("import-plan".to_owned());
-                let thread = thread.spawn_scoped(scope, move || guarding(guarded, work));
+                let thread = thread.spawn_scoped(scope, hand_over(work));
                 threads.push(thread.map_err(|error| ErrorCode::NoThread.with("what", error))?);
                 queues.push(queue);
             }

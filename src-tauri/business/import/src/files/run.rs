@@ -21,13 +21,13 @@ use serde_json::json;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use systems::{KindId, Payload};
+use workspace::context::hand_over;
 use workspace::follow_up;
 use workspace::local::import_history;
 use workspace::open_ledger::{Identity, Workspace};
 use workspace::records::compose::{Composer, PrivateValues, SaltedFields, Signer};
 use workspace::records::submit::{Submission, reporting_stored_records};
 use workspace::records::{edits, private};
-use workspace::signing::restatement::{guarding, is_guarded};
 use workspace::signing::types::SignResult;
 
 /// Rows signed and submitted at once; between two batches an import can be cancelled.
@@ -96,10 +96,9 @@ pub(super) fn start(
         }
         notify();
     };
-    let guarded = is_guarded();
     let thread = std::thread::Builder::new()
         .name("import".to_owned())
-        .spawn(move || guarding(guarded, work));
+        .spawn(hand_over(work));
     match thread {
         Ok(thread) => *job.thread.lock() = Some(thread),
         Err(error) => {

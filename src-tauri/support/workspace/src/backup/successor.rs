@@ -2,9 +2,9 @@
 
 use super::origin::{NAMESPACE, Origin, TOOK_OVER_KEY};
 use super::search::subfolders;
+use crate::context::is_guarded;
 use crate::open_ledger::Workspace;
 use crate::reads::preference;
-use crate::signing::restatement::is_guarded;
 use base::error::{ErrorCode, Result};
 use node::Invitation;
 use node::transport::Address;

@@ -1,5 +1,6 @@
 //! Remembers in the local store which files were imported, and which records each import signed.
 
+use crate::context::CONTEXT;
 use crate::open_ledger::Workspace;
 use base::convert::saturating_u32;
 use base::error::Result;
@@ -8,7 +9,6 @@ use ledger::{Hash, Record, Time};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::cell::RefCell;
 
 /// Each import that signed anything, by its number from 1.
 pub const RUNS_NAMESPACE: &str = "imports";
@@ -62,15 +62,11 @@ pub struct ImportRun {
     pub kept: Option<u32>,
 }
 
-struct Recording {
+pub(crate) struct Recording {
     run: ImportRun,
     number: Option<u32>,
     batches: u32,
     records: u32,
-}
-
-thread_local! {
-    static RECORDING: RefCell<Option<Recording>> = const { RefCell::new(None) };
 }
 
 /// Held while an import takes its number.
@@ -93,7 +89,7 @@ pub fn record<T>(
                 number: Some(number),
                 records,
                 ..
-            }) = RECORDING.take()
+            }) = CONTEXT.with(|context| context.import.take())
             {
                 run.ended = Some((self.0.clock.now(), records));
                 warn_on_error("note the end of an import", save(self.0, number, &run));
@@ -108,19 +104,20 @@ pub fn record<T>(
         ended: None,
         kept: None,
     };
-    RECORDING.set(Some(Recording {
+    let recording = Recording {
         run,
         number: None,
         batches: 0,
         records: 0,
-    }));
+    };
+    CONTEXT.with(|context| context.import.replace(Some(recording)));
     let _close = Close(workspace);
     import()
 }
 
 /// The number of this thread's import, once it has submitted a record.
 pub fn current_number() -> Option<u32> {
-    RECORDING.with_borrow(|recording| recording.as_ref()?.number)
+    CONTEXT.with(|context| context.import.borrow().as_ref()?.number)
 }
 
 pub fn save(workspace: &Workspace, number: u32, run: &ImportRun) -> Result<()> {
@@ -131,8 +128,10 @@ pub fn save(workspace: &Workspace, number: u32, run: &ImportRun) -> Result<()> {
 
 /// Adds records to this thread's import, if it runs one, before they are submitted.
 pub fn note(workspace: &Workspace, records: &[Record]) -> Result<()> {
-    RECORDING.with_borrow_mut(|recording| {
-        let Some(recording) = recording else { return Ok(()) };
+    CONTEXT.with(|context| {
+        let Some(recording) = &mut *context.import.borrow_mut() else {
+            return Ok(());
+        };
         let number = match recording.number {
             Some(number) => number,
             None => {

@@ -1,8 +1,7 @@
 //! Spreads independent reads over the processor's cores.
 
-use super::outbox::OutboxSnapshot;
+use crate::context::{hand_over, is_bound_to_thread};
 use base::error::{ErrorCode, Result};
-use node::PlannedRecords;
 use std::thread;
 
 /// As many as the node keeps connections open for.
@@ -13,9 +12,7 @@ const MIN_SHARE: usize = 4;
 /// Reads something for each item, and returns the results in the items' order.
 pub fn read_each<I: Sync, T: Send>(items: &[I], read: impl Fn(&I) -> Result<T> + Sync) -> Result<Vec<T>> {
     let read_share = |share: &[I]| share.iter().map(&read).collect::<Result<Vec<T>>>();
-    // A derivation records only the reads of its own thread, and only that thread sees a planned correction.
-    let is_bound_to_thread = OutboxSnapshot::pinned().is_some() || PlannedRecords::any(|_| true);
-    if is_bound_to_thread || items.len() < 2 * MIN_SHARE {
+    if is_bound_to_thread() || items.len() < 2 * MIN_SHARE {
         return read_share(items);
     }
     let threads = thread::available_parallelism().map_or(1, |cores| cores.get().min(MAX_THREADS));
@@ -24,7 +21,7 @@ pub fn read_each<I: Sync, T: Send>(items: &[I], read: impl Fn(&I) -> Result<T> +
     thread::scope(|scope| {
         let mut readers = Vec::new();
         for share in shares {
-            let reader = thread::Builder::new().spawn_scoped(scope, move || read_share(share));
+            let reader = thread::Builder::new().spawn_scoped(scope, hand_over(move || read_share(share)));
             readers.push(reader.map_err(|error| ErrorCode::NoThread.with("what", error))?);
         }
         let mut results = read_share(own_share)?;
@@ -38,6 +35,7 @@ pub fn read_each<I: Sync, T: Send>(items: &[I], read: impl Fn(&I) -> Result<T> +
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::query::outbox::OutboxSnapshot;
 
     #[test]
     fn results_keep_their_order_and_any_failure_fails_the_whole() {

@@ -1,6 +1,7 @@
 //! Derives the stale subjects, on the thread that needs them or in the background.
 
 use super::{SharedReads, derivation, derived_types};
+use crate::context::CONTEXT;
 use crate::open_ledger::Workspace;
 use crate::query::outbox::OutboxSnapshot;
 use crate::query::pending::PendingView;
@@ -11,7 +12,6 @@ use node::model::{ModelScope, ReadModel};
 use node::time_zone::firm_zone;
 use node::{NodeError, Participation, RowPage, RowQuery, Tables};
 use parking_lot::Mutex;
-use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -25,10 +25,6 @@ const BATCH_SUBJECTS: u32 = 256;
 const MAX_AWAITED: u64 = 2_000;
 /// Batches between two reports of progress.
 const BATCHES_PER_EVENT: u32 = 32;
-
-thread_local! {
-    static IS_COLLECTED: Cell<bool> = const { Cell::new(false) };
-}
 
 type SubjectRows = BTreeMap<Subject, (Row, Participation)>;
 
@@ -141,7 +137,7 @@ pub fn current<'a>(workspace: &'a Workspace, types: &[&str]) -> Result<ReadModel
         return Err(UserError::bad_reply("a derivation must not query the read model"));
     }
     let refresher = workspace.extension::<Refresher>();
-    if !IS_COLLECTED.get() {
+    if !CONTEXT.with(|context| context.is_model_collected.get()) {
         refresher.collected.lock().collect(workspace)?;
     }
     while refresher.collected.lock().derive_batch(workspace, types)? {}
@@ -196,11 +192,11 @@ pub fn without_collecting<T>(queries: impl FnOnce() -> T) -> T {
     struct Reset;
     impl Drop for Reset {
         fn drop(&mut self) {
-            IS_COLLECTED.set(false);
+            CONTEXT.with(|context| context.is_model_collected.set(false));
         }
     }
     let _reset = Reset;
-    IS_COLLECTED.set(true);
+    CONTEXT.with(|context| context.is_model_collected.set(true));
     queries()
 }
 

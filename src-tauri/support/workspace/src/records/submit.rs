@@ -3,6 +3,7 @@
 use super::compose::Signer;
 use super::edits;
 use crate::backup::successor;
+use crate::context::CONTEXT;
 use crate::local::import_history;
 use crate::open_ledger::{Identity, Workspace};
 use crate::roles::guard::require_role;
@@ -11,7 +12,6 @@ use base::error::{ErrorCode, Result};
 use ledger::{Hash, Record, RecordDraft};
 use node::transport::Presence;
 use node::{BatchTicket, NodeError, Outcome, Receipt};
-use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -20,17 +20,12 @@ pub fn sign_all(workspace: &Workspace, identity: &Identity, drafts: &[RecordDraf
     drafts.iter().map(|draft| signer.sign(draft.clone())).collect()
 }
 
-thread_local! {
-    /// How many records this thread has had stored. A call, like an import, runs on one thread.
-    static STORED_RECORDS: Cell<usize> = const { Cell::new(0) };
-}
-
 /// Runs a use case. If storage fails after it has stored records, the error says that these count, so that nobody
 /// enters them again.
 pub fn reporting_stored_records<T>(use_case: impl FnOnce() -> Result<T>) -> Result<T> {
-    let before = STORED_RECORDS.get();
+    let before = CONTEXT.with(|context| context.stored_records.get());
     use_case().map_err(|error| {
-        let stored = STORED_RECORDS.get() - before;
+        let stored = CONTEXT.with(|context| context.stored_records.get()) - before;
         if stored > 0 && error.is_storage_failure() && error.code != ErrorCode::SigningUncertain {
             ErrorCode::PartlySigned
                 .with("records", stored)
@@ -51,7 +46,9 @@ pub fn take_receipts(answer: Result<Vec<Receipt>, NodeError>) -> Result<Vec<Rece
     let mut is_cut_short = false;
     for receipt in &receipts {
         match &receipt.outcome {
-            Outcome::Confirmed { .. } | Outcome::Signed => STORED_RECORDS.set(STORED_RECORDS.get() + 1),
+            Outcome::Confirmed { .. } | Outcome::Signed => {
+                CONTEXT.with(|context| context.stored_records.update(|count| count + 1))
+            }
             Outcome::Refused(violation) => is_cut_short |= violation.rule == NodeError::DiskFull.code(),
         }
     }

@@ -5,8 +5,8 @@
 
 use super::ColleagueRole;
 use super::duties::Duty;
+use crate::context::is_guarded;
 use crate::open_ledger::Workspace;
-use crate::signing::restatement::is_guarded;
 use base::error::Result;
 use ledger::{Record, Subject};
 use serde_json::json;

@@ -2,6 +2,7 @@
 
 use super::correction::Correction;
 use super::types::Correcting;
+use crate::context::CONTEXT;
 use crate::open_ledger::Workspace;
 use crate::query::names;
 use crate::read_model::Role;
@@ -9,7 +10,6 @@ use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{Hash, Party, Subject};
 use node::PlannedRecords;
-use std::cell::RefCell;
 use std::collections::BTreeMap;
 use systems::State;
 use systems::shared::consent::{AskedVoid, ConsentStage, ConsentState, consent_subject};
@@ -22,11 +22,6 @@ pub const UNDER_CORRECTION: Role = Role::new("under-correction", &["consent"]);
 
 /// The voids to which each firm has yet to agree.
 pub type MissingConsents = BTreeMap<Party, Vec<AskedVoid>>;
-
-thread_local! {
-    /// Set while a correction is planned as if every firm agreed.
-    static ASSUMED: RefCell<Option<MissingConsents>> = const { RefCell::new(None) };
-}
 
 /// Our unexpired request to a firm for this void that is at this stage.
 pub fn request_at(
@@ -70,7 +65,9 @@ pub(super) fn cite(
     let given = given.and_then(|request| names::number_of(&request).parse::<Hash>().ok());
     let id = match given.filter(|id| !void.consents.contains(id)) {
         Some(id) => id,
-        None if ASSUMED.with_borrow(Option::is_some) => assume(workspace, plan, party, asked)?,
+        None if CONTEXT.with(|context| context.assumed_consents.borrow().is_some()) => {
+            assume(workspace, plan, party, asked)?
+        }
         None => return Err(refusal.with("voided", void.record)),
     };
     void.consents.push(id);
@@ -84,7 +81,8 @@ fn assume(workspace: &Workspace, plan: &mut PlannedRecords, party: Party, void: 
     let now = workspace.clock.now();
     let state = ConsentState::new(party, std::slice::from_ref(&void), ConsentStage::Agreed, now);
     plan.assume(consent_subject(&workspace.party(), &id)?, State::Consent(state));
-    ASSUMED.with_borrow_mut(|missing| {
+    CONTEXT.with(|context| {
+        let mut missing = context.assumed_consents.borrow_mut();
         let voids = missing.get_or_insert_default().entry(party).or_default();
         if !voids.contains(&void) {
             voids.push(void);
@@ -98,16 +96,18 @@ pub fn missing(workspace: &Workspace, corrects: &Correcting) -> Result<MissingCo
     struct StopAssuming;
     impl Drop for StopAssuming {
         fn drop(&mut self) {
-            ASSUMED.set(None);
+            CONTEXT.with(|context| context.assumed_consents.take());
         }
     }
     let _stop = StopAssuming;
-    ASSUMED.set(Some(MissingConsents::new()));
+    CONTEXT.with(|context| context.assumed_consents.replace(Some(MissingConsents::new())));
     let replaced = Correction::of(workspace, corrects, true).map(drop);
     let voided = Correction::of(workspace, corrects, false).and_then(|mut correction| {
         let mut systems = workspace.systems.corrections.iter();
         systems.try_for_each(|system| system.complete_correction(workspace, &mut correction))
     });
     replaced.or(voided)?;
-    Ok(ASSUMED.take().unwrap_or_default())
+    Ok(CONTEXT
+        .with(|context| context.assumed_consents.take())
+        .unwrap_or_default())
 }

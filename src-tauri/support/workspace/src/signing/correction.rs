@@ -6,6 +6,7 @@
 use super::review::{self, Batch};
 use super::types::{Correcting, Review, SigningEffect};
 use super::{consent, late_entry};
+use crate::context::CONTEXT;
 use crate::hooks;
 use crate::open_ledger::Workspace;
 use crate::query::{names, overwritten, voided};
@@ -15,18 +16,12 @@ use crate::records::{parts, private, subjects};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Record};
 use node::PlannedRecords;
-use std::cell::RefCell;
 use std::collections::BTreeSet;
 use systems::shared::void::Void;
 use systems::{Payload, RuleSet};
 
 /// Code points of a reason.
 const MAX_REASON: usize = 1_000;
-
-thread_local! {
-    /// The correction whose replacement the next review on this thread is.
-    static AWAITING_REPLACEMENT: RefCell<Option<Correction>> = const { RefCell::new(None) };
-}
 
 /// A record that a correction takes back or adds.
 #[derive(Clone, Debug)]
@@ -280,12 +275,13 @@ pub fn replacing<T>(
         }
     }
     let Some(corrects) = corrects else { return use_case() };
-    AWAITING_REPLACEMENT.set(Some(Correction::of(workspace, corrects, true)?));
+    let correction = Correction::of(workspace, corrects, true)?;
+    CONTEXT.with(|context| context.awaiting_replacement.replace(Some(correction)));
     let _discard = Discard;
     use_case()
 }
 
 /// The correction of an enclosing [`replacing`], for a use case that adds its steps one by one.
 pub fn take_awaiting() -> Option<Correction> {
-    AWAITING_REPLACEMENT.take()
+    CONTEXT.with(|context| context.awaiting_replacement.take())
 }

@@ -4,10 +4,10 @@
 //! call: whoever meets such a count notes it here, the review reports it, and the caller repeats the call with `in_count`.
 
 use super::types::SigningEffect;
+use crate::context::CONTEXT;
 use crate::hooks::effects::effect_message;
 use base::error::Result;
 use serde::Serialize;
-use std::cell::RefCell;
 use systems::shared::goods::Quantity;
 use ts_rs::TS;
 
@@ -33,13 +33,9 @@ impl LaterCount {
     }
 }
 
-struct Question {
+pub(crate) struct Question {
     answer: Option<bool>,
     counts: Vec<LaterCount>,
-}
-
-thread_local! {
-    static QUESTION: RefCell<Option<Question>> = const { RefCell::new(None) };
 }
 
 /// Runs a call with the caller's answer. A refusal that an answer might lift lists the counts in `later_counts`, as JSON.
@@ -47,11 +43,11 @@ pub fn answering<T>(answer: Option<bool>, call: impl FnOnce() -> Result<T>) -> R
     struct Restore(Option<Question>);
     impl Drop for Restore {
         fn drop(&mut self) {
-            QUESTION.set(self.0.take());
+            CONTEXT.with(|context| context.count_question.replace(self.0.take()));
         }
     }
     let counts = Vec::new();
-    let _outer = Restore(QUESTION.replace(Some(Question { answer, counts })));
+    let _outer = Restore(CONTEXT.with(|context| context.count_question.replace(Some(Question { answer, counts }))));
     call().map_err(|error| match unanswered() {
         Some(counts) => error.with("later_counts", serde_json::json!(counts)),
         None => error,
@@ -60,18 +56,18 @@ pub fn answering<T>(answer: Option<bool>, call: impl FnOnce() -> Result<T>) -> R
 
 /// Whether there is a caller to ask. Background work has none.
 pub fn can_ask() -> bool {
-    QUESTION.with_borrow(Option::is_some)
+    CONTEXT.with(|context| context.count_question.borrow().is_some())
 }
 
 /// Whether the later counts included the entry, if the caller has said.
 pub fn answer() -> Option<bool> {
-    QUESTION.with_borrow(|question| question.as_ref()?.answer)
+    CONTEXT.with(|context| context.count_question.borrow().as_ref()?.answer)
 }
 
 /// Notes a count to ask about, unless the caller has answered.
 pub fn ask(count: LaterCount) {
-    QUESTION.with_borrow_mut(|question| {
-        if let Some(Question { answer: None, counts }) = question
+    CONTEXT.with(|context| {
+        if let Some(Question { answer: None, counts }) = &mut *context.count_question.borrow_mut()
             && !counts.contains(&count)
         {
             counts.push(count);
@@ -81,6 +77,6 @@ pub fn ask(count: LaterCount) {
 
 /// The counts that have been noted in this call, if any.
 pub fn unanswered() -> Option<Vec<LaterCount>> {
-    let counts = QUESTION.with_borrow(|question| Some(question.as_ref()?.counts.clone()));
+    let counts = CONTEXT.with(|context| Some(context.count_question.borrow().as_ref()?.counts.clone()));
     counts.filter(|counts| !counts.is_empty())
 }

@@ -2,35 +2,13 @@
 //!
 //! Any use case can restate a record, so the choice is no member of each call. Without it, scripts work as before.
 
+use crate::context::is_guarded;
 use crate::open_ledger::Workspace;
 use crate::roles::guard::check_with_role;
 use base::error::Result;
 use ledger::{Record, Subject, Time};
-use std::cell::Cell;
 use systems::losers::{Loss, Restatement, may_restate};
 use systems::{Alliance, BlockContext, Payload, RuleSet, State, Violation};
-
-thread_local! {
-    static IS_GUARDED: Cell<bool> = const { Cell::new(false) };
-}
-
-/// Runs a call with or without the guard.
-pub fn guarding<T>(is_guarded: bool, call: impl FnOnce() -> T) -> T {
-    struct Restore(bool);
-    impl Drop for Restore {
-        fn drop(&mut self) {
-            IS_GUARDED.set(self.0);
-        }
-    }
-    let _restore = Restore(IS_GUARDED.replace(is_guarded));
-    call()
-}
-
-/// Whether the running call has asked for the guard. A thread that works for it passes this to [`guarding`].
-#[must_use]
-pub fn is_guarded() -> bool {
-    IS_GUARDED.get()
-}
 
 /// What another firm loses if a record meets these states at this time.
 pub fn loss_by(
@@ -68,7 +46,7 @@ pub fn loss_by(
 /// Validates records in order, under the rules and the guard. Sets before 3 have no consent to ask for.
 pub fn check_guarded(workspace: &Workspace, records: &[Record]) -> Result<Vec<std::result::Result<(), Violation>>> {
     let mut outcomes = check_with_role(workspace, records)?;
-    if !IS_GUARDED.get() || workspace.node.rule_status().current != RuleSet::Three {
+    if !is_guarded() || workspace.node.rule_status().current != RuleSet::Three {
         return Ok(outcomes);
     }
     for (record, outcome) in records.iter().zip(&mut outcomes) {
