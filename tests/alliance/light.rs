@@ -3,7 +3,7 @@
 
 use crate::common::{Alliance, RunningNode};
 use bench::traffic::RECORDS_PER_SHIPMENT;
-use ledger::{Checkpoint, Record, RecordDraft, SecretKey, Subject, Time, Trust, Trusted, Verdict};
+use ledger::{Checkpoint, DAY_MILLIS, Record, RecordDraft, SecretKey, Subject, Time, Trust, Trusted, Verdict};
 use node::transport::Limits;
 use node::{Clock, DataFolder, Halt, Network, NetworkConfig, Node, Options, Outcome, SimulatedClock, SystemClock};
 use sealroad_tests::peer_client::random_key;
@@ -201,7 +201,7 @@ fn expired_trust_halts_until_checkpoint_is_pinned() {
     let records = alliance.traffic.shipment_records(0).unwrap();
     alliance.submit_and_confirm(0, records);
     let height = alliance.wait_for_same_height(1);
-    let late = SimulatedClock::new(SystemClock.now().plus_millis(31 * 86_400_000));
+    let late = SimulatedClock::new(SystemClock.now().plus_millis(31 * DAY_MILLIS));
     let light = start_light_node(&alliance, &path, Arc::new(late));
     wait_until("it says so", || light.node.halt_reason() == Some(Halt::TrustExpired));
     assert!(light.height() < height);

@@ -1,7 +1,7 @@
 //! Tests block times when the system clock is set back.
 
 use crate::common::{LoadGenerator, confirmed_ids, genesis, vote_key};
-use ledger::{Clock as GenesisClock, Time};
+use ledger::{Clock as GenesisClock, DAY_MILLIS, Time};
 use node::{Clock, DataFolder, Node, SystemClock};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -38,10 +38,10 @@ fn witnessed_time_increases_when_clock_goes_back() {
         0,
         1,
         -HOUR_MILLIS,
-        -24 * HOUR_MILLIS,
+        -DAY_MILLIS,
         0,
         5 * HOUR_MILLIS,
-        -365 * 24 * HOUR_MILLIS,
+        -365 * DAY_MILLIS,
         1,
         2 * HOUR_MILLIS,
     ];
@@ -50,7 +50,7 @@ fn witnessed_time_increases_when_clock_goes_back() {
         clock.0.store(start.millis() + offset, Ordering::SeqCst);
         confirmed_ids(&node.submit(batch).unwrap());
         times.push(node.head().unwrap().time);
-        if offset == -24 * HOUR_MILLIS {
+        if offset == -DAY_MILLIS {
             node.stop();
             node = Node::open(&folder, Some(vote_key()), clock.clone()).unwrap();
         }

@@ -3,8 +3,8 @@
 
 use ledger::commit::{CommitError, CommitSignature, precommit_bytes};
 use ledger::{
-    Anchor, Clock, CommitCertificate, Genesis, Hash, Header, LightError, Party, Profile, SecretKey, Time, Trusted,
-    Validator, ValidatorSet,
+    Anchor, Clock, CommitCertificate, DAY_MILLIS, Genesis, Hash, Header, LightError, Party, Profile, SecretKey, Time,
+    Trusted, Validator, ValidatorSet,
 };
 
 /// Four validators tolerate one fault; three form a quorum.
@@ -13,7 +13,6 @@ const QUORUM: u8 = 3;
 /// 2026-09-21T14:13:20Z.
 const START_MILLIS: i64 = 1_790_000_000_000;
 const MINUTE_MILLIS: i64 = 60_000;
-const DAY_MILLIS: i64 = 24 * 60 * MINUTE_MILLIS;
 
 fn validator_key(at: u8) -> SecretKey {
     SecretKey::from_seed(&[at + 1; 32])

@@ -54,5 +54,6 @@ pub use merkle::InclusionProof;
 pub use record::{Record, RecordDraft, RecordError};
 pub use set_change::SetChange;
 pub use state::State;
+pub use time::DAY_MILLIS;
 pub use validators::{Clock, Genesis, Profile, Validator, ValidatorSet};
 pub use vote::{DoubleVote, SignedProposal, SignedVote, VoteKind};

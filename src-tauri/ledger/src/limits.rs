@@ -1,5 +1,7 @@
 //! Defines every limit of the protocol. Section numbers are those of `docs/protocol.md`.
 
+use crate::DAY_MILLIS;
+
 /// Maximum integer: 2^53 − 1, the largest that every JSON reader represents exactly (RFC 8785, 3.2.2.3; section 1).
 pub const MAX_INTEGER: u64 = 9_007_199_254_740_991;
 /// Levels of nesting in a record, header, certificate, genesis or state (section 1).
@@ -31,7 +33,7 @@ pub const REFERS: usize = 64;
 /// Commitments one record may carry (section 3).
 pub const COMMITS: usize = 32;
 /// Milliseconds from `claimed` to the latest `until`: 30 days (section 3).
-pub const UNTIL_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+pub const UNTIL_MILLIS: i64 = 30 * DAY_MILLIS;
 /// Subjects one state may link to (section 7).
 pub const LINKS: usize = 128;
 /// Validators of one set (section 6).
@@ -44,7 +46,7 @@ pub const ROUND: u32 = 1_000_000;
 /// alternative history at no cost (Buterin, "weak subjectivity", 2014); within the period they can still be held to
 /// account, and after it the user supplies a new checkpoint. 30 days is also the longest that a record may wait to be
 /// committed, so a node that waits for one can still follow.
-pub const TRUSTING_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+pub const TRUSTING_MILLIS: i64 = 30 * DAY_MILLIS;
 /// Milliseconds by which a header may be ahead of a light node's clock: 10 s (section 14), as the light client of CometBFT allows
 /// (`defaultMaxClockDrift`); a desktop's clock set by NTP is off by far less.
 pub const DRIFT_MILLIS: i64 = 10_000;
@@ -61,7 +63,7 @@ pub const BLOCK_BYTES: usize = 8 << 20;
 /// Bytes of a credit proof (section 38).
 pub const CREDIT_PROOF_BYTES: usize = 4 << 20;
 /// Milliseconds after its block's time for which a credit proof holds: 30 days (section 38).
-pub const CREDIT_PROOF_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+pub const CREDIT_PROOF_MILLIS: i64 = 30 * DAY_MILLIS;
 /// Milliseconds by which a credit proof's block may be ahead of the verifier's clock, which may be set by hand: 5 min
 /// (section 38).
 pub const CREDIT_PROOF_DRIFT_MILLIS: i64 = 5 * 60 * 1000;

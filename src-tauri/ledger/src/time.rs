@@ -14,6 +14,9 @@ pub struct Time(i64);
 #[error("not a time of the form YYYY-MM-DDThh:mm:ss.mmmZ in the years 2000 to 9999")]
 pub struct TimeError;
 
+/// The length of a day in UTC. The protocol has no leap seconds.
+pub const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
+
 /// 2000-01-01T00:00:00.000Z in milliseconds since 1970.
 const MIN_MILLIS: i64 = 946_684_800_000;
 /// 9999-12-31T23:59:59.999Z in milliseconds since 1970.

@@ -10,7 +10,8 @@ use crate::{
     AccessSet, Alliance, BlockContext, Context, Entry, Payload, State, ValidatedPayload, Violation, apply, check,
 };
 use ledger::{
-    Commitment, Hash, Kind, Party, Profile, Record, RecordDraft, SecretKey, Subject, Time, Validator, ValidatorSet,
+    Commitment, DAY_MILLIS, Hash, Kind, Party, Profile, Record, RecordDraft, SecretKey, Subject, Time, Validator,
+    ValidatorSet,
 };
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -326,7 +327,7 @@ impl World {
                 let state = self.state("alliance:validators");
                 self.alliance.validators = crate::alliance::state::decided_validator_set(state).unwrap();
             }
-            "days-pass" => self.time = self.time.plus_millis(body.as_i64().unwrap() * 24 * 60 * 60 * 1000),
+            "days-pass" => self.time = self.time.plus_millis(body.as_i64().unwrap() * DAY_MILLIS),
             "same-block" => self.same_block = true,
             "there-is" => {
                 let entry = Entry {

@@ -6,7 +6,7 @@ use super::marks::{
 };
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use ledger::{Hash, Party, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Party, Subject, Time};
 use node::{Clock as _, SystemClock};
 use sealroad_tests::desktop::Desktop;
 use serde_json::{Value, json};
@@ -36,7 +36,7 @@ pub struct Trade {
 }
 
 pub fn in_days(days: i64) -> Time {
-    SystemClock.now().plus_millis(days * 86_400_000)
+    SystemClock.now().plus_millis(days * DAY_MILLIS)
 }
 
 pub fn now() -> Value {

@@ -1,7 +1,7 @@
 //! Ranks the groups of Home: by urgency, then by the money at stake, then by deadline and kind.
 
 use base::error::Result;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use node::model::{SalesBasis, SalesFilter, month_number};
 use std::cmp::Reverse;
 use systems::KindId;
@@ -11,7 +11,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days;
 
 /// Goods stay recalled for ever, but that is news only for this long: 30 days.
-const RECALL_NEWS_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+const RECALL_NEWS_MILLIS: i64 = 30 * DAY_MILLIS;
 const RECALL_NEWS: [&str; 3] = ["recall", "recall-inherited", "recall-hidden"];
 
 /// The codes whose time is a deadline; that of others says since when they wait.
@@ -25,7 +25,7 @@ const DEADLINES: [&str; 7] = [
     "group-to-price",
 ];
 /// A task without a deadline ranks as if it were due in 7 days, unless `DUE` lists it.
-const UNDATED_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
+const UNDATED_MILLIS: i64 = 7 * DAY_MILLIS;
 
 const CRITICAL: &[&str] = &[
     "parcels-recalled",

@@ -3,12 +3,11 @@
 use crate::lifecycle::app::App;
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use crate::tests::import::files::run::{import, preview};
+use ledger::DAY_MILLIS;
 use node::NumberKind;
 use serde_json::{Value, json};
 use workspace::query::shipments;
 use workspace::signing::sign::sign_without_review;
-
-const DAY_MILLIS: i64 = 86_400_000;
 
 fn take(app: &App, sheet: &str) {
     let report = import(app, &preview(app, "list", sheet.as_bytes(), None), json!([]))["report"].take();

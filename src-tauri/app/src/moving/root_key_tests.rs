@@ -2,12 +2,13 @@
 
 use super::tests::{fill, labels, lists, read_note, solo_firm, start, wait_for};
 use crate::testing::network::{Machine, PASSPHRASE, TestNetwork};
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{call_error_code, recovery_phrase};
 use base::convert::{decode_base64, encode_base64};
 use goods::labels::address::LabelData;
 use goods::serials::query::{is_hidden_code, made};
 use goods::supply_chain::receiving::suppliers::foreign_key;
+use ledger::DAY_MILLIS;
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 use workspace::keys;

@@ -1,9 +1,10 @@
 //! Tests that a firm keeps its dates, labels, documents and colleagues when it moves, and what stops it.
 
 use crate::testing::network::{Machine, PASSPHRASE, TestNetwork, profile};
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_ok, list_table, product_payload};
 use base::convert::encode_base64;
+use ledger::DAY_MILLIS;
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 use systems::RuleSet;

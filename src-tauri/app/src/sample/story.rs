@@ -1,7 +1,7 @@
 //! Parses the sample story in `assets/sample`: its parties, their timed steps, and the steps left for the guided tour.
 
 use base::error::{ErrorCode, Result};
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -11,7 +11,6 @@ use workspace::records::compose::PrivateValues;
 
 /// One minute in milliseconds.
 pub const MINUTE_MS: i64 = 60_000;
-const DAY_MS: i64 = 24 * 60 * MINUTE_MS;
 
 /// A step of the story.
 #[derive(Clone, Debug, Deserialize)]
@@ -164,7 +163,7 @@ pub(crate) fn all_root_key_names() -> Vec<&'static str> {
 
 /// The start of the UTC day that contains `now`.
 pub fn start_of_day(now: Time) -> Time {
-    now.plus_millis(-now.millis().rem_euclid(DAY_MS))
+    now.plus_millis(-now.millis().rem_euclid(DAY_MILLIS))
 }
 
 /// Converts a time like `-3 18:00` in a zone like `+01:00` to minutes from midnight UTC of the day of loading.

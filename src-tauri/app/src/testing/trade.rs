@@ -4,7 +4,7 @@ use super::{TestFolder, app_with_sample, call_ok};
 use crate::lifecycle::app::App;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use serde_json::{Value, json};
 use trade::papers;
 use trade::papers::render::TradeDocument;
@@ -124,8 +124,6 @@ pub(crate) fn entered_order_body(trade: &TradeFixture, product: &str) -> Value {
         "seller": { "party": trade.seller }, "lines": [{ "product": product, "quantity": pieces(5) }],
         "delivery": { "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.days_from_now(30) } })
 }
-
-pub(crate) const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 /// The data of a trade document.
 pub(crate) fn trade_document(app: &App, paper: PdfKind, subject: &str) -> TradeDocument {

@@ -8,7 +8,7 @@ use goods::conformity::claim_types::SupplierClaimSet;
 use goods::conformity::query::claims::ClaimDigest;
 use goods::passport::content;
 use goods::{publications, serials};
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use serde_json::{Value, json};
 use systems::shared::annotation::notes_subject;
 use workspace::records::{self, edits};
@@ -373,7 +373,7 @@ fn pack_lamps(office: &Office) {
         input["containers"] = json!([{ "kind": "40HQ" }]);
     });
     let ticket = json!({ "id": "", "revision": 0, "goods": lot, "serial": "A050", "problem": ["Flickers"],
-        "reported": now.plus_millis(-86_400_000).to_string()[..10], "status": "open", "resolution": [] });
+        "reported": now.plus_millis(-DAY_MILLIS).to_string()[..10], "status": "open", "resolution": [] });
     clerk.call(json!({ "call": "ticket-save", "ticket": ticket }));
     clerk.wait_until_sent();
     for call in [

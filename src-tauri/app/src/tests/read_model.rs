@@ -2,9 +2,9 @@
 
 use crate::testing::network::{Machine, TestNetwork, profile};
 use crate::testing::read_model::{assert_equals_rebuilt, model_rows};
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, product_payload};
-use ledger::{Hash, Time};
+use ledger::{DAY_MILLIS, Hash, Time};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

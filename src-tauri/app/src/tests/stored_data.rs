@@ -1,9 +1,10 @@
 //! Tests that damaged and missing local data is noticed on reading, by the check, and in backups, and is brought back.
 
 use crate::testing::network::Machine;
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product_payload, sign};
 use base::convert::encode_base64;
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use trade::sales::order::order_changes;

@@ -1,12 +1,13 @@
 //! Tests that what is locked, missing or damaged on this computer is never taken for nothing.
 
 use crate::testing::network::{Machine, TestNetwork};
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, effect_sentences};
 use base::convert::{decode_base64, encode_base64};
 use finance::lending::query::figures::mark_answered;
 use goods::events::resolver::Resolver;
 use goods::serials::series::issue_list;
+use ledger::DAY_MILLIS;
 use rusqlite::Connection;
 use serde_json::{Value, json};
 use trade::sales::order::order_changes;

@@ -4,6 +4,7 @@ use crate::testing::TestFolder;
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::trade::{pieces, place};
 use base::convert::encode_base64;
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 
 const REPORT: &[u8] = b"%PDF-1.7 test report";
@@ -23,7 +24,7 @@ fn days_from_now(firm: &Machine, days: i64) -> Value {
             .unwrap()
             .clock
             .now()
-            .plus_millis(days * 86_400_000)
+            .plus_millis(days * DAY_MILLIS)
     )
 }
 

@@ -3,10 +3,11 @@
 use crate::testing::network::Machine;
 use crate::testing::pdf::{assert_regular_tables, read_pages};
 use crate::testing::read_model::assert_equals_rebuilt;
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, product_payload};
 use base::convert::decode_base64;
 use finance::account::statement;
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use trade::billing::opening::OpeningInvoice;
 use trade::billing::types::AccountSide;

@@ -2,8 +2,9 @@
 
 use crate::lifecycle::app::App;
 use crate::testing::read_model::{assert_equals_rebuilt, model_rows};
-use crate::testing::trade::{DAY_MILLIS, trade_document};
+use crate::testing::trade::trade_document;
 use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, list_table};
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use trade::papers::types::PdfKind;
 

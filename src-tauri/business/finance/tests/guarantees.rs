@@ -1,7 +1,8 @@
 //! Tests the payment of a called guarantee and the guarantor's recourse.
 
-use crate::testing::trade::{DAY_MILLIS, TradeFixture, create_goods, pieces, place};
+use crate::testing::trade::{TradeFixture, create_goods, pieces, place};
 use crate::testing::{call_error_code, call_ok, effect_sentences, party_with_role};
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 
 /// The seller owes a penalty of EUR 500, and the bank is called for its cap of EUR 400.

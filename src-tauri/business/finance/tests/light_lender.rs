@@ -1,8 +1,9 @@
 //! Tests what a bank's light desktop learns of the goods that it finances and of the claim that it guarantees.
 
 use crate::testing::network::{Machine, TestNetwork};
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{call_error_code, product_payload};
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 
 const DUE: &str = "2098-01-01T12:00:00.000Z";

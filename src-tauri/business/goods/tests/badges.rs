@@ -1,8 +1,9 @@
 //! Tests what badges say, and whose word makes one trusted.
 
 use crate::testing::network::{Machine, TestNetwork};
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, test_profile};
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use systems::RuleSet;
 

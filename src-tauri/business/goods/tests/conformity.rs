@@ -2,12 +2,13 @@
 
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::read_model::assert_equals_rebuilt;
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, test_profile};
 use base::convert::{decode_base64, encode_base64};
 use goods::conformity::claim_types::SupplierClaimSet;
 use goods::conformity::plots;
 use goods::conformity::query::rules;
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 
 const OUTLINE: &str = r#"{"type":"Feature","properties":{"ProductionPlace":"勐腊 \"7\"","Area":12.5},"geometry":

@@ -1,9 +1,10 @@
 //! Tests that the stock and the reminders of lots follow their records and the clock.
 
 use crate::testing::read_model::{assert_equals_rebuilt, model_rows};
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::volumes::{Factory, sign_all};
 use goods::supply_chain::inventory::stock::on_hand;
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use systems::shared::reservation::Release;
 use systems::{Payload, State};

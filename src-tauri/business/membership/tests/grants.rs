@@ -3,7 +3,7 @@
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::{call_error_code, product_payload};
 use finance::credit::report::complete_report;
-use ledger::{Party, SecretKey, Subject};
+use ledger::{DAY_MILLIS, Party, SecretKey, Subject};
 use membership::grants::parse_last_day;
 use node::CreditQuestion;
 use serde_json::{Value, json};
@@ -321,7 +321,7 @@ fn granted_order_is_followed_and_consented_score_is_attested() {
 #[test]
 fn last_day_is_a_whole_local_day() {
     let [first, second] = ["2027-01-14", " 2027-01-15 "].map(|day| parse_last_day(day).unwrap().millis());
-    assert_eq!((second - first, first % 60_000), (24 * 60 * 60 * 1000, 59_999));
+    assert_eq!((second - first, first % 60_000), (DAY_MILLIS, 59_999));
     for text in ["2027-02-30", "15.01.2027", "1999-12-01", ""] {
         let error = parse_last_day(text).unwrap_err();
         assert_eq!(

@@ -4,7 +4,7 @@ use super::fixtures::{ShopFixture, consumer};
 use crate::testing::sign;
 use crate::testing::trade::place;
 use base::convert::{decode_base64, encode_base64};
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use serde_json::{Value, json};
 use trade::consumers::types::{ParcelStage, ShopSale};
 use workspace::query::days::day_of;
@@ -81,7 +81,7 @@ fn a_batch_warns_once_of_a_concern_that_its_parcels_share() {
 fn blocked_lots_are_neither_packed_nor_replaced_by_a_new_one() {
     let firm = ShopFixture::new();
     let [recalled, failed, expired] = ["RECALLED", "FAILED", "EXPIRED"].map(|number| firm.lot(number, "LAMP", 5, 30));
-    let days_ago = |days: i64| firm.workspace().clock.now().plus_millis(-days * 86_400_000);
+    let days_ago = |days: i64| firm.workspace().clock.now().plus_millis(-days * DAY_MILLIS);
     let recall = json!({ "about": [recalled], "hazard": "serious", "reason": { "en": "Overheats" }, "instruction": { "en": "Unplug it" } });
     sign(&firm.app, json!({ "kind": "supply-chain.recalled.1", "body": recall }));
     let at = json!({ "time": days_ago(20), "zone": "+08:00" });

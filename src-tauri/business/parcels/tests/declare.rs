@@ -7,7 +7,7 @@ use crate::testing::trade::{pieces, place};
 use base::convert::{decode_base64, encode_base64};
 use customs::filings::data_sets::CustomsFiles;
 use customs::packs::Packs;
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use trade::consumers;
@@ -239,7 +239,7 @@ fn refunded_pieces_are_not_declared() {
 #[test]
 fn goods_from_a_warehouse_in_the_eu_are_not_declared() {
     let shop = ShopFixture::new();
-    let made = shop.workspace().clock.now().plus_millis(-20 * 86_400_000);
+    let made = shop.workspace().clock.now().plus_millis(-20 * DAY_MILLIS);
     let body = json!({ "number": "LAMP-EU", "product": shop.subject("product", "LAMP"), "quantity": pieces(2),
         "place": place("Bremen", "DEBRE"), "at": { "time": made, "zone": "+01:00" }, "origin": "CN" });
     crate::testing::sign(&shop.app, json!({ "kind": "supply-chain.lot-made.1", "body": body }));

@@ -3,7 +3,7 @@
 use crate::lifecycle::app::App;
 use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, call_ok};
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use trade::consumers;
@@ -94,7 +94,7 @@ impl ShopFixture {
     }
 
     pub(crate) fn lot(&self, number: &str, product: &str, count: i64, days_ago: i64) -> Subject {
-        let made = self.workspace().clock.now().plus_millis(-days_ago * 86_400_000);
+        let made = self.workspace().clock.now().plus_millis(-days_ago * DAY_MILLIS);
         let body = json!({ "number": number, "product": self.subject("product", product), "quantity": pieces(count),
             "place": place("Shenzhen", "CNSZX"), "at": { "time": made, "zone": "+08:00" }, "origin": "CN" });
         crate::testing::sign(&self.app, json!({ "kind": "supply-chain.lot-made.1", "body": body }));

@@ -5,7 +5,7 @@ use super::intake::Intake;
 use super::links::Links;
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::receiving::suppliers::own_subject;
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use serde::{Deserialize, Serialize};
 use systems::State;
 use systems::shared::goods::Unit;
@@ -16,7 +16,7 @@ use workspace::read_model::Derivation;
 use workspace::reads::if_here;
 
 /// Ours may differ on purpose, so Home does not say it for good.
-const ON_HOME_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+const ON_HOME_MILLIS: i64 = 30 * DAY_MILLIS;
 
 /// What a supplier states of a product.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]

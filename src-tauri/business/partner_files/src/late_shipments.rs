@@ -10,7 +10,7 @@ use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use chrono::DateTime;
 use formats::status_words::StatusKind;
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use node::number_key;
 use serde_json::{Value, json};
 use std::cmp::Reverse;
@@ -33,7 +33,6 @@ use workspace::signing::correction::Correction;
 const UNADVISED: Role = Role::new("unadvised", &["shipment"]);
 /// The choice that the file's shipment is none of ours.
 const NEW: &str = "new";
-const DAY_MILLIS: i64 = 86_400_000;
 /// How long after its departure, or before its file, a delivery of an unknown order is looked for.
 const WINDOW_MILLIS: i64 = 180 * DAY_MILLIS;
 /// Days are entered without a time, and in different zones.

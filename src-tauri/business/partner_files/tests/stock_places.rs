@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::testing::network::TestNetwork;
+use ledger::DAY_MILLIS;
 use systems::RuleSet;
 
 /// A purchase of 100 lamps of lot YB.
@@ -77,7 +78,7 @@ impl Bought {
             "delivery": { "incoterm": "FOB", "place": place("Ningbo", "CNNBO"), "by": "2099-01-01T00:00:00.000Z" } });
         let mut quotation = terms.clone();
         quotation["buyer"] = json!({ "party": buyer.party });
-        quotation["until"] = json!(seller.app().workspace().unwrap().clock.now().plus_millis(86_400_000));
+        quotation["until"] = json!(seller.app().workspace().unwrap().clock.now().plus_millis(DAY_MILLIS));
         let prices = json!({ "prices": { "currency": "USD", "freight": 0, "lines": [4_000] } });
         terms["quotation"] = json!(seller.sign("marketplace.quotation-issued.1", quotation, prices));
         terms["seller"] = json!(seller.party);

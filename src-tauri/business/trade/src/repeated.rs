@@ -6,7 +6,7 @@ use crate::billing::types::{Billed, PaymentLine};
 use crate::sales::query::TERMS_FIELD;
 use crate::sales::types::OrderTerms;
 use base::error::{Result, UserError};
-use ledger::{Record, Subject};
+use ledger::{DAY_MILLIS, Record, Subject};
 use print::values;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -25,7 +25,7 @@ use workspace::records::private::{find_record, read_private_field};
 /// Recent work under the code of its entry and what a repetition would share with it. Its data is a [`Work`].
 const RECENT_WORK: Role = Role::new("recent-work", &["order", "invoice", "partner", "party"]);
 /// Both may be right, so the entry lapses. A record may wait offline for half of this time.
-const REMINDER_MILLIS: i64 = 60 * 24 * 60 * 60 * 1000;
+const REMINDER_MILLIS: i64 = 60 * DAY_MILLIS;
 const RECEIPT_CODE: &str = "payment-repeated";
 
 #[derive(Serialize, Deserialize)]

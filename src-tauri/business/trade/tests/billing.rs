@@ -9,12 +9,13 @@ use crate::testing::list_table;
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::pdf::read_pages;
 use crate::testing::read_model::{assert_equals_rebuilt, model_rows};
-use crate::testing::trade::{DAY_MILLIS, TradeFixture, create_goods, entered_order_body, pieces, place};
+use crate::testing::trade::{TradeFixture, create_goods, entered_order_body, pieces, place};
 use crate::testing::{
     TestFolder, app_with_firm, app_with_sample, call_ok, effect_sentences, follow_tour, product_payload,
 };
 use base::convert;
 use base64::Engine as _;
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use trade::billing::query::customer::{AccountPages, customer_account};
 use trade::billing::query::due;

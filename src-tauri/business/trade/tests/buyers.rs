@@ -1,8 +1,9 @@
 //! Tests opinions, tenders and the market's list on light desktops, and what a bystander learns of them.
 
 use crate::testing::network::{Machine, TestNetwork};
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use base::convert::encode_base64;
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 
 fn in_days(firm: &Machine, days: i64) -> Value {

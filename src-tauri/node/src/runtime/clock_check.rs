@@ -5,13 +5,12 @@ use crate::error::{NodeError, Result};
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::node::Node;
 use crate::store::{BlockRow, Store, StoredRecord};
-use ledger::{Genesis, Time};
+use ledger::{DAY_MILLIS, Genesis, Time};
 use parking_lot::Mutex;
 use std::borrow::Borrow;
 use std::time::Duration;
 use systems::shared::dating::is_self_dated;
 
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 /// A clock may be set by this much, as for a wrong time zone.
 const TOLERANCE_MILLIS: i64 = DAY_MILLIS;
 /// The longest pause between two records that passes for a holiday.

@@ -5,13 +5,13 @@ use super::id_set::IdSet;
 use super::row_groups::GroupKey;
 use crate::error::Result;
 use crate::store::{Sql, from_sql_int};
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use rusqlite::{Connection, OptionalExtension, params};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::view::Row;
 
 /// A shipment in transit is arriving from this long before its ETA: three days.
-const ARRIVING_MILLIS: i64 = 3 * 24 * 60 * 60 * 1000;
+const ARRIVING_MILLIS: i64 = 3 * DAY_MILLIS;
 /// Sorts before every time. Times are stored as RFC 3339 in UTC with three decimals, so they sort as text.
 const ALREADY: &str = "";
 

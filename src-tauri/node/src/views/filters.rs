@@ -8,7 +8,7 @@ use super::text_search::TextQuery;
 use super::{offers, shipments};
 use crate::error::Result;
 use crate::store::Sql;
-use ledger::{Party, Subject, Time};
+use ledger::{DAY_MILLIS, Party, Subject, Time};
 use rusqlite::types::Value;
 use rusqlite::{Connection, params, params_from_iter};
 use systems::marketplace::view::OfferFilter;
@@ -20,7 +20,7 @@ const DORMANT_CONDITION: &str = "(type = 'shipment' AND status = 'delivered' AND
     'inquiry proved', 'opinion flag', 'tender seeking', 'tender gathering', 'guarantee offered', 'guarantee standing',
     'loan proposed', 'finance declined'))";
 /// Time after its last record and its due date at which a row is dormant: half a year, in milliseconds.
-const DORMANT_AFTER_MILLIS: i64 = 182 * 24 * 60 * 60 * 1000;
+const DORMANT_AFTER_MILLIS: i64 = 182 * DAY_MILLIS;
 
 /// What a subject is to a party.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,11 +1,9 @@
 //! A calendar date without a time zone.
 
-use ledger::{Time, TimeError};
+use ledger::{DAY_MILLIS, Time, TimeError};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use ts_rs::TS;
-
-const DAY_MILLIS: i64 = 86_400_000;
 
 /// A local date, as written on a document: `2026-07-01`. Rules change on the local day, not on the UTC day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]

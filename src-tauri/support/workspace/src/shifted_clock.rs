@@ -1,6 +1,6 @@
 //! A clock that runs ahead of the system's, to simulate days that have passed.
 
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use node::{Clock, SystemClock};
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ pub(crate) struct ShiftedClock(pub(crate) u16);
 
 impl Clock for ShiftedClock {
     fn now(&self) -> Time {
-        SystemClock.now().plus_millis(i64::from(self.0) * 24 * 60 * 60 * 1000)
+        SystemClock.now().plus_millis(i64::from(self.0) * DAY_MILLIS)
     }
 
     /// The days have passed; the clock did not jump.

@@ -7,12 +7,12 @@ use super::vouching::Vouchers;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::subject_state::SubjectState;
 use crate::{Payload, State};
-use ledger::{DoubleVote, Hash, Party, Subject, Time, Validator, ValidatorSet, VoteKind};
+use ledger::{DAY_MILLIS, DoubleVote, Hash, Party, Subject, Time, Validator, ValidatorSet, VoteKind};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
 /// How long a proposal is open: 14 days, so that a firm closed for the Chinese New Year week can still vote.
-pub(crate) const PROPOSAL_LIFETIME_MILLIS: i64 = 14 * 24 * 60 * 60 * 1000;
+pub(crate) const PROPOSAL_LIFETIME_MILLIS: i64 = 14 * DAY_MILLIS;
 /// Maximum number of offences stored per validator. One is reason enough to remove it.
 pub(crate) const MAX_OFFENCES: usize = 16;
 

@@ -5,12 +5,11 @@ use super::observations::TrackedShipment;
 use super::records::{ClauseAmount, Condition};
 use super::state::{Added, ContractState, Term};
 use crate::shared::money::Bps;
-use ledger::{Hash, Party, Time};
+use ledger::{DAY_MILLIS, Hash, Party, Time};
 use serde::Serialize;
 use ts_rs::TS;
 
 const MINUTE_MILLIS: i64 = 60 * 1000;
-const DAY_MILLIS: i64 = 24 * 60 * MINUTE_MILLIS;
 
 /// Which parties' reports an evaluation trusts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -20,7 +20,7 @@ use crate::shared::record_body::own_subject;
 use crate::shared::state_parts::StoredPlace;
 use crate::supply_chain::records::Inspected;
 use crate::{Payload, RuleSet};
-use ledger::{Hash, Party, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 
 /// Maximum number of failed inspections stored per inspector. One triggers a clause, but the inspector may retract any
@@ -33,7 +33,7 @@ pub(super) const fn failure_limit(rules: RuleSet) -> usize {
 }
 
 /// How long the buyer may take to confirm receipt after the goods arrive.
-const RECEIPT_GRACE_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
+const RECEIPT_GRACE_MILLIS: i64 = 7 * DAY_MILLIS;
 
 /// The fingerprint of a subject: 32 hex digits of its hash. Subjects are only compared here, never looked up, and this
 /// takes a sixth of the space. A dense state keeps the first 16 digits for shipments and invoices.

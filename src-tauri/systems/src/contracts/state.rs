@@ -18,10 +18,8 @@ use crate::shared::money::Bps;
 use crate::shared::order_terms::Incoterm;
 use crate::shared::state_parts::{StoredPlace, insert_link};
 use crate::shared::subject_state::SubjectState;
-use ledger::{Hash, Party, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
-
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 /// The lifecycle stage of a contract.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,7 +3,7 @@
 use super::records::{Clause, ClauseAmount, Condition, Side};
 use crate::shared::goods::LocalText;
 use crate::shared::money::Bps;
-use ledger::{Party, Time};
+use ledger::{DAY_MILLIS, Party, Time};
 use serde::Serialize;
 use ts_rs::TS;
 
@@ -24,7 +24,7 @@ pub fn templates(now: Time, by: Time, inspector: Party) -> Vec<Template> {
     let late = |grace, held_apart| Condition::Late { grace, held_apart };
     let standard = "OEKO-TEX Standard 100".to_owned();
     let issuer = None;
-    let in_a_week = now.plus_millis(7 * 24 * 60 * 60 * 1000).min(by);
+    let in_a_week = now.plus_millis(7 * DAY_MILLIS).min(by);
     let deposit = Condition::Due {
         debtor: Side::Buyer,
         by: in_a_week,

@@ -55,7 +55,7 @@ use crate::RuleSet;
 use crate::contracts::records::Side;
 use crate::shared::goods::LocalText;
 use deal::{Mark, MarkEffect};
-use ledger::{Hash, Party, Time};
+use ledger::{DAY_MILLIS, Hash, Party, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -93,8 +93,6 @@ const PRIOR: [i64; 2] = [4 * FULL_WEIGHT, 20 * FULL_WEIGHT];
 const MAX_PARTNER_WEIGHT: i64 = 4 * FULL_WEIGHT;
 /// The weight of a broken promise relative to an honoured one.
 const BROKEN_FACTOR: i64 = 3;
-/// A day in milliseconds.
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 /// The age at which a promise counts half.
 const HALF_LIFE: i64 = 730 * DAY_MILLIS;
 /// The age at which negative marks expire: five years, ignoring leap days.

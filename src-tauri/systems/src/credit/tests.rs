@@ -14,7 +14,7 @@ use crate::shared::goods::PartyRef;
 use crate::shared::money::Bps;
 use crate::testing::{Scenario, Step, World, party, run_scenario, run_scenario_in, trade};
 use crate::{Access, CommittedRecord};
-use ledger::{Hash, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Subject, Time};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -283,7 +283,7 @@ fn credit_file_receives_trade_records_and_lists_inquiries() {
     assert_eq!((row.name.en.as_deref(), row.status.as_str()), (Some("B"), "consented"));
 
     let seen = |now: Time| view::credit_file_view(&file, &world.entries[&file], &history, now).unwrap();
-    let now = World::start_time().plus_millis(8 * 24 * 60 * 60 * 1000);
+    let now = World::start_time().plus_millis(8 * DAY_MILLIS);
     let log = seen(now).inquiries;
     let summary: Vec<_> = log
         .iter()

@@ -10,11 +10,10 @@ use crate::shared::record_body::own_subject;
 use crate::shared::row::Row;
 use crate::shared::state_parts::{subject_number, subject_of, subject_owner};
 use crate::{Payload, State};
-use ledger::{Subject, Time};
+use ledger::{DAY_MILLIS, Subject, Time};
 use serde::Serialize;
 use ts_rs::TS;
 
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 /// Adverse information is shown for at most five years (Credit Reporting Regulation of China, in force 15 March 2013,
 /// Article 16). Inquiries and refusals may be adverse.
 const MAX_DISPLAY_AGE: i64 = 5 * 365 * DAY_MILLIS;

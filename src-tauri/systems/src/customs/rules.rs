@@ -9,7 +9,7 @@ use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned
 use crate::shared::rules::rule;
 use crate::shared::state_parts::is_party;
 use crate::{Payload, State};
-use ledger::{Party, Subject};
+use ledger::{DAY_MILLIS, Party, Subject};
 use std::collections::BTreeSet;
 
 /// Maximum number of filings per shipment for each of shipper, consignee, planner, and all other holders together. This
@@ -24,9 +24,9 @@ const MAX_CERTIFICATES: usize = 24;
 /// Maximum number of decisions per filing.
 const MAX_DECISIONS: usize = 16;
 /// The longest deadline for an answer: 180 days.
-const MAX_ANSWER_MILLIS: i64 = 180 * 24 * 60 * 60 * 1000;
+const MAX_ANSWER_MILLIS: i64 = 180 * DAY_MILLIS;
 /// The appeal period: 60 days, the longer of those in China and in EU member states.
-const APPEAL_PERIOD_MILLIS: i64 = 60 * 24 * 60 * 60 * 1000;
+const APPEAL_PERIOD_MILLIS: i64 = 60 * DAY_MILLIS;
 
 /// Validates a record against the rules of the customs system.
 pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {

@@ -12,10 +12,10 @@ use crate::shared::state_parts::{StoredPlace, is_party};
 use crate::shared::subject_state::SubjectState;
 use crate::shared::void::{Void, require_consent};
 use crate::{Payload, State};
-use ledger::Record;
+use ledger::{DAY_MILLIS, Record};
 
 /// A report of payment counts as disputed after 30 days, and may be dated a day ahead.
-const UNDISPUTED_MILLIS: i64 = 29 * 24 * 60 * 60 * 1000;
+const UNDISPUTED_MILLIS: i64 = 29 * DAY_MILLIS;
 
 pub(super) fn check(record: &Record, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     let Some(void) = payload.void() else { return Ok(()) };

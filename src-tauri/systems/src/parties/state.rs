@@ -6,7 +6,7 @@ use crate::shared::amendment::Version;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::goods::LocalText;
 use crate::shared::subject_state::SubjectState;
-use ledger::{Kind, Party, PublicKey, Subject, Time};
+use ledger::{DAY_MILLIS, Kind, Party, PublicKey, Subject, Time};
 use serde::{Deserialize, Serialize};
 
 /// A party: `party:PARTY:self`. `keys` is read by every verifier (protocol section 3).
@@ -31,8 +31,6 @@ pub struct PartyState {
 
 /// The only kind a recovery kit may sign.
 const RECOVERY_KIT_KINDS: &str = "parties.root-replaced";
-/// Milliseconds of a day.
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 /// A key's authority to sign for the party.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

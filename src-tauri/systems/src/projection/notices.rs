@@ -8,9 +8,7 @@ use crate::shared::goods::LocalText;
 use crate::shared::state_parts::insert_link;
 use crate::supply_chain::records::CorrectionReason;
 use crate::{KindId, Payload};
-use ledger::{Hash, Subject};
-
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
+use ledger::{DAY_MILLIS, Hash, Subject};
 
 /// A notice with all that its record says, before it is known what it affects.
 pub(super) fn notice_of(kind: NoticeKind, committed: &Committed) -> AttestedNotice {

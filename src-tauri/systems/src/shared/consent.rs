@@ -12,14 +12,14 @@ use super::row::Row;
 use super::subject_state::SubjectState;
 use super::void::Void;
 use crate::{Payload, State};
-use ledger::{Hash, Party, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
 /// Voids in one request, so that its state fits in 16 KiB.
 pub const MAX_ASKED_VOIDS: usize = 200;
 /// How long a request can be answered, and a consent used: 14 days.
-const VALID_MILLIS: i64 = 14 * 24 * 60 * 60 * 1000;
+const VALID_MILLIS: i64 = 14 * DAY_MILLIS;
 
 /// The subject of a request.
 ///

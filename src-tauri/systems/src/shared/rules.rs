@@ -3,11 +3,11 @@
 use super::context::{Access, AccessSet, Context, Result, Rule, Violation, owned_by, require};
 use super::propagation::is_sink;
 use crate::{Payload, RuleSet, State, Withheld};
-use ledger::{Hash, Record, Subject};
+use ledger::{DAY_MILLIS, Hash, Record, Subject};
 
 /// How far ahead of the witnessed time an event may claim to be: 24 hours, since clocks of devices on the way are set to
 /// local times and drift (EPCIS 2.0 keeps event time and record time apart).
-const MAX_FUTURE_MILLIS: i64 = 24 * 60 * 60 * 1000;
+const MAX_FUTURE_MILLIS: i64 = DAY_MILLIS;
 
 /// Checks that `subjects` and `reads` match the body's access set; `subjects` may also name subscribers.
 /// Returns the access mode of each subject.

@@ -8,7 +8,7 @@ use super::measure::{quantile, round_to_thousandths};
 use super::solo::{ensure_confirmed, scratch_path};
 use super::traffic::{FIRM_COUNT, Traffic, build_payload};
 use app::{App, ErrorCode, UserError};
-use ledger::{Party, Record};
+use ledger::{DAY_MILLIS, Party, Record};
 use node::{Clock, SystemClock};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -39,7 +39,7 @@ const TEXTS: [&str; 8] = [
 ];
 /// Two common words that no row has together, and a misspelt one.
 const FRUITLESS_TEXTS: [&str; 2] = ["schreibtischlampe caddy", "schreibtishlampe"];
-const YEAR_MS: i64 = 365 * 24 * 60 * 60 * 1000;
+const YEAR_MS: i64 = 365 * DAY_MILLIS;
 
 /// `bench market`: uses `records / 2` products, since each takes one record to define and one to list.
 pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {

@@ -10,7 +10,9 @@ mod trade;
 
 pub use trade::RECORDS_PER_TRADE;
 
-use ledger::{Commitment, DeviceCertificate, Hash, Party, PublicKey, Record, RecordDraft, SecretKey, Subject, Time};
+use ledger::{
+    Commitment, DAY_MILLIS, DeviceCertificate, Hash, Party, PublicKey, Record, RecordDraft, SecretKey, Subject, Time,
+};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use systems::{Access, Payload};
@@ -363,7 +365,7 @@ impl Traffic {
             seen,
             refers: access_set.refers,
             claimed: self.start,
-            until: self.start.plus_millis(7 * 24 * 60 * 60 * 1000),
+            until: self.start.plus_millis(7 * DAY_MILLIS),
             nonce: salt,
             body: payload.body(),
             commits,

@@ -5,6 +5,7 @@ use crate::testing::call_error_code;
 use crate::testing::pdf::read_pages;
 use crate::tests::import::files::misread::{correct_all, misread_a_delivery};
 use base::convert::decode_base64;
+use ledger::DAY_MILLIS;
 use workspace::local::import_history::UNDONE_NAMESPACE;
 use workspace::query::days::day_of;
 use workspace::signing::sign::submit_if_valid;

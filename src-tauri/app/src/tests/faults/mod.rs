@@ -4,10 +4,10 @@ mod clock;
 mod full_disk;
 
 use crate::testing::network::Machine;
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{POLL_INTERVAL, TestFolder, app_with_firm, list_table, product_payload, sign};
 use base::convert::encode_base64;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};

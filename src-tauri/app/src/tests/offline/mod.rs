@@ -6,12 +6,12 @@ mod rejected_work;
 mod two_computers;
 
 use crate::testing::network::{Machine, TestNetwork};
-use crate::testing::trade::{DAY_MILLIS, pieces, place, trade_document};
+use crate::testing::trade::{pieces, place, trade_document};
 use crate::testing::volumes::Factory;
 use crate::testing::{product_payload, test_profile};
 use base::convert::encode_base64;
 use goods::serials;
-use ledger::{Record, Time};
+use ledger::{DAY_MILLIS, Record, Time};
 use serde_json::{Value, json};
 use systems::RuleSet;
 use trade::papers::types::PdfKind;

@@ -6,7 +6,7 @@ use super::trade_documents::order_numbers;
 use crate::checks::same_buyer;
 use crate::trade_documents::{DeclarationDocument, EarlierDeclaration};
 use base::error::Result;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use node::model::ReadModel;
 use serde_json::json;
 use systems::customs::records::Regime;
@@ -18,7 +18,6 @@ use workspace::read_model::{self, Derivation, Role};
 const BY_DOCUMENT: Role = Role::new("transport-document", TYPES);
 /// Imports whose value and consignee we can read, by declarant, the newest version first.
 const IMPORTS: Role = Role::new("declared-import", TYPES);
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 fn is_export(declared: &DeclarationDocument) -> bool {
     declared.regime.is_some_and(Regime::is_chinese)

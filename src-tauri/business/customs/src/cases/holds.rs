@@ -6,6 +6,7 @@ use super::types::CaseHold;
 use base::convert::saturating_u32;
 use base::error::Result;
 use base::sort::IndirectSort;
+use ledger::DAY_MILLIS;
 use serde_json::json;
 use systems::customs::records::Decision;
 use systems::customs::view::FilingView;
@@ -17,7 +18,7 @@ const HOLDS: Role = Role::new("customs-hold", TYPES);
 /// Risk points for each recent hold that was the declarant's fault.
 const HOLD_POINTS: u32 = 10;
 /// How long such a hold counts: one year.
-const HOLD_WINDOW_MILLIS: i64 = 365 * 24 * 60 * 60 * 1000;
+const HOLD_WINDOW_MILLIS: i64 = 365 * DAY_MILLIS;
 /// The holds that count for a case, so that a declarant's size alone does not decide its rank.
 const MAX_HOLDS: usize = 20;
 

@@ -1,10 +1,11 @@
 //! Tests the export declaration to China's customs, as a lamp factory makes it for customers without a key.
 
 use crate::lifecycle::app::App;
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_sample, call_ok, party_with_role};
 use base::convert::decode_base64;
 use calamine::{Data, Reader, Xlsx};
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 
 const CREDIT_CODE: &str = "91110000600037341L";

@@ -12,7 +12,7 @@ use crate::conformity::query::day_of;
 use crate::conformity::query::goods::Goods;
 use base::error::Result;
 use formats::day::Day;
-use ledger::{Party, Subject, Time};
+use ledger::{DAY_MILLIS, Party, Subject, Time};
 use systems::State;
 use systems::marketplace::state::Validity;
 use types::{Badge, BadgeGoods, BadgeKind, BadgeReport, BadgeStatus, Issuer, IssuerStanding};
@@ -56,7 +56,6 @@ impl Badge {
 #[must_use]
 pub fn stated_day(time: Time) -> Day {
     const MINUTE_MILLIS: i64 = 60_000;
-    const DAY_MILLIS: i64 = 24 * 60 * MINUTE_MILLIS;
     let since_midnight = time.millis().rem_euclid(DAY_MILLIS);
     if since_midnight == 0 || since_midnight == DAY_MILLIS - MINUTE_MILLIS {
         Day::from_time(time)

@@ -5,7 +5,7 @@ use super::scope::{Scope, current_state};
 use super::types::{Concern, ConcernKind};
 use base::convert::parse_subject;
 use base::error::Result;
-use ledger::{Subject, Time};
+use ledger::{DAY_MILLIS, Subject, Time};
 use systems::State;
 use systems::logistics::state::{ShipmentState, Stage};
 use systems::marketplace::state::{InvoiceState, OrderStage, OrderState};
@@ -18,7 +18,7 @@ use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 
 /// Business whose end nobody has recorded counts as open for this long: 180 days.
-const OPEN_MILLIS: i64 = 180 * 24 * 60 * 60 * 1000;
+const OPEN_MILLIS: i64 = 180 * DAY_MILLIS;
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let subject = derivation.subject;

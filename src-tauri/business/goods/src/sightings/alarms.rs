@@ -3,7 +3,7 @@
 use super::types::{SerialAlarm, SightingAct as Act};
 use base::sort::IndirectSort;
 use formats::gazetteer::territory::least_distance_km;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +12,7 @@ pub const HOUR_MILLIS: i64 = 3_600_000;
 const MAX_KM_PER_HOUR: i64 = 1_200;
 /// A phone may keep the time zone that it has left, on the way out and back, so two countries must clash more often.
 const MIN_OCCASIONS: usize = 4;
-const OCCASION_MILLIS: i64 = 24 * HOUR_MILLIS;
+const OCCASION_MILLIS: i64 = DAY_MILLIS;
 
 /// Who reports a sighting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,7 +4,7 @@ use super::inventory::stock::product_of;
 use super::lots::lot_records::LotRecords;
 use base::convert::parse_subject;
 use base::error::Result;
-use ledger::{Subject, Time};
+use ledger::{DAY_MILLIS, Subject, Time};
 use node::RowQuery;
 use systems::State;
 use systems::shared::goods::PartyRef;
@@ -20,7 +20,7 @@ use workspace::read_model::roles::TRADED_PRODUCT;
 use workspace::read_model::{self, Derivation, Role};
 
 /// How long before its expiry a certificate is flagged, and how long after it unless the lot is in stock: 90 days.
-const EXPIRY_WARNING_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
+const EXPIRY_WARNING_MILLIS: i64 = 90 * DAY_MILLIS;
 
 /// Other firms' recalled products, all under the empty target.
 const RECALLED_PRODUCT: Role = Role::new("recalled-product", &["product"]);

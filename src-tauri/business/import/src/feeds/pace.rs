@@ -1,12 +1,12 @@
 //! Decides when an endpoint may be asked. Nothing here waits: a poll pauses, and a later round goes on with it.
 
 use chrono::{DateTime, NaiveDateTime};
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use serde::{Deserialize, Serialize};
 
 const MINUTE_MILLIS: i64 = 60_000;
 /// The longest `Retry-After` that is honoured: a day.
-const MAX_WAIT_MILLIS: i64 = 86_400_000;
+const MAX_WAIT_MILLIS: i64 = DAY_MILLIS;
 
 /// It is stored, so that it holds across restarts and terminal commands.
 #[derive(Default, Serialize, Deserialize)]

@@ -1,11 +1,11 @@
 //! Remembers what an endpoint has sent about a number, and which of it each shipment has used.
 
-use super::voyages::{DAY_MILLIS, LEAD_MILLIS, SAME_VOYAGE_MILLIS, millis_of};
+use super::voyages::{LEAD_MILLIS, SAME_VOYAGE_MILLIS, millis_of};
 use crate::undo::marks;
 use base::convert::parse_subject;
 use base::error::Result;
 use formats::status_words::StatusKind;
-use ledger::{Hash, Time};
+use ledger::{DAY_MILLIS, Hash, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use shipping::tracking::carried::CarriedShipment;

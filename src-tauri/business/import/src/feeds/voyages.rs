@@ -6,14 +6,13 @@ use formats::status_words::StatusKind::{
     self, Arrived, Departed, Discharged, EmptyPickedUp, EmptyReturned, Eta, GateIn, Loaded,
 };
 use formats::status_words::is_nearby;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use shipping::tracking::carried::CarriedShipment;
 use shipping::tracking::types::StatusEvent;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use systems::shared::goods::Place;
 
-pub(super) const DAY_MILLIS: i64 = 86_400_000;
 /// Events from this long before a shipment's start are its own, wherever they happened.
 pub(super) const LEAD_MILLIS: i64 = 7 * DAY_MILLIS;
 /// How far two times of one event may differ. No container makes a round trip between China and Europe in this time.

@@ -11,7 +11,7 @@ use super::validators::{
 use crate::direct_exchange::parse_violation;
 use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result};
-use ledger::{Hash, Party, Record, Subject, ValidatorSet};
+use ledger::{DAY_MILLIS, Hash, Party, Record, Subject, ValidatorSet};
 use parking_lot::Mutex;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -25,7 +25,7 @@ use workspace::open_ledger::Workspace;
 use workspace::records::private::find_record;
 
 /// How long a proposal is reported after its end: 30 days.
-const REPORTED_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+const REPORTED_MILLIS: i64 = 30 * DAY_MILLIS;
 /// The local store's namespace for the lapsed proposals that were dismissed here, by RecordId.
 const DISMISSED_NAMESPACE: &str = "dismissed-proposals";
 

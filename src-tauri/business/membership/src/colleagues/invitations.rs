@@ -4,7 +4,7 @@ use crate::alliance::page::current_invitation;
 use crate::parties::mandates::require_root;
 use base::error::Result;
 use base::replies::GeneratedFile;
-use ledger::{Hash, PublicKey, SecretKey, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, PublicKey, SecretKey, Subject, Time};
 use node::{Applicant, DeviceTicket, Invitation, Purpose};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -24,7 +24,7 @@ use workspace::signing::review;
 
 /// Local store namespace of the invitations, by label.
 const NAMESPACE: &str = "colleague-invitations";
-const LIFETIME_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
+const LIFETIME_MILLIS: i64 = 7 * DAY_MILLIS;
 
 /// An invitation that no computer has used yet.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]

@@ -3,6 +3,7 @@
 use super::request::Request;
 use super::types::VoidRequestStatus::{Agreed, Asked, Declined, Expired};
 use base::error::Result;
+use ledger::DAY_MILLIS;
 use systems::shared::consent::ConsentStage;
 use workspace::hooks::home_entries::entry_with_party;
 use workspace::hooks::system::HomeColumn::{Now, Waiting, Watch};
@@ -11,7 +12,7 @@ use workspace::read_model::Derivation;
 use workspace::signing::consent::{ASKED_FOR, UNDER_CORRECTION};
 
 /// How long Home says that our request has expired: two weeks.
-const NEWS_MILLIS: i64 = 14 * 24 * 60 * 60 * 1000;
+const NEWS_MILLIS: i64 = 14 * DAY_MILLIS;
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     if derivation.found()?.is_none() {

@@ -1,7 +1,7 @@
 //! Tells a firm that another has restated a record to its loss, which rule sets before 4 accept without consent.
 
 use base::error::Result;
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use systems::State;
 use systems::losers::may_restate;
 use systems::shared::goods::PartyRef;
@@ -13,7 +13,7 @@ use workspace::read_model::Derivation;
 use workspace::signing::restatement::loss_by;
 
 /// How long Home says so: 90 days.
-const NEWS_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
+const NEWS_MILLIS: i64 = 90 * DAY_MILLIS;
 
 /// An order also answers for its contract, so that one record makes one entry.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {

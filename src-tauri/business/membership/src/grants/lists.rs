@@ -4,7 +4,7 @@ use super::parties_to;
 use super::types::{GrantLine, GrantStatus, GrantsPage};
 use base::convert::parse_subject;
 use base::error::{Result, UserError};
-use ledger::{Record, Subject, Time};
+use ledger::{DAY_MILLIS, Record, Subject, Time};
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::grants::{grant_reader, grant_subject, is_grantable};
@@ -19,7 +19,7 @@ use workspace::query::timeline::{self, DecodedRecord};
 use workspace::read_model::{Derivation, Role};
 
 /// How long Home announces a grant to us: a week.
-const NEWS_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
+const NEWS_MILLIS: i64 = 7 * DAY_MILLIS;
 /// The grants to us that Home announces, the newest first, under the empty target.
 pub(super) const NEWS: Role = Role::new("recent-grant", &["grant"]);
 

@@ -4,7 +4,7 @@ use super::types::KeyAuthority;
 use super::{kit, mandates};
 use crate::colleagues::invitations;
 use base::error::Result;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use systems::RuleSet;
 use systems::parties::state::{Mandate, PartyState};
 use workspace::hooks::home_entries::home_entry;
@@ -20,7 +20,7 @@ pub fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> R
     let Some(state) = keys::party_state(workspace, &workspace.party())? else {
         return Ok(());
     };
-    let days = i64::from(mandates::EXPIRY_WARNING_DAYS) * 24 * 60 * 60 * 1000;
+    let days = i64::from(mandates::EXPIRY_WARNING_DAYS) * DAY_MILLIS;
     let ended = |mandate: &&Mandate| {
         let ended = mandate
             .until

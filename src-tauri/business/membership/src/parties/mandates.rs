@@ -5,7 +5,7 @@ use super::types::{KeyAuthority, KeyLine, KeysPage, KitLine, MandateStatus, Next
 use crate::colleagues::invitations;
 use base::convert::{saturating_u32, short_hash};
 use base::error::{ErrorCode, Result};
-use ledger::{Party, PublicKey, Subject, Time};
+use ledger::{DAY_MILLIS, Party, PublicKey, Subject, Time};
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::parties::records::Holder;
@@ -115,7 +115,7 @@ impl KeyHistory {
 }
 
 fn mandate_status(mandate: &Mandate, now: Time) -> MandateStatus {
-    let soon = now.plus_millis(i64::from(EXPIRY_WARNING_DAYS) * 24 * 60 * 60 * 1000);
+    let soon = now.plus_millis(i64::from(EXPIRY_WARNING_DAYS) * DAY_MILLIS);
     match (mandate.revoked, mandate.until) {
         (Some(_), _) => MandateStatus::Revoked,
         (None, Some(until)) if until < now => MandateStatus::Expired,

@@ -10,6 +10,7 @@ use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::trade::{pieces, place};
 use crate::testing::{POLL_INTERVAL, TestFolder};
 use base::convert::encode_base64;
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use std::path::Path;
 use std::time::Instant;
@@ -29,7 +30,7 @@ fn amount(amount: i64) -> Value {
 
 fn days_from_now(days: i64) -> String {
     node::Clock::now(&node::SystemClock)
-        .plus_millis(days * 86_400_000)
+        .plus_millis(days * DAY_MILLIS)
         .to_string()
 }
 

@@ -4,6 +4,7 @@ use crate::lifecycle::app::App;
 use crate::testing::{
     POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, product_payload, recovery_phrase,
 };
+use ledger::DAY_MILLIS;
 use membership::parties::phrase;
 use serde_json::{Value, json};
 use std::path::Path;
@@ -400,7 +401,7 @@ fn clerk_mandate_warns_expires_and_is_revoked_without_lockout() {
     };
     let past = grant(now.plus_millis(-1));
     assert_eq!(first_problem(&app, &past), "parties.until-past");
-    assert_eq!(sign(&app, &grant(now.plus_millis(20 * 24 * 3600 * 1000))), "confirmed");
+    assert_eq!(sign(&app, &grant(now.plus_millis(20 * DAY_MILLIS))), "confirmed");
     let line = keys_page(&app)["keys"][0].clone();
     assert_eq!(
         (&line["standing"], &line["here"], &line["label"]),
@@ -415,11 +416,11 @@ fn clerk_mandate_warns_expires_and_is_revoked_without_lockout() {
         .collect();
     assert_eq!(watched, ["key-expiring", "kit-missing"]);
     let revoked = json!({ "kind": "parties.mandate-revoked.1", "body": { "key": clerk, "reason": "left" } });
-    assert_eq!(sign(&app, &grant(now.plus_millis(29 * 24 * 3600 * 1000))), "confirmed");
+    assert_eq!(sign(&app, &grant(now.plus_millis(29 * DAY_MILLIS))), "confirmed");
     assert_eq!(keys_page(&app)["keys"][1], Value::Null, "the same mandate goes on");
     let line = keys_page(&app)["keys"][0].clone();
     assert_eq!(line["standing"], "expiring");
-    assert!(line["until"].as_str() > Some(now.plus_millis(28 * 24 * 3600 * 1000).to_string().as_str()));
+    assert!(line["until"].as_str() > Some(now.plus_millis(28 * DAY_MILLIS).to_string().as_str()));
     assert_eq!(sign(&app, &revoked), "confirmed");
     let line = keys_page(&app)["keys"][0].clone();
     assert_eq!(line["standing"], "revoked");
@@ -433,7 +434,7 @@ fn clerk_mandate_warns_expires_and_is_revoked_without_lockout() {
     let home = call_ok(&app, json!({ "call": "home" }));
     assert_eq!(home["watch"][0]["code"], "key-expired");
     assert_eq!(sign(&app, &product_payload("P-1")), "confirmed");
-    assert_eq!(sign(&app, &grant(now.plus_millis(365 * 24 * 3600 * 1000))), "confirmed");
+    assert_eq!(sign(&app, &grant(now.plus_millis(365 * DAY_MILLIS))), "confirmed");
     assert_eq!(keys_page(&app)["keys"][0]["standing"], "in-force");
     assert!(
         !call_ok(&app, json!({ "call": "home" }))

@@ -7,7 +7,7 @@ use base::background::BackgroundTask;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use base::logging::warn_on_error;
-use ledger::{Subject, Time};
+use ledger::{DAY_MILLIS, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 use std::sync::Weak;
@@ -24,7 +24,6 @@ use workspace::signing::review::sign_changes;
 
 /// A shorter period would erase parcels that are under way.
 const DAYS: RangeInclusive<u32> = 30..=7_300;
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 const PAGE_SIZE: u32 = 1_000;
 /// A terminal command ends before the first look.
 const CHECK_INTERVAL: Duration = Duration::from_secs(300);

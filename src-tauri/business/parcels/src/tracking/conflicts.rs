@@ -1,11 +1,10 @@
 //! Finds reported statuses that contradict the rest of their parcel's history, in the file or stored.
 
-use super::DAY_MILLIS;
 use super::history::{Entry, History};
 use super::intake::{ParcelReport, resolve};
 use base::error::Result;
 use formats::status_words::parcels as words;
-use ledger::{Subject, Time};
+use ledger::{DAY_MILLIS, Subject, Time};
 use std::collections::BTreeMap;
 use trade::consumers;
 use trade::consumers::types::ParcelStatus::{

@@ -2,10 +2,11 @@
 
 use super::history::History;
 use super::misread::PARCEL_READING;
-use super::{DAY_MILLIS, recalled, status_name};
+use super::{recalled, status_name};
 use crate::batch::related::has_original_arrived;
 use crate::papers::unprinted::lacks_papers;
 use base::error::Result;
+use ledger::DAY_MILLIS;
 use trade::consumers::derive::{derived_order, is_consumer_order};
 use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStage, ParcelStatus};
 use workspace::hooks::home_entries::home_entry;

@@ -2,10 +2,10 @@
 
 use super::conflicts::EventKey;
 use super::history::{Entry, History};
-use super::{DAY_MILLIS, MINUTE_MILLIS, records};
+use super::{MINUTE_MILLIS, records};
 use crate::batch::run::{CHUNK, Exclusive, Run};
 use base::error::{ErrorCode, Result};
-use ledger::{Subject, Time};
+use ledger::{DAY_MILLIS, Subject, Time};
 use shipping::tracking::origin::UsedReading;
 use shipping::tracking::times;
 use std::collections::{BTreeMap, BTreeSet};

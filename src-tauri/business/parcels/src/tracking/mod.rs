@@ -25,4 +25,3 @@ pub fn status_name(status: ParcelStatus) -> String {
 }
 
 const MINUTE_MILLIS: i64 = 60_000;
-const DAY_MILLIS: i64 = 86_400_000;

@@ -3,14 +3,13 @@
 //! A parcel is listed under its lots, and the query asks which of these are recalled. A derivation could not: it sees
 //! no supplier's notice, and each packing from a lot would make all its parcels stale.
 
-use super::DAY_MILLIS;
 use base::convert::parse_subject;
 use base::error::Result;
 use goods::supply_chain::products::articles::our_product;
 use goods::supply_chain::recalls::blocking::recalled_at;
 use goods::supply_chain::recalls::recall_cases;
 use goods::supply_chain::recalls::recall_types::RecallStatus;
-use ledger::{Subject, Time};
+use ledger::{DAY_MILLIS, Subject, Time};
 use std::collections::BTreeSet;
 use systems::State;
 use trade::consumers::elsewhere;

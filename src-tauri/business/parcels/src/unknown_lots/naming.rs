@@ -6,7 +6,7 @@ use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::products::articles::PackedAs;
 use goods::supply_chain::recalls::blocking::{CarriesRecalled, recalled_at};
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use std::collections::BTreeMap;
 use systems::logistics::records::{Arrived, Content, Delivered, Packed};
 use systems::logistics::state::Stage;
@@ -23,7 +23,7 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change};
 
 /// How much younger than an order or packing its lot may be. Orders wait for goods, and lots are entered late.
-const LEEWAY_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+const LEEWAY_MILLIS: i64 = 30 * DAY_MILLIS;
 /// Characters of an order's number that begin that of its shipment.
 const STEM_CHARS: usize = 54;
 

@@ -5,8 +5,9 @@ mod model;
 mod scopes;
 
 use crate::testing::network::Machine;
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, product_payload};
+use ledger::DAY_MILLIS;
 use recall::impact::types::RecallImpact;
 use serde_json::{Value, json};
 

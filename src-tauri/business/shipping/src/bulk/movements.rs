@@ -9,7 +9,7 @@ use crate::working_status::delivery::require_deliverable;
 use base::convert::parse_time;
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use systems::logistics::records::{
     Arrived, Corrected, CorrectionReason, Delivered, Departed, ExceptionCode, ExceptionRaised, ExceptionResolved,
 };
@@ -19,8 +19,6 @@ use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment::private_fields;
 use workspace::query::pending::PendingView;
-
-const DAY_MILLIS: i64 = 86_400_000;
 
 fn one_place(place: &Place) -> Option<BulkValue> {
     Some(BulkValue::Places(vec![place.clone()]))

@@ -3,11 +3,10 @@
 use super::shipment::Shipment;
 use super::types::{BulkEdit, BulkValue, FreightEdit, StopChange};
 use super::{Step, route, time_at};
-use crate::tracking::times::DAY_MILLIS;
 use base::error::{ErrorCode, Result};
 use formats::freight_words::MAX_FREE_DAYS;
 use formats::values::Decimal;
-use ledger::{Party, Time};
+use ledger::{DAY_MILLIS, Party, Time};
 use systems::Payload;
 use systems::logistics::records::{Leg, ShipmentPlanned};
 use systems::logistics::view::Stage;

@@ -10,10 +10,10 @@ use crate::containers::walk;
 use crate::freight::port_of_discharge;
 use crate::tracking::journey::Journey;
 use crate::tracking::log::{Report, is_same_conveyance};
-use crate::tracking::times::{self, DAY_MILLIS};
+use crate::tracking::times;
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use workspace::open_ledger::Workspace;
 
 /// The containers of a shipment that travel apart on one vessel.

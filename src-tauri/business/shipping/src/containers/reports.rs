@@ -3,9 +3,9 @@
 use super::route::Section;
 use crate::tracking::journey::{Journey, Step};
 use crate::tracking::log::Report;
-use crate::tracking::times::DAY_MILLIS;
 use formats::gazetteer::days::day_ending_at;
 use formats::status_words::StatusKind;
+use ledger::DAY_MILLIS;
 
 /// The order in which things happen at one place.
 const fn rank(kind: StatusKind) -> u8 {

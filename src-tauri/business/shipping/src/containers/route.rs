@@ -3,9 +3,9 @@
 use crate::freight::{main_carriage, port_of_discharge, port_of_loading};
 use crate::tracking::journey::Journey;
 use crate::tracking::log::Report;
-use crate::tracking::times::DAY_MILLIS;
 use formats::gazetteer::{flat_distance, is_same_place};
 use formats::status_words::{PlaceRole, StatusKind};
+use ledger::DAY_MILLIS;
 use systems::shared::goods::{Mode, Place};
 
 /// Ports within seven degrees serve the same hinterland, as Antwerp and Hamburg do.

@@ -1,13 +1,12 @@
 //! Finds the delivery deadlines that an arrival misses, and what their contracts then cost.
 
-use super::DAY_MILLIS;
 use super::types::ContractAtRisk;
 use crate::containers;
 use base::convert::parse_subject;
 use base::error::Result;
 use formats::gazetteer::is_same_place;
 use formats::incoterms::names_origin;
-use ledger::{Hash, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Subject, Time};
 use std::sync::Arc;
 use systems::State;
 use systems::contracts::evaluate::clause_outcome;

@@ -28,7 +28,6 @@ use workspace::query::pending::PendingView;
 use workspace::read_model;
 
 const HOUR_MILLIS: i64 = 3_600_000;
-const DAY_MILLIS: i64 = 24 * HOUR_MILLIS;
 
 /// The outlook of a shipment, unconfirmed records included.
 pub(crate) fn outlook(workspace: &Workspace, shipment: &str) -> Result<ShipmentOutlook> {

@@ -1,10 +1,9 @@
 //! Back-tests the estimate on real deliveries: it learns from those before a date and is judged on those after it.
 
-use super::DAY_MILLIS;
 use super::estimate::estimate;
 use super::history::{History, Observation, observations, trip_rank};
 use super::journey::{Journey, Lane};
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use std::collections::BTreeMap;
 use systems::shared::goods::Mode;
 

@@ -1,7 +1,7 @@
 //! Home page entries for shipments: custody offers, delays, shortages and exceptions.
 
 use base::error::Result;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use systems::Payload;
 use systems::logistics::records::ExceptionCode;
 use systems::shared::goods::PartyRef;
@@ -15,7 +15,7 @@ use workspace::query::pending::PendingSubject;
 use workspace::read_model::Derivation;
 
 /// How long after the last record a shortage found at delivery is shown, unless it is resolved: 30 days.
-const SHORTAGE_VISIBLE_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+const SHORTAGE_VISIBLE_MILLIS: i64 = 30 * DAY_MILLIS;
 
 /// Adds the tasks of a shipment that is open business of ours.
 pub(super) fn add_tasks(

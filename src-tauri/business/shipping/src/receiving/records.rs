@@ -6,7 +6,7 @@ use super::scan::last_shipment;
 use super::types::{GoodsReceipt, SealFinding};
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use systems::Payload;
 use systems::logistics::records::{
     Arrived, Confirmed, Content, CustodyStated, Delivered, ExceptionCode, ExceptionRaised, HandoverAccepted, Leg,
@@ -21,8 +21,6 @@ use workspace::open_ledger::Workspace;
 pub(super) const ITEMS_PER_PACKAGE: usize = 30;
 /// Marks in one exception, and code points of each.
 const EXCEPTION_MARKS: (usize, usize) = (200, 40);
-/// An ETA without a time is the end of its day.
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 fn is_same(one: &Place, other: &Place) -> bool {
     match (&one.locode, &other.locode) {

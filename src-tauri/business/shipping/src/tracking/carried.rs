@@ -5,7 +5,7 @@ use super::types::StatusEvent;
 use crate::containers::{self, types::CargoStatus};
 use crate::freight::{port_of_discharge, port_of_loading};
 use base::error::{Result, UserError};
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use systems::shared::goods::{Mode, Place};
@@ -18,7 +18,7 @@ use workspace::read_model::{self, Derivation, Role};
 /// By the carrier's name in lower case, which may be empty.
 const CARRIED_BY: Role = Role::new("carried-by", &["shipment"]);
 /// How long after a delivery the return of an empty container is awaited; a shipper's own never comes back.
-const RETURN_MILLIS: i64 = 60 * super::times::DAY_MILLIS;
+const RETURN_MILLIS: i64 = 60 * DAY_MILLIS;
 
 /// A shipment that a carrier can be asked about.
 #[derive(Default, Serialize, Deserialize)]

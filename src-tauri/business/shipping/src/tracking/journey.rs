@@ -12,7 +12,7 @@ use base::error::Result;
 use base::sort::IndirectSort;
 use formats::gazetteer::is_same_place;
 use formats::status_words::{PlaceRole, StatusKind};
-use ledger::{Hash, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Subject, Time};
 use std::cmp::Ordering;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::{Corrected, CorrectionReason, ExceptionCode, ShipmentPlanned};
@@ -411,7 +411,7 @@ impl Journey {
         let zones: Vec<&Place> = place.iter().chain(usual).chain(stops).collect();
         let mut at = times::resolve(&event.time, &zones)?;
         // What happened today has happened by now.
-        let is_today = times::is_day(&event.time) && (now..now.plus_millis(times::DAY_MILLIS)).contains(&at.time);
+        let is_today = times::is_day(&event.time) && (now..now.plus_millis(DAY_MILLIS)).contains(&at.time);
         if is_today && !event.kind.is_forecast() {
             at.time = now;
         }

@@ -3,14 +3,14 @@
 use super::documents::Documents;
 use super::journey::Journey;
 use super::log::is_same_conveyance;
-use super::times::{self, DAY_MILLIS};
+use super::times;
 use super::types::{StatusEvent, StatusLine};
 use crate::freight::port_of_loading;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use formats::gazetteer::is_same_place;
 use formats::status_words::StatusKind;
-use ledger::{Subject, Time};
+use ledger::{DAY_MILLIS, Subject, Time};
 use node::NumberKind;
 use std::collections::{BTreeMap, BTreeSet};
 use workspace::open_ledger::Workspace;

@@ -2,13 +2,13 @@
 
 use super::intake::{Intake, Sink, Taken};
 use super::log::Report;
-use super::times::DAY_MILLIS;
 use crate::containers::route::Section;
 use crate::containers::types::CargoStatus;
 use crate::containers::walk;
 use crate::freight::{main_carriage, port_of_loading};
 use base::error::Result;
 use formats::status_words::StatusKind;
+use ledger::DAY_MILLIS;
 use systems::shared::goods::Mode;
 
 /// A line may announce a rollover this long after the vessel has sailed: three days.

@@ -7,7 +7,6 @@ use ledger::Time;
 use systems::shared::goods::{EventTime, Place};
 use workspace::query::days::day_of_event;
 
-pub(crate) const DAY_MILLIS: i64 = 86_400_000;
 /// Sources round to the minute.
 const SAME_MILLIS: i64 = 60_000;
 

@@ -1,7 +1,7 @@
 //! Indexes the shipments that status reports cover by the names of their customers, and tells namesakes apart.
 
 use base::error::{Result, UserError};
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{LocalText, PartyRef};
@@ -11,7 +11,7 @@ use workspace::query::view_types::View;
 use workspace::read_model::{self, Derivation, Role};
 
 /// How long a delivered shipment stays in the report: 14 days.
-const DELIVERED_MILLIS: i64 = 14 * 86_400_000;
+const DELIVERED_MILLIS: i64 = 14 * DAY_MILLIS;
 
 /// By the names of consignor and consignee, each as JSON.
 const SHIPPED_FOR: Role = Role::new("shipped-for", &["shipment"]);

@@ -2,9 +2,9 @@
 
 use crate::lifecycle::app::App;
 use crate::testing::read_model::assert_equals_rebuilt;
-use crate::testing::trade::{DAY_MILLIS, TradeFixture, create_goods, entered_order_body, place};
+use crate::testing::trade::{TradeFixture, create_goods, entered_order_body, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, effect_sentences, test_profile};
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use serde_json::{Value, json};
 
 /// A forwarder on its own. Times are days from the start of the test.

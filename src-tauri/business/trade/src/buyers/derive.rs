@@ -1,7 +1,7 @@
 //! Derives the tasks of flags, tenders and pledges, and lists the orders that answer a tender or give us a voice.
 
 use base::error::Result;
-use ledger::{Party, Subject};
+use ledger::{DAY_MILLIS, Party, Subject};
 use systems::marketplace::records::OpinionStance;
 use systems::marketplace::state::{OpinionState, OrderStage, TenderState};
 use systems::marketplace::view::PledgeTotals;
@@ -21,7 +21,7 @@ pub(super) const QUOTED_FOR: Role = Role::new("quoted-for", &["order"]);
 pub(super) const PURCHASE: Role = Role::new("purchase", &["order"]);
 
 /// How long an unanswered flag stays on Home: a seller need not reply.
-const FLAG_SHOWN_MILLIS: i64 = 60 * 24 * 60 * 60 * 1000;
+const FLAG_SHOWN_MILLIS: i64 = 60 * DAY_MILLIS;
 
 /// Names a request for quotation by its buyer and its number, as a seller may have typed it.
 pub(super) fn request_key(buyer: &Party, number: &str) -> String {

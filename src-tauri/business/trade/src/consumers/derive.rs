@@ -9,6 +9,7 @@ use super::{net_sales, read_found, search, tracking_key};
 use crate::dispatches::{excess, unknown};
 use base::error::Result;
 use chrono::{Datelike as _, NaiveDate};
+use ledger::DAY_MILLIS;
 use systems::shared::money::Money;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
@@ -19,9 +20,9 @@ use workspace::read_model::Derivation;
 /// The target of `PARCEL_STAGE` for orders whose sale this device cannot read.
 pub const UNREADABLE: &str = "unreadable";
 /// For how long after shipping a cancelled parcel may still be stopped.
-const STOPPABLE_MILLIS: i64 = 14 * 24 * 60 * 60 * 1000;
+const STOPPABLE_MILLIS: i64 = 14 * DAY_MILLIS;
 /// For how long after shipping a parcel may come back from an outdated address.
-const RETURNABLE_MILLIS: i64 = 60 * 24 * 60 * 60 * 1000;
+const RETURNABLE_MILLIS: i64 = 60 * DAY_MILLIS;
 
 /// Whether the subject is a consumer's order. One that cannot be read is left to the derivations that report that.
 pub fn is_consumer_order(derivation: &Derivation<'_>) -> bool {

@@ -1,7 +1,7 @@
 //! Declares when the time alone changes the answers and notes of a contract or dispute.
 
 use base::error::Result;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use systems::State;
 use systems::contracts::evaluate::clause_outcome;
 use systems::contracts::records::Condition;
@@ -9,7 +9,7 @@ use systems::contracts::state::{ContractState, Term};
 use workspace::read_model::Derivation;
 
 /// A clause that stays the same for a hundred years is final.
-const HORIZON_MILLIS: i64 = 100 * 365 * 24 * 60 * 60 * 1000;
+const HORIZON_MILLIS: i64 = 100 * 365 * DAY_MILLIS;
 /// How much older than this derivation the view may be, if another system has built it.
 const VIEW_AGE_MILLIS: i64 = 60_000;
 

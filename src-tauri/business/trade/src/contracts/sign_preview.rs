@@ -3,7 +3,7 @@
 use super::weights;
 use crate::marketplace::unread_amount::prices_record;
 use base::error::Result;
-use ledger::{Party, Record, Subject, Time};
+use ledger::{DAY_MILLIS, Party, Record, Subject, Time};
 use print::values;
 use systems::contracts::evaluate::{TrustLevel, clause_outcome, evaluate_clause};
 use systems::contracts::records::{Clause, ClauseAmount, Condition, ContractClaimed, Side};
@@ -24,7 +24,6 @@ use workspace::signing::types::SigningEffect;
 
 /// Maximum clauses listed individually; the others appear only in the total.
 const MAX_LISTED_CLAUSES: usize = 3;
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 /// The record with the private amount that one of our kinds binds its author to.
 pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {

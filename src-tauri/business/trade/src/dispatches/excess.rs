@@ -2,6 +2,7 @@
 
 use crate::packing::query::shipped::shipped_of;
 use base::error::Result;
+use ledger::DAY_MILLIS;
 use systems::Payload;
 use systems::view::OrderView;
 use workspace::hooks::home_entries::home_entry;
@@ -9,7 +10,7 @@ use workspace::hooks::system::HomeColumn;
 use workspace::read_model::Derivation;
 
 /// An excess may be intended, so the entry lapses.
-const REMINDER_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+const REMINDER_MILLIS: i64 = 30 * DAY_MILLIS;
 
 /// Whether a shipment was lately planned for the order that is being derived.
 fn is_recent(derivation: &Derivation<'_>) -> Result<bool> {

@@ -8,7 +8,7 @@ use crate::dispatches::excess;
 use crate::packing::query::shipped_of;
 use crate::{buyers, consumers, sales};
 use base::error::Result;
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use systems::marketplace::state::{CertificateState, ListingState};
 use systems::marketplace::view::{ClaimStatus, evaluate_claims};
 use systems::shared::goods::PartyRef;
@@ -27,7 +27,7 @@ pub(super) const RECEIVED_PRODUCT: Role = Role::new("received-product", &["order
 pub(super) const UNBILLED_TO: Role = Role::new("unbilled-to", &["order"]);
 
 /// A certificate is flagged for 90 days before and after it expires.
-const EXPIRY_WARNING_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
+const EXPIRY_WARNING_MILLIS: i64 = 90 * DAY_MILLIS;
 
 pub(super) fn subject(derivation: &Derivation<'_>) -> Result<()> {
     match derivation.subject.type_name() {

@@ -1,8 +1,9 @@
 //! Tests a late contract, its amendment, an arbitration and a contest between three light desktops.
 
 use crate::testing::network::{Machine, TestNetwork};
-use crate::testing::trade::{DAY_MILLIS, pieces, place, trade_document};
+use crate::testing::trade::{pieces, place, trade_document};
 use base::convert::encode_base64;
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use trade::papers::render::TradeKind;
 use trade::papers::types::PdfKind;

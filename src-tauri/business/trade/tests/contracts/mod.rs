@@ -9,6 +9,7 @@ use crate::testing::read_model::{assert_equals_rebuilt, model_rows};
 use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role};
 use base::convert;
 use goods::verify;
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use systems::contracts::view::{ClaimStage, ContractClaimView};
 use systems::shared::money::Bps;
@@ -16,8 +17,6 @@ use trade::contracts::pdf;
 use trade::contracts::penalties::ClaimStatus;
 use workspace::query::view_types::View;
 use workspace::query::views;
-
-const DAY_MS: i64 = 24 * 60 * 60 * 1000;
 
 /// Fixture: a buyer and a seller with an agreed order that is already five days late.
 struct ContractFixture {
@@ -58,7 +57,7 @@ impl ContractFixture {
             .unwrap()
             .clock
             .now()
-            .plus_millis(days * DAY_MS)
+            .plus_millis(days * DAY_MILLIS)
             .to_string()
     }
 

@@ -3,7 +3,8 @@
 mod network {
     use super::super::dispute::{Case, page};
     use crate::testing::network::{Machine, TestNetwork};
-    use crate::testing::trade::{DAY_MILLIS, place};
+    use crate::testing::trade::place;
+    use ledger::DAY_MILLIS;
     use serde_json::{Value, json};
     use systems::RuleSet;
 

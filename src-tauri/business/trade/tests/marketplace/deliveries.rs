@@ -2,8 +2,9 @@
 
 use crate::testing::list_table;
 use crate::testing::read_model::assert_equals_rebuilt;
-use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::trade::{pieces, place};
 use crate::testing::volumes::Factory;
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 
 fn sign_reviewed(factory: &Factory, call: &str, input: &Value) {

@@ -3,12 +3,13 @@
 use crate::lifecycle::app::App;
 use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok};
 use base::convert::encode_base64;
+use ledger::DAY_MILLIS;
 use node::RowQuery;
 use serde_json::{Value, json};
 use systems::marketplace::records::ClaimAbout;
 use systems::marketplace::view::OfferFilter;
 
-const YEAR_MS: i64 = 365 * 24 * 60 * 60 * 1000;
+const YEAR_MS: i64 = 365 * DAY_MILLIS;
 
 /// Fixture: a manufacturer with a listed mug, and its certifier.
 struct MarketFixture {

@@ -3,6 +3,7 @@
 use super::{sea_route, size};
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::trade::{pieces, place};
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 
 fn ship(seller: &Machine, input: &Value) -> Value {
@@ -24,7 +25,7 @@ fn consignee_reads_the_same_packing_list() {
     let mut terms = json!({ "number": "Q-1", "lines": [{ "product": seller.subject("product", "P1"), "quantity": pieces(40) }],
         "delivery": { "incoterm": "FOB", "place": place("Ningbo", "CNNBO"), "by": "2099-01-01T00:00:00.000Z" } });
     let mut quotation = terms.clone();
-    let until = seller.app().workspace().unwrap().clock.now().plus_millis(86_400_000);
+    let until = seller.app().workspace().unwrap().clock.now().plus_millis(DAY_MILLIS);
     (quotation["buyer"], quotation["until"]) = (json!({ "party": buyer.party }), json!(until));
     let prices = json!({ "prices": { "currency": "USD", "freight": 0, "lines": [4_000] } });
     let quotation = seller.sign("marketplace.quotation-issued.1", quotation, prices);

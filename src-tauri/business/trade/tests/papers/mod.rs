@@ -13,6 +13,7 @@ use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, call_ok};
 use base::convert::{decode_base64, encode_base64};
 use calamine::{Data, Reader as _, Xlsx};
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use std::io::Cursor;
 use trade::billing;
@@ -133,7 +134,7 @@ impl Export {
 
     fn sell(&self, purpose: &str) {
         let workspace = self.firm.app().workspace().unwrap();
-        let in_days = |days: i64| workspace.clock.now().plus_millis(days * 86_400_000);
+        let in_days = |days: i64| workspace.clock.now().plus_millis(days * DAY_MILLIS);
         let line = |line: &Line| {
             json!({ "product": { "known": self.firm.subject("product", &line.article) },
                 "quantity": pieces(line.quantity()), "price": line.price })

@@ -9,10 +9,10 @@ use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, remove_database};
 use crate::runtime::Node;
 use crate::store::{BlockRow, LEDGER_FILE, Sql as _, Store, VOTES_FILE, VoteStore};
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 
 /// If the future blocks span more than 60 days, it is rather the clock that is behind.
-const LONGEST_SPAN_MILLIS: i64 = 60 * 24 * 60 * 60 * 1000;
+const LONGEST_SPAN_MILLIS: i64 = 60 * DAY_MILLIS;
 
 /// The blocks that are dated after the present.
 #[derive(Clone, Copy, Debug)]

@@ -6,7 +6,7 @@ use crate::clock::{Clock as _, SystemClock};
 use crate::error::Result;
 use crate::p2p::requester::Device;
 use crate::runtime::Node;
-use ledger::{DeviceCertificate, Kind, Party, PublicKey, Subject};
+use ledger::{DAY_MILLIS, DeviceCertificate, Kind, Party, PublicKey, Subject};
 use parking_lot::Mutex;
 use serde_json::json;
 use systems::alliance::state::is_operator;
@@ -14,7 +14,7 @@ use systems::{KindId, State};
 use transport::Reply;
 
 /// An application is dropped after 30 days; a desktop that still waits sends it again.
-const LIFETIME_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+const LIFETIME_MILLIS: i64 = 30 * DAY_MILLIS;
 
 /// A device that asks for the list.
 pub struct Reviewer {

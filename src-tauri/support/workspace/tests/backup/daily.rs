@@ -2,6 +2,7 @@
 
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, list_table, product_payload, sign};
 use base::error::ErrorCode;
+use ledger::DAY_MILLIS;
 use serde_json::json;
 use std::path::Path;
 use workspace::backup::daily::{run_if_due, run_on_closing, status};
@@ -57,7 +58,7 @@ fn keeps_one_backup_a_day_for_two_weeks_and_reports_a_missing_folder() {
     assert_eq!(call_ok(&app, json!({ "call": "about" }))["last_backup"], written);
     std::fs::create_dir(target.0.join("ledger-by-hand.sealroad-backup")).unwrap();
     sign(&app, product_payload("P1"));
-    let day = |number: i64| workspace.clock.now().plus_millis(number * 86_400_000);
+    let day = |number: i64| workspace.clock.now().plus_millis(number * DAY_MILLIS);
     for number in (1..=15).chain([15]) {
         run_if_due(&workspace, day(number)).unwrap();
     }

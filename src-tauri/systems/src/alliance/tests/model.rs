@@ -4,7 +4,7 @@ use crate::alliance::records::MemberVote;
 use crate::alliance::state::{MemberStatus, decided_validator_set};
 use crate::testing::{World, party, secret_key};
 use crate::{Payload, State};
-use ledger::{Hash, Party, Time, ValidatorSet};
+use ledger::{DAY_MILLIS, Hash, Party, Time, ValidatorSet};
 use proptest::prelude::*;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -76,7 +76,7 @@ impl Model {
             Payload::ValidatorsProposed(_) => self.proposals.push(Proposal {
                 id: record.id(),
                 by,
-                until: now.plus_millis(14 * 24 * 60 * 60 * 1000),
+                until: now.plus_millis(14 * DAY_MILLIS),
                 votes: BTreeMap::from([(by, true)]),
             }),
             Payload::ValidatorsVoted(vote) => {

@@ -7,6 +7,7 @@ use crate::alliance::state::{MemberStatus, ValidatorsState, decided_validator_se
 use crate::alliance::view;
 use crate::testing::{Scenario, World, party, profile, run_scenario_in, secret_key};
 use crate::{CommittedRecord, State};
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 
 /// A ledger with operators `O00` … that share 40 validators.
@@ -188,7 +189,7 @@ fn views_show_votes_and_weights() {
     let proposal = &seen.proposals[0];
     assert_eq!((proposal.yes_weight, proposal.no_weight, proposal.weight), (2, 1, 4));
     assert_eq!((proposal.reason.as_str(), proposal.changes[0].weight), ("r", 3));
-    let late = World::start_time().plus_millis(15 * 24 * 60 * 60 * 1000);
+    let late = World::start_time().plus_millis(15 * DAY_MILLIS);
     assert!(
         view::validators_view(in_force, Some(state), &[], late)
             .proposals

@@ -8,14 +8,12 @@ use crate::shared::goods::PartyRef;
 use crate::shared::money::Bps;
 use crate::shared::record_body::{RecordBody, own_subject};
 use crate::shared::{check, money};
-use ledger::{Hash, Party, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
 /// Maximum records that a contest names.
 pub const MAX_CONTESTED_RECORDS: usize = 200;
-
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 /// What a third party may do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]

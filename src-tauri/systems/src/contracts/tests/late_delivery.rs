@@ -4,7 +4,7 @@ use super::harness::*;
 use crate::contracts::evaluate::{TrustLevel, evaluate_clause};
 use crate::testing::place;
 use crate::testing::trade::{DEADLINE, SHIPMENT};
-use ledger::Hash;
+use ledger::{DAY_MILLIS, Hash};
 use serde_json::json;
 
 #[test]
@@ -369,7 +369,7 @@ fn assert_debtor_correction(days: i64, disputed: bool) {
         apply(&mut harness, test_event("claim", "B", "contracts.claimed", claim)),
         Some((100, false))
     );
-    harness.now = harness.now.plus_millis(days * 24 * 60 * 60 * 1000);
+    harness.now = harness.now.plus_millis(days * DAY_MILLIS);
     let on_time = correction_event("M", json!({"at": zoned_time("20")}));
     assert_eq!(apply(&mut harness, on_time), Some((100, disputed)));
     // The buyer's report against its own interest counts.

@@ -8,6 +8,7 @@ use crate::shared::context::CommittedRecord;
 use crate::shared::subject_state::SubjectState;
 use crate::testing::trade::{self, DEADLINE, ORDER, SHIPMENT, cover_lines};
 use crate::testing::{Scenario, Step, World, amount, day, party, place, run_scenario_in};
+use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -433,7 +434,7 @@ fn amount_due_is_exposed_to_other_systems() {
     let world = run_contract_scenario(scenario_from_parts("claimed", steps));
     let contract = contract_state(&world);
     let facts = contract.contract().unwrap();
-    let days = |days: i64| World::start_time().plus_millis(days * 24 * 60 * 60 * 1000);
+    let days = |days: i64| World::start_time().plus_millis(days * DAY_MILLIS);
     assert_eq!(facts.due(0, days(9)), None);
     let due = facts.due(0, days(10)).unwrap();
     assert_eq!((due.debtor, due.share.0), (party("M"), 250));

@@ -5,10 +5,10 @@
 //! seller and shares no firm with the path of another voice. A ring then has no more voices than it has links to
 //! outsiders. Since any number of paths may end at one operator, a quorum must not rest on a single one.
 
+use super::TradeGraph;
 use super::outsiders::corroborated_partners;
-use super::{DAY_MILLIS, TradeGraph};
 use crate::shared::goods::LocalText;
-use ledger::{Party, Subject, Time};
+use ledger::{DAY_MILLIS, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use ts_rs::TS;

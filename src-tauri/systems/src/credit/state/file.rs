@@ -3,14 +3,14 @@
 use crate::Payload;
 use crate::shared::context::{BlockContext, RecordMeta, owned_by, type_of};
 use crate::shared::subject_state::SubjectState;
-use ledger::{Party, Subject, Time};
+use ledger::{DAY_MILLIS, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 
 /// Maximum number of open inquiries stored; the oldest are dropped. An attacker with more identities than this can
 /// repeat an unanswered inquiry.
 const MAX_OPEN_INQUIRIES: usize = 32;
 /// The minimum wait before an unanswered inquirer may ask again, however short its deadline.
-const MIN_REPEAT_WAIT_MILLIS: i64 = 24 * 60 * 60 * 1000;
+const MIN_REPEAT_WAIT_MILLIS: i64 = DAY_MILLIS;
 
 /// A credit file: `credit:…:self`. It stores nothing negative, because a running total could not expire after five
 /// years as required.

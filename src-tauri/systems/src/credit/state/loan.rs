@@ -8,11 +8,9 @@ use crate::shared::money::Bps;
 use crate::shared::overwritten::{self, Figures, Overwritten};
 use crate::shared::state_parts::{insert_link, is_party, subject_of};
 use crate::shared::subject_state::SubjectState;
-use ledger::{Party, Subject, Time};
+use ledger::{DAY_MILLIS, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
-
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
 /// The stage of a loan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]

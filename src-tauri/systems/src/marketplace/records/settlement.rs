@@ -15,7 +15,7 @@ use crate::shared::order_parts::{Closing, Counted, check_length};
 use crate::shared::record_body::{RecordBody, own_subject};
 use crate::shared::void::Void;
 use crate::shared::{check, money};
-use ledger::{Hash, Party, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -264,7 +264,7 @@ impl PaymentPeriod {
     /// The earliest due date.
     #[must_use]
     pub fn end(self) -> Time {
-        self.start.plus_millis(i64::from(self.days) * 24 * 60 * 60 * 1000)
+        self.start.plus_millis(i64::from(self.days) * DAY_MILLIS)
     }
 }
 

@@ -14,11 +14,10 @@ use crate::shared::parts::Parts;
 use crate::shared::record_body::own_subject;
 use crate::shared::state_parts::{PendingConfirmation, StoredPlace, insert_link, subject_of};
 use crate::shared::subject_state::SubjectState;
-use ledger::{Hash, Party, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 /// Time past the deadline, with nothing received, after which either side may cancel alone.
 const NON_DELIVERY_GRACE_MILLIS: i64 = 30 * DAY_MILLIS;
 

@@ -10,10 +10,9 @@ use crate::shared::context::{BlockContext, RecordMeta};
 use crate::shared::money::Bps;
 use crate::shared::parts::Parts;
 use crate::shared::void::Void;
-use ledger::{Hash, Time};
+use ledger::{DAY_MILLIS, Hash, Time};
 use serde::{Deserialize, Serialize};
 
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 /// Returns tracked per order.
 pub(crate) const MAX_RETURNS: usize = 8;
 

@@ -9,7 +9,7 @@ use crate::supply_chain::tests::with_field;
 use crate::testing::trade::{self, ORDER, SHIPMENT};
 use crate::testing::{Scenario, Step, World, amount, day, party, place, run_scenario_in};
 use crate::view::row;
-use ledger::{Subject, Time};
+use ledger::{DAY_MILLIS, Subject, Time};
 use serde_json::json;
 
 const LOAN: &str = "finance:@M:F1";
@@ -68,7 +68,7 @@ fn order_view_includes_shipments_returns_and_invoices() {
     assert_eq!(invoice.lender.as_deref(), Some(party("E").to_string().as_str()));
     assert_eq!(invoice.payments.len(), 1);
     let subject = world.subject(INVOICE);
-    let later = World::start_time().plus_millis(60 * 24 * 60 * 60 * 1000);
+    let later = World::start_time().plus_millis(60 * DAY_MILLIS);
     let alone = view::invoice_view(&subject, &history_of(&world, &subject), later).unwrap();
     assert!(alone.overdue);
     assert_eq!(
@@ -98,7 +98,7 @@ fn refund_status_follows_buyer_answer() {
 #[test]
 fn view_flags_long_undelivered_order() {
     let world = world_after(trade::agreed_steps());
-    let later = |days: i64| World::start_time().plus_millis(days * 24 * 60 * 60 * 1000);
+    let later = |days: i64| World::start_time().plus_millis(days * DAY_MILLIS);
     assert!(!order_view_at(&world, later(-40)).in_vain && order_view_at(&world, later(0)).in_vain);
     assert!(
         !order_view_at(&world_after(steps_to_loan()), later(0)).in_vain,

@@ -6,7 +6,7 @@ use super::{grant_body, profile_with};
 use crate::State;
 use crate::parties::state::PartyState;
 use crate::testing::{Scenario, Step, World, party, run_scenario_in, secret_key};
-use ledger::{Kind, Time};
+use ledger::{DAY_MILLIS, Kind, Time};
 use serde_json::{Value, json};
 
 pub(super) fn replace_root_step(who: &'static str, new: &str, rule: &'static str) -> Step {
@@ -475,8 +475,5 @@ fn expiring_lists_mandates_but_never_root_key() {
     assert_eq!(expiring(World::start_time(), 6), []);
     assert_eq!(expiring(World::start_time(), 7), [s]);
     assert_eq!(expiring(World::start_time(), 3_650), [s, k]);
-    assert_eq!(
-        expiring(World::start_time().plus_millis(8 * 24 * 60 * 60 * 1000), 3_650),
-        [k]
-    );
+    assert_eq!(expiring(World::start_time().plus_millis(8 * DAY_MILLIS), 3_650), [k]);
 }

@@ -2,6 +2,8 @@
 //!
 //! Source: GS1 CBV 2.0, section 8.9, rules 6 to 9; the date-time form is RFC 3339, section 5.6, as EPCIS 2.0 requires.
 
+use ledger::DAY_MILLIS;
+
 /// Largest number of digits a decimal exponent may add before the number is left as written.
 const MAX_EXPONENT_DIGITS: i32 = 64;
 
@@ -59,8 +61,8 @@ impl Instant {
 
     /// `YYYY-MM-DDTHH:MM:SS.mmmZ`.
     pub fn text(self) -> String {
-        let days = self.millis.div_euclid(86_400_000);
-        let rest = self.millis.rem_euclid(86_400_000);
+        let days = self.millis.div_euclid(DAY_MILLIS);
+        let rest = self.millis.rem_euclid(DAY_MILLIS);
         let (year, month, day) = civil_from_days(days);
         let hour = rest / 3_600_000;
         let minute = rest / 60_000 % 60;

@@ -4,7 +4,7 @@ use super::{PASSPHRASE, call};
 use crate::app_calls::sign;
 use crate::network::bench_error;
 use app::{App, UserError};
-use ledger::{Party, Subject, Time};
+use ledger::{DAY_MILLIS, Party, Subject, Time};
 use node::{Clock, SystemClock};
 use serde_json::{Value, json};
 use systems::shared::codes::ContainerNumber;
@@ -25,7 +25,6 @@ const PARTNERS: usize = 200;
 const SHIPMENTS_PER_TRAIN: usize = 50;
 /// The most that one review takes.
 const MAX_BATCH: usize = 1_000;
-const DAY_MILLIS: i64 = 86_400_000;
 
 /// The container of the shipment with this index.
 pub fn container(index: usize) -> String {

@@ -5,7 +5,7 @@ use crate::app_calls::{PASSPHRASE, call};
 use crate::board::container;
 use crate::network::bench_error;
 use app::{App, UserError};
-use ledger::{Party, Subject, Time};
+use ledger::{DAY_MILLIS, Party, Subject, Time};
 use node::calendar::day_of;
 use serde_json::{Value, json};
 use workspace::open_ledger::Workspace;
@@ -18,7 +18,6 @@ const PRODUCTS: usize = 200;
 pub const LINES: usize = 5;
 /// Orders that are signed together, and packed from the same lot of each product.
 pub const BATCH: usize = 1_000;
-pub const DAY_MILLIS: i64 = 86_400_000;
 
 /// A record's kind, body and private fields.
 pub type Change = (&'static str, Value, Value);

@@ -1,10 +1,10 @@
 //! Adds purchases of five lines to a firm, each with its supplier's invoice, and nine in ten paid. There is a supplier for
 //! every fifty purchases; the first has a third of them, and the second a sixth.
 
-use super::fill::{BATCH, Change, DAY_MILLIS, LINES, ordered, pieces, ports, sign, sign_typed, subject};
+use super::fill::{BATCH, Change, LINES, ordered, pieces, ports, sign, sign_typed, subject};
 use crate::network::bench_error;
 use app::UserError;
-use ledger::{Party, Subject, Time};
+use ledger::{DAY_MILLIS, Party, Subject, Time};
 use node::calendar::day_of;
 use serde_json::{Value, json};
 use trade::payables::invoice_changes;

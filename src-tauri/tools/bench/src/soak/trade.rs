@@ -6,7 +6,7 @@ use super::process::{Process, lock};
 use crate::network::bench_error;
 use app::{ErrorCode, UserError};
 use base::convert::encode_base64;
-use ledger::{Hash, Time};
+use ledger::{DAY_MILLIS, Hash, Time};
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -104,7 +104,7 @@ pub struct Journal {
 }
 
 fn in_days(days: i64) -> Time {
-    SystemClock.now().plus_millis(days * 86_400_000)
+    SystemClock.now().plus_millis(days * DAY_MILLIS)
 }
 
 /// One firm's clerk.

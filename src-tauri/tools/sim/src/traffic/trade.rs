@@ -5,15 +5,13 @@ use super::{
     FIRM_COUNT, RECORDS_PER_SHIPMENT, Traffic, bad_record_error, build_payload, route_places, shipment_quantity,
 };
 use base::error::UserError;
-use ledger::{Commitment, Hash, Party, Profile, Record, Subject, Validator, ValidatorSet};
+use ledger::{Commitment, DAY_MILLIS, Hash, Party, Profile, Record, Subject, Validator, ValidatorSet};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use systems::{AccessSet, Alliance, BlockContext, Payload, State, Violation};
 
 /// Records per trade: those of its shipment plus those of the other systems.
 pub const RECORDS_PER_TRADE: usize = RECORDS_PER_SHIPMENT + 18;
-
-const DAY_MS: i64 = 24 * 60 * 60 * 1000;
 
 /// The states of a trade's subjects during signing, which determine the subscribers of the next record.
 pub(super) struct TradeStates {
@@ -222,12 +220,12 @@ impl TradeBuilder<'_> {
         let number = format!("O-{}", self.number);
         let lines = self.order_lines();
         let [_, _, duisburg] = route_places();
-        let delivery = json!({"incoterm": "DAP", "place": duisburg, "by": start.plus_millis(-DAY_MS)});
+        let delivery = json!({"incoterm": "DAP", "place": duisburg, "by": start.plus_millis(-DAY_MILLIS)});
         let periods = json!({"payment": 30, "withdrawal": 0});
         let enquired = json!({"number": number, "seller": self.party(seller), "lines": lines, "delivery": delivery});
         let note = json!("For our spring catalogue. Could the zips be white?");
         self.sign(buyer, "marketplace.enquired.1", enquired, Some(("note", note)))?;
-        let quoted = json!({"order": order, "lines": lines, "delivery": delivery, "periods": periods, "until": start.plus_millis(7 * DAY_MS)});
+        let quoted = json!({"order": order, "lines": lines, "delivery": delivery, "periods": periods, "until": start.plus_millis(7 * DAY_MILLIS)});
         let prices = json!({"currency": "EUR", "freight": 38_640, "lines": [864_000]});
         let quotation = self.sign(seller, "marketplace.quoted.1", quoted, Some(("prices", prices)))?;
         let prices = self.last_commitment();
@@ -251,12 +249,12 @@ impl TradeBuilder<'_> {
             {"when": {"short": {}}, "owes": {"in-proportion": {"times": 10_000, "cap": 2_000}}},
         ]);
         let offered = json!({"number": format!("K-{}", self.number), "order": order, "buyer": creditor, "seller": debtor, "lines": self.order_lines(),
-            "place": duisburg, "incoterm": "DAP", "by": start.plus_millis(-DAY_MS), "clauses": clauses, "dispute_days": 14, "law": "DE", "forum": "Arbitration in Hamburg"});
+            "place": duisburg, "incoterm": "DAP", "by": start.plus_millis(-DAY_MILLIS), "clauses": clauses, "dispute_days": 14, "law": "DE", "forum": "Arbitration in Hamburg"});
         self.sign(seller, "contracts.offered.1", offered, None)?;
         let accepted = json!({"contract": contract, "order": order});
         self.sign(buyer, "contracts.accepted.1", accepted, None)?;
         let offered = json!({"number": format!("G-{}", self.number), "contract": contract, "debtor": debtor, "creditor": creditor, "cap": 500,
-            "until": start.plus_millis(60 * DAY_MS)});
+            "until": start.plus_millis(60 * DAY_MILLIS)});
         self.sign(self.guarantor, "credit.guarantee-offered.1", offered, None)?;
         let accepted = json!({"guarantee": self.owned_subject("guarantee", self.guarantor, "G"), "contract": contract});
         self.sign(buyer, "credit.guarantee-accepted.1", accepted, None)
@@ -288,7 +286,7 @@ impl TradeBuilder<'_> {
         let counted = json!([{"product": self.owned_subject("product", seller, "P"), "received": shipment_quantity()}]);
         let received = json!({"order": order, "shipment": self.owned_subject("shipment", seller, "S"), "lines": counted, "at": at});
         self.sign(buyer, "marketplace.received.1", received, None)?;
-        let due = self.traffic.start.plus_millis(60 * DAY_MS);
+        let due = self.traffic.start.plus_millis(60 * DAY_MILLIS);
         let invoiced = json!({"number": format!("I-{}", self.number), "order": order, "due": due});
         self.sign(seller, "marketplace.invoiced.1", invoiced, money())?;
         let answered = json!({"invoice": invoice, "owed": true, "amount": self.last_commitment()});

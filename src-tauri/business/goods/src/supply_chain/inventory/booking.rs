@@ -5,14 +5,14 @@
 
 use base::error::Result;
 use chrono::NaiveDate;
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use systems::shared::goods::EventTime;
 use workspace::query::days::{day_of, day_of_event, start_of};
 
 /// The end of a day that is kept for the counts that close it.
 const CLOSING_MILLIS: i64 = 1_000;
 /// A century, which sorts such a count behind the time at which any movement was signed.
-const AFTER_ALL_MILLIS: i64 = 100 * 365 * 86_400_000;
+const AFTER_ALL_MILLIS: i64 = 100 * 365 * DAY_MILLIS;
 
 pub(crate) fn shifted(at: &EventTime, millis: i64) -> EventTime {
     EventTime {

@@ -5,7 +5,7 @@ use super::recall_types::RecallStatus;
 use crate::supply_chain::lot_identity::{carton_number, same_lots};
 use crate::supply_chain::lots::lot_records::LotRecords;
 use base::error::{ErrorCode, Result, UserError};
-use ledger::{Record, Subject, Time};
+use ledger::{DAY_MILLIS, Record, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Package, Packed};
@@ -24,7 +24,7 @@ use workspace::records::details::{self, Details, Merge};
 use workspace::records::subjects::parse_payload;
 
 /// An event that is dated this long before the recall is history entered late, which the trace needs: one day.
-const HISTORY_MILLIS: i64 = 24 * 60 * 60 * 1000;
+const HISTORY_MILLIS: i64 = DAY_MILLIS;
 
 /// Sealed details about a shipment: whether it may carry recalled goods, for disposal or as a return.
 #[derive(Serialize, Deserialize)]

@@ -8,11 +8,12 @@ use base::i18n::Language;
 use formats::cell_value::ImportValue;
 use formats::units::Dimension;
 use formats::{countries, currencies, incoterms, places};
+use ledger::DAY_MILLIS;
 use trade::sales::payment_terms::{self, PaymentTerms};
 use trade::sales::types::CustomerTerms;
 
 const AS_WRITTEN: &str = "as-written";
-const DAY_SECONDS: i128 = 86_400;
+const DAY_SECONDS: i128 = DAY_MILLIS as i128 / 1000;
 
 /// The terms of a partner.
 pub(in crate::files) fn read(group: &mut RowGroup<'_>) -> CustomerTerms {

@@ -6,16 +6,13 @@ use crate::files::rows::{Importer, RowParser};
 use formats::gazetteer::days::day_ending_at;
 use formats::values::stored_decimal;
 use formats::{countries, places};
-use ledger::{Subject, Time};
+use ledger::{DAY_MILLIS, Subject, Time};
 use shipping::freight::port_of_discharge;
 use systems::Payload;
 use systems::logistics::records::{Cargo, ShipmentPlanned};
 use systems::parties::records::PartnerNamed;
 use systems::shared::goods::{PartyRef, Place};
 use workspace::records::compose::PrivateValues;
-
-/// A day in milliseconds.
-const DAY_MILLIS: i64 = 86_400_000;
 
 impl RowParser<'_> {
     /// Parses the shipment and the partners it needs. An unreadable value is replaced by a placeholder and recorded as

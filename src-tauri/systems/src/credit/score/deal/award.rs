@@ -3,10 +3,9 @@
 //! An *award* is a penalty that is beyond dispute: an arbitrator awarded it, the two sides settled on it, or a
 //! guarantee was called for it, which the rules allow only once it is due.
 
-use super::super::DAY_MILLIS;
 use super::verdict::SupportingRecords;
 use super::{Deal, DealEventKind};
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 
 /// How long after an award the debtor has to pay, and the creditor to confirm it.
 const PAYMENT_PERIOD: i64 = 30 * DAY_MILLIS;

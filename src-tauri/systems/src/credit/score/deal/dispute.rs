@@ -1,11 +1,11 @@
 //! Finds the open disputes of a deal, and the problems that its two sides have remedied.
 
-use super::super::{DAY_MILLIS, Model, Side};
+use super::super::{Model, Side};
 use super::award::Penalty;
 use super::invoice::{CONFIRMATION_TIMEOUT, InvoiceHistory};
 use super::verdict::SupportingRecords;
 use super::{Deal, DealEvent, DealEventKind, Reporter};
-use ledger::Time;
+use ledger::{DAY_MILLIS, Time};
 use std::collections::BTreeMap;
 
 /// The longest dispute period that a contract allows; a refund may take as long.

@@ -1,9 +1,9 @@
 //! Derives the seller's delivery marks from the arrival reports of buyer, seller and third parties.
 
-use super::super::{DAY_MILLIS, Side};
+use super::super::Side;
 use super::verdict::{DealMark, Mark, SupportingRecords, set_earliest};
 use super::{Deal, DealEventKind, Reporter};
-use ledger::{Party, Subject, Time};
+use ledger::{DAY_MILLIS, Party, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How long the buyer may take to count goods after they arrive.

@@ -1,10 +1,9 @@
 //! Derives the buyer's payment marks from the invoice events of a deal.
 
-use super::super::DAY_MILLIS;
 use super::verdict::{DealMark, Mark, SupportingRecords};
 use super::{Deal, DealEventKind};
 use crate::marketplace::records::AfterDeparture;
-use ledger::{Party, Subject, Time};
+use ledger::{DAY_MILLIS, Party, Subject, Time};
 use std::collections::BTreeMap;
 
 /// The time allowed for a bank transfer.

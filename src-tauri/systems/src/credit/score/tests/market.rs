@@ -3,14 +3,14 @@
 use super::super::{AsOf, Model, Profile, Score, Side, TradeGraph, score};
 use crate::testing::{party, place, secret_key};
 use crate::{CommittedRecord, Payload};
-use ledger::{Hash, Party, Record, RecordDraft, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Party, Record, RecordDraft, Subject, Time};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Noon of a day, counted from the first of 2026.
 pub(super) fn day(day: i64) -> Time {
     let first: Time = "2026-01-01T12:00:00.000Z".parse().unwrap();
-    first.plus_millis(day * 24 * 60 * 60 * 1000)
+    first.plus_millis(day * DAY_MILLIS)
 }
 
 /// A handle to an order in the fixture.
