@@ -3,6 +3,8 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod folder;
+#[allow(missing_docs, reason = "the names of a mock say enough")]
+pub mod mock_store;
 pub mod ports;
 mod processes;
 mod wait;

@@ -38,3 +38,15 @@ pub use base::platform::default_folder;
 pub use lifecycle::app::{App, Options};
 
 pub use base::platform;
+
+/// What the tests in `tests/calls` need and no call reaches.
+#[doc(hidden)]
+pub mod internals {
+    pub use crate::export::disclosure::DisclosureScan;
+    pub use crate::export::report::{PdfContent, PdfDocument, render};
+    pub use crate::home::home_page;
+    pub use crate::lifecycle::reservations::release_abandoned;
+    pub use crate::lifecycle::startup::SAMPLE_FOLDER;
+    pub use crate::migrate::source::SourceLedger;
+    pub use crate::sample::story::sample_story;
+}

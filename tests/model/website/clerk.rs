@@ -1,11 +1,11 @@
 //! Takes the steps with the window's calls.
 
 use super::book::{Book, FOREIGN_KEYS, LOTS, STATUSES, Step};
-use super::mock_store::MockStore;
 use crate::office::{Office, Outcome};
 use base::convert::encode_base64;
 use node::{Clock, SystemClock};
 use serde_json::{Value, json};
+use test_support::mock_store::MockStore;
 
 pub const GTINS: [&str; LOTS] = ["06901234567892", "06901234567885", "06901234567878"];
 pub const FOREIGN_TEXT: &str = "The firm wrote this itself.";

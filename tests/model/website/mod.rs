@@ -3,9 +3,6 @@
 mod answers;
 mod book;
 mod clerk;
-#[allow(dead_code, reason = "the tests of `goods` use the rest")]
-#[path = "../../../src-tauri/business/goods/tests/mock_store.rs"]
-mod mock_store;
 
 use crate::dice::Choice;
 use crate::office::Outcome;

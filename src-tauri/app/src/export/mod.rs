@@ -3,15 +3,13 @@
 mod audience;
 pub(crate) mod calls;
 mod credential;
-mod disclosure;
+pub(crate) mod disclosure;
 mod efti;
 mod epcis_xml;
 mod paper;
 pub(crate) mod partner_file;
 mod pdf;
 pub(crate) mod report;
-#[cfg(test)]
-mod tests;
 mod transport;
 mod types;
 mod untp;

@@ -55,7 +55,8 @@ pub fn render(document: &PdfDocument, language: Language, evidence: Option<&[u8]
 }
 
 impl PdfDocument {
-    pub(crate) fn build_sheet(&self, f: &LocaleFormat, has_evidence: bool) -> Sheet {
+    /// Its content, before it is divided into pages.
+    pub fn build_sheet(&self, f: &LocaleFormat, has_evidence: bool) -> Sheet {
         let source = &self.source;
         let mut sheet = match &self.content {
             PdfContent::Penalties(document) => document.build_sheet(f, source),
@@ -66,7 +67,8 @@ impl PdfDocument {
         sheet
     }
 
-    pub(crate) fn locale_format(&self, language: Language) -> LocaleFormat {
+    /// How it writes numbers and times in a language.
+    pub fn locale_format(&self, language: Language) -> LocaleFormat {
         LocaleFormat {
             language,
             utc_offset: self.source.utc_offset,

@@ -20,7 +20,7 @@ const COLUMNS: [HomeColumn; 3] = [HomeColumn::Now, HomeColumn::Waiting, HomeColu
 /// The page of one group of Home.
 #[derive(Clone, Debug, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct GroupPage {
+pub struct GroupPage {
     /// The group's `key`.
     pub key: String,
     /// First entry, from 0. Beyond the end, the last page is given.

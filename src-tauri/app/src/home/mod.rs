@@ -40,7 +40,7 @@ use workspace::{calls, read_model};
 const MAX_PAGE_ENTRIES: u32 = 500;
 
 /// Builds the three columns of the home page. With a `limit`, it does not wait for a read model that is far behind.
-pub(crate) fn home_page(
+pub fn home_page(
     workspace: &Arc<Workspace>,
     limit: Option<u32>,
     expanded: Option<&GroupPage>,

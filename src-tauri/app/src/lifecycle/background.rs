@@ -180,12 +180,12 @@ fn submit_once(workspace: &Workspace, payload: Payload) -> Result<()> {
 mod tests {
     use super::*;
     use crate::lifecycle::app::{App, Options};
-    use crate::testing::{POLL_INTERVAL, TestFolder, call_ok, test_profile};
+    use crate::testing::{call_ok, test_profile};
     use ledger::{Hash, SecretKey, SignedVote, VoteKind};
     use membership::alliance::setup;
     use node::{DataFolder, KeyLock, Keystore};
     use serde_json::json;
-    use std::time::Instant;
+    use test_support::{TempFolder, wait_until};
     use workspace::keys;
 
     fn signed_vote(key: &SecretKey, network: &Hash, block: u8) -> SignedVote {
@@ -203,7 +203,7 @@ mod tests {
 
     #[test]
     fn validator_registers_itself_and_reports_double_vote_once() {
-        let folder = TestFolder::new();
+        let folder = TempFolder::new("background");
         let lock = KeyLock::Passphrase("correct horse".to_owned());
         let data_folder = DataFolder::open(&folder.0).unwrap();
         let descriptor = setup::create_validator(&data_folder, &lock, "Alone", "127.0.0.1:1").unwrap();
@@ -237,15 +237,12 @@ mod tests {
         call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
         let workspace = app.workspace().unwrap();
         let party = Subject::party(&workspace.party());
-        let started = Instant::now();
-        while workspace.node.entry(&party).unwrap().is_none() {
-            assert!(started.elapsed() < test_support::TIMEOUT, "it registers by itself");
-            std::thread::park_timeout(POLL_INTERVAL);
-        }
-        while !report_double_vote(&workspace, &proof).unwrap() {
-            assert!(started.elapsed() < test_support::TIMEOUT, "the double vote is recorded");
-            std::thread::park_timeout(POLL_INTERVAL);
-        }
+        wait_until("it registers by itself", || {
+            workspace.node.entry(&party).unwrap().is_some()
+        });
+        wait_until("the double vote is recorded", || {
+            report_double_vote(&workspace, &proof).unwrap()
+        });
         let page = call_ok(&app, json!({ "call": "network" }));
         let offences = page["validators"][0]["offences"].as_array().unwrap();
         assert_eq!((offences.len(), &offences[0]["kind"]), (1, &json!("prevote")));

@@ -60,13 +60,14 @@ fn daily_backup(app: &App) -> Option<DailyBackup> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{TestFolder, app_with_firm, call_ok};
+    use crate::testing::{app_with_firm, call_ok};
     use std::sync::mpsc;
+    use test_support::TempFolder;
 
     #[test]
     fn backup_is_announced_and_a_failure_keeps_the_window_open_once() {
-        let data = TestFolder::new();
-        let drive = TestFolder::new();
+        let data = TempFolder::new("closing");
+        let drive = TempFolder::new("closing");
         let app = app_with_firm(&data);
         let (sender, events) = mpsc::channel();
         app.subscribe(Box::new(move |event| drop(sender.send(event))));

@@ -107,11 +107,11 @@ pub(super) fn synchronised_folder(workspace: &Workspace) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::TestFolder;
+    use test_support::TempFolder;
 
     #[test]
     fn a_synchronised_folder_is_known_by_its_name_or_its_marker() {
-        let top = TestFolder::new();
+        let top = TempFolder::new("folder");
         for (name, entry, expected) in [
             ("OneDrive - Rhine Home", "x", true),
             ("我的坚果云", "x", true),

@@ -212,3 +212,29 @@ impl App {
         Ok(workspace)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::{app_with_firm, call_error_code, call_ok};
+    use serde_json::json;
+    use test_support::TempFolder;
+
+    #[test]
+    fn idle_window_locks_unless_that_is_switched_off() {
+        let folder = TempFolder::new("lock");
+        let app = app_with_firm(&folder);
+        call_ok(&app, json!({ "call": "protect" }));
+        let input_after = |minutes: u64| {
+            let last = SystemTime::now() - Duration::from_secs(minutes * 60);
+            app.lock_state.lock().last_input = Some((Instant::now(), last));
+            call_ok(&app, json!({ "call": "window-activity", "input": true }))
+        };
+        assert_eq!(input_after(1), false);
+        assert_eq!(input_after(16), true);
+        assert_eq!(call_error_code(&app, json!({ "call": "home" })), "window-locked");
+        call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
+        call_ok(&app, json!({ "call": "protect", "idle_minutes": 0 }));
+        assert_eq!(input_after(600), false);
+    }
+}

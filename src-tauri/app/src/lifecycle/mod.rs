@@ -18,14 +18,12 @@ mod passport_link;
 mod promotion;
 mod recover;
 mod repair;
-mod reservations;
+pub(crate) mod reservations;
 mod restored_main;
 mod session;
-mod startup;
+pub(crate) mod startup;
 pub mod storage;
 mod storage_types;
-#[cfg(test)]
-mod tests;
 mod types;
 mod updates;
 #[cfg(test)]

@@ -39,7 +39,7 @@ pub(super) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
 
 /// Finds our open reservations that no pending record closes, releases those that were in `abandoned` already, and
 /// leaves all of them there.
-fn release_abandoned(workspace: &Workspace, abandoned: &mut BTreeSet<Subject>) -> Result<()> {
+pub fn release_abandoned(workspace: &Workspace, abandoned: &mut BTreeSet<Subject>) -> Result<()> {
     let before = std::mem::take(abandoned);
     let query = RowQuery {
         type_filter: vec!["reservation".to_owned()],
@@ -85,33 +85,4 @@ fn release(workspace: &Workspace, subject: &Subject) -> Result<()> {
         _ => return Ok(()),
     };
     sign::submit_if_valid(workspace, payload)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::testing::volumes::Factory;
-    use serde_json::json;
-    use workspace::records::submit;
-
-    #[test]
-    fn goods_of_an_unclosed_packing_return_to_stock() {
-        let factory = Factory::solo(70);
-        let workspace = factory.firm.app().workspace().unwrap();
-        let packing = serde_json::from_value(factory.packing(&factory.lots, 4)).unwrap();
-        let mut records = sign::sign_payloads(&workspace, &[packing]).unwrap();
-        records.pop();
-        submit::submit_with_timeout(&workspace, records).unwrap();
-        workspace.node.wait_for_views();
-        let left = || [0, 69].map(|lot| factory.open(&factory.lots[lot])["view"]["left"]["value"].clone());
-        assert_eq!(left(), [json!(6), json!(6)]);
-        assert_eq!(factory.open(&factory.shipment)["view"]["packages"], json!([]));
-        assert_eq!(factory.open(&factory.lots[0])["view"]["shipments"], json!([]));
-
-        let mut abandoned = BTreeSet::new();
-        release_abandoned(&workspace, &mut abandoned).unwrap();
-        assert_eq!((abandoned.len(), left()), (2, [json!(6), json!(6)]));
-        release_abandoned(&workspace, &mut abandoned).unwrap();
-        assert_eq!(left(), [json!(10), json!(10)]);
-    }
 }

@@ -25,7 +25,7 @@ use workspace::open_ledger::{Identity, LedgerFolder, OpenedLedger, Workspace, fo
 use workspace::{backup, follow_up, hooks, protection};
 
 /// The sample's folder inside the data folder.
-pub(crate) const SAMPLE_FOLDER: &str = "sample";
+pub const SAMPLE_FOLDER: &str = "sample";
 
 /// Determines the application's stage right after its data folder is opened.
 pub(crate) fn initial_stage(

@@ -2,7 +2,7 @@
 
 use super::app::App;
 use super::updates::run_if_due;
-use crate::testing::{TestFolder, call_error_code, call_ok};
+use crate::testing::{call_error_code, call_ok, open_app};
 use crate::updates::source::UpdateSource;
 use crate::updates::{VERSION, platform};
 use base::convert::encode_base64;
@@ -17,6 +17,7 @@ use std::collections::BTreeMap;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpListener;
 use std::sync::Arc;
+use test_support::TempFolder;
 
 const INSTALLER: &[u8] = b"the installer";
 const KEY_ID: &[u8] = b"12345678";
@@ -105,8 +106,8 @@ fn refusal(app: &App, call: &str) -> String {
 
 #[test]
 fn source_is_asked_only_when_switched_on_and_learns_nothing() {
-    let folder = TestFolder::new();
-    let app = folder.open();
+    let folder = TempFolder::new("updates");
+    let app = open_app(&folder);
     *app.updates.source.write() = Err(ErrorCode::UpdateNoSource.into());
     let status = ask(&app, "updates");
     assert!(status["source"].is_null() && status["failed"].is_null());
@@ -141,8 +142,8 @@ fn source_is_asked_only_when_switched_on_and_learns_nothing() {
 
 #[test]
 fn only_a_verified_installer_reaches_the_system() {
-    let folder = TestFolder::new();
-    let app = folder.open();
+    let folder = TempFolder::new("updates");
+    let app = open_app(&folder);
     let distributor = Distributor::start(&app);
     let opened = Arc::new(Mutex::new(Vec::new()));
     let sink = Arc::clone(&opened);
@@ -175,8 +176,8 @@ fn only_a_verified_installer_reaches_the_system() {
 
 #[test]
 fn forged_replayed_and_malformed_manifests_are_refused() {
-    let folder = TestFolder::new();
-    let app = folder.open();
+    let folder = TempFolder::new("updates");
+    let app = open_app(&folder);
     let distributor = Distributor::start(&app);
     let good = manifest("99.0.0").to_string();
     for (name, bytes, code) in [

@@ -1,7 +1,5 @@
 //! The lists of subjects: filtered, sorted and paged for the screen, or whole as a file.
 
-#[cfg(test)]
-mod board_tests;
 pub(crate) mod calls;
 mod columns;
 pub(crate) mod consumer_orders;
@@ -11,8 +9,6 @@ mod figures;
 mod payables;
 mod ranking;
 mod shipment_lines;
-#[cfg(test)]
-mod tests;
 pub(crate) mod types;
 
 use base::convert::{check_limit, parse_language, saturating_u32};

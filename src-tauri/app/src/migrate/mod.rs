@@ -3,13 +3,9 @@
 
 pub(crate) mod calls;
 mod corrections;
-#[cfg(test)]
-mod label_tests;
 mod labels;
 mod rewrite;
-mod source;
-#[cfg(test)]
-mod tests;
+pub(crate) mod source;
 mod types;
 
 use base::convert::{parse_subject, saturating_u32};

@@ -45,7 +45,7 @@ pub(super) struct CreationRecord {
 }
 
 /// The solo ledger to migrate from, open read-only.
-pub(super) struct SourceLedger {
+pub struct SourceLedger {
     pub(super) ledger: Workspace,
     pub(super) party: Party,
     /// Creating records of products, partners and lots, oldest first, so dependencies precede their dependants.
@@ -68,7 +68,7 @@ pub(super) struct SourceLedger {
 
 impl SourceLedger {
     /// Opens the ledger in a folder that no other process has open.
-    pub(super) fn open(text: &str, passphrase: Option<String>) -> Result<Self> {
+    pub fn open(text: &str, passphrase: Option<String>) -> Result<Self> {
         let path = Path::new(text.trim());
         if !path.is_absolute() {
             return Err(ErrorCode::KeysPathRelative.at("folder").with("value", text));

@@ -5,13 +5,9 @@
 
 mod clerk;
 mod full;
-#[cfg(test)]
-mod full_tests;
 mod scenes;
 mod script;
-mod story;
-#[cfg(test)]
-mod tests;
+pub(crate) mod story;
 mod tour;
 mod visibility;
 

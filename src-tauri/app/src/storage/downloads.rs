@@ -103,13 +103,12 @@ fn write_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::TestFolder;
     use std::fs;
+    use test_support::TempFolder;
 
     #[test]
     fn files_of_one_name_saved_at_once_are_all_kept() {
-        let folder = TestFolder::new();
-        fs::create_dir_all(&folder.0).unwrap();
+        let folder = TempFolder::new("downloads");
         let save = |content: u8| save_in(&folder.0, "CEB303.xml", &[content]).unwrap();
         let paths = std::thread::scope(|scope| {
             let threads = [0, 1, 2, 3].map(|content| scope.spawn(move || save(content)));
@@ -121,8 +120,7 @@ mod tests {
 
     #[test]
     fn only_saved_files_are_shown_and_only_documents_opened() {
-        let folder = TestFolder::new();
-        fs::create_dir_all(&folder.0).unwrap();
+        let folder = TempFolder::new("downloads");
         let downloads = Downloads::default();
         let write = |name: &str| save_in(&folder.0, name, b"").unwrap();
         let refusal = |path: &str, in_folder: bool| downloads.find(path, in_folder).err().map(|error| error.code);
@@ -147,10 +145,9 @@ mod tests {
 
     #[test]
     fn failure_is_reported_and_no_name_leaves_the_folder() {
-        let folder = TestFolder::new();
-        let error = save_in(&folder.0, "a.pdf", b"").unwrap_err();
+        let folder = TempFolder::new("downloads");
+        let error = save_in(&folder.join("missing"), "a.pdf", b"").unwrap_err();
         assert_eq!(serde_json::json!(error)["code"], "file-not-found");
-        fs::create_dir_all(&folder.0).unwrap();
         for name in ["INV/2026/7.pdf", "../a.pdf", "..", ""] {
             let path = save_in(&folder.0, name, b"").unwrap();
             assert!(path.is_file() && path.parent() == Some(folder.0.as_path()), "{name}");

@@ -1,12 +1,8 @@
 //! Tests `sealroad passport check`, `connect`, `sync`, `status` and `disconnect`.
 
-#[expect(dead_code, reason = "the tests of `goods` use the rest")]
-#[path = "../../../business/goods/tests/mock_store.rs"]
-mod mock_store;
-
 use super::{sealroad, stdout_json};
-use mock_store::{MockStore, SECRET};
 use test_support::TempFolder;
+use test_support::mock_store::{MockStore, SECRET};
 
 #[test]
 fn exit_codes_tell_a_script_whether_its_pages_are_online() {

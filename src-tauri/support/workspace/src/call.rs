@@ -93,11 +93,18 @@ macro_rules! calls {
             use super::*;
         }
 
-        /// This module's handlers, by the names of their functions. As a constant they would be compiled where it is used.
-        pub static HANDLERS: &[(&str, $crate::call::Handler)] = &[$((stringify!($name), |host, members| {
+        const HANDLER_TABLE: &[(&str, $crate::call::Handler)] = &[$((stringify!($name), |host, members| {
             let handler = |$context: &$Context, requests::$name { $($member),* }| -> Result<$Reply> { $body };
             $crate::call::answer(host, members, handler)
         })),+];
+
+        /// This module's handlers, by the names of their functions. As a constant they would be compiled where it is used.
+        #[cfg(not(test))]
+        pub static HANDLERS: &[(&str, $crate::call::Handler)] = HANDLER_TABLE;
+
+        /// A static would make the crate's unit tests compile every handler, although they call none.
+        #[cfg(test)]
+        pub const HANDLERS: &[(&str, $crate::call::Handler)] = HANDLER_TABLE;
 
         /// Adds this module's calls to a catalogue.
         #[cfg(any(test, feature = "bindings"))]

@@ -39,6 +39,7 @@ const MIN_RUST_TESTS: &[(&str, &str, u32)] = &[
     ("--test alliance", "", 12),
     ("--test byzantine", "", 75),
     ("--test byzantine", "double_vote", 2),
+    ("--test calls", "", 1_000),
     ("--lib", "messages::tests::corpus", 4),
     ("--test corpus", "codes::", 4),
     ("--test crash", "", 15),

@@ -21,18 +21,18 @@ enum Split {
     E2eMatching(&'static [&'static str]),
 }
 
-/// The modules of `app` whose tests run several nodes, fill a large ledger or inject faults.
+/// The modules whose tests run several nodes, fill a large ledger or inject faults.
 const NETWORKS_AND_FAULTS: &[&str] = &[
     "::crowded::",
     "::network::",
-    "tests::audiences::",
-    "tests::concurrent_edits::",
-    "tests::faults::",
-    "tests::membership::alliance::",
-    "tests::membership::direct_exchange::",
-    "tests::membership::mailbox::",
-    "tests::offline::",
-    "tests::reading::",
+    "app::audiences::",
+    "app::concurrent_edits::",
+    "app::faults::",
+    "membership::alliance::",
+    "membership::direct_exchange::",
+    "membership::mailbox::",
+    "app::offline::",
+    "app::reading::",
 ];
 
 pub struct Suite {
@@ -52,7 +52,8 @@ pub const SUITES: &[Suite] = &[
         runs_alone: true,
         ..suite("--test e2e_desktop", E2e)
     },
-    suite("--lib", E2eMatching(NETWORKS_AND_FAULTS)),
+    suite("--test calls", E2eMatching(NETWORKS_AND_FAULTS)),
+    suite("--lib", Quick),
     suite("--test byzantine", E2e),
     Suite {
         needs_linux: Some("Chromium's driver and barcode readers"),

@@ -2,7 +2,7 @@
 // supplier's drivers and from aluminium whose record was corrected. `lot.json` predates the recall of the drivers; the
 // others follow it. `described-lot.json` is from another company, under rule set 2: a lot without inputs whose product
 // has a description. The two `-for-` files are evidence for an audience, of a like story whose times were entered in
-// UTC; only the piece follows the recall. A test in `src-tauri/business/goods/tests/stock.rs` writes the corrected ones.
+// UTC; only the piece follows the recall. A test in `src-tauri/app/tests/calls/goods/stock.rs` writes the corrected ones.
 
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,5 +1,5 @@
 // Verifies W3C credentials with @digitalbazaar/vc alone, offline: a JSON array of them on stdin, an array of booleans on stdout.
-// src-tauri/app/src/export/tests/credentials.rs gives it what the program exports.
+// src-tauri/app/tests/calls/app/export/credentials.rs gives it what the program exports.
 import { json } from "node:stream/consumers";
 import { DataIntegrityProof } from "@digitalbazaar/data-integrity";
 import { driver } from "@digitalbazaar/did-method-key";

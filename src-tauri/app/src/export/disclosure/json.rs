@@ -21,7 +21,7 @@ const GOODS_MEMBERS: [&str; 5] = ["subject", "goods", "lot", "number", "product"
 
 impl DisclosureScan {
     /// Scans a JSON file.
-    pub(crate) fn scan_json(&mut self, bytes: &[u8]) {
+    pub fn scan_json(&mut self, bytes: &[u8]) {
         if let Ok(value) = serde_json::from_slice(bytes) {
             self.scan_value(&value);
         }

@@ -32,7 +32,7 @@ struct NumberedSubjects {
 
 /// Accumulates what a file discloses while it is scanned.
 #[derive(Default)]
-pub(crate) struct DisclosureScan {
+pub struct DisclosureScan {
     /// Firms that appear by name, keyed by that name.
     named: BTreeMap<String, DisclosedFirm>,
     /// Parties and partners that appear by identifier.
@@ -137,7 +137,7 @@ impl DisclosureScan {
     }
 
     /// The summary; none if nothing was found.
-    pub(crate) fn finish(mut self, workspace: &Workspace) -> Result<Option<Disclosure>> {
+    pub fn finish(mut self, workspace: &Workspace) -> Result<Option<Disclosure>> {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         for link in std::mem::take(&mut self.links) {
             let (class, _) = link.rsplit_once(['/', '.']).unwrap_or_default();

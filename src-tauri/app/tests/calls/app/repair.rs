@@ -1,0 +1,109 @@
+//! Tests repair from the UI, which closes the ledger, repairs it and reopens it.
+
+use crate::testing::{
+    TestFolder, app_with_firm, call_error_code, call_ok, offline_invitation, product_payload, test_profile,
+};
+use app::internals::SAMPLE_FOLDER;
+use app::{App, Options};
+use rusqlite::Connection;
+use serde_json::{Value, json};
+use std::sync::{Arc, Mutex};
+
+fn open_for_repair(folder: &TestFolder) -> App {
+    let options = Options {
+        data: Some(folder.0.clone()),
+    };
+    App::open_repairable(options).unwrap()
+}
+
+#[test]
+fn open_ledger_is_repaired_with_progress_events() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let review = call_ok(&app, json!({ "call": "review", "payloads": [product_payload("P-1")] }));
+    call_ok(
+        &app,
+        json!({ "call": "sign", "review": review["review"], "draft": null }),
+    );
+    drop(app);
+    let ledger = Connection::open(folder.0.join("ledger.db")).unwrap();
+    ledger.execute_batch("DELETE FROM touches WHERE subject = 1").unwrap();
+    drop(ledger);
+    let app = open_for_repair(&folder);
+    assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["clean"], false);
+    let events: Arc<Mutex<Vec<Value>>> = Arc::default();
+    let sink = Arc::clone(&events);
+    app.subscribe(Box::new(move |event| sink.lock().unwrap().push(event)));
+    let done = call_ok(&app, json!({ "call": "repair" }));
+    assert_eq!((&done["clean"], &done["height"]), (&json!(true), &json!(2)), "{done}");
+    let events = events.lock().unwrap().clone();
+    assert!(
+        events.contains(&json!({ "event": "repair", "height": 2, "of": 2 })),
+        "{events:?}"
+    );
+    assert_eq!(call_ok(&app, json!({ "call": "session" }))["stage"], "locked");
+    assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["clean"], true);
+}
+
+#[test]
+fn unopenable_ledger_is_repaired_only_in_an_alliance() {
+    let validator = TestFolder::new();
+    let folder = TestFolder::new();
+    let alone = TestFolder::new();
+    let invitation = offline_invitation(&validator);
+    let joined = folder.open();
+    call_ok(
+        &joined,
+        json!({ "call": "set-up", "profile": test_profile(), "passphrase": "correct horse", "invitation": invitation }),
+    );
+    drop((joined, app_with_firm(&alone)));
+    for folder in [&folder, &alone] {
+        std::fs::write(folder.0.join("ledger.db"), vec![0xa5; 40_000]).unwrap();
+    }
+    let app = open_for_repair(&folder);
+    assert_eq!(call_error_code(&app, json!({ "call": "session" })), "node.damaged");
+    let done = call_ok(&app, json!({ "call": "repair" }));
+    assert_eq!(
+        (&done["clean"], &done["begun_again"]),
+        (&json!(true), &json!(true)),
+        "{done}"
+    );
+    assert_eq!(call_ok(&app, json!({ "call": "session" }))["stage"], "locked");
+    // A solo ledger has no other copy: repair reports that and leaves it damaged.
+    let app = open_for_repair(&alone);
+    let done = call_ok(&app, json!({ "call": "repair" }));
+    assert_eq!(
+        (&done["clean"], &done["unmended"]["code"]),
+        (&json!(false), &json!("repair.no-genesis"))
+    );
+    assert_eq!(call_error_code(&app, json!({ "call": "session" })), "node.damaged");
+}
+
+/// Windows replaces and deletes no open database, so a leaked handle would break repair and promotion there.
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: /proc")]
+fn closed_ledgers_leave_no_file_open() {
+    use crate::testing::network::TestNetwork;
+    use crate::testing::{app_with_sample, list_table};
+    let assert_closed = |folder: &std::path::Path| {
+        let handles = std::fs::read_dir("/proc/self/fd").unwrap().flatten();
+        let files = handles.filter_map(|handle| std::fs::read_link(handle.path()).ok());
+        let open: Vec<_> = files
+            .filter(|file| file.to_string_lossy().starts_with(folder.to_str().unwrap()))
+            .collect();
+        assert!(open.is_empty(), "{open:?}");
+    };
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
+    list_table(&app, "products", "all");
+    call_ok(&app, json!({ "call": "leave-sample" }));
+    assert_closed(&folder.0.join(SAMPLE_FOLDER));
+
+    let mut network = TestNetwork::new(1);
+    let mut member = network.join("Jinling", "CN", "exporter");
+    for machine in [&mut member, &mut network.validators[0]] {
+        list_table(machine.app(), "products", "all");
+        machine.stop();
+        assert_closed(&machine.folder.0);
+    }
+}

@@ -1,0 +1,14 @@
+//! Tests `goods` through the application. `app` compiles this folder with its own tests.
+
+mod badges;
+mod concerns;
+mod conformity;
+mod crowded;
+mod dates;
+mod labels;
+mod passport;
+mod read_model;
+mod sightings;
+mod stock;
+mod storage;
+mod supply_chain;
