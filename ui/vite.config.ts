@@ -76,6 +76,8 @@ export default defineConfig({
     hookTimeout: 90_000,
     expect: { poll: { timeout: 20_000 } },
     css: false,
+    env: { TZ: "UTC" },
+    setupFiles: ["src/test/date.ts"],
     // Loading jsdom, React and Mantine anew would take longer than most files do. `src/test/setup.ts` resets the state.
     isolate: false,
     restoreMocks: true,
