@@ -3,12 +3,12 @@
 import { MantineProvider } from "@mantine/core";
 import { QueryClientProvider } from "@tanstack/react-query";
 import { render, screen } from "@testing-library/react";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
 import type { JsonValue, TimelineEntry } from "../../api/generated";
 import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
 import { FORMS } from "../../app/features";
-import { i18next, type Language, loadLanguage } from "../../app/i18n";
+import { i18next, type Language } from "../../app/i18n";
 import { ENTRY, lotRow, mockTransport, READY_SESSION } from "../../test/mock-core";
 import { RECORDS } from "../../test/records";
 import { SessionProvider } from "../session/session";
@@ -55,11 +55,10 @@ function textsOf(page: HTMLElement): string[] {
 }
 
 describe.each(["en", "zh", "de"] as const)("every kind of record in %s", (language: Language) => {
-  beforeAll(async () => {
-    await loadLanguage(language);
+  // The set-up returns to English before each test.
+  beforeEach(async () => {
     await i18next.changeLanguage(language);
   });
-  afterAll(() => i18next.changeLanguage("en"));
 
   it.each(RECORDS.map((recordPayload) => [kindOf(recordPayload), recordPayload] as const))(
     "renders without raw identifiers: %s",
