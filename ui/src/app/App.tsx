@@ -67,7 +67,7 @@ function useSettings() {
   return { settings: settings ?? { language: "system", scheme: "system", sounds: true }, change };
 }
 
-function AppContent() {
+function AppContent({ frame: Shell }: { frame: typeof Frame }) {
   const { i18n } = useTranslation();
   const { setColorScheme } = useMantineColorScheme();
   const session = useCall({ call: "session" });
@@ -115,9 +115,9 @@ function AppContent() {
       {(shown) => (
         <SessionProvider session={shown}>
           <SigningProvider>
-            <Frame language={current} onLanguage={setLanguage} settings={settings} onSettings={change}>
+            <Shell language={current} onLanguage={setLanguage} settings={settings} onSettings={change}>
               <Pages settings={settings} onSettings={change} />
-            </Frame>
+            </Shell>
           </SigningProvider>
         </SessionProvider>
       )}
@@ -125,8 +125,17 @@ function AppContent() {
   );
 }
 
-export function App(props: { client: QueryClient; env?: "test" | "default" }) {
+interface AppProps {
+  client: QueryClient;
+  env?: "test" | "default";
+  /** What surrounds the pages. The tests of a page leave out the navigation. */
+  frame?: typeof Frame;
+}
+
+export function App(props: AppProps) {
   useWithoutBrowserDefaults();
+  // Tests load no CSS that could use Mantine's generated sheets, and would parse them on every mount.
+  const hasStyles = props.env !== "test";
   return (
     <QueryClientProvider client={props.client}>
       <MantineProvider
@@ -134,10 +143,12 @@ export function App(props: { client: QueryClient; env?: "test" | "default" }) {
         cssVariablesResolver={cssVariablesResolver}
         defaultColorScheme="auto"
         env={props.env}
+        withCssVariables={hasStyles}
+        withGlobalClasses={hasStyles}
       >
         <ErrorBoundary frame={wholeWindow} onRetry={() => window.location.reload()}>
           <HelpProvider>
-            <AppContent />
+            <AppContent frame={props.frame ?? Frame} />
             <OversizedFileDialog />
           </HelpProvider>
         </ErrorBoundary>

@@ -4,7 +4,7 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { FIRST_RUN_SESSION, lotRow, READY_SESSION, VERDICT } from "../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../test/render";
+import { axeViolations, renderApp, renderPage, requestsOf } from "../test/render";
 
 describe("first run", () => {
   it("verifies a file without a company, and does not call a stranger's goods genuine", async () => {
@@ -131,7 +131,7 @@ describe("table", () => {
 
   it("lists a refused action with its reason only if it can be unblocked", async () => {
     const user = userEvent.setup();
-    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
     expect(await screen.findByTestId("action-supply-chain.processed")).toBeEnabled();
     await user.click(screen.getByTestId("action-more"));
     expect(await screen.findByText(/This needs a newer rule set/)).toBeVisible();
@@ -173,7 +173,7 @@ describe("draft, review, sign", () => {
 
   it("restores the draft in the URL after a reload", async () => {
     const values = { note: "all good" };
-    renderApp(READY_SESSION, `${inspect}&draft=d1`, {
+    renderPage(READY_SESSION, `${inspect}&draft=d1`, {
       drafts: () => [{ id: "d1", kind: "supply-chain.inspected", form: { about: null, values }, changed: "" }],
     });
     expect(await screen.findByTestId("field-note")).toHaveValue("all good");
@@ -184,7 +184,7 @@ describe("draft, review, sign", () => {
     const sign = () => {
       throw { code: "review-gone", field: null, values: {}, retry: false };
     };
-    const transport = renderApp(READY_SESSION, inspect, { sign });
+    const transport = renderPage(READY_SESSION, inspect, { sign });
     await toReview(user);
     await user.dblClick(screen.getByTestId("sign"));
     expect(await screen.findByTestId("signing-failed")).toBeVisible();
@@ -197,7 +197,7 @@ describe("draft, review, sign", () => {
   it("signs the same review again after a full disk", async () => {
     const user = userEvent.setup();
     const sign = () => Promise.reject({ code: "node.disk-full", field: null, values: {}, retry: true });
-    const transport = renderApp(READY_SESSION, inspect, { sign });
+    const transport = renderPage(READY_SESSION, inspect, { sign });
     await toReview(user);
     await user.click(screen.getByTestId("sign"));
     expect(await screen.findByTestId("signing-failed")).toHaveTextContent("was not saved");
@@ -208,7 +208,7 @@ describe("draft, review, sign", () => {
   it("says what to do if a trade moves on during the review, and then signs a new one", async () => {
     const user = userEvent.setup();
     const sign = () => Promise.reject({ code: "shared.hearers", field: "subjects", values: {}, retry: false });
-    const transport = renderApp(READY_SESSION, inspect, { sign });
+    const transport = renderPage(READY_SESSION, inspect, { sign });
     await toReview(user);
     await user.click(screen.getByTestId("sign"));
     expect(await screen.findByTestId("signing-failed")).toHaveTextContent("edit it and sign again");
@@ -220,7 +220,7 @@ describe("draft, review, sign", () => {
 
   it("shows a rule violation at its field while typing", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, inspect);
+    const transport = renderPage(READY_SESSION, inspect);
     transport.overrides.check = () => ({
       problems: [{ code: "supply-chain.condition-missing", field: "note", values: {}, retry: false }],
     });
@@ -233,7 +233,7 @@ describe("draft, review, sign", () => {
 describe("verify", () => {
   it("shows the verdict and the result of each check", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, "#/verify");
+    const transport = renderPage(READY_SESSION, "#/verify");
     const input = await screen.findByTestId("verify-drop");
     const field = input.querySelector('input[type="file"]') as HTMLInputElement;
     await user.upload(field, new File(["{}"], "evidence.json", { type: "application/json" }));

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Detail, ImportProgress, ImportReport } from "../api/generated";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../test/mock-core";
-import { pressKeys, renderApp, requestsOf } from "../test/render";
+import { pressKeys, renderApp, renderPage, requestsOf } from "../test/render";
 
 const SCANNED_KEYS = [..."SSs-E0j/9506k", "Enter"];
 
@@ -71,7 +71,7 @@ describe("scanner input", () => {
 describe("a table of 100,000 rows", () => {
   it("virtualises rows and jumps to the last with End", async () => {
     const total = 100_000;
-    renderApp(READY_SESSION, "#/goods/lots", {
+    renderPage(READY_SESSION, "#/goods/lots", {
       list: (request) => ({
         rows: Array.from({ length: Math.min(request.limit, total - request.offset) }, (_, n) =>
           lotRow(request.offset + n),
@@ -257,7 +257,7 @@ describe("imported EPCIS event", () => {
       source: { name: "events.json", hash: "ab", when: "2026-11-19T06:31:00.000Z" },
       actions: [],
     };
-    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(subject)}`, { open: () => detail });
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(subject)}`, { open: () => detail });
     const page = await screen.findByTestId(`detail-${subject}`);
     for (const text of [
       "Shipping",

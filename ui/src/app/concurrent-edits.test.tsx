@@ -4,11 +4,11 @@ import { act, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { READY_SESSION } from "../test/mock-core";
-import { renderApp, requestsOf } from "../test/render";
+import { renderPage, requestsOf } from "../test/render";
 
 it("does not save an earlier letterhead text again over a colleague's", async () => {
   let stored = { logo: "", stamp: "", signature: "", signatory: "", contact: [] as string[], contract_terms: [] };
-  const transport = renderApp(READY_SESSION, "#/settings", {
+  const transport = renderPage(READY_SESSION, "#/settings", {
     letterhead: () => stored,
     "letterhead-save": () => {
       stored = { ...stored, signatory: "Li" };
@@ -29,7 +29,7 @@ it("does not save an earlier letterhead text again over a colleague's", async ()
 
 it("takes a colleague's price into an open price list", async () => {
   let list = { name: "R", currency: "EUR", prices: [{ number: "LAMP", from: 0, price: 10_000 }] };
-  const transport = renderApp(READY_SESSION, "#/orders/price-lists", {
+  const transport = renderPage(READY_SESSION, "#/orders/price-lists", {
     "price-lists": () => ({ lists: [list] }),
     "order-products": () => [{ subject: "product:x:LAMP", number: "LAMP", name: { en: "Lamp" }, unit: "H87" }],
     "price-list-save": () => ({ records: [] }),

@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import type { CorrectionOptions } from "../api/generated";
 import { buildPayload } from "../shared/records/payload";
 import { ENTRY, lotRow, ME, READY_SESSION } from "../test/mock-core";
-import { renderApp, requestsOf } from "../test/render";
+import { renderPage, requestsOf } from "../test/render";
 
 const resolved = { shipment: `shipment:${ME}:S`, exception: "cd".repeat(32), note: "Found again" };
 const OPTIONS: CorrectionOptions = {
@@ -16,7 +16,7 @@ const OPTIONS: CorrectionOptions = {
   problem: null,
 };
 const open = (hash: string, options: Partial<CorrectionOptions> = {}, more = {}) =>
-  renderApp(READY_SESSION, hash, { correction: () => ({ ...OPTIONS, ...options }), ...more });
+  renderPage(READY_SESSION, hash, { correction: () => ({ ...OPTIONS, ...options }), ...more });
 const problem = (code: string, values = {}) => ({ code, field: null, values, retry: false });
 
 describe("Correct", () => {

@@ -1,21 +1,35 @@
-// Test helpers: render the whole app on a mock core, inspect its requests, simulate key presses and run axe.
+// Test helpers: render a page or the app on a mock core, inspect its requests, simulate key presses and run axe.
 
 import { act, render } from "@testing-library/react";
 import axe from "axe-core";
+import { onTestFinished } from "vitest";
 import type { Call, Session } from "../api/generated";
 import { createQueryClient } from "../api/hooks";
 import { setTransport } from "../api/host";
 import { App } from "../app/App";
+import { Frame } from "../app/Frame";
 import { type MockTransport, mockTransport } from "./mock-core";
+import { PageOnly } from "./PageOnly";
 
-export function renderApp(session: Session, hash = "#/", overrides: MockTransport["overrides"] = {}): MockTransport {
-  const transport = mockTransport(session);
-  transport.overrides = overrides;
-  setTransport(transport);
-  window.location.hash = hash;
-  render(<App client={createQueryClient()} env="test" />);
-  return transport;
+function rendererWith(frame: typeof Frame) {
+  return (session: Session, hash = "#/", overrides: MockTransport["overrides"] = {}): MockTransport => {
+    const transport = mockTransport(session);
+    transport.overrides = overrides;
+    setTransport(transport);
+    window.location.hash = hash;
+    const client = createQueryClient();
+    // The cache's timers would keep what the test has rendered in memory for five minutes.
+    onTestFinished(() => client.clear());
+    render(<App client={client} env="test" frame={frame} />);
+    return transport;
+  };
 }
+
+/** Mounts the page at `hash`, and those to which it leads. */
+export const renderPage = rendererWith(PageOnly);
+
+/** Also mounts the navigation, banners, status line, palette, scanner and global keys. Needed to test their absence. */
+export const renderApp = rendererWith(Frame);
 
 export const requestsOf = <C extends Call["call"]>(transport: MockTransport, name: C) =>
   transport.requests.filter((c): c is Extract<Call, { call: C }> => c.call === name);

@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import type { RecallHolding, RecallHoldings, RecallPage, RecallTerms, SignResult } from "../../api/generated";
 import { subjectUrl } from "../../shared/navigation/route";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../test/render";
 
 const LOT = lotRow(0).subject;
 const FORM_URL = `#/form/supply-chain.recalled?about=${encodeURIComponent(LOT)}`;
@@ -47,7 +47,7 @@ const replies = {
 };
 
 it("shows who has how much, and reviews the standard wording once a risk is chosen", async () => {
-  const transport = renderApp(READY_SESSION, FORM_URL, replies);
+  const transport = renderPage(READY_SESSION, FORM_URL, replies);
   expect(await screen.findByTestId("recall-holder")).toHaveTextContent(/Hansa.*German.*320 pcs/);
   expect(screen.getByTestId("recall-balance")).toHaveTextContent(
     /Never arrived.*20 pcs400 pcs = 70 pcs \+ 10 pcs \+ 320 pcs/,
@@ -71,7 +71,7 @@ it("says in the review, without unfolding, that this computer cannot update the 
   const record = { payload: { kind: "supply-chain.recalled.1", body: {} }, subjects: [], documents: [], consequences };
   const prepared = replies["recall-review"]();
   const review = () => ({ ...prepared, review: { ...prepared.review, records: [record, record] } }) as never;
-  renderApp(READY_SESSION, FORM_URL, { ...replies, "recall-review": review });
+  renderPage(READY_SESSION, FORM_URL, { ...replies, "recall-review": review });
   await userEvent.click(await screen.findByRole("radio", { name: "Fire or overheating" }));
   await userEvent.click(screen.getByTestId("review"));
   await screen.findByTestId("recall-summary");
@@ -79,7 +79,7 @@ it("says in the review, without unfolding, that this computer cannot update the 
 });
 
 it("takes the wording of a risk that was chosen on the lot's page", async () => {
-  const transport = renderApp(READY_SESSION, `${FORM_URL}&said=${encodeURIComponent('{"risk":"fire"}')}`, replies);
+  const transport = renderPage(READY_SESSION, `${FORM_URL}&said=${encodeURIComponent('{"risk":"fire"}')}`, replies);
   await userEvent.click(await screen.findByTestId("review"));
   await screen.findByTestId("recall-summary");
   expect(requestsOf(transport, "recall-review")).toMatchObject([
@@ -97,7 +97,7 @@ it("reviews in the user's language first, and saves letters and mailing once on 
   const payload = { kind: "supply-chain.recalled.1", body: {} };
   const records = [{ payload, subjects: [], documents: [], consequences: [], private: { fields } }];
   const summary = { id: "1", number: "RC-1", since: "2026-11-03T08:00:00.000Z", status: "open", terms };
-  const transport = renderApp(READY_SESSION, FORM_URL, {
+  const transport = renderPage(READY_SESSION, FORM_URL, {
     ...replies,
     "recall-review": () => ({ id: "1", holdings: ofShop, review: { review: "r", records, problems: [] } }) as never,
     sign: () => ({ records: [] }) as never,
@@ -119,7 +119,7 @@ it("reviews in the user's language first, and saves letters and mailing once on 
 
 it("falls back to the record's form under rule set 1", async () => {
   const refuse = () => Promise.reject({ code: "recall.rule-set", field: null, values: {}, retry: false });
-  renderApp(READY_SESSION, FORM_URL, { "recall-templates": refuse });
+  renderPage(READY_SESSION, FORM_URL, { "recall-templates": refuse });
   expect(await screen.findByTestId("field-hazard")).toBeVisible();
   expect(screen.queryByTestId("recall-impact")).toBeNull();
 });
@@ -129,7 +129,7 @@ it("passes a notice on with our contact instead of the supplier's", async () => 
   const supplier = { name: { en: "Cixi" }, status: "open" } as const;
   const summary = { ...heading, status: "received", supplier, terms: { ...terms, contact: "cixi.example" } } as const;
   const page: RecallPage = { summary, scope: { subjects: [LOT] }, holdings, closing: null };
-  const transport = renderApp(READY_SESSION, "#/recall/n", { ...replies, "recall-case": () => page });
+  const transport = renderPage(READY_SESSION, "#/recall/n", { ...replies, "recall-case": () => page });
   await userEvent.click(await screen.findByTestId("recall-pass-on"));
   await screen.findByTestId("recall-summary");
   expect(requestsOf(transport, "recall-review")).toMatchObject([{ notice: "n", terms }]);
@@ -140,7 +140,7 @@ it("offers to update published passports that lack the recall", async () => {
   const summary = { ...heading, status: "open", supplier: null, terms } as const;
   const page: RecallPage = { summary, scope: { subjects: [LOT] }, holdings, closing: null };
   const entry = { code: "passport-recall", row: lotRow(0), values: { count: "1" }, names: {} };
-  const transport = renderApp(READY_SESSION, "#/recall/1", {
+  const transport = renderPage(READY_SESSION, "#/recall/1", {
     "recall-case": () => page,
     "parcels-recall": () => ({ orders: 0 }) as never,
     home: () => ({ now: [entry], waiting: [], watch: [] }) as never,
@@ -157,7 +157,7 @@ it("suggests closing a recall that all have finished, and shows returns in our s
   const amounts = [{ ...holdings.own.amounts[0], taken_back: pieces(15) }];
   const own = { ...holdings.own, amounts, lines: [{ goods: lot.goods, stage: "returned", quantity: pieces(15) }] };
   const customers = [{ ...holding("c", "Hansa"), answer: "done" }];
-  renderApp(READY_SESSION, "#/recall/1", {
+  renderPage(READY_SESSION, "#/recall/1", {
     "recall-case": () => ({ summary, scope: {}, holdings: { ...holdings, own, customers } }),
   });
   expect((await screen.findAllByTestId("recall-holder"))[1]).toHaveTextContent(/Plus returns of 15 pcs.*320 pcs/);
@@ -173,7 +173,7 @@ it("shows a recall once on a lot that it names and that inherits it", async () =
     [lotRow(2).subject, { ...recall, reason: { en: "It leaks" } }],
   ];
   const open = () => ({ ...detail, view: { ...detail.view, recalls: [recall] }, inherited_recalls }) as never;
-  renderApp(READY_SESSION, subjectUrl(LOT), { open });
+  renderPage(READY_SESSION, subjectUrl(LOT), { open });
   const banners = await screen.findAllByTestId("recall-banner");
   expect(banners).toHaveLength(2);
   expect(banners[0]).toHaveTextContent(/It burns.*L-1/);
@@ -182,7 +182,10 @@ it("shows a recall once on a lot that it names and that inherits it", async () =
 it("asks about a lot that may be the same, and includes it with one click", async () => {
   const other = lotRow(1).subject;
   const gaps = [{ code: "possibly-same-lot", subject: other, number: "K-77/2" } as const];
-  const transport = renderApp(READY_SESSION, FORM_URL, { ...replies, "recall-preview": () => ({ ...holdings, gaps }) });
+  const transport = renderPage(READY_SESSION, FORM_URL, {
+    ...replies,
+    "recall-preview": () => ({ ...holdings, gaps }),
+  });
   await userEvent.click(await screen.findByRole("button", { name: "Include lot K-77/2" }));
   await userEvent.click(screen.getByRole("radio", { name: "Fire or overheating" }));
   await userEvent.click(screen.getByTestId("review"));
@@ -195,7 +198,7 @@ it("reviews the inclusion of a lot in a recall that has begun", async () => {
   const gaps = [{ code: "not-marked", subject: LOT, number: "K-77" }];
   const page = { summary, scope: { subjects: [LOT] }, holdings: { ...holdings, gaps }, closing: null } as RecallPage;
   const more = { "recall-case": () => page, "recall-extend": replies["recall-review"] };
-  const transport = renderApp(READY_SESSION, "#/recall/1", { ...replies, ...more });
+  const transport = renderPage(READY_SESSION, "#/recall/1", { ...replies, ...more });
   await userEvent.click(await screen.findByTestId("recall-include"));
   await screen.findByTestId("recall-summary");
   expect(requestsOf(transport, "recall-extend")).toMatchObject([{ id: "1", subjects: [LOT] }]);
@@ -207,7 +210,7 @@ it("asks before it releases the goods of a supplier's notice", async () => {
   const ours = { ...holdings, lots: holdings.lots.map((lot) => ({ ...lot, own: true })) };
   const page = { summary, scope: { subjects: [LOT] }, holdings: ours, closing: null } as RecallPage;
   const more = { "recall-case": () => page, "recall-release": () => ({}) as SignResult };
-  const transport = renderApp(READY_SESSION, "#/recall/1", { ...replies, ...more });
+  const transport = renderPage(READY_SESSION, "#/recall/1", { ...replies, ...more });
   await userEvent.click(await screen.findByTestId("recall-release"));
   expect(requestsOf(transport, "recall-release")).toEqual([]);
   await userEvent.click(await screen.findByTestId("recall-release-confirm"));
@@ -221,7 +224,7 @@ it("answers that a lot is not the same, and takes such an answer back", async ()
   const asking = { ...holdings, gaps: [gap], excluded: [{ ...gap, subject: other }] };
   const page = { summary, scope: { subjects: [LOT] }, holdings: asking, closing: null } as RecallPage;
   const more = { "recall-case": () => page, "recall-exclude": () => ({}) as SignResult };
-  const transport = renderApp(READY_SESSION, "#/recall/1", { ...replies, ...more });
+  const transport = renderPage(READY_SESSION, "#/recall/1", { ...replies, ...more });
   await userEvent.click(await screen.findByTestId("recall-exclude"));
   await userEvent.click(await screen.findByTestId("recall-exclude-confirm"));
   await userEvent.click(await screen.findByRole("button", { name: "Block again" }));
@@ -236,6 +239,6 @@ it("says without unfolding that a customer's goods are only packed", async () =>
     { goods: lot.goods, stage: "packed", quantity: pieces(320), shipment: { subject: LOT, number: "S-2" } },
   ];
   const customers = [{ ...holding("c", "Hansa"), lines }];
-  renderApp(READY_SESSION, FORM_URL, { ...replies, "recall-preview": () => ({ ...holdings, customers }) as never });
+  renderPage(READY_SESSION, FORM_URL, { ...replies, "recall-preview": () => ({ ...holdings, customers }) as never });
   expect(await screen.findByText(/no departure recorded: S-2/)).toBeVisible();
 });

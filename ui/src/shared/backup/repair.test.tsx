@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import i18next from "i18next";
 import { expect, it, onTestFinished } from "vitest";
 import { FIRST_RUN_SESSION, READY_SESSION, REPAIR_RESULT } from "../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../test/render";
+import { axeViolations, renderApp, renderPage, requestsOf } from "../../test/render";
 
 const DAMAGE_ERROR = {
   code: "node.damaged",
@@ -45,7 +45,7 @@ it("repairs a damaged ledger and shows progress and result", async () => {
 
 it("names a damaged attachment on Home, and gives it up only after a confirmation", async () => {
   const losses = { count: 1, first: [{ kind: "document" as const, name: "report.pdf" }] };
-  const transport = renderApp(READY_SESSION, "#/", {
+  const transport = renderPage(READY_SESSION, "#/", {
     "daily-backup": () => ({ folder: "/usb", written: null, failed: null, losses, passphrase_file: null }),
     repair: () => ({ ...REPAIR_RESULT, clean: false, losses }),
   });
@@ -62,7 +62,7 @@ it("names a damaged attachment on Home, and gives it up only after a confirmatio
 });
 
 it("says what a backup lacks before restoring it", async () => {
-  const transport = renderApp(FIRST_RUN_SESSION, "#/", {
+  const transport = renderPage(FIRST_RUN_SESSION, "#/", {
     restore: () => {
       throw { code: "backup-incomplete", field: "folder", values: { total: "1", names: "desk.db" }, retry: false };
     },
@@ -76,7 +76,7 @@ it("says what a backup lacks before restoring it", async () => {
 
 it("explains the findings of a check in the user's language", async () => {
   const fault = { file: "ledger.db", height: 7, record: null, what: "the block is missing" };
-  renderApp(READY_SESSION, "#/settings", {
+  renderPage(READY_SESSION, "#/settings", {
     fsck: () => ({ clean: false, height: 9, root: "", faults: [fault] }),
   });
   await userEvent.click(await screen.findByTestId("fsck"));
@@ -90,7 +90,7 @@ it("explains the findings of a check in the user's language", async () => {
 });
 
 it("offers on Home to restrict a data folder that other accounts can open", async () => {
-  const transport = renderApp({ ...READY_SESSION, exposed_folder: "/srv/ledger" }, "#/", {
+  const transport = renderPage({ ...READY_SESSION, exposed_folder: "/srv/ledger" }, "#/", {
     "set-folder-access": () => READY_SESSION,
   });
   expect(await screen.findByTestId("exposed-folder")).toHaveTextContent("/srv/ledger");

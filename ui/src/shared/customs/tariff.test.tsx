@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import i18next from "i18next";
 import { describe, expect, it } from "vitest";
 import { lotDetail, ME, READY_SESSION } from "../../test/mock-core";
-import { axeViolations, renderApp } from "../../test/render";
+import { axeViolations, renderPage } from "../../test/render";
 import { formatTariffCode } from "./Tariff";
 
 const FORM_URL = "#/form/supply-chain.product-defined";
@@ -17,7 +17,7 @@ describe("tariff code", () => {
   });
 
   it("is found by description using the keyboard", async () => {
-    renderApp({ ...READY_SESSION, language: "de" }, FORM_URL, germanSettings);
+    renderPage({ ...READY_SESSION, language: "de" }, FORM_URL, germanSettings);
     const user = userEvent.setup();
     const field = await screen.findByTestId("field-hs");
     await waitFor(() => expect(i18next.language).toBe("de"));
@@ -34,14 +34,14 @@ describe("tariff code", () => {
   });
 
   it("has no violations while suggesting (axe)", async () => {
-    renderApp(READY_SESSION, FORM_URL);
+    renderPage(READY_SESSION, FORM_URL);
     await userEvent.type(await screen.findByTestId("field-hs"), "6302");
     await screen.findByRole("option", { name: /6302 21/ });
     expect(await axeViolations()).toEqual([]);
   });
 
   it("can be typed even if not in the list", async () => {
-    renderApp(READY_SESSION, FORM_URL);
+    renderPage(READY_SESSION, FORM_URL);
     const user = userEvent.setup();
     const field = await screen.findByTestId("field-hs");
     await user.type(field, "0902.10");
@@ -64,7 +64,7 @@ describe("tariff code", () => {
       hs: "630221",
       owner: ME,
     };
-    renderApp({ ...READY_SESSION, language: "de" }, `#/subject/${encodeURIComponent(subject)}`, {
+    renderPage({ ...READY_SESSION, language: "de" }, `#/subject/${encodeURIComponent(subject)}`, {
       ...germanSettings,
       open: () => ({ ...lot, view: { ...view, recalls: [], inspections: [] }, row: { ...lot.row, type: "product" } }),
     });

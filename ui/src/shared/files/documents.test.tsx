@@ -7,7 +7,7 @@ import { i18next } from "../../app/i18n";
 import { OPERATORS, SOLO_PAGE } from "../../features/membership/alliance/fixtures";
 import * as M from "../../features/membership/direct-exchange/direct-exchange.fixtures";
 import { ENTRY, READY_SESSION } from "../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../test/render";
 
 const PAGE_URL = "#/network/desks";
 const ME = OPERATORS[0];
@@ -25,7 +25,7 @@ async function attachFiles(...files: File[]) {
 
 describe("documents of records", () => {
   it("shows each document's size, readers and transfer status", async () => {
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     const here = await findDocument(0);
     expect(here.getByText("Packliste DU-0042.pdf")).toBeVisible();
     expect(here.getByText("3.1 MiB")).toBeVisible();
@@ -45,7 +45,7 @@ describe("documents of records", () => {
   });
 
   it("lists a document with the offer that references it", async () => {
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     const offer = within(await screen.findByTestId(`waiting-${M.OFFER}`));
     expect(offer.getByText("Packliste DU-0042.pdf")).toBeVisible();
     expect(
@@ -55,7 +55,7 @@ describe("documents of records", () => {
 
   it("saves to the chosen path, or else to downloads", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL);
+    const transport = renderPage(freshSession, PAGE_URL);
     const here = await findDocument(0);
     await user.click(here.getByRole("button", { name: "Save Packliste DU-0042.pdf as …" }));
     await user.keyboard("/media/a/papers{Enter}");
@@ -75,7 +75,7 @@ describe("documents of records", () => {
     const refuse = () => {
       throw { code: "keys.file-exists", field: "to", values: { path: "/media/a/b.pdf" }, retry: false };
     };
-    renderApp(freshSession, PAGE_URL, { "document-save": refuse });
+    renderPage(freshSession, PAGE_URL, { "document-save": refuse });
     const here = await findDocument(0);
     await user.click(here.getByRole("button", { name: /^Save/ }));
     await user.keyboard("/media/a/b.pdf{Enter}");
@@ -86,7 +86,7 @@ describe("documents of records", () => {
   });
 
   it("marks a peer without a reading key", async () => {
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     const not = "Cannot read attachments offline: its connection card has no reading key";
     expect(await screen.findByTestId(`desk-${M.NODES[1]}`)).toHaveTextContent(not);
     expect(screen.getByTestId(`desk-${M.NODES[0]}`)).not.toHaveTextContent(not);
@@ -101,22 +101,22 @@ describe("documents of records", () => {
       documents: [],
       ...more,
     });
-    renderApp(freshSession, `#/record/${M.OFFER}`, { record: record({ documents: M.DOCUMENTS.slice(0, 2) }) });
+    renderPage(freshSession, `#/record/${M.OFFER}`, { record: record({ documents: M.DOCUMENTS.slice(0, 2) }) });
     expect(await screen.findByText("Packliste DU-0042.pdf")).toBeVisible();
     cleanup();
-    renderApp(freshSession, `#/record/${M.SIGNED_RECORD}`, {
+    renderPage(freshSession, `#/record/${M.SIGNED_RECORD}`, {
       record: record({ text: '{"commits":[{"hash":"00","name":"document.1"}]}' }),
     });
     expect(await screen.findByText(/attachments that are not, or not yet, disclosed to us/)).toBeVisible();
     cleanup();
-    renderApp(freshSession, `#/record/${M.SHARED_RECORD}`, { record: record({}) });
+    renderPage(freshSession, `#/record/${M.SHARED_RECORD}`, { record: record({}) });
     await screen.findByTestId("record-page");
     expect(screen.queryByTestId("record-documents")).toBeNull();
   });
 
   it.each(["en", "zh", "de"])("has no violations in %s", async (language) => {
     await i18next.changeLanguage(language);
-    renderApp({ ...freshSession, language }, PAGE_URL);
+    renderPage({ ...freshSession, language }, PAGE_URL);
     await findDocumentList();
     expect(await axeViolations()).toEqual([]);
     await i18next.changeLanguage("en");
@@ -126,7 +126,7 @@ describe("documents of records", () => {
 describe("attaching", () => {
   it("uploads files, saves them with the draft and reviews them", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, FORM_URL);
+    const transport = renderPage(freshSession, FORM_URL);
     await attachFiles(pdfFile("a.pdf"), pdfFile("b.pdf", "other"));
     expect(await screen.findByText("b.pdf will be attached when you save.")).toBeVisible();
     expect(requestsOf(transport, "document-attach").map((one) => [one.name, one.media_type, atob(one.file)])).toEqual([
@@ -150,7 +150,7 @@ describe("attaching", () => {
       attached: [{ id: "k", name: "kept.pdf", media_type: "a/b", size: 9 }],
     };
     const draft = { id: "d7", kind: "logistics.handover-accepted", form: savedForm, changed: freshSession.time };
-    renderApp(freshSession, "#/draft/d7", { drafts: () => [draft] });
+    renderPage(freshSession, "#/draft/d7", { drafts: () => [draft] });
     expect(await screen.findByTestId("attached")).toHaveTextContent("kept.pdf");
   });
 
@@ -158,7 +158,7 @@ describe("attaching", () => {
     const refuse = () => {
       throw { code: "documents.empty", field: null, values: { value: "none.pdf" }, retry: false };
     };
-    const transport = renderApp(freshSession, FORM_URL);
+    const transport = renderPage(freshSession, FORM_URL);
     await attachFiles(pdfFile("a.pdf"));
     await screen.findByTestId("attached");
     const large = pdfFile("large.pdf");
@@ -181,7 +181,7 @@ describe("attaching", () => {
     const refuse = () => {
       throw { code: "documents.no-reading-key", field: null, values: { value: "Hafen" }, retry: false };
     };
-    renderApp(freshSession, FORM_URL, { review: refuse });
+    renderPage(freshSession, FORM_URL, { review: refuse });
     await attachFiles(pdfFile("a.pdf"));
     await screen.findByTestId("attached");
     await user.click(screen.getByTestId("review"));
@@ -200,7 +200,7 @@ describe("attaching", () => {
       consequences: [],
       documents,
     };
-    renderApp(freshSession, FORM_URL, {
+    renderPage(freshSession, FORM_URL, {
       review: () => ({ review: "r1", records: [record], fingerprint: "1", problems: [] }),
     });
     await user.click(await screen.findByTestId("review"));
@@ -210,14 +210,14 @@ describe("attaching", () => {
   });
 
   it("is hidden on solo ledgers and for one-party records", async () => {
-    renderApp(freshSession, FORM_URL, {
+    renderPage(freshSession, FORM_URL, {
       network: () => SOLO_PAGE,
       desks: () => ({ ...M.EMPTY_EXCHANGE_PAGE, card: null }),
     });
     await screen.findByTestId("review");
     expect(screen.queryByTestId("attach")).toBeNull();
     cleanup();
-    renderApp(freshSession, "#/form/supply-chain.product-defined");
+    renderPage(freshSession, "#/form/supply-chain.product-defined");
     await screen.findByTestId("review");
     expect(screen.queryByTestId("attach")).toBeNull();
   });

@@ -7,7 +7,7 @@ import type { Disclosure } from "../../api/generated";
 import * as M from "../../features/trade/sales/fixtures";
 import { findAction } from "../../test/actions";
 import { lotRow, READY_SESSION } from "../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../test/render";
+import { axeViolations, renderApp, renderPage, requestsOf } from "../../test/render";
 
 const LOT_URL = `#/subject/${encodeURIComponent(lotRow(0).subject)}`;
 const DISCLOSURE: Disclosure = {
@@ -49,7 +49,7 @@ beforeEach(() => {
 afterEach(() => vi.restoreAllMocks());
 
 it("lists the disclosures of a proof of origin and offers verify.html", async () => {
-  const transport = renderApp(READY_SESSION, LOT_URL, overrides);
+  const transport = renderPage(READY_SESSION, LOT_URL, overrides);
   await userEvent.click(await findAction("proof-of-origin"));
   const dialog = await screen.findByTestId("export-dialog");
   for (const line of [
@@ -73,7 +73,7 @@ it("lists the disclosures of a proof of origin and offers verify.html", async ()
 });
 
 it.each(["epcis", "credential"])("saves nothing when %s is cancelled", async (as) => {
-  renderApp(READY_SESSION, LOT_URL, overrides);
+  renderPage(READY_SESSION, LOT_URL, overrides);
   await userEvent.click(await screen.findByTestId("export"));
   await userEvent.click(await screen.findByTestId(`export-${as}`));
   await userEvent.click(await screen.findByTestId("export-cancel"));
@@ -95,7 +95,7 @@ it("asks for confirmation from the palette too", async () => {
 
 it("warns that a PDF contains prices before saving", async () => {
   const paper = () => exportedFile("order.pdf", { ...DISCLOSURE, prices: true });
-  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, { open: () => M.orderDetail(), paper });
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, { open: () => M.orderDetail(), paper });
   await findAction("papers");
   await userEvent.click(await screen.findByTestId("paper-order-confirmation"));
   expect(await screen.findByTestId("export-dialog")).toHaveTextContent("Prices and amountsIncluded");
@@ -114,7 +114,7 @@ it("suggests the customer, and offers another audience when that fails", async (
     if (request.for === "did:rhine") throw { code: "export-unreachable", field: null, values: {}, retry: true };
     return exportedFile(request.for ?? "", DISCLOSURE);
   };
-  renderApp(READY_SESSION, LOT_URL, { audiences, export: exported });
+  renderPage(READY_SESSION, LOT_URL, { audiences, export: exported });
   await userEvent.click(await findAction("proof-of-origin"));
   const audience = await screen.findByLabelText("For whom");
   expect(audience).toHaveDisplayValue("Rhine");
@@ -128,7 +128,7 @@ it("suggests the customer, and offers another audience when that fails", async (
 
 it("says so when a PDF got no evidence", async () => {
   const paper = () => ({ ...exportedFile("order.pdf", DISCLOSURE), evidence_omitted: true });
-  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, { open: () => M.orderDetail(), paper });
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, { open: () => M.orderDetail(), paper });
   await findAction("papers");
   await userEvent.click(await screen.findByTestId("paper-evidence"));
   await userEvent.click(await screen.findByTestId("paper-order-confirmation"));

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
 import type { Transport } from "../../api/host";
 import { READY_SESSION } from "../../test/mock-core";
-import { renderApp, requestsOf } from "../../test/render";
+import { renderPage, requestsOf } from "../../test/render";
 import { saveFiles } from "./saving";
 
 const FILE = { name: "anchor.json", path: null, content: "e30=", size: 2 };
@@ -15,7 +15,7 @@ const savedAs = (name: string) => ({ path: `/downloads/${name}`, can_open: name.
 async function exportAnchor(save: Transport["save"]) {
   Object.assign(URL, { createObjectURL: () => "blob:x", revokeObjectURL: () => undefined });
   const download = vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(() => undefined);
-  const transport = Object.assign(renderApp(READY_SESSION, "#/settings", { export: () => FILE }), { save });
+  const transport = Object.assign(renderPage(READY_SESSION, "#/settings", { export: () => FILE }), { save });
   await userEvent.click(await screen.findByTestId("save-anchor"));
   return { transport, download };
 }

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { RowTransport, SavedView } from "../../api/generated";
 import { lotRow, READY_SESSION } from "../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../test/render";
+import { axeViolations, renderApp, renderPage, requestsOf } from "../../test/render";
 import { parseNumbers } from "./Filters";
 import { presetPeriod } from "./ListTools";
 
@@ -14,7 +14,7 @@ const expectSelected = (count: number) =>
   waitFor(() => expect(screen.getByTestId("selection-count")).toHaveTextContent(`${count} selected`));
 
 it("selects a range and all that match, exports them, and ends the selection with the filter", async () => {
-  const transport = renderApp(READY_SESSION, "#/goods/lots", { "export-list": () => new Promise(() => {}) });
+  const transport = renderPage(READY_SESSION, "#/goods/lots", { "export-list": () => new Promise(() => {}) });
   fireEvent.click(await tickOf(1));
   fireEvent.click(await tickOf(3), { shiftKey: true });
   await expectSelected(3);
@@ -31,7 +31,7 @@ it("selects a range and all that match, exports them, and ends the selection wit
 
 it("follows a link to all shipments of a train, and refuses to select too many", async () => {
   let total = 1;
-  const transport = renderApp(READY_SESSION, "#/shipments?conveyance=X8153&run=none&select=all", {
+  const transport = renderPage(READY_SESSION, "#/shipments?conveyance=X8153&run=none&select=all", {
     list: () => ({ rows: [lotRow(0)], total, chips: { all: total } }),
   });
   await expectSelected(1);
@@ -44,7 +44,7 @@ it("follows a link to all shipments of a train, and refuses to select too many",
 });
 
 it("filters by a pasted column among all shipments and names the numbers not found", async () => {
-  const transport = renderApp(READY_SESSION, "#/shipments", {
+  const transport = renderPage(READY_SESSION, "#/shipments", {
     list: ({ filter }) => ({ rows: [lotRow(0)], total: 1, chips: { all: 1 }, not_found: filter?.numbers?.slice(1) }),
   });
   const user = userEvent.setup();
@@ -57,7 +57,7 @@ it("filters by a pasted column among all shipments and names the numbers not fou
 });
 
 it("keeps the text filter in the address to which a form returns", async () => {
-  const transport = renderApp(READY_SESSION, "#/goods/lots?text=L");
+  const transport = renderPage(READY_SESSION, "#/goods/lots?text=L");
   await userEvent.type(await screen.findByTestId("list-filter"), "-7");
   await waitFor(() => expect(window.location.hash).toBe("#/goods/lots?text=L-7"));
   expect(requestsOf(transport, "list").at(-1)?.text).toBe("L-7");
@@ -79,7 +79,7 @@ it("leaves Escape to an open dialog, also when the focus is outside it", async (
 it("saves a view and restores it with the present month", async () => {
   const query = { table: "lots", text: "", chip: "recalled", sort: "number", descending: false } as const;
   const stored: SavedView = { name: "Recalls", query, columns: ["status"], relative_period: "this-month" };
-  const transport = renderApp(READY_SESSION, "#/goods/lots", { "saved-views": () => [stored], "save-view": () => [] });
+  const transport = renderPage(READY_SESSION, "#/goods/lots", { "saved-views": () => [stored], "save-view": () => [] });
   fireEvent.click(await screen.findByTestId("views"));
   fireEvent.click(await screen.findByTestId("view-open"));
   const period = presetPeriod("this-month", new Date());
@@ -92,7 +92,7 @@ it("saves a view and restores it with the present month", async () => {
 });
 
 it("previews one change for the selected products and signs that review", async () => {
-  const transport = renderApp(READY_SESSION, "#/goods/products", {
+  const transport = renderPage(READY_SESSION, "#/goods/products", {
     "edit-rows": () => ({
       review: "r7",
       changed: [{ row: lotRow(0), before: "853952" }],
@@ -124,7 +124,7 @@ it("shows a shipment's hold before its place", async () => {
     due: null,
     ...facts,
   };
-  renderApp(READY_SESSION, "#/shipments", { list: () => ({ rows: [row], total: 1, chips: { all: 1 } }) });
+  renderPage(READY_SESSION, "#/shipments", { list: () => ({ rows: [row], total: 1, chips: { all: 1 } }) });
   const line = await screen.findByTestId(`row-${row.subject}`);
   const chips = [...line.querySelectorAll(".sr-chip")].map((chip) => chip.textContent);
   expect(chips).toEqual(["Held", "At Alashankou", "Not yet recorded"]);

@@ -5,12 +5,12 @@ import userEvent from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
 import type { Row, RowFigures } from "../../api/generated";
 import { lotRow, READY_SESSION } from "../../test/mock-core";
-import { renderApp, requestsOf } from "../../test/render";
+import { renderPage, requestsOf } from "../../test/render";
 import { presetPeriod } from "./ListTools";
 
 async function openList(hash: string, own: Partial<Row>, chips: Record<string, number> = {}) {
   const row: Row = { ...lotRow(0), status: "ok", single_sourced: false, ...own };
-  const transport = renderApp(READY_SESSION, hash, {
+  const transport = renderPage(READY_SESSION, hash, {
     list: () => ({ rows: [row], total: 1, chips: { all: 1, ...chips } }),
   });
   const line = await screen.findByTestId(`row-${row.subject}`);
@@ -50,7 +50,7 @@ it("shows trade columns and only open shipments by default", async () => {
 
 it("shows what tells a customer from its namesakes", async () => {
   const row: Row = { ...lotRow(0), type: "shipment", other: { en: "Weber" } };
-  renderApp(READY_SESSION, "#/shipments", {
+  renderPage(READY_SESSION, "#/shipments", {
     list: () => ({ rows: [row], marks: [{ other: "K-2" }], total: 1, chips: {} }),
   });
   expect(await screen.findByTestId(`row-${row.subject}`)).toHaveTextContent("Weber · K-2");
@@ -84,7 +84,7 @@ it("shows the balances of unpaid invoices and exports the list as filtered and s
   const download = vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(() => undefined);
   const row: Row = { ...lotRow(0), type: "invoice", status: "open" };
   const trade = [{ balance: { amount: 123_450, currency: "USD" }, days_late: 12 }];
-  const transport = renderApp(READY_SESSION, "#/orders/invoices?from=2027-03-01", {
+  const transport = renderPage(READY_SESSION, "#/orders/invoices?from=2027-03-01", {
     list: () => ({ rows: [row], trade, total: 1, chips: { all: 2, unpaid: 1 } }),
     "export-list": () => ({ name: "Invoices.xlsx", content: "UEs=", path: null, size: 2 }),
   });
@@ -117,7 +117,7 @@ it("shows a rolled container and an estimated last free day on the board", async
     lines,
     free_time: [{ container: "B", next: "discharged", demurrage: { last_day: "2027-02-03", is_estimated: true } }],
   };
-  renderApp(READY_SESSION, "#/shipments?chip=in-transit", {
+  renderPage(READY_SESSION, "#/shipments?chip=in-transit", {
     list: () => ({ rows: [row], trade: [{ freight: freight as never }], total: 1, chips: { rolled: 1 } }),
   });
   expect(await screen.findByTestId(`row-${row.subject}`)).toHaveTextContent(/Rolled 1\/2.*HORIZON \+1A.*~.*Feb.*…B/);
@@ -132,7 +132,7 @@ it("marks the last free day of the container that is still in the terminal", asy
   const trade = [[returned, waiting], [returned]].map((free_time) => ({
     freight: { lines: [], free_time, customer: "Qinling" } as never,
   }));
-  const transport = renderApp(READY_SESSION, "#/shipments", { list: () => ({ rows, trade, total: 2, chips: {} }) });
+  const transport = renderPage(READY_SESSION, "#/shipments", { list: () => ({ rows, trade, total: 2, chips: {} }) });
   expect(await screen.findByTitle("2026-12-23")).toHaveClass("sr-warn");
   expect(screen.queryByTitle("2026-12-20")).toBeNull();
   expect(screen.getAllByText("Qinling")).toHaveLength(2);
@@ -143,7 +143,7 @@ it("marks the last free day of the container that is still in the terminal", asy
 it("lists other companies' lots only on request, with their owner", async () => {
   const own = { ...lotRow(0), subject: `lot:${READY_SESSION.party}:L-1` };
   const other = { ...lotRow(1), subject: "lot:did:key:other:L-1", owner: { en: "Yongkang Flask" } };
-  const transport = renderApp(READY_SESSION, "#/goods/lots", {
+  const transport = renderPage(READY_SESSION, "#/goods/lots", {
     list: ({ by }) => ({ rows: by ? [own] : [own, other], total: by ? 1 : 2, chips: {} }),
   });
   const box = await screen.findByTestId("other-goods");
@@ -160,7 +160,7 @@ it("keeps a partner's balances beside an open page, and sorts by the largest fir
     { amount: 50_000, currency: "EUR" },
     { amount: 1_250, currency: "USD" },
   ];
-  const transport = renderApp(READY_SESSION, `#/parties?open=${lotRow(0).subject}`, {
+  const transport = renderPage(READY_SESSION, `#/parties?open=${lotRow(0).subject}`, {
     list: () => ({ rows, total: 2, chips: {} }),
     "list-figures": () =>
       [

@@ -7,7 +7,7 @@ import type { PaperOptions, PaperWarning } from "../../api/generated";
 import * as M from "../../features/trade/sales/fixtures";
 import { findAction } from "../../test/actions";
 import { READY_SESSION } from "../../test/mock-core";
-import { renderApp, requestsOf } from "../../test/render";
+import { renderPage, requestsOf } from "../../test/render";
 import { subjectUrl } from "../navigation/route";
 
 const FILE = { name: "documents-S-1.zip", content: btoa("%PDF"), path: null, size: 4 };
@@ -22,7 +22,7 @@ it("saves the whole set in one action, in the remembered language, and links wha
     shipment: "shipment:S-1",
     gaps: [{ code: "bank", subject: M.ORDER }],
   };
-  const transport = renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+  const transport = renderPage(READY_SESSION, subjectUrl(M.ORDER), {
     open: () => M.orderDetail(),
     "paper-options": () => options,
     paper: () => FILE,
@@ -68,7 +68,7 @@ it("says what differs, revises in one click, and saves a set with a warning only
     ],
   };
   const revised = { ...FILE, name: "revised.zip" };
-  const transport = renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+  const transport = renderPage(READY_SESSION, subjectUrl(M.ORDER), {
     open: () => M.orderDetail(),
     "paper-options": () => options,
     paper: () => FILE,
@@ -93,7 +93,7 @@ it("says what differs, revises in one click, and saves a set with a warning only
 
 it("issues a set with a warning only when it is saved", async () => {
   const warnings: PaperWarning[] = [{ code: "disagree", text: { en: "They disagree." }, details: null }];
-  const transport = renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+  const transport = renderPage(READY_SESSION, subjectUrl(M.ORDER), {
     open: () => M.orderDetail(),
     "paper-options": () => ({
       language: "en",
@@ -117,7 +117,7 @@ it("issues a set with a warning only when it is saved", async () => {
 
 it("signs a letterhead text when its field is left, and keeps the pictures", async () => {
   const stored = { logo: "AAAA", stamp: "", signature: "", signatory: "", contact: [], contract_terms: [] };
-  const transport = renderApp(READY_SESSION, "#/settings", {
+  const transport = renderPage(READY_SESSION, "#/settings", {
     letterhead: () => stored,
     "letterhead-save": () => ({ records: [] }),
   });

@@ -8,7 +8,7 @@ import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
 import { FORMS } from "../../app/features";
 import { mockTransport, READY_SESSION, VERDICT } from "../../test/mock-core";
-import { renderApp, requestsOf } from "../../test/render";
+import { renderPage, requestsOf } from "../../test/render";
 import { buildPayload } from "./payload";
 import { FormsContext, RecordBody } from "./RecordBody";
 
@@ -41,7 +41,7 @@ describe("a file dropped on Verify", () => {
   };
 
   it("that is an anchor can be pinned", async () => {
-    const transport = renderApp(READY_SESSION, "#/verify");
+    const transport = renderPage(READY_SESSION, "#/verify");
     await drop("anchor.json", '{"form":"sealroad-anchor.1","genesis":{}}');
     expect(await screen.findByTestId("verify-known-anchor")).toHaveTextContent("This is a network trust file");
     expect(requestsOf(transport, "verify")).toHaveLength(0);
@@ -50,7 +50,7 @@ describe("a file dropped on Verify", () => {
   });
 
   it("that holds EPCIS events is not verified as evidence", async () => {
-    const transport = renderApp(READY_SESSION, "#/verify");
+    const transport = renderPage(READY_SESSION, "#/verify");
     await drop("events.json", '{"@context":[],"type":"EPCISDocument"}');
     expect(await screen.findByTestId("verify-known-epcis")).toBeVisible();
     expect(requestsOf(transport, "verify")).toHaveLength(0);
@@ -64,7 +64,7 @@ describe("a file dropped on Verify", () => {
       first_failed: "signature",
       checks: [{ name: "signature", passed: false, reason }],
     };
-    renderApp(READY_SESSION, "#/verify", {
+    renderPage(READY_SESSION, "#/verify", {
       verify: () => ({ ...VERDICT, report, named: ["supply-chain.lot-made", "2026-11-03T08:00:00.000Z"] }),
     });
     await drop("e.json", "{}");
@@ -76,7 +76,7 @@ describe("a file dropped on Verify", () => {
 
   it("that shows a recall without its record notes the missing instruction", async () => {
     const recall = { record: "ab".repeat(32), hazard: "serious" as const, reason: {}, instruction: {}, since: "" };
-    renderApp(READY_SESSION, "#/verify", { verify: () => ({ ...VERDICT, recalls: [recall] }) });
+    renderPage(READY_SESSION, "#/verify", { verify: () => ({ ...VERDICT, recalls: [recall] }) });
     await drop("e.json", "{}");
     const banner = await screen.findByTestId("recall-banner");
     expect(banner).toHaveTextContent("Serious riskRecall instructions are not shown here.");

@@ -6,13 +6,13 @@ import { expect, it } from "vitest";
 import type { Row } from "../../../api/generated";
 import { parseRoute } from "../../../shared/navigation/route";
 import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 import { orderDetail, SELLER } from "../../trade/sales/fixtures";
 
 const SALE = orderDetail({ seller: { party: ME }, buyer: { party: SELLER }, invoices: [] });
 
 function renderHome(lots: Row[]) {
-  return renderApp({ ...READY_SESSION, height: 20 }, "#/", {
+  return renderPage({ ...READY_SESSION, height: 20 }, "#/", {
     list: ({ table }) => {
       const rows = table === "lots" ? lots : [SALE.row];
       return { rows, total: rows.length, chips: { all: rows.length } };

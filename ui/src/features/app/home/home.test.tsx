@@ -4,19 +4,19 @@ import { screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { lotRow, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderApp, renderPage, requestsOf } from "../../../test/render";
 
 it("dates a hidden recall by its day, which is all that is disclosed", async () => {
   const time = "2026-03-05T00:00:00.000Z";
   const entry = { code: "recall-hidden", row: lotRow(0), time, values: {}, names: {}, draft: null };
-  renderApp(READY_SESSION, "#/", { home: () => ({ now: [], waiting: [], watch: [entry], thread: null }) });
+  renderPage(READY_SESSION, "#/", { home: () => ({ now: [], waiting: [], watch: [entry], thread: null }) });
   expect(await screen.findByTitle(time)).toHaveTextContent(/^5 Mar/);
 });
 
 it("names the place of a hold, and has no first steps once the list is filled", async () => {
   const values = { exception: "held", note: "Inspection", place: "Alashankou" };
   const entry = { code: "exception", row: lotRow(0), time: null, values, names: {}, draft: null };
-  renderApp({ ...READY_SESSION, height: 2 }, "#/", {
+  renderPage({ ...READY_SESSION, height: 2 }, "#/", {
     home: () => ({ now: [], waiting: [], watch: [entry], thread: null }),
     list: () => ({ rows: [lotRow(0)], total: 60, chips: { all: 60 } }),
   });
@@ -40,7 +40,7 @@ it("leads to the worklist instead of listing many cases, but keeps an appeal", a
     urgencies: [],
     urgency: "due",
   }));
-  renderApp(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null, groups }) });
+  renderPage(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null, groups }) });
   const link = await screen.findByRole("link", { name: /^100 declarations await your decision/ });
   expect(link).toHaveAttribute("href", "#/customs/desk");
   expect(screen.getByTestId("home-answer-owed")).toHaveTextContent("Answer the appeal");
@@ -56,7 +56,7 @@ it("offers an admitted authority no exporter's tasks, whatever role it chose", a
 
 it.each(["entries", "mail"])("discards damaged %s", async (settings) => {
   const now = [{ code: `${settings}-damaged`, row: null, values: { total: "1" }, names: {} }];
-  renderApp(READY_SESSION, "#/", {
+  renderPage(READY_SESSION, "#/", {
     home: () => ({ now: [...now], waiting: [], watch: [], thread: null }),
     "reset-damaged": (call) => call.settings === settings && now.pop() && null,
   });
@@ -66,7 +66,7 @@ it.each(["entries", "mail"])("discards damaged %s", async (settings) => {
 
 it("names the draft of a form that has no record kind of its own", async () => {
   const entry = { code: "draft", row: null, time: null, values: { kind: "customs.export" }, names: {}, draft: "d1" };
-  renderApp(READY_SESSION, "#/", { home: () => ({ now: [entry], waiting: [], watch: [], thread: null }) });
+  renderPage(READY_SESSION, "#/", { home: () => ({ now: [entry], waiting: [], watch: [], thread: null }) });
   expect(await screen.findByTestId("home-draft")).toHaveTextContent("Draft: Export declaration");
 });
 
@@ -74,7 +74,7 @@ it("shows both values of a field that two computers changed", async () => {
   const fields = JSON.stringify([{ name: "packages", rows: [], kept: 111, dropped: 222 }]);
   const entry = { code: "edit-conflict", row: lotRow(0), values: { id: "7", fields, names: "{}" }, names: {} };
   const now = [entry];
-  renderApp(READY_SESSION, "#/", {
+  renderPage(READY_SESSION, "#/", {
     home: () => ({ now: [...now], waiting: [], watch: [], thread: null }),
     "edit-conflict-seen": () => now.pop() && null,
   });
@@ -84,7 +84,7 @@ it("shows both values of a field that two computers changed", async () => {
 });
 
 it("counts a whole group and reaches its last entry", async () => {
-  renderApp(READY_SESSION, "#/", {
+  renderPage(READY_SESSION, "#/", {
     home: (call) => {
       const { offset, limit } = (call.call === "home" && call.expanded) || { offset: 0, limit: 10 };
       const watch = Array.from({ length: Math.min(limit, 52 - offset) }, (_, n) => {
@@ -116,7 +116,7 @@ it("counts a whole group and reaches its last entry", async () => {
 it("sums up the slipped ETAs of a train", async () => {
   const values = { count: "3", first: "2027-01-05", current: "2027-01-08" };
   const watch = [0, 1, 2, 3].map((n) => ({ code: "eta-slipped", row: lotRow(n), values, names: {} }));
-  renderApp(READY_SESSION, "#/", { home: () => ({ now: [], waiting: [], watch, thread: null }) });
+  renderPage(READY_SESSION, "#/", { home: () => ({ now: [], waiting: [], watch, thread: null }) });
   expect(await screen.findByTestId("home-etas-slipped")).toHaveTextContent("4 shipments has slipped by 3 days");
   await userEvent.click(screen.getByText("Show all 4 of this kind"));
   expect(await screen.findAllByTestId("home-eta-slipped")).toHaveLength(4);
@@ -124,14 +124,14 @@ it("sums up the slipped ETAs of a train", async () => {
 
 it("does not say that nothing is due while the ledger is being read", async () => {
   const now = [{ code: "indexing", row: null, time: null, values: { total: "9000" }, names: {}, draft: null }];
-  renderApp(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null }) });
+  renderPage(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null }) });
   expect(await screen.findByTestId("home-indexing")).toHaveTextContent("9,000");
   expect(screen.queryByTestId("home-now")).toBeNull();
 });
 
 it("discards a draft once that is confirmed", async () => {
   const now = [{ code: "draft", draft: "d1", values: { kind: "customs.export" }, names: {} }];
-  const transport = renderApp(READY_SESSION, "#/", {
+  const transport = renderPage(READY_SESSION, "#/", {
     home: () => ({ now: [...now], waiting: [], watch: [] }),
     "discard-draft": () => now.pop(),
   });
@@ -147,7 +147,7 @@ it("keeps the first steps while there is no work, and tells two drafts apart", a
   const changed = "2026-03-01T08:00:00.000Z";
   const drafts = ["a", "b"].map((id) => ({ id, kind, changed, form: { about: "shipment:did:key:z6:YT-1" } }));
   const now = drafts.map(({ id }) => ({ code: "draft", draft: id, values: { kind }, names: {} }));
-  renderApp({ ...READY_SESSION, height: 20 }, "#/", {
+  renderPage({ ...READY_SESSION, height: 20 }, "#/", {
     home: () => ({ now, waiting: [], watch: [], thread: null }),
     list: () => ({ rows: [], total: 0, chips: { all: 0 } }),
     drafts: () => drafts,
@@ -162,7 +162,7 @@ it("lists the tasks of all columns by their rank", async () => {
     { column: "waiting", ranks: [1], urgencies: [], urgency: "waiting" },
     { column: "watch", ranks: [0], urgencies: [], urgency: "late" },
   ].map((group) => ({ ...group, key: group.column, total: 1, offset: 0, shown: 1 }));
-  renderApp(READY_SESSION, "#/", {
+  renderPage(READY_SESSION, "#/", {
     home: () => ({ now: [], waiting: [entry("tender-open")], watch: [entry("late")], groups }),
   });
   const tasks = await screen.findByTestId("home-now");
@@ -179,7 +179,7 @@ it("shows each currency apart, drops what is zero, and takes no failed read for 
     deposits: 15_000,
     on_account: 5_000,
   };
-  renderApp(READY_SESSION, "#/", {
+  renderPage(READY_SESSION, "#/", {
     list: () => ({ rows: [], total: 4, chips: { all: 9, unshipped: 4, "due-to-ship": 2, uninvoiced: 0 } }),
     "sales-report": ({ currency = "USD" }) => ({
       currencies: ["USD", "EUR"],

@@ -4,7 +4,7 @@ import { screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { RecordEffects, Row, SubjectEffect } from "../../../api/generated";
 import { ENTRY, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 const subjectRow = (type: string, number: string, more: Partial<Row> = {}): Row => ({
   ...lotRow(0),
@@ -62,7 +62,7 @@ const RECORD_EFFECTS: RecordEffects = {
 
 describe("effects of a record", () => {
   it("are drawn as a graph and described per system", async () => {
-    const transport = renderApp(READY_SESSION, `#/record/${ENTRY.id}`, { consequences: () => RECORD_EFFECTS });
+    const transport = renderPage(READY_SESSION, `#/record/${ENTRY.id}`, { consequences: () => RECORD_EFFECTS });
     const part = await screen.findByTestId("moved");
     const effectOf = (type: string) => within(part).getAllByTestId(`moved-${type}`)[0];
     expect(effectOf("shipment")).toHaveTextContent("In transit → At Duisburg · Open exceptions: 1 → 0");
@@ -82,7 +82,7 @@ describe("effects of a record", () => {
   it("are not requested for an unconfirmed record", async () => {
     const waiting = { ...ENTRY, height: null, status: "signed" };
     const record = () => ({ entry: waiting, text: "", subjects: [], proof: [], documents: [] });
-    const transport = renderApp(READY_SESSION, `#/record/${ENTRY.id}`, { record });
+    const transport = renderPage(READY_SESSION, `#/record/${ENTRY.id}`, { record });
     await screen.findByTestId("record-page");
     await screen.findByTestId("proof");
     expect(requestsOf(transport, "consequences")).toEqual([]);

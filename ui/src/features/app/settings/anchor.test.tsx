@@ -4,7 +4,7 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, it, vi } from "vitest";
 import { lotRow, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const LOT = lotRow(0).subject;
 const EXPORT_ANCHOR_CALL = { call: "export", subject: null, record: null, as: "anchor" };
@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 
 it("exports the anchor without a subject and evidence with one", async () => {
-  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, overrides);
+  const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, overrides);
   for (const as of ["anchor", "evidence"]) {
     await userEvent.click(await screen.findByTestId("export"));
     await userEvent.click(await screen.findByTestId(`export-${as}`));
@@ -32,7 +32,7 @@ it("exports the anchor without a subject and evidence with one", async () => {
 });
 
 it("exports the anchor from Settings", async () => {
-  const transport = renderApp(READY_SESSION, "#/settings", overrides);
+  const transport = renderPage(READY_SESSION, "#/settings", overrides);
   await userEvent.click(await screen.findByTestId("save-anchor"));
   expect(await screen.findByTestId("exported")).toHaveTextContent("anchor.json");
   expect(requestsOf(transport, "export")).toEqual([EXPORT_ANCHOR_CALL]);

@@ -4,11 +4,11 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 it("saves the proxy, keeps its password and names what is in the way", async () => {
   const saved = { address: "proxy.example:8080", user: "clerk" };
-  const transport = renderApp({ ...READY_SESSION, shared: true }, "#/settings", {
+  const transport = renderPage({ ...READY_SESSION, shared: true }, "#/settings", {
     proxy: () => saved,
     "set-proxy": () => saved,
     "test-connection": () => [{ name: "Rail", addresses: ["rail.example:4747"], outcome: "proxy-refused" }],

@@ -3,12 +3,12 @@
 import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const LEARNT = { pattern: "R-{#}", restart: "period", is_set: false, learnt_from: "R-7", next: "R-8", counter: 8 };
 
 it("previews a pattern with its counter, and saves it", async () => {
-  const transport = renderApp(READY_SESSION, "#/settings", {
+  const transport = renderPage(READY_SESSION, "#/settings", {
     "number-series": ({ setting }) => (setting?.counter === 41 ? { ...LEARNT, next: "A27-041" } : LEARNT),
     "number-series-save": () => LEARNT,
   });

@@ -6,13 +6,13 @@ import { expect, it } from "vitest";
 import { daysFromToday } from "../../../shared/format/format";
 import { presetPeriod } from "../../../shared/list/ListTools";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 import { matchesZone } from "./zoneSearch";
 
 it("counts days in the session's zone, and changes it on request", async () => {
   const time = "2027-02-28T17:00:00.000Z";
   const session = { ...READY_SESSION, time_zone: "Asia/Shanghai", simulated_clock: true, time };
-  const transport = renderApp(session, "#/settings", { "change-time-zone": () => ({}) });
+  const transport = renderPage(session, "#/settings", { "change-time-zone": () => ({}) });
   const field = await screen.findByTestId("settings-time-zone");
   expect(field).toHaveValue("Asia/Shanghai");
   expect(daysFromToday("2027-02-28T15:00:00.000Z")).toBe(-1);
@@ -25,7 +25,7 @@ it("counts days in the session's zone, and changes it on request", async () => {
 });
 
 it("only names the zone to a role that cannot change it", async () => {
-  renderApp({ ...READY_SESSION, time_zone: "Asia/Shanghai", time_zone_fixed: true }, "#/settings");
+  renderPage({ ...READY_SESSION, time_zone: "Asia/Shanghai", time_zone_fixed: true }, "#/settings");
   await screen.findByText(/Change it on the main computer/);
   expect(screen.queryByTestId("settings-time-zone")).toBeNull();
 });

@@ -5,10 +5,10 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { Updates } from "../../../api/generated";
 import { NO_UPDATES, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderApp, renderPage, requestsOf } from "../../../test/render";
 
 it("says that a build has no update source", async () => {
-  renderApp(READY_SESSION, "#/settings");
+  renderPage(READY_SESSION, "#/settings");
   expect(await screen.findByText(/has no update source/)).toBeVisible();
   expect(screen.queryByTestId("update-check")).toBeNull();
 });

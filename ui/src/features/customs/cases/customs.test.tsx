@@ -6,7 +6,7 @@ import type { Call, CustomsCase, DocumentLine, FilingView } from "../../../api/g
 import { i18next, loadLanguage } from "../../../app/i18n";
 import { findAction } from "../../../test/actions";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import {
   cebExport,
   customsCase,
@@ -28,7 +28,7 @@ function mockCheck({ typed }: CheckCall): CustomsCase[] {
 }
 
 const openDeclarePage = () =>
-  renderApp(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
+  renderPage(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
     "filing-draft": ({ regime }) => filingDraft(regime ?? undefined),
     "customs-check": mockCheck,
   });
@@ -60,7 +60,7 @@ describe("declaring a shipment", () => {
 
   it("asks for the goods of a shipment that has none recorded", async () => {
     const ordered = { product: "product:did:key:z:HK-100", quantity: { value: 1_200, scale: 0, unit: "H87" } };
-    const transport = renderApp(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
+    const transport = renderPage(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
       "filing-draft": () => ({ ...filingDraft(), assumed: [ordered] }),
       "customs-check": mockCheck,
     });
@@ -74,7 +74,7 @@ describe("declaring a shipment", () => {
   it("links to the declarations that it already has", async () => {
     const detail = filingDetail("eu-h1");
     const view = { type: "shipment", filings: [{ filing: FILING }] } as never;
-    renderApp(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
+    renderPage(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
       "filing-draft": () => filingDraft(),
       open: () => ({ ...detail, view, names: { [FILING]: detail.row } }),
     });
@@ -92,7 +92,7 @@ describe("declaring a shipment", () => {
   });
 
   it("shows known values as text and flagged values as fields", async () => {
-    renderApp(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
+    renderPage(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
       "filing-draft": ({ regime }) => filingDraft(regime ?? undefined),
       "customs-check": () => [customsCase()],
     });
@@ -141,7 +141,7 @@ const OFFICER_SESSION = { ...READY_SESSION, party: OFFICE };
 
 /** Opens the case page. The declarant sees it but cannot decide. */
 function openCase({ as = OFFICER_SESSION, regime = "eu-h1" as "eu-h1" | "cn9710", more = {} } = {}) {
-  return renderApp(as, `#/subject/${encodeURIComponent(FILING)}`, {
+  return renderPage(as, `#/subject/${encodeURIComponent(FILING)}`, {
     open: () => filingDetail(regime),
     "officer-case": () => null,
     "filing-mrn": () => null,
@@ -174,7 +174,7 @@ it("lists the values that an amendment has changed", async () => {
 });
 
 it("records the MRN from the form of a decision", async () => {
-  const transport = renderApp(OFFICER_SESSION, `#/form/customs.decided?about=${encodeURIComponent(FILING)}`, {
+  const transport = renderPage(OFFICER_SESSION, `#/form/customs.decided?about=${encodeURIComponent(FILING)}`, {
     open: () => filingDetail("eu-h1"),
     "filing-mrn": () => null,
     "mrn-save": () => ({}),
@@ -327,7 +327,7 @@ it("amends an outdated filing with the present quantities and values", async () 
   const { declaration } = drafted.body as unknown as FilingView;
   for (const line of declaration.lines) Object.assign(line, { quantity: { ...line.quantity, value: 190 }, tariff: "" });
   const values = { currency: "EUR", freight: 0, lines: declaration.lines.map(() => 19_000) };
-  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(FILING)}`, {
+  const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(FILING)}`, {
     open: () => ({ ...filingDetail(), actions: [{ kind: "customs.amended", refused: null }] }),
     "filing-draft": () => ({ ...drafted, private: { values } }),
     "customs-check": () => [{ ...customsCase([]), outdated: { en: "declared 200, now 190" } }],
@@ -344,7 +344,7 @@ it("dates a lot in the zone where it was made", async () => {
   const at = { time: "2026-11-02T16:00:00.000Z", zone: "+08:00" };
   if (found.file)
     found.file.origins = [{ lot: `lot:${ME}:A1`, record: "", place: { name: "Ningbo" }, at, origin: "CN" }];
-  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(FILING)}`, {
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(FILING)}`, {
     open: () => filingDetail(),
     "customs-check": () => [found],
   });
@@ -372,7 +372,7 @@ it("encloses the certificates' files that stay ticked", async () => {
     internal: id.startsWith("scan"),
   }));
   const address = `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`;
-  const transport = renderApp({ ...READY_SESSION, shared: true }, address, {
+  const transport = renderPage({ ...READY_SESSION, shared: true }, address, {
     "filing-draft": () => draft,
     "customs-check": mockCheck,
     "certificate-files": () => ({ files, readers: [] }),
@@ -392,7 +392,7 @@ it("shows a request with its answer and file, and marks a recalled lot", async (
     { record: "request", what: { en: "Photos?" }, until: at, open: false, answer },
   ];
   const recall = { subject: `lot:${ME}:L-0`, number: "L-0", what: { en: "Fire" }, by: null, since: null, hazard: null };
-  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(FILING)}`, {
+  const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(FILING)}`, {
     open: () => detail,
     "customs-check": () => [customsCase([])],
     "filing-documents": () => ({

@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { DeclarationDraft } from "../../../api/generated";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 import { SHIPMENT } from "../cases/fixtures";
 
 const product = (n: number) => `product:${ME}:MH-${n}`;
@@ -34,7 +34,7 @@ const DRAFT: DeclarationDraft = {
 };
 
 const open = (drafts: unknown[] = [], draft: Partial<DeclarationDraft> = {}) =>
-  renderApp(READY_SESSION, `#/customs/declare?shipment=${encodeURIComponent(SHIPMENT)}`, {
+  renderPage(READY_SESSION, `#/customs/declare?shipment=${encodeURIComponent(SHIPMENT)}`, {
     drafts: () => drafts,
     "declaration-draft": () => ({ ...DRAFT, ...draft }),
     "declaration-review": () => Promise.reject(DRAFT.problems[0]),

@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { Call, DataElement, FilingData } from "../../../api/generated";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 import { customsCase, filingDraft, SHIPMENT } from "../cases/fixtures";
 
 const error = (code: string, values = {}) => ({ code, field: null, values, retry: false });
@@ -25,7 +25,7 @@ const choose = (id: string, name: string, text: string) =>
   fireEvent.change(screen.getByTestId(id), { target: { files: [new File([text], name)] } });
 
 it("asks only for missing entries, signs them with the proposed ones, and names what the total lacks", async () => {
-  const transport = renderApp(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
+  const transport = renderPage(READY_SESSION, `#/customs/declare?side=eu&shipment=${encodeURIComponent(SHIPMENT)}`, {
     "filing-draft": () => {
       const draft = filingDraft("eu-h1");
       return { ...draft, private: { ...draft.private, import_form: { preference: "100" } } };
@@ -50,7 +50,7 @@ it("asks only for missing entries, signs them with the proposed ones, and names 
 it("recognises a receipt on the import page", async () => {
   const receipt = { answers: "declaration", number: "X-1", status: "100", outcome: "rejected", info: "毛重有误" };
   const unmatched = [{ ...receipt, at: "2026-12-01T01:00:00.000Z", list_number: null }];
-  const transport = renderApp(READY_SESSION, "#/import", {
+  const transport = renderPage(READY_SESSION, "#/import", {
     "customs-receipts-import": () => ({ added: 0, known: 0, filings: [], unmatched, problems: [] }),
   });
   await screen.findByTestId("import-drop");
@@ -61,7 +61,7 @@ it("recognises a receipt on the import page", async () => {
 });
 
 it("shows why rates were refused, and offers the way back to the built-in pack", async () => {
-  const transport = renderApp(READY_SESSION, "#/customs/rules", {
+  const transport = renderPage(READY_SESSION, "#/customs/rules", {
     "customs-rules": () => ({ ...RULES, custom: true, edition: "2026-01-01" }),
     "customs-rules-change": ({ file }) => {
       if (file) throw error("filings.rates-twice", { code: "9405" });

@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { SanctionsHit, SanctionsList } from "../../../api/generated";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const LIST: SanctionsList = {
   ...{ name: "OFAC SDN", format: "ofac", date: "2020-01-02", outdated: true },
@@ -17,7 +17,7 @@ const HIT: SanctionsHit = {
 };
 
 it("warns of a doubtful list, explains a hit and clears it", async () => {
-  const transport = renderApp(READY_SESSION, "#/parties/sanctions", {
+  const transport = renderPage(READY_SESSION, "#/parties/sanctions", {
     "sanctions-screen": () => ({ lists: [LIST], screened: 1, hits: [HIT] }),
     "sanctions-clear": () => ({}),
   });

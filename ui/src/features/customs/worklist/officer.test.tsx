@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { Call, OfficerCase } from "../../../api/generated";
 import { READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import { customsCase, FILING, GROSS_MASS_FINDING } from "../cases/fixtures";
 
 const CHEAP: OfficerCase = {
@@ -45,7 +45,7 @@ const pageOf = (cases: OfficerCase[]) => ({ cases, open: cases.length, closed: 0
 
 it("lists a filing with its reasons, waiting time and appeal", async () => {
   const filing = { ...CHEAP, id: FILING, row: customsCase().row, waited: 180, appeals: [{ en: "The code is right." }] };
-  renderApp(READY_SESSION, "#/customs/desk", { worklist: () => pageOf([filing]) });
+  renderPage(READY_SESSION, "#/customs/desk", { worklist: () => pageOf([filing]) });
   const line = within(await screen.findByTestId(`case-${FILING}`));
   for (const text of ["33", /441 kg were packed/, "Far below the median.", "3 hours", "Answer the appeal", /is right/])
     expect(line.getByText(text)).toBeTruthy();
@@ -56,14 +56,14 @@ it("leaves out minor reasons that most cases have", async () => {
   const unpacked = { source: "finding", points: 3, text: { en: "No lots are packed." } } as const;
   const usual = Array.from({ length: 10 }, (_, n) => ({ ...CHEAP, id: `u${n}`, points: 3, reasons: [unpacked] }));
   const split = { ...CHEAP, reasons: [unpacked, { ...unpacked, text: { en: "It may be split." } }] };
-  renderApp(READY_SESSION, "#/customs/desk", { worklist: () => pageOf([split, ...usual]) });
+  renderPage(READY_SESSION, "#/customs/desk", { worklist: () => pageOf([split, ...usual]) });
   expect(await screen.findByText("It may be split.")).toBeTruthy();
   expect(screen.getAllByText(/Only minor findings/)).toHaveLength(10);
   expect(screen.queryByText("No lots are packed.")).toBeNull();
 });
 
 it("screens the parties that have a sanctions hit on the case's page", async () => {
-  const transport = renderApp(READY_SESSION, "#/customs/case?id=ab12", {
+  const transport = renderPage(READY_SESSION, "#/customs/case?id=ab12", {
     "officer-case": () => ({ ...CHEAP, sanctions_names: ["Rhein Home"] }),
   });
   const asked = { call: "sanctions-screen", names: ["Rhein Home"], subject: null };
@@ -73,7 +73,7 @@ it("screens the parties that have a sanctions hit on the case's page", async () 
 it("says when nothing waits, and searches the closed cases", async () => {
   const worklist = ({ query }: Extract<Call, { call: "worklist" }>) =>
     pageOf(query.closed && query.text === "DE777" ? [CHEAP] : []);
-  renderApp(READY_SESSION, "#/customs/desk", { worklist });
+  renderPage(READY_SESSION, "#/customs/desk", { worklist });
   expect(await screen.findByText(/No cases await/)).toBeTruthy();
   fireEvent.click(screen.getByTestId("chip-closed"));
   fireEvent.change(screen.getByTestId("case-search"), { target: { value: "DE777" } });
@@ -88,7 +88,7 @@ it("leads from a search of the open cases to the closed one that matches", async
     closed: 1,
     tables: ["week.csv"],
   });
-  renderApp(READY_SESSION, "#/customs/desk", { worklist });
+  renderPage(READY_SESSION, "#/customs/desk", { worklist });
   await screen.findByText("Remove the table week.csv");
   fireEvent.change(screen.getByTestId("case-search"), { target: { value: mrn } });
   expect(screen.getByText("Updating the list…")).toBeTruthy();
@@ -103,7 +103,7 @@ it("filters by source, and asks before it removes a table", async () => {
   const unpacked = { source: "finding", points: 3, text: { en: "No lots are packed." } } as const;
   const filing = { ...CHEAP, row: customsCase().row, table: null, reasons: [unpacked] };
   const cases = Array.from({ length: 20 }, (_, n) => ({ ...(n % 2 ? filing : CHEAP), id: `u${n}` }));
-  const transport = renderApp(READY_SESSION, "#/customs/desk", {
+  const transport = renderPage(READY_SESSION, "#/customs/desk", {
     worklist: () => ({ ...pageOf(cases), tables: ["week.csv"], is_mixed: true }),
     "declarations-remove": () => ({ removed: 2, kept: 6 }),
   });
@@ -119,7 +119,7 @@ it("filters by source, and asks before it removes a table", async () => {
 });
 
 it("compares the price of a declaration from a table and notes a decision", async () => {
-  const transport = renderApp(READY_SESSION, "#/customs/case?id=ab12", {
+  const transport = renderPage(READY_SESSION, "#/customs/case?id=ab12", {
     "officer-case": () => CHEAP,
     "declaration-decide": () => ({}),
   });
@@ -135,6 +135,6 @@ it("compares the price of a declaration from a table and notes a decision", asyn
 it("warns of a model that is no better than chance", async () => {
   const trial = { rows: 400, base: 1_000, top_5: 500, top_10: 1_000 };
   const model = { label: "Fraud", rows: 2_000, offences: 200, terms: ["HS6 & Office"], held_out: trial };
-  renderApp(READY_SESSION, "#/customs/model", { "risk-model": () => model });
+  renderPage(READY_SESSION, "#/customs/model", { "risk-model": () => model });
   expect((await screen.findByTestId("risk-model")).textContent).toMatch(/HS subheading and Office.*no better than/);
 });

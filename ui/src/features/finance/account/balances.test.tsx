@@ -4,12 +4,12 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 it("shows what we owe after deposits, without empty ages, and then the other side", async () => {
   const balance = { currency: "USD", open: 70_000, ageing: [0, 70_000, 0, 0, 0], deposits: 20_000, uninvoiced: 0 };
   const rows = [{ subject: `partner:${ME}:L1`, name: { en: "Wuyi" }, next_due: "2026-10-01", balance }];
-  const transport = renderApp(READY_SESSION, "#/orders/balances?side=supplier", {
+  const transport = renderPage(READY_SESSION, "#/orders/balances?side=supplier", {
     "account-balances": () => ({ rows, totals: [balance], row_count: 1, is_incomplete: false }),
   });
   expect(await screen.findByTestId("balances-table")).toHaveTextContent(

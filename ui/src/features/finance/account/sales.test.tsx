@@ -4,11 +4,11 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 it("shows one currency at a time, a negative month below the axis and opening invoices apart", async () => {
   const sums = { net: 20_000, months: [30_000, -10_000], opening: 4_000 };
-  const transport = renderApp(READY_SESSION, "#/orders/sales", {
+  const transport = renderPage(READY_SESSION, "#/orders/sales", {
     "sales-report": () => ({
       ...{ months: ["2026-10", "2026-11"], currencies: ["USD", "EUR"], currency: "USD", total: sums },
       rows: [{ subject: `partner:${ME}:K1`, number: "K1", name: { en: "Rhine" }, sums }],

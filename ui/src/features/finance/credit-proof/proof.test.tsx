@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Call, CreditProofCheck, CreditProofClaim, Detail, InquiryStage } from "../../../api/generated";
 import { ENTRY, lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 const OTHER = "did:key:z6MkotherOtherOtherOtherOtherOtherOtherOtherOther";
 const INQUIRY = `inquiry:${OTHER}:7`;
@@ -52,7 +52,7 @@ const inquiry = (by: string, about: string, stage: InquiryStage): Detail => ({
 describe("credit proof", () => {
   it("answers an inquiry without consent to the score", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, `#/form/credit.answered?about=${encodeURIComponent(INQUIRY)}`, {
+    const transport = renderPage(READY_SESSION, `#/form/credit.answered?about=${encodeURIComponent(INQUIRY)}`, {
       open: () => inquiry(OTHER, ME, "asked"),
       "credit-prove-review": () => Promise.reject({ code: "proof.below", values: { score: "460", value: "600" } }),
     });
@@ -73,7 +73,7 @@ describe("credit proof", () => {
     [HOLDS, "Rheinbett has a score of at least 600 as a buyer."],
     [{ holds: false, refusal: "range", claim: null }, "The proof is not valid."],
   ])("shows the inquirer the outcome of the check", async (check, text) => {
-    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(INQUIRY)}`, {
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(INQUIRY)}`, {
       open: () => inquiry(ME, OTHER, "proved"),
       "credit-proof": () => check,
     });
@@ -84,7 +84,7 @@ describe("credit proof", () => {
   it("checks a file for a name only once the user says that it is ours", async () => {
     const user = userEvent.setup();
     const isForBank = (call: Call) => call.call === "credit-check" && call.terms.verifier === "Silk Bank";
-    const transport = renderApp(READY_SESSION, "#/verify", {
+    const transport = renderPage(READY_SESSION, "#/verify", {
       "credit-check": (call: Call) => (isForBank(call) ? HOLDS : { holds: false, refusal: "verifier", claim: CLAIM }),
     });
     const file = new File(['{"form":"sealroad-credit-proof.1"}'], "proof.json");

@@ -16,7 +16,7 @@ import type {
   View,
 } from "../../../api/generated";
 import { ENTRY, lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 const BANK = "did:key:z6MkbankBankBankBankBankBankBankBankBankBankBankBa";
 const OTHER_PARTY = "did:key:z6MkotherOtherOtherOtherOtherOtherOtherOtherOther";
@@ -107,7 +107,7 @@ const inquiryView = (by: string, about: string, report: string | null): View => 
 });
 
 /** Opens the review and returns the body of its record. */
-async function reviewedBody(transport: ReturnType<typeof renderApp>): Promise<JsonValue> {
+async function reviewedBody(transport: ReturnType<typeof renderPage>): Promise<JsonValue> {
   await userEvent.setup().click(await screen.findByTestId("review"));
   await waitFor(() => expect(requestsOf(transport, "review")).toHaveLength(1));
   return requestsOf(transport, "review")[0]?.payloads[0]?.body as unknown as JsonValue;
@@ -134,7 +134,7 @@ describe("own credit file", () => {
       overdue_awards: 0,
       open_awards: 0,
     } as const;
-    renderApp(freshSession, "#/credit", {
+    renderPage(freshSession, "#/credit", {
       credit: () => ({ ...CREDIT_PAGE, report }),
       "credit-reworded": () => ({ ...report, buyer: { ...stored, score: { ...stored.score, summary } } }),
       open: () => creditDetail(file.subject, file),
@@ -150,7 +150,7 @@ describe("own credit file", () => {
     const user = userEvent.setup();
     const order = { ...lotRow(0), type: "order", subject: `order:${ME}:1` };
     const payload = { kind: "marketplace.accepted.1", body: {} } as unknown as TimelineEntry["payload"];
-    renderApp(freshSession, "#/credit", {
+    renderPage(freshSession, "#/credit", {
       credit: () => CREDIT_PAGE,
       open: () => creditDetail(file.subject, file),
       record: () => ({ entry: { ...ENTRY, payload }, text: "{}", subjects: [order], proof: [], documents: [] }),
@@ -172,7 +172,7 @@ describe("own credit file", () => {
 
   it("shows the newest 30 records of a long history first", async () => {
     const many = Array.from({ length: 33 }, (_, n) => ({ ...ENTRY, id: `${n}`.padStart(64, "0"), party: `${n}` }));
-    renderApp(freshSession, subjectUrl(file.subject), {
+    renderPage(freshSession, subjectUrl(file.subject), {
       open: () => ({ ...creditDetail(file.subject, file), timeline: many }),
     });
     const shown = () => screen.getByTestId("timeline").children.length;
@@ -186,7 +186,7 @@ describe("own credit file", () => {
     const none = () => {
       throw { code: "unknown-subject", field: null, values: {}, retry: false };
     };
-    renderApp(freshSession, "#/credit", { credit: () => ({ ...CREDIT_PAGE, missing: 3 }), open: none });
+    renderPage(freshSession, "#/credit", { credit: () => ({ ...CREDIT_PAGE, missing: 3 }), open: none });
     expect(await screen.findByTestId("missing")).toHaveTextContent(
       "3 credit files of other companies are not on this computer",
     );
@@ -199,7 +199,7 @@ describe("own credit file", () => {
   ])("makes a proof for %s, by its key if it is a member", async (typed, verifier) => {
     const user = userEvent.setup();
     const own = READY_SESSION.party_view;
-    const transport = renderApp(freshSession, "#/credit", {
+    const transport = renderPage(freshSession, "#/credit", {
       credit: () => CREDIT_PAGE,
       open: () => Promise.reject({ code: "unknown-subject", field: null, values: {}, retry: false }),
       parties: () => [{ ...own, party: OTHER_PARTY, profile: { ...own?.profile, name: { en: "Rheinbett" } } }],
@@ -223,7 +223,7 @@ describe("credit inquiry", () => {
 
   it("is answered with the report as of the inquiry's block", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, formUrl("credit.answered", INQUIRY), own);
+    const transport = renderPage(freshSession, formUrl("credit.answered", INQUIRY), own);
     await user.click(await screen.findByRole("radio", { name: "Send our credit report" }));
     expect(await screen.findByTestId("credit-report")).toHaveTextContent("Delivered in time: 9");
     expect(requestsOf(transport, "credit").at(-1)?.about).toBe(INQUIRY);
@@ -233,7 +233,7 @@ describe("credit inquiry", () => {
 
   it("can grant the current score in the same step, but not with a refusal", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, formUrl("credit.answered", INQUIRY), own);
+    const transport = renderPage(freshSession, formUrl("credit.answered", INQUIRY), own);
     const option = await screen.findByRole("checkbox", { name: "Also share our current credit score" });
     await user.click(option);
     await user.click(await screen.findByRole("radio", { name: "Refuse" }));
@@ -246,7 +246,7 @@ describe("credit inquiry", () => {
 
   it("can be refused without sending a report", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, formUrl("credit.answered", INQUIRY), own);
+    const transport = renderPage(freshSession, formUrl("credit.answered", INQUIRY), own);
     await user.click(await screen.findByRole("radio", { name: "Refuse" }));
     expect(screen.queryByTestId("credit-report")).toBeNull();
     expect(await reviewedBody(transport)).toEqual({ inquiry: INQUIRY, consent: false });
@@ -259,7 +259,7 @@ describe("credit inquiry", () => {
     ["unsure", "It cannot be checked yet"],
   ] as const)("shows whether the report matches the records: %s", async (answer, text) => {
     const view = inquiryView(ME, OTHER_PARTY, RECORD);
-    renderApp(freshSession, subjectUrl(INQUIRY), {
+    renderPage(freshSession, subjectUrl(INQUIRY), {
       credit: () => ({ ...CREDIT_PAGE, answer }),
       open: () => creditDetail(INQUIRY, view, { id: RECORD, private: { report: CREDIT_PAGE.report } }),
     });
@@ -268,7 +268,7 @@ describe("credit inquiry", () => {
   });
 
   it("shows that the report has not arrived yet", async () => {
-    renderApp(freshSession, subjectUrl(INQUIRY), {
+    renderPage(freshSession, subjectUrl(INQUIRY), {
       open: () => creditDetail(INQUIRY, inquiryView(ME, OTHER_PARTY, RECORD), { id: RECORD }),
     });
     expect(await screen.findByTestId("report")).toHaveTextContent("has not arrived");
@@ -301,7 +301,7 @@ describe("invoice financing", () => {
 
   it("shows the invoice's status and each offer's amounts", async () => {
     const lender = { id: { party: BANK }, name: { en: "Silk Bank" } };
-    const transport = renderApp(freshSession, subjectUrl(FINANCE), {
+    const transport = renderPage(freshSession, subjectUrl(FINANCE), {
       open: () => creditDetail(FINANCE, financeView, { payload, private: { amount } }),
       "finance-checks": () => ({
         checks: [{ finding: "received", passed: false, by: { en: "Rhine" }, at: NEXT_MONTH }],
@@ -325,7 +325,7 @@ describe("invoice financing", () => {
   it("shares the shipments with a request unless that is cleared", async () => {
     const request = { number: "7", invoice: INVOICE, lenders: [BANK] };
     const url = `#/form/credit.finance-asked?said=${encodeURIComponent(JSON.stringify(request))}`;
-    const transport = renderApp({ ...freshSession, shared: true }, url, {
+    const transport = renderPage({ ...freshSession, shared: true }, url, {
       grants: () => ({ available: true, given: [], received: [] }),
       "finance-request-review": () => {
         throw { code: "grants.full", values: { most: "500" } };
@@ -348,7 +348,7 @@ describe("invoice financing", () => {
   it("shows a lender that it has offered, and lets it change the offer in money", async () => {
     const user = userEvent.setup();
     const problem = { code: "shared.share", field: "advance", values: { least: "1", most: "10000" }, retry: false };
-    renderApp(freshSession, subjectUrl(FINANCE), {
+    renderPage(freshSession, subjectUrl(FINANCE), {
       open: () => financing(offered, ["credit.finance-offered", "credit.finance-declined"]),
       check: (request: Call) => ({ problems: JSON.stringify(request).includes('"advance":12000') ? [problem] : [] }),
     });
@@ -365,7 +365,7 @@ describe("invoice financing", () => {
   it("shows the borrower's record on the form of an offer", async () => {
     const firm = { id: { partner: "partner:x:1" }, name: { en: "Rhine" } };
     const payments = { on_time: 3, late: 0, overdue: 0, worst_days: 0 };
-    renderApp(freshSession, formUrl("credit.finance-offered", FINANCE), {
+    renderPage(freshSession, formUrl("credit.finance-offered", FINANCE), {
       open: () => financing(offered, ["credit.finance-offered"]),
       "lending-assessment": () => ({ firms: [{ firm, payments, exposures: [] }], asked: null, alerts: [] }),
     });
@@ -375,7 +375,7 @@ describe("invoice financing", () => {
 
   it("shows the advance on the form that records its payout", async () => {
     const open = () => financing({ ...offered, stage: "pledged" });
-    renderApp(freshSession, formUrl("credit.finance-drawn", FINANCE), { open });
+    renderPage(freshSession, formUrl("credit.finance-drawn", FINANCE), { open });
     expect(await screen.findByTestId("finance-amount")).toHaveTextContent(/AdvanceEUR.36,000\.00/);
   });
 
@@ -383,7 +383,7 @@ describe("invoice financing", () => {
     const declined = { kind: "credit.finance-declined.1", body: { finance: FINANCE } } as const;
     const entry = { ...ENTRY, payload: declined, party_name: { en: "Silk Bank" }, private: { note: "Over limit" } };
     const open = () => ({ ...financing({ offers: [], declined: [BANK] }), timeline: [entry] });
-    renderApp(freshSession, subjectUrl(FINANCE), { open });
+    renderPage(freshSession, subjectUrl(FINANCE), { open });
     expect(await screen.findByTestId("decline-reason")).toHaveTextContent("Silk Bank has declinedOver limit");
   });
 
@@ -391,7 +391,7 @@ describe("invoice financing", () => {
     const user = userEvent.setup();
     const rowOf = (number: string) => ({ ...lotRow(0), type: "invoice", subject: `invoice:${ME}:${number}`, number });
     const rows = ["R0", "R1"].map(rowOf);
-    const transport = renderApp(freshSession, "#/form/credit.finance-asked", {
+    const transport = renderPage(freshSession, "#/form/credit.finance-asked", {
       list: () => ({ rows, trade: [{ amount }, { amount }], total: 2, chips: {} }),
       open: (request: Call) => {
         const isFree = "subject" in request && request.subject === INVOICE;
@@ -409,7 +409,7 @@ describe("invoice financing", () => {
   });
 
   it("accepts the only offer, preselected, together with the invoice", async () => {
-    const transport = renderApp(freshSession, formUrl("credit.finance-accepted", FINANCE), {
+    const transport = renderPage(freshSession, formUrl("credit.finance-accepted", FINANCE), {
       open: () => creditDetail(FINANCE, financeView, { payload }),
     });
     expect(await screen.findByRole("radio", { name: /Silk Bank/ })).toBeChecked();
@@ -449,7 +449,7 @@ describe("guarantee", () => {
     const claim = { share: 300, open: euros(30_000), reported: euros(12_345), confirmed: null, step: "received" };
     const calls = [{ clause: 0, value: euros(1_000_000), claim, is_closed: false, recourse: null }];
     const guarantee = () => ({ own_value: null, calls, has_payments: true });
-    const transport = renderApp(freshSession, subjectUrl(GUARANTEE), { open, guarantee });
+    const transport = renderPage(freshSession, subjectUrl(GUARANTEE), { open, guarantee });
     expect(await screen.findByTestId("calls")).toHaveTextContent(/300\.00Payable.*Reported by Silk Bank.*123\.45/);
     expect(screen.getByTestId("cap")).toHaveTextContent(/Limit 10%.*Called 3% \(EUR.300\.00\)Remaining 7%/);
     await userEvent.click(screen.getByTestId("guarantee-received"));
@@ -459,7 +459,7 @@ describe("guarantee", () => {
   });
 
   it("calls the outstanding amount within the cap", async () => {
-    const transport = renderApp(freshSession, formUrl("credit.guarantee-called", GUARANTEE), { open });
+    const transport = renderPage(freshSession, formUrl("credit.guarantee-called", GUARANTEE), { open });
     // 9% is due and 3% was already called, which leaves 6%, within the remaining cap of 7%. 1% is met.
     await screen.findByRole("radio", { name: /1\. Late/, checked: true });
     expect(await reviewedBody(transport)).toEqual({ guarantee: GUARANTEE, clause: 0, met: 100, share: 600 });
@@ -482,7 +482,7 @@ describe("deposit calculator", () => {
   };
 
   it("recalculates the deposit when an input changes", async () => {
-    const transport = renderApp(freshSession, "#/credit/promise", { promise });
+    const transport = renderPage(freshSession, "#/credit/promise", { promise });
     expect(await screen.findByTestId("promise-outcome")).toHaveTextContent(
       /No deposit is needed.*gains .{4}25,000\.00 at once.*worth .{4}15,000\.00/,
     );

@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import type { AssessedFirm, Call, Detail, LendingBook, LendingExposure, LoanSheet, View } from "../../../api/generated";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 const SELLER = "did:key:z6MksellerSellerSellerSellerSellerSellerSellerSel";
 const BUYER = "did:key:z6MkbuyerBuyerBuyerBuyerBuyerBuyerBuyerBuyerBuyer";
@@ -59,7 +59,7 @@ describe("a request for financing", () => {
 
   it("shows score, payment history, exposure and the invoice's proof on one page, and can be declined", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(session, subjectUrl(FINANCE), replies);
+    const transport = renderPage(session, subjectUrl(FINANCE), replies);
     const borrower = await screen.findByTestId("borrower");
     await waitFor(() => expect(borrower).toHaveTextContent(/640.*410.*9 paid, 2 late.*4 on time, 1 late.*12 days/));
     expect(borrower).toHaveTextContent(/EUR.9,000\.00.*EUR.13,500\.00Over limit.*EUR.10,000\.00/);
@@ -118,7 +118,7 @@ describe("a loan", () => {
   it("shows its arrears, and proposes them as the amount of a repayment", async () => {
     const user = userEvent.setup();
     const replies = { open: () => detailOf(LOAN, view), loan: () => sheet, "loan-step-review": refuse };
-    const transport = renderApp(session, subjectUrl(LOAN), replies);
+    const transport = renderPage(session, subjectUrl(LOAN), replies);
     expect(await screen.findByTestId("arrears")).toHaveTextContent(/12 days in arrears.*EUR.1,030\.00/);
     expect(await axeViolations()).toEqual([]);
     await user.click(screen.getByTestId("loan-repayment-confirmed"));
@@ -131,7 +131,7 @@ describe("a loan", () => {
   it("tells an instalment that was paid late from an open one, and saves its schedule", async () => {
     const user = userEvent.setup();
     const paid = { day: "2026-04-01", principal: 0, interest: 1_500, paid: 1_500, days_late: 18 };
-    const transport = renderApp(session, subjectUrl(LOAN), {
+    const transport = renderPage(session, subjectUrl(LOAN), {
       open: () => detailOf(LOAN, view),
       loan: () => ({ ...sheet, schedule: { ...sheet.schedule, lines: [paid, ...lines] } }),
       "lending-export": refuse,
@@ -145,7 +145,7 @@ describe("a loan", () => {
   it("keeps a typed repayment while the saved draft makes the loan load again", async () => {
     const user = userEvent.setup();
     const replies = { open: () => detailOf(LOAN, view), loan: () => sheet, "loan-step-review": refuse };
-    const transport = renderApp(session, subjectUrl(LOAN), replies);
+    const transport = renderPage(session, subjectUrl(LOAN), replies);
     await user.click(await screen.findByTestId("loan-repayment-confirmed"));
     await user.clear(await screen.findByTestId("field-amount"));
     await user.type(screen.getByTestId("field-amount"), "300");
@@ -166,7 +166,7 @@ describe("a loan", () => {
 
   it("is answered with other terms, which start from the proposed ones", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(session, subjectUrl(LOAN), {
+    const transport = renderPage(session, subjectUrl(LOAN), {
       open: () => detailOf(LOAN, { ...view, stage: "proposed" }),
       loan: () => ({ ...sheet, steps: ["accepted", "cancelled"] }),
       "lending-assessment": () => ({ firms: [], asked: null, alerts: [] }),
@@ -205,7 +205,7 @@ describe("the book", () => {
 
   it("says what its totals lack, and removes a limit that is emptied", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(session, "#/credit/book", {
+    const transport = renderPage(session, "#/credit/book", {
       "lending-book": () => book,
       "lending-limit-save": () => ({}),
     });

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { GoodsConformity } from "../../../api/generated";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 function lamp(number: string): GoodsConformity {
   const subject = `product:${ME}:${number}`;
@@ -18,7 +18,7 @@ function lamp(number: string): GoodsConformity {
 
 it("enters a certificate for the ticked products, once its fields can be read", async () => {
   const goods = [lamp("L1"), lamp("L2")];
-  const transport = renderApp(READY_SESSION, "#/goods/conformity", {
+  const transport = renderPage(READY_SESSION, "#/goods/conformity", {
     conformity: () => ({ day: "2026-11-20", edition: "2026-11-01", goods }),
     "conformity-change": () => ({ records: [] }),
   });

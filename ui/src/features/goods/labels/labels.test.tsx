@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
 import type { Detail, SerialsPage } from "../../../api/generated";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 const SUBJECT = `product:${ME}:A-1`;
 const RECORD = "1".repeat(64);
@@ -41,7 +41,7 @@ const PAGE: SerialsPage = {
 };
 
 it("issues serial numbers once, though printing them fails and is repeated", async () => {
-  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+  const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: () => DETAIL,
     serials: () => PAGE,
     "label-preview": () => ({ size: [70, 37], bars: [], lines: [], content: "https://example.com" }),
@@ -65,7 +65,7 @@ it("issues serial numbers once, though printing them fails and is repeated", asy
 });
 
 it("warns of a name that an English label would print in Chinese", async () => {
-  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: () => ({ ...DETAIL, row: { ...DETAIL.row, name: { zh: "LED台灯" } } }),
     serials: () => PAGE,
     "label-preview": () => ({ size: [70, 37], bars: [], lines: [], content: "https://example.com" }),
@@ -75,7 +75,7 @@ it("warns of a name that an English label would print in Chinese", async () => {
 });
 
 it("moves on to the next serial numbers only when the file is saved", async () => {
-  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+  const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: () => DETAIL,
     serials: () => ({ ...PAGE, base_url: "https://a.example" }),
     "label-preview": () => ({ size: [70, 37], bars: [], lines: [], content: "https://example.com" }),
@@ -103,7 +103,7 @@ it("warns of a material with only a Chinese name before it leads on to publishin
   const material = { ...lotRow(1), name: { zh: "铝灯体" } };
   if (detail.view.type === "lot")
     detail.view.inputs = [{ subject: material.subject, quantity: detail.view.made, record: "" }];
-  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(detail.row.subject)}`, {
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(detail.row.subject)}`, {
     open: () => ({ ...detail, names: { ...detail.names, [material.subject]: material } }),
     serials: () => ({ ...PAGE, base_url: "https://a.example" }),
     "label-preview": () => ({ size: [70, 37], bars: [], lines: [], content: "https://example.com" }),

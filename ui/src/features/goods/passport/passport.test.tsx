@@ -6,7 +6,7 @@ import { expect, it, vi } from "vitest";
 import type { PassportStatus, Payload } from "../../../api/generated";
 import { kindKeys } from "../../../shared/records/payload";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const TEXT = { en: [], zh: [], de: [] };
 const CONTACT = { name: "", address: "", online: "" };
@@ -23,7 +23,7 @@ const STATUS: PassportStatus = {
 };
 
 it("saves texts by language, and renews a site that lacks a recall", async () => {
-  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, {
+  const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, {
     passport: () => STATUS,
     "passport-save": () => ({ records: [] }),
     "passport-publish": () => ({ urls: [], files: 3, needs_error_page: false, archive: null }),
@@ -46,7 +46,7 @@ it.each([
   [["passport-file"], /Open the file in a browser/],
 ])("after %s says what to do with the file only once it is saved", async (buttons, advice) => {
   const file = { name: "passport", path: null, content: "e30=", size: 2 };
-  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, {
+  const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, {
     passport: () => ({ ...STATUS, folder: null }),
     "passport-file": () => file,
     "passport-publish": () => ({ urls: [], files: 3, needs_error_page: false, archive: file }),
@@ -65,7 +65,7 @@ it("warns before publishing a material that has only a Chinese name", async () =
   if (detail.view.type === "lot")
     detail.view.inputs = [{ subject: material.subject, quantity: detail.view.made, record: "" }];
   detail.names = { ...detail.names, [material.subject]: material };
-  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, { passport: () => STATUS, open: () => detail });
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, { passport: () => STATUS, open: () => detail });
   await userEvent.click(await screen.findByTestId("passport-publish-open"));
   expect(await screen.findByTestId("chinese-names")).toHaveTextContent("铝灯体");
 });

@@ -4,11 +4,11 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 import { looksLikeRange } from "./SerialField";
 
 it("flags the quantity 1,000 as ambiguous", async () => {
-  renderApp(READY_SESSION, "#/form/supply-chain.lot-made");
+  renderPage(READY_SESSION, "#/form/supply-chain.lot-made");
   await userEvent.type(await screen.findByTestId("field-quantity"), "1,000");
   expect(screen.getByText("“1,000” can be read in two ways. Please write 1000 or 1.")).toBeVisible();
 });
@@ -31,7 +31,7 @@ it.each([
 it("accepts a range-like serial number only after confirmation", async () => {
   const at = { time: "2026-11-19T06:31:00.000Z", zone: "+08:00" };
   const body = { lot: "lot:a:1", product: "product:a:1", place: { name: "Ningbo" }, at };
-  const transport = renderApp(
+  const transport = renderPage(
     READY_SESSION,
     `#/form/supply-chain.serial-made?said=${encodeURIComponent(JSON.stringify(body))}`,
   );

@@ -7,7 +7,7 @@ import type { Concern, Review, SigningEffect } from "../../../api/generated";
 import { reviewConcerns } from "../../../shared/goods/concernWarnings";
 import { hasWarnings, recallWarnings } from "../../../shared/signing/signing";
 import { ENTRY, lotRow, READY_SESSION } from "../../../test/mock-core";
-import { renderApp } from "../../../test/render";
+import { renderPage } from "../../../test/render";
 
 const { subject } = lotRow(0);
 const FAILED: Concern = {
@@ -28,7 +28,7 @@ function reviewWith(...consequences: SigningEffect[]): Review {
 it.each([true, false])("folds a long list by kind, and names unknowns only in an alliance (%s)", async (shared) => {
   const found: Concern[] = [..."ABCDE"].map((number) => ({ ...FAILED, number }));
   found.push({ ...FAILED, kind: "expiry" });
-  renderApp({ ...READY_SESSION, shared }, `#/subject/${encodeURIComponent(subject)}`, {
+  renderPage({ ...READY_SESSION, shared }, `#/subject/${encodeURIComponent(subject)}`, {
     concerns: () => ({ found, unknown: ["material-recall"], clear: ["recall"] }),
   });
   expect(await screen.findByTestId("concern-expiry")).toHaveTextContent(
@@ -52,7 +52,7 @@ it("interrupts signing in one step for a concern, but not for an unknown", () =>
 });
 
 it("says that concerns may be missing while no validator is reached", async () => {
-  renderApp(
+  renderPage(
     { ...READY_SESSION, shared: true, height: 7, validators: [0, 4], no_quorum: true },
     `#/subject/${encodeURIComponent(subject)}`,
   );

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { Detail, DisclosedGoods, RecallView } from "../../../api/generated";
 import { lotDetail, lotRow, READY_SESSION, VERDICT } from "../../../test/mock-core";
-import { axeViolations, renderApp } from "../../../test/render";
+import { axeViolations, renderPage } from "../../../test/render";
 
 const { subject } = lotRow(0);
 const GOODS: DisclosedGoods = {
@@ -38,7 +38,7 @@ const HIDDEN_RECALL: RecallView = {
 function openPage(goods: DisclosedGoods, recalls: Detail["inherited_recalls"] = []) {
   const view = { type: "disclosed", ...goods } as const;
   const open = (): Detail => ({ ...lotDetail(subject), view, names: {}, timeline: [], inherited_recalls: recalls });
-  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(subject)}`, { open });
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(subject)}`, { open });
 }
 
 it("shows maker, place and materials, and what is withheld", async () => {
@@ -79,7 +79,7 @@ it.each([true, false])("Verify speaks of recalls only if it can read the facts: 
     recalls: [],
     attested,
   };
-  renderApp(READY_SESSION, "#/verify?code=L-1", { "verify-code": () => verdict });
+  renderPage(READY_SESSION, "#/verify?code=L-1", { "verify-code": () => verdict });
   await userEvent.click(await screen.findByTestId("verify-code-go"));
   expect((await screen.findByTestId("verify-verdict")).textContent?.includes("No recall known")).toBe(readable);
   expect(document.body).toHaveTextContent(readable ? "Copper wire" : "cannot tell whether the goods are recalled");
@@ -87,7 +87,7 @@ it.each([true, false])("Verify speaks of recalls only if it can read the facts: 
 
 it("warns of a recall that is newer than the verified file", async () => {
   const report = { ...VERDICT.report, verdict: "accepted", as_of: { height: 7, time: GOODS.as_of } };
-  renderApp(READY_SESSION, "#/verify?code=L-1", {
+  renderPage(READY_SESSION, "#/verify?code=L-1", {
     "verify-code": () => ({ ...VERDICT, about: subject, report, recalls: [] }),
     open: () => ({ ...lotDetail(subject), row: { ...lotRow(0), recalled: true } }),
   });

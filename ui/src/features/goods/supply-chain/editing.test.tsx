@@ -7,7 +7,7 @@ import type { Call, Detail, Payload, TimelineEntry } from "../../../api/generate
 import { i18next, loadLanguage } from "../../../app/i18n";
 import { diffVersions, previousVersions, titleKey } from "../../../shared/records/versions";
 import { ENTRY, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 const SUBJECT = `product:${ME}:A-1`;
 const lamp = { number: "A-1", name: { en: "Lamp" }, unit: "H87", hs: "853952", tariff: "8539521000" };
@@ -32,7 +32,7 @@ function productDetail(history: Payload[] = [definitionPayload]): Detail {
 }
 
 const PAGE_URL = `#/subject/${encodeURIComponent(SUBJECT)}`;
-const reviewedPayload = (transport: ReturnType<typeof renderApp>) =>
+const reviewedPayload = (transport: ReturnType<typeof renderPage>) =>
   requestsOf(transport, "review").at(-1)?.payloads[0];
 
 async function retype(testid: string, text: string) {
@@ -45,7 +45,7 @@ it.each([
   ["9405 21 00 90", { hs: "940521", tariff: "9405210090" }],
   ["9405.21", { hs: "940521", tariff: undefined }],
 ])("saves the tariff code %s in one step without a draft", async (code, expected) => {
-  const transport = renderApp(READY_SESSION, PAGE_URL, { open: () => productDetail() });
+  const transport = renderPage(READY_SESSION, PAGE_URL, { open: () => productDetail() });
   await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
   expect(await screen.findByTestId("field-details.hs")).toHaveValue("8539 52 10 00");
   await retype("field-details.hs", code);
@@ -58,7 +58,7 @@ it.each([
 
 it("edits an imported gross weight and signs only that private field", async () => {
   const imported = { ...timelineEntry(definitionPayload, 0), private: { gross_kg: "1.2", origin: "CN" } };
-  const transport = renderApp(READY_SESSION, PAGE_URL, { open: () => ({ ...productDetail(), timeline: [imported] }) });
+  const transport = renderPage(READY_SESSION, PAGE_URL, { open: () => ({ ...productDetail(), timeline: [imported] }) });
   await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
   expect(await screen.findByTestId("field-gross_kg")).toHaveValue("1.2");
   await retype("field-gross_kg", "0.15");
@@ -68,7 +68,7 @@ it("edits an imported gross weight and signs only that private field", async () 
 
 it("stays in the form when saving fails", async () => {
   const sign = () => Promise.reject({ code: "locked", field: null, values: {}, retry: false });
-  const transport = renderApp(READY_SESSION, PAGE_URL, { open: () => productDetail(), sign });
+  const transport = renderPage(READY_SESSION, PAGE_URL, { open: () => productDetail(), sign });
   await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
   await retype("field-details.name", "Desk lamp");
   await userEvent.click(screen.getByTestId("save"));
@@ -79,7 +79,7 @@ it("stays in the form when saving fails", async () => {
 });
 
 it("does not resave a discarded draft", async () => {
-  const transport = renderApp(READY_SESSION, "#/form/supply-chain.product-defined", { "discard-draft": () => null });
+  const transport = renderPage(READY_SESSION, "#/form/supply-chain.product-defined", { "discard-draft": () => null });
   await userEvent.type(await screen.findByTestId("field-number"), "A");
   await userEvent.click(await screen.findByTestId("discard"));
   await userEvent.click(screen.getByTestId("discard-sure"));
@@ -89,7 +89,7 @@ it("does not resave a discarded draft", async () => {
 });
 
 it("archives a product without changing other fields", async () => {
-  const transport = renderApp(READY_SESSION, PAGE_URL, { open: () => productDetail() });
+  const transport = renderPage(READY_SESSION, PAGE_URL, { open: () => productDetail() });
   await userEvent.click(await screen.findByTestId("action-more"));
   await userEvent.click(await screen.findByTestId("action-archived"));
   expect(await screen.findByTestId("save")).toHaveTextContent("Archive product");
@@ -105,7 +105,7 @@ it("shows only the changed fields in the history", async () => {
     amendmentPayload(renamed),
     amendmentPayload(renamed, { lifecycle: "archived", reason: "Sold out" }),
   ];
-  renderApp(READY_SESSION, PAGE_URL, { open: () => productDetail(history) });
+  renderPage(READY_SESSION, PAGE_URL, { open: () => productDetail(history) });
   const [archived, edited] = await screen.findAllByTestId("entry-supply-chain.product-amended");
   expect(archived).toHaveTextContent("Product archived");
   expect(within(archived as HTMLElement).getByTestId("changes")).toHaveTextContent(/^ReasonSold out$/);
@@ -132,7 +132,7 @@ const planFormUrl = (body: object) =>
   `#/form/logistics.shipment-planned?said=${encodeURIComponent(JSON.stringify({ number: "S-1", legs, ...body }))}`;
 
 it("reroutes a shipment through a typed stop", async () => {
-  const transport = renderApp(READY_SESSION, planFormUrl({ consignee: { party: ME } }));
+  const transport = renderPage(READY_SESSION, planFormUrl({ consignee: { party: ME } }));
   await userEvent.type(await screen.findByTestId("field-legs.via.place"), "Gate 7");
   await userEvent.click(screen.getByTestId("save"));
   const via = { name: "Gate 7" };
@@ -150,7 +150,7 @@ it("adds a consignee without leaving the shipment", async () => {
     problems: [],
     records: payloads.map((payload) => ({ payload, subjects: [{ subject: partner, type: "partner" }] })),
   });
-  const transport = renderApp(READY_SESSION, planFormUrl({}), { review });
+  const transport = renderPage(READY_SESSION, planFormUrl({}), { review });
   await userEvent.type(await screen.findByTestId("field-consignee"), "Nordlicht");
   await userEvent.click(await screen.findByText("Add “Nordlicht” as a partner"));
   const dialog = within(await screen.findByTestId("new-partner"));
@@ -169,7 +169,7 @@ it("adds a consignee without leaving the shipment", async () => {
 });
 
 it("fills in a new partner's Latin name under both languages of a Chinese window", async () => {
-  renderApp(READY_SESSION, planFormUrl({}));
+  renderPage(READY_SESSION, planFormUrl({}));
   await screen.findByTestId("field-consignee");
   await loadLanguage("zh");
   await act(() => i18next.changeLanguage("zh"));
@@ -191,7 +191,7 @@ it("saves a lot with its materials in one step", async () => {
   };
   const url = `#/form/supply-chain.lot-made?said=${encodeURIComponent(JSON.stringify(lot))}`;
   const prepared = { review: "r1", records: [], fingerprint: "", problems: [] };
-  const transport = renderApp(READY_SESSION, url, { "review-lot": () => prepared });
+  const transport = renderPage(READY_SESSION, url, { "review-lot": () => prepared });
   await retype("field-materials.0.number", "Yarn");
   const number = screen.getByTestId<HTMLInputElement>("field-materials.0.number");
   const offered = () => document.getElementById(number.getAttribute("aria-controls") ?? "") as HTMLElement;
@@ -208,7 +208,7 @@ it("adds a product without leaving the lot, which takes its unit", async () => {
   const product = { subject: `product:${ME}:WL-9`, type: "product", number: "WL-9", name: { en: "Lamp" } };
   const review = () => ({ review: "r", problems: [], records: [{ subjects: [product] }] });
   const list = () => ({ rows: [], total: 0 });
-  const transport = renderApp(READY_SESSION, "#/form/supply-chain.lot-made", { review, list });
+  const transport = renderPage(READY_SESSION, "#/form/supply-chain.lot-made", { review, list });
   await userEvent.type(await screen.findByTestId("field-product"), "WL-9{Tab}");
   await userEvent.click(await screen.findByRole("button", { name: "Add “WL-9” as a product" }));
   const dialog = within(await screen.findByTestId("new-product"));
@@ -223,7 +223,7 @@ it("shows a field that a colleague changed too, and saves it only through the re
   let newest = { ...lamp, net_grams: 1000 };
   const timeline = [{ ...productDetail().timeline[0], payload: amendmentPayload(lamp), clerk: "Li Na" }];
   const open = () => ({ ...productDetail(), timeline, amendment: amendmentPayload(newest) });
-  const transport = renderApp(READY_SESSION, PAGE_URL, { open });
+  const transport = renderPage(READY_SESSION, PAGE_URL, { open });
   await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
   await retype("field-details.net_grams", "2");
   newest = { ...lamp, net_grams: 3000 };
@@ -236,7 +236,7 @@ it("shows a field that a colleague changed too, and saves it only through the re
 });
 
 it("starts a second edit from the first, even if that is slow to load", async () => {
-  const transport = renderApp(READY_SESSION, PAGE_URL, { open: () => productDetail() });
+  const transport = renderPage(READY_SESSION, PAGE_URL, { open: () => productDetail() });
   await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
   await retype("field-details.net_grams", "2");
   let reply = (_detail: Detail) => {};
@@ -256,6 +256,6 @@ it("starts a second edit from the first, even if that is slow to load", async ()
 
 it("warns of our country as the origin of a lot that was made abroad", async () => {
   const lot = { place: { name: "Duisburg", country: "DE" } };
-  renderApp(READY_SESSION, `#/form/supply-chain.lot-made?said=${encodeURIComponent(JSON.stringify(lot))}`);
+  renderPage(READY_SESSION, `#/form/supply-chain.lot-made?said=${encodeURIComponent(JSON.stringify(lot))}`);
   expect(await screen.findByTestId("origin-differs")).toHaveTextContent(/China.*Germany/);
 });

@@ -4,7 +4,7 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { ENTRY, lotDetail, lotRow, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 const { subject: lot, number } = lotRow(0);
 const pieces = (value: number) => ({ value, scale: 0, unit: "H87" as const });
@@ -19,7 +19,7 @@ function openLot(records: object[] = [], question: object = {}) {
   const review = { review: "r", records, fingerprint: "AB", problems: [] };
   const stock = { lot, number, received_in: null, shipment: null, quantity, booked: quantity, surplus_lots: [] };
   const made = { day: "2026-10-01", kind: "made", lot, number, document: null, record: ENTRY.id };
-  return renderApp(READY_SESSION, `#/subject/${encodeURIComponent(lot)}`, {
+  return renderPage(READY_SESSION, `#/subject/${encodeURIComponent(lot)}`, {
     open: () => ({ ...lotDetail(lot), actions: [{ kind: "supply-chain.corrected", refused: null }] }),
     correction: () => ({ entry: ENTRY, about: lotRow(0), remedy: "void", problem: null }),
     "stock-on-hand": () => ({ totals: [quantity], total: 1, stocks: [stock] }),
@@ -69,7 +69,7 @@ it.each(["yes", "no"])("asks whether a later count included dated scrap, and sen
 });
 
 it("lists the stock of a past day with its expired lots", async () => {
-  const transport = renderApp(READY_SESSION, "#/goods/stock", { "stock-list": () => STOCK_LIST });
+  const transport = renderPage(READY_SESSION, "#/goods/stock", { "stock-list": () => STOCK_LIST });
   await userEvent.type(await screen.findByTestId("stock-day"), "31.12.2025");
   await waitFor(() => expect(requestsOf(transport, "stock-list").at(-1)?.day).toBe("2025-12-31"));
   expect(screen.getByRole("row", { name: new RegExp(number) })).toHaveTextContent(/Expired.*100 pcs/);
@@ -96,7 +96,7 @@ it("sends only the changed origin of a lot", async () => {
 });
 
 it("asks for the weight of a whole output", async () => {
-  renderApp(READY_SESSION, "#/form/supply-chain.processed");
+  renderPage(READY_SESSION, "#/form/supply-chain.processed");
   expect(await screen.findByTestId("field-outputs.0.net_grams")).toHaveAccessibleName(/Total net weight/);
 });
 
@@ -104,7 +104,7 @@ it("does not call a lot OK whose last inspection failed", async () => {
   const detail = lotDetail(lot);
   const at = { time: ENTRY.claimed, zone: "+08:00" };
   const inspections = [{ record: ENTRY.id, outcome: "failed", at }];
-  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(lot)}`, {
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(lot)}`, {
     open: () => ({ ...detail, row: { ...detail.row, status: "failed" }, view: { ...detail.view, inspections } }),
   });
   expect(await screen.findByText(/last inspection of this lot failed/)).toBeVisible();

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { FeedsPage } from "../../../api/generated";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 import { NEW_SETTING } from "./values";
 
 it("asks only for a preset's secrets, and forgets those typed for another", async () => {
@@ -13,7 +13,7 @@ it("asks only for a preset's secrets, and forgets those typed for another", asyn
   const line = { ...NEW_SETTING, name: "Line", url: "https://line.invalid/events", oauth, per_minute: 10 };
   const presets = { line, other: { ...line, name: "Other" } };
   const page = (): FeedsPage => ({ folder: null, folder_failed: null, files: [], endpoints: [], presets });
-  const core = renderApp(READY_SESSION, "#/feeds", { feeds: page, "feed-save": page, "feeds-check": page });
+  const core = renderPage(READY_SESSION, "#/feeds", { feeds: page, "feed-save": page, "feeds-check": page });
   await userEvent.click(await screen.findByTestId("feed-add", {}, { timeout: 9000 }));
   await userEvent.selectOptions(await screen.findByTestId("feed-preset"), "other");
   await userEvent.type(screen.getByTestId("feed-client_secret"), "x");

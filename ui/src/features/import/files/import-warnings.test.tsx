@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { ImportOptions, ImportPreview, RowProblem } from "../../../api/generated";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const rowProblems = (rows: number[], field: string, value: string, code: string, reason = ""): RowProblem[] =>
   rows.map((row) => ({ row, id: `S-${row}`, field, value, code, reason }));
@@ -40,7 +40,7 @@ const importPreview = (options: ImportOptions = {}): ImportPreview => ({
 
 async function openPreview(report: Partial<ImportPreview["report"]> = {}) {
   const user = userEvent.setup();
-  const transport = renderApp(READY_SESSION, "#/import", {
+  const transport = renderPage(READY_SESSION, "#/import", {
     "import-preview": (request) => {
       const preview = importPreview(request.options);
       return { ...preview, last_defaults: { consignor: "Qiaomu" }, report: { ...preview.report, ...report } };

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { ImportOptions, ImportPreview, ImportValue, RowProblem } from "../../../api/generated";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 import { affectedRows } from "./Problems";
 
 const rowProblem = (row: number, field: string, code: string): RowProblem => ({
@@ -43,7 +43,7 @@ const PREVIEW: ImportPreview = {
 
 async function uploadFile(hash: string, preview: ImportPreview) {
   const user = userEvent.setup();
-  const transport = renderApp(READY_SESSION, hash, { "import-preview": () => preview });
+  const transport = renderPage(READY_SESSION, hash, { "import-preview": () => preview });
   if (!hash.endsWith("import")) await user.click(await screen.findByTestId("import"));
   const box = await screen.findByTestId("import-drop");
   await user.upload(box.querySelector("input") as HTMLInputElement, new File(["a,b"], "p.csv"));
@@ -211,7 +211,7 @@ describe("import preview", () => {
 
   async function open(asks: boolean, accepted = 2) {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, "#/import", {
+    const transport = renderPage(READY_SESSION, "#/import", {
       "import-preview": (request) => preview(request.options, asks),
       "import-start": () => ({ state: "done", done: 2, of: 2, report: { ...report, accepted }, error: null }),
     });

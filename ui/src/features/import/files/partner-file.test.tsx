@@ -4,7 +4,7 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 it("confirms a new sender and imports its PDF with one click", async () => {
   const entries = [{ kind: "purchase", id: "order:us:PO-1", number: "PO-1", outcome: "new", goods: [], total: null }];
@@ -18,7 +18,7 @@ it("confirms a new sender and imports its PDF with one click", async () => {
     warnings: [],
     events: 0,
   };
-  const transport = renderApp(READY_SESSION, "#/import", {
+  const transport = renderPage(READY_SESSION, "#/import", {
     "partner-file-preview": () => report,
     "partner-file-import": () => report,
   });

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { ImportPreview, ValueQuestion } from "../../../api/generated";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const question = (n: number): ValueQuestion => ({
   id: `unit:u${n}`,
@@ -31,7 +31,7 @@ it("a watched file's questions are paged, and answered singly or together", asyn
   const report = { rows: 4000, accepted: 2, refused: [], doubtful: [], already_imported: null, questions, tally };
   const mapping = { columns: {}, defaults: {} };
   const preview: ImportPreview = { import: "i", as: "products", columns: [], fields: [], mapping, sample: [], report };
-  const transport = renderApp(READY_SESSION, "#/import?watched=a.csv", {
+  const transport = renderPage(READY_SESSION, "#/import?watched=a.csv", {
     "feed-file": () => ({ name: "a.csv", content: "YQ==", path: null, size: 1 }),
     "import-preview": () => preview,
   });
@@ -62,7 +62,7 @@ it("a remembered answer is forgotten by one click", async () => {
       accepts_text: false,
     },
   ];
-  renderApp(READY_SESSION, "#/import/readings", {
+  renderPage(READY_SESSION, "#/import/readings", {
     "import-misread": () => ({ subjects: [], statuses: [], imports: [] }),
     "import-readings": () => ({ readings: [...answers], total: answers.length }),
     "import-answer-forget": () => {
@@ -79,7 +79,7 @@ it("a shop's export shows its total, and can be given to another shop", async ()
   const report = { rows: 4, accepted: 3, refused: [], doubtful: [], already_imported: null, notes };
   const mapping = { columns: {}, defaults: {} };
   const preview: ImportPreview = { import: "i", as: "orders", columns: [], fields: [], mapping, sample: [], report };
-  const transport = renderApp(READY_SESSION, "#/import?watched=b.csv", {
+  const transport = renderPage(READY_SESSION, "#/import?watched=b.csv", {
     "feed-file": () => ({ name: "b.csv", content: "YQ==", path: null, size: 1 }),
     "import-preview": () => ({ ...preview, platform: "Shopify" }),
   });

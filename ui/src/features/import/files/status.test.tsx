@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { ImportPreview, ShipmentStatus, StatusLine } from "../../../api/generated";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const place = { name: "Dostyk" };
 const arrival = (time: string): ShipmentStatus => ({
@@ -47,7 +47,7 @@ describe("status reports", () => {
     const report = { rows: 5, accepted: 0, refused: [], doubtful: [], already_imported: null, status };
     const mapping = { columns: {}, defaults: {} };
     const preview: ImportPreview = { import: "i", as: "events", columns: [], fields: [], mapping, sample: [], report };
-    renderApp(READY_SESSION, "#/import", { "import-preview": () => preview });
+    renderPage(READY_SESSION, "#/import", { "import-preview": () => preview });
     const input = (await screen.findByTestId("import-drop")).querySelector("input") as HTMLInputElement;
     await userEvent.upload(input, new File(["a,b"], "status.csv"));
     expect(await screen.findByTestId("import-start")).toBeEnabled();
@@ -59,7 +59,7 @@ describe("status reports", () => {
 
   it("with the same conflict are resolved by one click", async () => {
     const problems = LINES.map((line) => ({ source: "status.csv", received: "", line }));
-    const transport = renderApp(READY_SESSION, "#/status", {
+    const transport = renderPage(READY_SESSION, "#/status", {
       "status-problems": () => ({ total: 2, problems }),
       "status-resolve": () => ({ total: 0, problems: [] }),
     });

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { ImportPreview, Reading } from "../../../api/generated";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const STATUS: Reading = {
   id: "parcel-status:back door",
@@ -44,7 +44,7 @@ function renderPreview(columns: Reading[], statuses: Reading[]) {
   const report = { rows: 60, accepted: 60, refused: [], doubtful: [], already_imported: null, reading };
   const mapping = { columns: {}, defaults: {} };
   const preview: ImportPreview = { import: "i", as: "shipments", columns: [], fields: [], mapping, sample: [], report };
-  return renderApp(READY_SESSION, "#/import?watched=a.csv", {
+  return renderPage(READY_SESSION, "#/import?watched=a.csv", {
     "feed-file": () => ({ name: "a.csv", content: "YQ==", path: null, size: 1 }),
     "import-preview": () => preview,
   });
@@ -67,7 +67,7 @@ it("a later file shows what is new with its totals, and changes it in place", as
 
 it("a changed reading offers all its parcels for correction, and names one that stays", async () => {
   let subjects: string[] = [];
-  const core = renderApp(READY_SESSION, "#/import/readings?new=1", {
+  const core = renderPage(READY_SESSION, "#/import/readings?new=1", {
     "import-readings": () => ({
       readings: [{ reading: STATUS, source: "a.csv", is_answer: false, accepts_text: false }],
       total: 1,
@@ -103,7 +103,7 @@ it("every status that the button confirms is on the screen", async () => {
 
 it("the match of an article is typed over", async () => {
   const reading = { ...STATUS, id: "product:x-9", meaning: "007", label: "007", choices: [], is_new: false };
-  const core = renderApp(READY_SESSION, "#/import/readings", {
+  const core = renderPage(READY_SESSION, "#/import/readings", {
     "import-readings": () => ({
       readings: [{ reading, source: "a.csv", is_answer: true, accepts_text: true }],
       total: 1,

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it, vi } from "vitest";
 import type { OwnApplication, PendingDecision } from "../../../api/generated";
 import { FIRST_RUN_SESSION, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderApp, renderPage, requestsOf } from "../../../test/render";
 import { ALLIANCE_PAGE, INVITATION, NEWCOMER, VOTE_KEYS } from "./fixtures";
 
 const CODE = "1732 37d6 17bc 0519";
@@ -44,7 +44,7 @@ const applicant = (number: number, name: string, kind: PendingDecision["kind"]):
 async function openInvitation(members: object) {
   const user = userEvent.setup();
   const joined = () => WAITING_SESSION;
-  const transport = renderApp(FIRST_RUN_SESSION, "#/", { "set-up": joined, "join-firm": joined });
+  const transport = renderPage(FIRST_RUN_SESSION, "#/", { "set-up": joined, "join-firm": joined });
   const file = new File([JSON.stringify({ ...INVITATION, ...members })], "invitation.json");
   await user.upload(await screen.findByTestId("first-run-drop-file"), file);
   return { user, transport };
@@ -111,7 +111,7 @@ describe("applying", () => {
 describe("founding", () => {
   it("ends at the invitation", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(FIRST_RUN_SESSION);
+    const transport = renderPage(FIRST_RUN_SESSION);
     transport.overrides["found-network"] = () => {
       transport.session = READY_SESSION;
       return READY_SESSION;
@@ -135,7 +135,7 @@ describe("deciding", () => {
   it("votes on an applicant's admission and on the proposal of its validator together", async () => {
     const member = applicant(1, "Wien", "member");
     const proposal = { ...applicant(2, "+ Wien", "proposal"), offers: [member.id] };
-    const transport = renderApp(READY_SESSION, "#/network", {
+    const transport = renderPage(READY_SESSION, "#/network", {
       applications: () => ({ own: null, pending: [member, proposal] }),
       decide: () => ({ records: [] }),
     });
@@ -147,7 +147,7 @@ describe("deciding", () => {
 
   it("vouches at admission only if asked to, and only once", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, "#/network", {
+    const transport = renderPage(READY_SESSION, "#/network", {
       network: () => page,
       applications: () => ({ own: null, pending }),
       decide: () => ({ records: [] }),
@@ -163,7 +163,7 @@ describe("deciding", () => {
   it("changes our word from the list of members, starting from what it is", async () => {
     const user = userEvent.setup();
     const members = page.members.map((member) => ({ ...member, vouchers: { trader: [], inspector: [page.party] } }));
-    const transport = renderApp(READY_SESSION, "#/network", { network: () => ({ ...page, members }) });
+    const transport = renderPage(READY_SESSION, "#/network", { network: () => ({ ...page, members }) });
     expect(await screen.findByTestId(`member-${NEWCOMER}`)).toHaveTextContent(/as an inspector.*only while/);
     await user.click(screen.getByTestId(`vouch-${NEWCOMER}`));
     await user.click(await screen.findByTestId("field-trader"));
@@ -176,7 +176,7 @@ describe("deciding", () => {
 
   it("answers one applicant with a click, several together, and a computer by its form", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, "#/network", {
+    const transport = renderPage(READY_SESSION, "#/network", {
       applications: () => ({ own: null, pending }),
       decide: () => ({ records: [] }),
     });

@@ -4,7 +4,7 @@ import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { ENTRY, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import { MIGRATION_PAGE, OPERATORS } from "./fixtures";
 
 const freshSession = { ...READY_SESSION, time: new Date().toISOString() };
@@ -17,7 +17,7 @@ const PROVENANCE = {
 
 describe("migration from a solo ledger", () => {
   it("lists, selects and signs the goods", async () => {
-    const transport = renderApp(freshSession, "#/network/bring", {
+    const transport = renderPage(freshSession, "#/network/bring", {
       bring: () => ({
         records: 1,
         refused: [{ number: "L-1", why: { code: "supply-chain.left", field: null, values: {}, retry: false } }],
@@ -42,7 +42,7 @@ describe("migration from a solo ledger", () => {
 
   it("shows the provenance of a migrated record as self-declared", async () => {
     const payload = { kind: "supply-chain.product-defined.1", body: { number: "P-1", name: {}, brought: PROVENANCE } };
-    const transport = renderApp(freshSession, `#/record/${ENTRY.id}`, {
+    const transport = renderPage(freshSession, `#/record/${ENTRY.id}`, {
       record: () => ({ entry: { ...ENTRY, payload }, text: "{}", subjects: [], proof: [], documents: [] }),
     });
     const provenance = await screen.findByTestId("first-recorded");

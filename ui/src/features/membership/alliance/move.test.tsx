@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { MoveStatus } from "../../../api/generated";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp } from "../../../test/render";
+import { renderPage } from "../../../test/render";
 
 it("says what validators will see before it applies", async () => {
   let status: MoveStatus = {
@@ -18,7 +18,7 @@ it("says what validators will see before it applies", async () => {
     bringing: false,
     obstacle: null,
   };
-  renderApp(READY_SESSION, "#/network/move", {
+  renderPage(READY_SESSION, "#/network/move", {
     "move-status": () => status,
     "move-preview": () => ({
       network: "Rail lane",

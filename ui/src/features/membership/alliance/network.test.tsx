@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import type { ProposalResult } from "../../../api/generated";
 import { shortId } from "../../../shared/format/format";
 import { FIRST_RUN_SESSION, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderApp, renderPage, requestsOf } from "../../../test/render";
 import { ALLIANCE_PAGE, INVITATION, NEWCOMER, OFFENCE, OPERATORS, PROPOSAL, SOLO_PAGE, VOTE_KEYS } from "./fixtures";
 
 const PAGE_URL = "#/network";
@@ -23,7 +23,7 @@ const refuseAsUnreachable = () => {
 
 describe("network page", () => {
   it("lists validators, their agreement and recorded double votes", async () => {
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     const first = await screen.findByTestId(`validator-${VOTE_KEYS[0]}`);
     expect(first).toHaveTextContent("Jilin Textiles (us)");
     expect(within(first).getByTestId("state-agrees")).toHaveTextContent("Agrees");
@@ -38,7 +38,7 @@ describe("network page", () => {
     [3, "3 of 4 validators can be reached, and all of these are needed."],
     [2, "No quorum, so nothing is recorded: 2 of 4 validators can be reached, 3 needed."],
   ])("shows the fault tolerance margin with %i reachable validators", async (reached, message) => {
-    renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, ...withReachable(reached) }) });
+    renderPage(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, ...withReachable(reached) }) });
     expect(await screen.findByTestId("margin")).toHaveTextContent(message);
     expect(screen.queryAllByTestId("state-unreached")).toHaveLength(4 - reached);
     expect(screen.getByTestId("margin").textContent?.includes("Rhein Customs Brokers")).toBe(reached === 2);
@@ -47,7 +47,7 @@ describe("network page", () => {
   it("still shows the double votes of a removed validator", async () => {
     const [offender] = ALLIANCE_PAGE.validators.slice(-1);
     const removed = offender ? [{ ...offender, weight: 0, agreed: false, reached: false }] : [];
-    renderApp(freshSession, PAGE_URL, {
+    renderPage(freshSession, PAGE_URL, {
       network: () => ({ ...ALLIANCE_PAGE, validators: ALLIANCE_PAGE.validators.slice(0, -1), removed }),
     });
     const row = await screen.findByTestId(`validator-${VOTE_KEYS[3]}`);
@@ -57,14 +57,14 @@ describe("network page", () => {
   });
 
   it("shows the age of a stale latest block", async () => {
-    renderApp(freshSession, PAGE_URL, {
+    renderPage(freshSession, PAGE_URL, {
       network: () => ({ ...ALLIANCE_PAGE, readiness: { ...ALLIANCE_PAGE.readiness, status: "stale" }, age: 420 }),
     });
     expect(await screen.findByTestId("old")).toHaveTextContent("The newest block known here is 7 minutes old.");
   });
 
   it("lists refusals by peer and shows unknown codes verbatim", async () => {
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     const lines = within(await screen.findByTestId("refusals")).getAllByRole("listitem");
     expect(lines.map((line) => line.textContent)).toEqual([
       "We refused Rhein Customs Brokers once: sent a forged certificate of a block",
@@ -77,7 +77,7 @@ describe("network page", () => {
 
   it("shows followed subjects and sync progress", async () => {
     const following = { subjects: 12, waiting: 3, good_until: "2026-12-20T08:00:00.000Z" };
-    renderApp(freshSession, PAGE_URL, {
+    renderPage(freshSession, PAGE_URL, {
       network: () => ({ ...ALLIANCE_PAGE, following, catching_up: ALLIANCE_PAGE.height + 5 }),
     });
     expect(await screen.findByTestId("network-kept")).toHaveTextContent("12 objects with all their records");
@@ -90,7 +90,7 @@ describe("network page", () => {
     ["fork", { halted: "halt.fork", fork: "block 7" }],
   ])("accepts a new invitation when halted: %s", async (id, stopped) => {
     const taken: string[] = [];
-    renderApp(freshSession, PAGE_URL, {
+    renderPage(freshSession, PAGE_URL, {
       network: () => ({ ...ALLIANCE_PAGE, ...stopped }),
       trust: (call: { invitation: string }) => {
         taken.push(atob(call.invitation));
@@ -105,13 +105,13 @@ describe("network page", () => {
   });
 
   it("warns of a fork", async () => {
-    renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, fork: "block 7" }) });
+    renderPage(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, fork: "block 7" }) });
     expect(await screen.findByTestId("fork")).toHaveTextContent("block 7");
     expect(screen.queryByTestId("suspended")).toBeNull();
   });
 
   it("hides governance actions from non-operators", async () => {
-    renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, operator: false }) });
+    renderPage(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, operator: false }) });
     await screen.findByTestId("members");
     for (const id of ["propose", "member-new", `admit-${NEWCOMER}`, `approve-${PROPOSAL}`])
       expect(screen.queryByTestId(id)).toBeNull();
@@ -119,19 +119,19 @@ describe("network page", () => {
   });
 
   it("explains a solo ledger", async () => {
-    renderApp({ ...freshSession, validators: [1, 1], shared: false }, PAGE_URL, { network: () => SOLO_PAGE });
+    renderPage({ ...freshSession, validators: [1, 1], shared: false }, PAGE_URL, { network: () => SOLO_PAGE });
     expect(await screen.findByTestId("alone")).toHaveTextContent("you alone decide what is recorded");
     expect(screen.queryByTestId("margin")).toBeNull();
   });
 });
 
 describe("operator forms", () => {
-  const reviewedPayload = (transport: ReturnType<typeof renderApp>) =>
+  const reviewedPayload = (transport: ReturnType<typeof renderPage>) =>
     requestsOf(transport, "review").at(-1)?.payloads[0];
 
   it("admit a waiting firm with a reason", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL);
+    const transport = renderPage(freshSession, PAGE_URL);
     await user.click(await screen.findByTestId(`admit-${NEWCOMER}`));
     expect(await screen.findByTestId("field-party")).toHaveValue(NEWCOMER);
     expect(screen.getByTestId("member-whom")).toHaveTextContent("more than a third of the weight admits");
@@ -162,7 +162,7 @@ describe("operator forms", () => {
       },
       outstanding,
     };
-    const transport = renderApp(freshSession, PAGE_URL, {
+    const transport = renderPage(freshSession, PAGE_URL, {
       network: () => ({ ...ALLIANCE_PAGE, proposal_results: [lapsed] }),
       "proposal-dismiss": () => null,
     });
@@ -177,7 +177,7 @@ describe("operator forms", () => {
 
   it("vote on a proposal with one click, or by form if its candidate is out of reach", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, { decide: refuseAsUnreachable });
+    const transport = renderPage(freshSession, PAGE_URL, { decide: refuseAsUnreachable });
     await user.click(await screen.findByTestId(`reject-${PROPOSAL}`));
     expect(requestsOf(transport, "decide")).toEqual([{ call: "decide", ids: [PROPOSAL], answer: "no" }]);
     await user.click(await screen.findByTestId("vote-anyway"));
@@ -195,7 +195,7 @@ describe("operator forms", () => {
 
   it("propose from a validator's row and show errors per line", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL);
+    const transport = renderPage(freshSession, PAGE_URL);
     transport.overrides.check = () => ({
       problems: [{ code: "alliance.validator-party", field: "changes.1.key", values: {}, retry: false }],
     });
@@ -223,7 +223,7 @@ describe("operator forms", () => {
 
   it("save a draft and read a validator file", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, "#/form/alliance.validators-proposed");
+    const transport = renderPage(freshSession, "#/form/alliance.validators-proposed");
     const descriptor = INVITATION.seats[2];
     await screen.findByTestId("field-changes.0.key");
     const field = document.querySelector('input[type="file"]') as HTMLInputElement;
@@ -300,7 +300,7 @@ describe("invitation", () => {
 
   it("can be pasted as text", async () => {
     const user = userEvent.setup();
-    renderApp(FIRST_RUN_SESSION);
+    renderPage(FIRST_RUN_SESSION);
     await user.click(await screen.findByTestId("first-run-join"));
     await user.click(await screen.findByTestId("join-text"));
     await user.paste("sealroad-desk:e30");
@@ -381,7 +381,7 @@ describe("mandate expiry", () => {
       mandate("ever", null),
     ];
     const view = READY_SESSION.party_view;
-    renderApp({ ...freshSession, party_view: view && { ...view, mandates } }, "#/settings");
+    renderPage({ ...freshSession, party_view: view && { ...view, mandates } }, "#/settings");
     const warnings = await screen.findAllByTestId("key-ends");
     expect(warnings.map((w) => w.textContent)).toEqual([expect.stringContaining("“soon” may sign until")]);
     expect(warnings[0]).toHaveTextContent("in 12 days");
@@ -397,14 +397,14 @@ describe("accessibility of the network (axe)", () => {
     ["an invitation", `${PAGE_URL}?invite=1`, "qr"],
   ];
   it.each(pages)("%s has no violations", async (_, hash, ready) => {
-    renderApp(freshSession, hash);
+    renderPage(freshSession, hash);
     await screen.findByTestId(ready);
     expect(await axeViolations()).toEqual([]);
   });
 
   it("the proposal vote form has no violations", async () => {
     const user = userEvent.setup();
-    renderApp(freshSession, PAGE_URL, { decide: refuseAsUnreachable });
+    renderPage(freshSession, PAGE_URL, { decide: refuseAsUnreachable });
     await user.click(await screen.findByTestId(`approve-${PROPOSAL}`));
     await user.click(await screen.findByTestId("vote-anyway"));
     await screen.findByTestId("approve-yes");
@@ -416,20 +416,20 @@ describe("a newer rule set", () => {
   const rules = { current: 1, newest: 2, approved: false, can_approve: true, approving_weight: 1 };
 
   it("shows approval progress and lets an operator approve", async () => {
-    const transport = renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, rules }) });
+    const transport = renderPage(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, rules }) });
     expect(await screen.findByTestId("upgrade")).toHaveTextContent("Approved so far: weight 1, of 3 needed.");
     await userEvent.click(screen.getByRole("button", { name: "Back up and approve rule set 2" }));
     await waitFor(() => expect(requestsOf(transport, "approve-rules")).toHaveLength(1));
   });
 
   it("cannot be approved by members and is hidden once active", async () => {
-    renderApp(freshSession, PAGE_URL, {
+    renderPage(freshSession, PAGE_URL, {
       network: () => ({ ...ALLIANCE_PAGE, rules: { ...rules, can_approve: false } }),
     });
     await screen.findByTestId("upgrade");
     expect(screen.queryByTestId("approve-rules")).toBeNull();
     cleanup();
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     await screen.findByTestId("margin");
     expect(screen.queryByTestId("upgrade")).toBeNull();
   });

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { NetworkPage } from "../../../api/generated";
 import { FIRST_RUN_SESSION, READY_SESSION } from "../../../test/mock-core";
-import { renderApp } from "../../../test/render";
+import { renderApp, renderPage } from "../../../test/render";
 import { ALLIANCE_PAGE, INVITATION, NEWCOMER, OPERATORS } from "./fixtures";
 
 const OPEN_PAGE: NetworkPage = {
@@ -17,7 +17,7 @@ const OPEN_PAGE: NetworkPage = {
 
 describe("open network", () => {
   it("warns before joining that nobody is checked", async () => {
-    renderApp(FIRST_RUN_SESSION);
+    renderPage(FIRST_RUN_SESSION);
     const file = new File([JSON.stringify({ ...INVITATION, open: true })], "invitation.json");
     await userEvent.upload(await screen.findByTestId("first-run-drop-file"), file);
     expect(await screen.findByTestId("invitation")).toHaveTextContent("anybody can register under any name");
@@ -37,7 +37,7 @@ describe("open network", () => {
   });
 
   it("offers an operator the value that another has voted for", async () => {
-    renderApp(READY_SESSION, "#/network", { network: () => OPEN_PAGE });
+    renderPage(READY_SESSION, "#/network", { network: () => OPEN_PAGE });
     await userEvent.click(await screen.findByTestId("difficulty-vote"));
     expect(await screen.findByTestId("field-difficulty")).toHaveValue("20");
   });

@@ -4,7 +4,7 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import { ALLIANCE_PAGE, SOLO_PAGE } from "./fixtures";
 
 const PAGE_URL = "#/network";
@@ -15,7 +15,7 @@ const soloSession = { ...freshSession, validators: [1, 1] as [number, number], s
 describe("solo ledger", () => {
   it("becomes an alliance after a warning and a valid address", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(soloSession, PAGE_URL, { network: () => SOLO_PAGE });
+    const transport = renderPage(soloSession, PAGE_URL, { network: () => SOLO_PAGE });
     await user.click(await screen.findByTestId("open-ledger"));
     const form = screen.getByTestId("open-form");
     expect(form).toHaveTextContent("Only companies that you admit can write.");
@@ -46,7 +46,7 @@ describe("solo ledger", () => {
     ["locked", { locked: true }],
     ["the sample company's", { sample: true }],
   ])("cannot be opened to others while it is %s", async (_, sessionOverrides) => {
-    renderApp({ ...soloSession, ...sessionOverrides }, PAGE_URL, { network: () => SOLO_PAGE });
+    renderPage({ ...soloSession, ...sessionOverrides }, PAGE_URL, { network: () => SOLO_PAGE });
     expect(await screen.findByTestId("alone")).toBeVisible();
     expect(screen.queryByTestId("open-ledger")).toBeNull();
   });
@@ -58,7 +58,7 @@ describe("running a validator", () => {
     const saved: string[] = [];
     URL.createObjectURL = () => "blob:seat";
     URL.revokeObjectURL = (address) => void saved.push(address);
-    const transport = renderApp(freshSession, PAGE_URL, { network: () => MEMBER_PAGE });
+    const transport = renderPage(freshSession, PAGE_URL, { network: () => MEMBER_PAGE });
     await user.click(await screen.findByTestId("keep-open"));
     await user.click(screen.getByTestId("keep-by-file"));
     expect(screen.getByTestId("field-name")).toHaveValue("Jilin Textiles");
@@ -74,7 +74,7 @@ describe("running a validator", () => {
 
   it("lets an unreachable validator enter another address", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, listen: null }) });
+    const transport = renderPage(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, listen: null }) });
     expect(await screen.findByTestId("unreached")).toHaveTextContent("another program");
     expect(screen.queryByTestId("keep")).toBeNull();
     await user.click(screen.getByTestId("keep-open"));
@@ -87,7 +87,7 @@ describe("running a validator", () => {
     ["a desktop that was stopped", { ...MEMBER_PAGE, halted: "halt.fork" }],
     ["the desktop of a firm that validates elsewhere", { ...ALLIANCE_PAGE, seated: false, listen: null }],
   ])("is not offered to %s", async (_, page) => {
-    renderApp(freshSession, PAGE_URL, { network: () => page });
+    renderPage(freshSession, PAGE_URL, { network: () => page });
     expect(await screen.findByTestId("invite-open")).toBeVisible();
     expect(screen.queryByTestId("keep-open")).toBeNull();
     expect(screen.queryByTestId("unreached")).toBeNull();

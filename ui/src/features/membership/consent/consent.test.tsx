@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import type { Payload, Review, VoidRequestPage } from "../../../api/generated";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { ENTRY, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 const REQUEST = `consent:${ME}:${"a".repeat(64)}`;
 const REVIEW: Review = { review: "1", records: [], fingerprint: "abcd", problems: [] };
@@ -28,7 +28,7 @@ describe("consent", () => {
     const user = userEvent.setup();
     const payload = { kind: "marketplace.credited.1", body: { invoice: `invoice:${ME}:R1`, number: "C1" } } as Payload;
     const problem = { code: "shared.void-consent", field: "consents", values: {}, retry: false };
-    const transport = renderApp(READY_SESSION, `#/correct/${ENTRY.id}`, {
+    const transport = renderPage(READY_SESSION, `#/correct/${ENTRY.id}`, {
       correction: () => ({ entry: { ...ENTRY, payload }, about: lotRow(0), remedy: "void", problem }),
       "void-consents": () => [{ party: ME, name: PAGE.other, asked: null, declined: null }],
       "review-void-request": () => REVIEW,
@@ -44,7 +44,7 @@ describe("consent", () => {
     ["consent-agree", true],
     ["consent-decline", false],
   ])("shows what we would lose before %s", async (button, agreed) => {
-    const transport = renderApp(READY_SESSION, subjectUrl(REQUEST), {
+    const transport = renderPage(READY_SESSION, subjectUrl(REQUEST), {
       "void-request": () => PAGE,
       "review-void-answer": () => REVIEW,
     });

@@ -7,7 +7,7 @@ import type { DirectExchangeOverview } from "../../../api/generated";
 import { i18next } from "../../../app/i18n";
 import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
 import { READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderApp, renderPage, requestsOf } from "../../../test/render";
 import { ALLIANCE_PAGE, OPERATORS, SOLO_PAGE } from "../alliance/fixtures";
 import * as M from "./direct-exchange.fixtures";
 
@@ -15,7 +15,7 @@ const PAGE_URL = "#/network/desks";
 const ME = OPERATORS[0];
 const freshSession = { ...READY_SESSION, party: ME, time: new Date().toISOString() };
 const withPage = (more: Partial<DirectExchangeOverview>) => ({ desks: () => ({ ...M.EMPTY_EXCHANGE_PAGE, ...more }) });
-const reviewedPayload = (transport: ReturnType<typeof renderApp>) =>
+const reviewedPayload = (transport: ReturnType<typeof renderPage>) =>
   requestsOf(transport, "review").at(-1)?.payloads[0];
 const throwUnknownSubject = () => {
   throw { code: "unknown-subject", field: "subject", values: {}, retry: false };
@@ -29,14 +29,14 @@ describe("pending records", () => {
     [M.ANSWER, "agreed", "Agreed", "Signed by Duisburg Port Logistics"],
     [M.OFFER, "received", "Received", "Received from Duisburg Port Logistics and checked here."],
   ])("shows the progress of a record: %s", async (id, state, label, sentence) => {
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     const card = await screen.findByTestId(`waiting-${id}`);
     expect(within(card).getByTestId(`state-${state}`)).toHaveTextContent(label);
     expect(card).toHaveTextContent(sentence);
   });
 
   it("shows the peer's refusal only on the refused record", async () => {
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     const card = await screen.findByTestId(`waiting-${M.REFUSED_BY_PEER}`);
     expect(within(card).getByTestId("not-kept")).toHaveTextContent(
       "refused it: A handover is pending. Wait for the response, or withdraw it.",
@@ -46,7 +46,7 @@ describe("pending records", () => {
 
   it("expands a record's details and links to it", async () => {
     const user = userEvent.setup();
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     const card = await screen.findByTestId(`waiting-${M.SHARED_RECORD}`);
     expect(card).not.toHaveTextContent("Number of packages");
     await user.click(within(card).getByRole("button", { name: "Details" }));
@@ -59,7 +59,7 @@ describe("pending records", () => {
 
   it("refetches on a session event", async () => {
     let waiting = M.PENDING_LINES;
-    const transport = renderApp(freshSession, PAGE_URL, { desks: () => ({ ...M.EXCHANGE_PAGE, waiting }) });
+    const transport = renderPage(freshSession, PAGE_URL, { desks: () => ({ ...M.EXCHANGE_PAGE, waiting }) });
     await screen.findByTestId(`waiting-${M.SIGNED_RECORD}`);
     waiting = waiting.map((line) => (line.id === M.SIGNED_RECORD ? { ...line, progress: "agreed" as const } : line));
     transport.emit({ event: "session" });
@@ -68,7 +68,7 @@ describe("pending records", () => {
   });
 
   it("shows the empty state", async () => {
-    renderApp(freshSession, PAGE_URL, withPage({}));
+    renderPage(freshSession, PAGE_URL, withPage({}));
     expect(await screen.findByTestId("desk-waiting")).toHaveTextContent("Nothing pending");
     expect(screen.getByTestId("desktops")).toHaveTextContent("No connections yet.");
     for (const part of ["desk-offers", "desk-choices", "desk-aside"]) expect(screen.queryByTestId(part)).toBeNull();
@@ -78,7 +78,7 @@ describe("pending records", () => {
 describe("an offer from a peer", () => {
   it("can be accepted before the ledger has the shipment", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject });
+    const transport = renderPage(freshSession, PAGE_URL, { open: throwUnknownSubject });
     const offer = within(await screen.findByTestId("desk-offers"));
     // There is no link to a shipment that the ledger does not know.
     expect(offer.queryByRole("link", { name: /DU-0042/ })).toBeNull();
@@ -103,7 +103,7 @@ describe("an offer from a peer", () => {
 
   it("can be declined, and the draft retains the offer", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject });
+    const transport = renderPage(freshSession, PAGE_URL, { open: throwUnknownSubject });
     await user.click(await screen.findByTestId(`desk-decline-${M.OFFER}`));
     await user.type(await screen.findByTestId("field-reason"), "Seal broken.");
     const body = { shipment: `shipment:${ME}:DU-0042`, offer: M.OFFER };
@@ -113,7 +113,7 @@ describe("an offer from a peer", () => {
     const form = requestsOf(transport, "save-draft").at(-1)?.form ?? null;
     cleanup();
     const draft = { id: "d1", kind: "logistics.handover-ended", form, changed: freshSession.time };
-    const later = renderApp(freshSession, "#/draft/d1", { open: throwUnknownSubject, drafts: () => [draft] });
+    const later = renderPage(freshSession, "#/draft/d1", { open: throwUnknownSubject, drafts: () => [draft] });
     expect(await screen.findByTestId("field-reason")).toHaveValue("Seal broken.");
     await user.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");
@@ -139,7 +139,7 @@ describe("a record entered by another firm on our behalf", () => {
 
   it("can be confirmed before the ledger has it", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, overrides);
+    const transport = renderPage(freshSession, PAGE_URL, overrides);
     const offer = within(await screen.findByTestId("desk-offers"));
     expect(offer.queryByTestId(`desk-accept-${M.DELIVERY}`)).toBeNull();
     await user.click(offer.getByRole("button", { name: "Confirm: Shipment DU-0042" }));
@@ -154,7 +154,7 @@ describe("a record entered by another firm on our behalf", () => {
 
   it("can be answered with an exception", async () => {
     const user = userEvent.setup();
-    renderApp(freshSession, PAGE_URL, overrides);
+    renderPage(freshSession, PAGE_URL, overrides);
     await user.click(await screen.findByTestId(`desk-report-${M.DELIVERY}`));
     expect(await screen.findByTestId("form-logistics.exception-raised")).toBeVisible();
     expect(screen.getByTestId("form-about")).toHaveTextContent("DU-0042");
@@ -163,7 +163,7 @@ describe("a record entered by another firm on our behalf", () => {
 
 describe("conflicting records", () => {
   it("are compared side by side with only differences marked", async () => {
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     const choice = within(await screen.findByTestId(`choice-${M.PEER_CONFLICTING}`));
     const conveyance = choice.getByTestId("pair-conveyance");
     expect(conveyance).toHaveTextContent("differs");
@@ -178,7 +178,7 @@ describe("conflicting records", () => {
     ["keep-ours", false, "Your record stays."],
   ])("are resolved by %s, with a confirmation", async (button, theirs, message) => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, { "desk-choose": () => M.EMPTY_EXCHANGE_PAGE });
+    const transport = renderPage(freshSession, PAGE_URL, { "desk-choose": () => M.EMPTY_EXCHANGE_PAGE });
     await user.click(await screen.findByTestId(`${button}-${M.PEER_CONFLICTING}`));
     expect(await screen.findByTestId("chosen")).toHaveTextContent(message);
     expect(requestsOf(transport, "desk-choose")).toEqual([
@@ -189,7 +189,7 @@ describe("conflicting records", () => {
 
   it("report an error if already resolved", async () => {
     const user = userEvent.setup();
-    renderApp(freshSession, PAGE_URL, {
+    renderPage(freshSession, PAGE_URL, {
       "desk-choose": () => {
         throw { code: "desk.settled", field: null, values: {}, retry: false };
       },
@@ -200,7 +200,7 @@ describe("conflicting records", () => {
 
   it("mark differing kinds and one-sided fields", async () => {
     const theirs = { ...M.CONFLICT.theirs, payload: (M.PENDING_LINES[1] as (typeof M.PENDING_LINES)[0]).payload };
-    renderApp(freshSession, PAGE_URL, withPage({ choices: [{ ...M.CONFLICT, theirs }] }));
+    renderPage(freshSession, PAGE_URL, withPage({ choices: [{ ...M.CONFLICT, theirs }] }));
     const choice = within(await screen.findByTestId(`choice-${M.PEER_CONFLICTING}`));
     expect(choice.getByTestId("pair-kind")).toHaveTextContent("differs");
     expect(choice.getByTestId("pair-conveyance")).toHaveTextContent("not specified");
@@ -209,7 +209,7 @@ describe("conflicting records", () => {
 
 describe("a rejected record", () => {
   it("shows the reason and links to its replacement", async () => {
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     const card = await screen.findByTestId(`aside-${M.REJECTED_ID}`);
     expect(card).toHaveTextContent("This was changed after you opened it.");
     expect(within(card).getByTestId(`instead-${M.REJECTED_ID}`)).toHaveAttribute(
@@ -229,7 +229,7 @@ describe("a rejected record", () => {
       new_date: id === "a" ? "2027-02-03" : null,
       problem: id === "b" ? error("rejected.newer") : null,
     }));
-    const transport = renderApp(freshSession, PAGE_URL, { ...withPage({ aside }), "sign-again": () => ({ records }) });
+    const transport = renderPage(freshSession, PAGE_URL, { ...withPage({ aside }), "sign-again": () => ({ records }) });
     const signAll = await screen.findByText("Sign all again (2)");
     expect(screen.getByTestId("aside-a")).toHaveTextContent(/move its deadline to .*Feb/);
     await user.click(signAll);
@@ -244,7 +244,7 @@ describe("a rejected record", () => {
   it("is listed in pages, and signed again with those of all pages", async () => {
     const user = userEvent.setup();
     const paged = withPage({ aside: [M.REJECTED_LINE], totals: { waiting: 0, aside: 30_000, documents: 0 } });
-    const transport = renderApp(freshSession, PAGE_URL, { ...paged, "sign-again": () => ({ records: [] }) });
+    const transport = renderPage(freshSession, PAGE_URL, { ...paged, "sign-again": () => ({ records: [] }) });
     await user.click(await screen.findByText("2", { selector: "button" }));
     await screen.findByText("51–100 of 30,000");
     expect(requestsOf(transport, "desks").at(-1)?.pages).toEqual({ waiting: 0, aside: 1 });
@@ -256,7 +256,7 @@ describe("a rejected record", () => {
     const { id, subject, why } = M.REJECTED_LINE;
     const problem = { ...why, code: "shared.already-exists" };
     const records = [{ id, subject, kind: "marketplace.invoiced", new_date: null, new_number: "INV-3", problem }];
-    const transport = renderApp(freshSession, PAGE_URL, { "sign-again": () => ({ records }) });
+    const transport = renderPage(freshSession, PAGE_URL, { "sign-again": () => ({ records }) });
     await userEvent.click(await screen.findByText("Sign all under new numbers"));
     expect(await screen.findByTestId("signed-again")).toHaveTextContent("Its new number is INV-3");
     expect(requestsOf(transport, "sign-again")).toContainEqual({ call: "sign-again", renumber: true });
@@ -264,7 +264,7 @@ describe("a rejected record", () => {
 
   it("is dismissed only after its copy is signed", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject });
+    const transport = renderPage(freshSession, PAGE_URL, { open: throwUnknownSubject });
     await user.click(await screen.findByTestId(`again-${M.REJECTED_ID}`));
     await screen.findByTestId("form-logistics.handover-accepted");
     await user.click(screen.getByTestId("review"));
@@ -284,7 +284,7 @@ describe("a rejected record", () => {
 
   it("remains if re-signing fails", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, {
+    const transport = renderPage(freshSession, PAGE_URL, {
       open: throwUnknownSubject,
       sign: () => {
         throw { code: "review-gone", field: null, values: {}, retry: false };
@@ -299,7 +299,7 @@ describe("a rejected record", () => {
 
   it("is dismissed with its draft, after a warning", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject, "discard-draft": () => ({}) });
+    const transport = renderPage(freshSession, PAGE_URL, { open: throwUnknownSubject, "discard-draft": () => ({}) });
     await user.click(await screen.findByTestId(`again-${M.REJECTED_ID}`));
     await user.type(await screen.findByTestId("field-remark"), "x");
     await user.click(await screen.findByTestId("discard"));
@@ -317,7 +317,7 @@ describe("a rejected record", () => {
 
   it("is dismissed only after confirmation", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, { "aside-done": () => M.EMPTY_EXCHANGE_PAGE });
+    const transport = renderPage(freshSession, PAGE_URL, { "aside-done": () => M.EMPTY_EXCHANGE_PAGE });
     await user.click(await screen.findByTestId(`let-go-${M.REJECTED_ID}`));
     expect(screen.getByTestId(`aside-${M.REJECTED_ID}`)).toHaveTextContent("will no longer be shown");
     await user.click(screen.getByRole("button", { name: "No, keep it" }));
@@ -333,7 +333,7 @@ describe("a rejected record", () => {
 
 describe("contacts", () => {
   it("are listed with last contact time and last error", async () => {
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     const [near, silent, far] = M.NODES;
     const first = await screen.findByTestId(`desk-${near}`);
     expect(first).toHaveTextContent("4 seconds ago");
@@ -351,7 +351,7 @@ describe("contacts", () => {
       ...(M.EXCHANGE_PAGE.desks[2] as (typeof M.EXCHANGE_PAGE.desks)[0]),
       failed: "exchange.stranger",
     };
-    renderApp(freshSession, PAGE_URL, withPage({ desks: [unknownPeer] }));
+    renderPage(freshSession, PAGE_URL, withPage({ desks: [unknownPeer] }));
     expect(await screen.findByTestId(`desk-${unknownPeer.node}`)).toHaveTextContent(
       "The other computer has not added this connection.",
     );
@@ -359,7 +359,7 @@ describe("contacts", () => {
 
   it("are added by a pasted or scanned card", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, {
+    const transport = renderPage(freshSession, PAGE_URL, {
       desks: () => M.EMPTY_EXCHANGE_PAGE,
       "desk-meet": () => ({ ...M.EMPTY_EXCHANGE_PAGE, desks: [M.EXCHANGE_PAGE.desks[0]] }),
     });
@@ -377,7 +377,7 @@ describe("contacts", () => {
 
   it("are not added from invalid text, which stays in the field", async () => {
     const user = userEvent.setup();
-    renderApp(freshSession, PAGE_URL, {
+    renderPage(freshSession, PAGE_URL, {
       "desk-meet": () => {
         throw { code: "desk.bad-card", field: "card", values: {}, retry: false };
       },
@@ -389,7 +389,7 @@ describe("contacts", () => {
 
   it("are removed only after confirmation", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL);
+    const transport = renderPage(freshSession, PAGE_URL);
     await user.click(await screen.findByRole("button", { name: "Remove Xi'an Rail Terminal" }));
     expect(requestsOf(transport, "desk-forget")).toEqual([]);
     await user.click(screen.getByTestId(`forget-sure-${M.NODES[2]}`));
@@ -402,7 +402,7 @@ describe("contacts", () => {
 
   it("get our card by copy or QR code", async () => {
     const user = userEvent.setup();
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     expect(await screen.findByTestId("own-card")).toHaveTextContent(M.CONTACT_CARD);
     await user.click(screen.getByTestId("own-card-copy"));
     expect(await navigator.clipboard.readText()).toBe(M.CONTACT_CARD);
@@ -414,7 +414,7 @@ describe("contacts", () => {
 describe("listening for peers", () => {
   it("starts on a given or free port and rejects invalid ones", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, withPage({}));
+    const transport = renderPage(freshSession, PAGE_URL, withPage({}));
     transport.overrides["desk-listen"] = () => M.EMPTY_EXCHANGE_PAGE;
     const port = await screen.findByTestId("listen-port");
     await user.type(port, "70000{Enter}");
@@ -429,7 +429,7 @@ describe("listening for peers", () => {
 
   it("shows the address and can be stopped", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(freshSession, PAGE_URL, {
+    const transport = renderPage(freshSession, PAGE_URL, {
       "desk-listen": () => ({ ...M.EXCHANGE_PAGE, listening: null }),
     });
     expect(await screen.findByTestId("listening")).toHaveTextContent("10.0.4.11:52311");
@@ -440,7 +440,7 @@ describe("listening for peers", () => {
 
   it("explains why a port is unavailable", async () => {
     const user = userEvent.setup();
-    renderApp(freshSession, PAGE_URL, {
+    renderPage(freshSession, PAGE_URL, {
       ...withPage({}),
       "desk-listen": () => {
         const values = { value: "80", what: "permission denied" };
@@ -461,7 +461,7 @@ describe("links to the page", () => {
   ])("lead from Home: %s, %i", async (code, count, message, at) => {
     const user = userEvent.setup();
     const entry = { code, subject: null, row: null, draft: null, time: null, values: { count: `${count}` }, names: {} };
-    renderApp(freshSession, "#/", { home: () => ({ now: [entry], waiting: [], watch: [], thread: null }) });
+    renderPage(freshSession, "#/", { home: () => ({ now: [entry], waiting: [], watch: [], thread: null }) });
     const line = await screen.findByTestId(`home-${code}`);
     expect(line).toHaveTextContent(message);
     await user.click(within(line).getByRole("link"));
@@ -486,11 +486,11 @@ describe("links to the page", () => {
   });
 
   it("are hidden on a solo ledger", async () => {
-    renderApp({ ...freshSession, validators: [1, 1], shared: false }, "#/network", { network: () => SOLO_PAGE });
+    renderPage({ ...freshSession, validators: [1, 1], shared: false }, "#/network", { network: () => SOLO_PAGE });
     await screen.findByTestId("alone");
     expect(screen.queryByTestId("desks-open")).toBeNull();
     cleanup();
-    renderApp({ ...freshSession, validators: [1, 1], shared: false }, PAGE_URL, withPage({ card: null }));
+    renderPage({ ...freshSession, validators: [1, 1], shared: false }, PAGE_URL, withPage({ card: null }));
     expect(await screen.findByText(/This is a single-company ledger/)).toBeVisible();
     expect(screen.queryByTestId("desktops")).toBeNull();
   });
@@ -498,7 +498,7 @@ describe("links to the page", () => {
 
 describe("accessibility of the direct exchange page (axe)", () => {
   it.each(["en", "zh", "de"])("has no violations in %s", async (language) => {
-    renderApp({ ...freshSession, language }, PAGE_URL, {
+    renderPage({ ...freshSession, language }, PAGE_URL, {
       settings: () => ({ language, scheme: "light", sounds: false }),
     });
     await screen.findByTestId(`choice-${M.PEER_CONFLICTING}`);
@@ -507,11 +507,11 @@ describe("accessibility of the direct exchange page (axe)", () => {
   });
 
   it("has no violations when empty, confirming or showing a QR code", async () => {
-    renderApp(freshSession, PAGE_URL, withPage({}));
+    renderPage(freshSession, PAGE_URL, withPage({}));
     fireEvent.click(await screen.findByTestId("own-card-qr"));
     expect(await axeViolations()).toEqual([]);
     cleanup();
-    renderApp(freshSession, PAGE_URL);
+    renderPage(freshSession, PAGE_URL);
     fireEvent.click(await screen.findByTestId(`let-go-${M.REJECTED_ID}`));
     fireEvent.click(screen.getByTestId(`forget-${M.NODES[0]}`));
     expect(await axeViolations()).toEqual([]);

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { CreditRole, Detail, GrantLine, PartyView } from "../../../api/generated";
 import { ENTRY, lotDetail, lotRow, ME, partyChoices, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 const BANK = "did:key:z6MkbankBankBankBankBankBankBankBankBankBankBankBa";
 const LOT = lotRow(0).subject;
@@ -27,7 +27,7 @@ function grantLine(owner: string, status: GrantLine["status"]): GrantLine {
   };
 }
 
-async function reviewedPayloads(transport: ReturnType<typeof renderApp>) {
+async function reviewedPayloads(transport: ReturnType<typeof renderPage>) {
   await userEvent.setup().click(await screen.findByTestId("review"));
   await waitFor(() => expect(requestsOf(transport, "review")).toHaveLength(1));
   return requestsOf(transport, "review")[0]?.payloads;
@@ -36,7 +36,7 @@ async function reviewedPayloads(transport: ReturnType<typeof renderApp>) {
 describe("grants", () => {
   it("are given from a subject's page to a firm picked by name", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, subjectUrl(LOT), {
+    const transport = renderPage(READY_SESSION, subjectUrl(LOT), {
       open: () => ({ ...lotDetail(LOT), actions: [{ kind: "grants.given", refused: null }] }),
       "party-choices": ({ text }) => partyChoices([{ id: BANK, name: BANK_VIEW.profile.name }], text),
     });
@@ -50,7 +50,7 @@ describe("grants", () => {
   });
 
   it("are listed and ended in one place", async () => {
-    const transport = renderApp(READY_SESSION, "#/sharing", {
+    const transport = renderPage(READY_SESSION, "#/sharing", {
       grants: () => ({ available: true, given: [grantLine(ME, "in-force")], received: [] }),
       "party-choices": ({ text }) => partyChoices([{ id: BANK, name: BANK_VIEW.profile.name }], text),
     });
@@ -67,7 +67,7 @@ describe("grants", () => {
     ["in-force", "grants", "Silk Bank shares this with you"],
     ["ended", "grant-outdated", "This copy is no longer current"],
   ] as const)("tell the reader on the subject's page when %s", async (status, id, text) => {
-    renderApp(READY_SESSION, subjectUrl(LOT), {
+    renderPage(READY_SESSION, subjectUrl(LOT), {
       open: () => ({ ...lotDetail(LOT), grants: [grantLine(BANK, status)] }),
     });
     expect(await screen.findByTestId(id)).toHaveTextContent(text);
@@ -80,14 +80,14 @@ describe("a subject that is not shared with us", () => {
     const open = () => {
       throw { code: "unknown-subject", field: "subject", values: { value: LOT }, retry: false };
     };
-    renderApp(READY_SESSION, subjectUrl(LOT), { open });
+    renderPage(READY_SESSION, subjectUrl(LOT), { open });
     expect(await screen.findByText(/not shared with you, or it does not exist/)).toBeVisible();
     expect(screen.queryByText(/did:key/)).toBeNull();
   });
 
   it("has a labelled badge", async () => {
     const list = () => ({ rows: [{ ...lotRow(0), status: "" }], total: 1, chips: { all: 1 } });
-    renderApp(READY_SESSION, "#/goods/lots", { list });
+    renderPage(READY_SESSION, "#/goods/lots", { list });
     expect(await screen.findByTestId("state-not-held")).toHaveTextContent("Not available to you");
   });
 });
@@ -100,7 +100,7 @@ describe("another firm's score", () => {
     const credit = () => {
       throw { code: "credit-no-consent", field: null, values: {}, retry: false };
     };
-    renderApp(READY_SESSION, subjectUrl(BANK_VIEW.subject), { open, list, credit });
+    renderPage(READY_SESSION, subjectUrl(BANK_VIEW.subject), { open, list, credit });
     const link = within(await screen.findByTestId("no-consent")).getByRole("link", { name: "Request a credit report" });
     expect(link.getAttribute("href")).toContain("form/credit.inquired");
     expect(screen.queryByTestId("credit-report")).toBeNull();
@@ -118,7 +118,7 @@ describe("another firm's score", () => {
     };
     const report = { party: BANK, height: 7, time: ENTRY.claimed, merchant: role, buyer: role, overall: "buyer" };
     const credit = () => ({ report, missing: 0, answer: null, attested: { signers: 2, current } });
-    renderApp(READY_SESSION, subjectUrl(BANK_VIEW.subject), { open, list, credit });
+    renderPage(READY_SESSION, subjectUrl(BANK_VIEW.subject), { open, list, credit });
     expect(await screen.findByTestId(id)).toHaveTextContent(text);
     expect(screen.getByTestId("score-buyer")).toHaveTextContent("272");
     expect(screen.queryByTestId("credit-headline")?.textContent?.includes("Score as a buyer 272") ?? false).toBe(

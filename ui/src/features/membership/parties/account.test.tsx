@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import type { CustomerAccount, Detail } from "../../../api/generated";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp } from "../../../test/render";
+import { renderPage } from "../../../test/render";
 
 const SUBJECT = `partner:${ME}:K-1`;
 const ROW = { ...lotRow(0), subject: SUBJECT, type: "partner", number: "K-1", name: { en: "Weber" } };
@@ -36,7 +36,7 @@ it("lists deposits and part payments, but not what the buyer only reports", asyn
   ];
   const totals = { orders: 1, invoices: 1, payments: 2 };
   const account = { balances: [], habit: { paid: 0 }, orders: [order], invoices: [invoice], payments, totals };
-  renderApp(READY_SESSION, subjectUrl(SUBJECT), {
+  renderPage(READY_SESSION, subjectUrl(SUBJECT), {
     open: () => DETAIL,
     "customer-account": () => account as unknown as CustomerAccount,
   });
@@ -50,7 +50,7 @@ it("lists deposits and part payments, but not what the buyer only reports", asyn
 it.each(["orders", "invoices", "payments"] as const)("asks for the second page of the %s", async (list) => {
   const requests: unknown[] = [];
   const totals = { orders: 1, invoices: 0, payments: 0, [list]: 26 };
-  renderApp(READY_SESSION, subjectUrl(SUBJECT), {
+  renderPage(READY_SESSION, subjectUrl(SUBJECT), {
     open: () => DETAIL,
     "customer-account": (request: unknown) => {
       requests.push(request);

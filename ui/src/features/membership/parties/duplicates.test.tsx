@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { lotDetail, lotRow, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const partner = (number: string) => ({
   ...lotRow(1),
@@ -20,7 +20,7 @@ it("merges a partner into the one that its page warns of", async () => {
   const survivor = partner("B");
   const profile = { name: row.name, country: "DE", identifiers: [], roles: [] };
   const view = { type: "partner", subject: row.subject, party: null, profile, mandates: [] };
-  const transport = renderApp(READY_SESSION, subjectUrl(row.subject), {
+  const transport = renderPage(READY_SESSION, subjectUrl(row.subject), {
     open: () => ({ ...lotDetail(row.subject), row, view, timeline: [], actions: [] }),
     "similar-partners": () => [{ row: survivor, same_identifier: true }],
   });

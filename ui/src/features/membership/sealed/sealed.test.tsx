@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import type { Detail, ErasureLine, ErasurePreview, Payload } from "../../../api/generated";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { ENTRY, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import { forms } from "../parties/forms";
 
 const SUBJECT = `partner:${ME}:K-1`;
@@ -67,7 +67,7 @@ it("seals a partner even when it is only archived", () => {
 
 it("erases a former contact with the notes that mention it, and shows whose receipt is missing", async () => {
   const replies = { open: () => DETAIL, "erase-preview": () => PREVIEW, erase: () => [LINE], erasures: () => [LINE] };
-  const transport = renderApp(READY_SESSION, subjectUrl(SUBJECT), replies);
+  const transport = renderPage(READY_SESSION, subjectUrl(SUBJECT), replies);
   expect((await screen.findByTestId("contacts")).textContent).toMatch(/Bo 0221 7.*Anna former contact/);
   await userEvent.click(screen.getByTestId("erase-contact-1"));
   const preview = await screen.findByTestId("erase-preview");

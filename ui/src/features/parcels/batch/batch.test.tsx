@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { findAction } from "../../../test/actions";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 it("ships without making lots, and keeps a refused scan in sight while the next are saved", async () => {
   const orders = [1, 2, 3].map((n) => `order:${ME}:LUMA-${n}`);
@@ -13,7 +13,7 @@ it("ships without making lots, and keeps a refused scan in sight while the next 
   const plan = { shipped: orders.slice(0, 2), problems: [], warnings: [], shortages, short_parts: parts };
   const saved = { orders: [], unchanged: 0, problems: [], warnings: [], conflicts: 0, has_statuses: false };
   const refusals = [{ ...saved, problems: [{ number: "1", reason: "Has a number" }], conflicts: 1 }];
-  const core = renderApp(READY_SESSION, "#/parcels", {
+  const core = renderPage(READY_SESSION, "#/parcels", {
     "parcels-list": () => ({ rows: [], total: 3, stages: { all: 3 }, statuses: {}, undeclared: {}, days: {} }),
     "parcels-select": () => orders,
     "parcels-ship-preview": () => plan,
@@ -70,7 +70,7 @@ it("sends only one piece again, and asks for replies in the window's language", 
     vat: 0,
   };
   const known = { stage: "delivered", shipment: "parcel", consumer: {}, sale: { lines: [lamps] }, further: [] };
-  const core = renderApp(READY_SESSION, "#/parcels?stage=all", {
+  const core = renderPage(READY_SESSION, "#/parcels?stage=all", {
     "parcels-list": () => ({ rows: [], total: 1, stages: { all: 1 }, statuses: {}, undeclared: {}, days: {} }),
     "parcels-select": () => [order],
     parcel: () => ({ order: known }) as never,
@@ -108,7 +108,7 @@ it("proposes the refunded pieces, and leads to the lots of goods that have left"
   const refunds = [{ order, number: "#1", version: "v", amount: 9600, currency: "EUR", lines }];
   const lot_unknown = { value: 3, scale: 0, unit: "H87" } as const;
   const shortages = [{ product: `product:${ME}:CABLE`, text: "CABLE is short.", can_make: false, lot_unknown }];
-  const core = renderApp(READY_SESSION, "#/parcels", {
+  const core = renderPage(READY_SESSION, "#/parcels", {
     "parcels-list": () => ({ rows: [], total: 1, stages: { all: 1 }, statuses: {}, undeclared: {}, days: {} }),
     "parcels-select": () => [order],
     "parcels-ship-preview": () => ({ shipped: [], problems: [], warnings: [], shortages, short_parts: [], refunds }),

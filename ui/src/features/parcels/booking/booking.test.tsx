@@ -4,7 +4,7 @@ import { fireEvent, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { BookingTemplate } from "../../../api/generated";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 it("saves a corrected template, books with it, and forces only what was left out", async () => {
   const orders = [1, 2].map((n) => `order:${ME}:LUMA-${n}`);
@@ -17,7 +17,7 @@ it("saves a corrected template, books with it, and forces only what was left out
     services: [],
   };
   const saved: BookingTemplate[] = [];
-  const core = renderApp(READY_SESSION, "#/parcels?stage=shipped", {
+  const core = renderPage(READY_SESSION, "#/parcels?stage=shipped", {
     "parcels-list": () => ({ rows: [], total: 2, stages: { all: 2 }, statuses: {}, undeclared: {}, days: {} }),
     "parcels-select": () => orders,
     "booking-templates": () => [...saved],

@@ -5,7 +5,7 @@ import { expect, it, vi } from "vitest";
 import type { ParcelCustomsEntry, ParcelDeclarations } from "../../../api/generated";
 import * as host from "../../../api/host";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const READY: ParcelDeclarations = {
   exports: 1,
@@ -38,7 +38,7 @@ it("asks for what is missing, and declares only what is saved", async () => {
       { ...gap("goods", "manufacturer"), owner: "LAMP" },
     ],
   };
-  const core = renderApp(READY_SESSION, "#/parcels?stage=shipped", {
+  const core = renderPage(READY_SESSION, "#/parcels?stage=shipped", {
     "parcels-list": () => ({ rows: [], total: 1, stages: { all: 1 }, statuses: {}, undeclared: {}, days: {} }),
     "parcels-select": () => orders,
     "parcels-declare-preview": () => preview,

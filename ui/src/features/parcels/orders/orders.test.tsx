@@ -4,12 +4,12 @@ import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { findAction } from "../../../test/actions";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 it("selects all matching orders, loaded or not, and keeps them after they have left the list", async () => {
   const orders = Array.from({ length: 300 }, (_, n) => `order:${ME}:LUMA-${n}`);
   let total = orders.length;
-  const core = renderApp(READY_SESSION, "#/parcels?stage=unpaid", {
+  const core = renderPage(READY_SESSION, "#/parcels?stage=unpaid", {
     "parcels-list": () => ({ rows: [], total, stages: { all: 300 }, statuses: {}, undeclared: {}, days: {} }),
     "parcels-select": () => orders,
     "parcels-mark": () => {
@@ -31,7 +31,7 @@ it("leads from shipping to declaring, and offers only what applies", async () =>
   const orders = [1, 2].map((n) => `order:${ME}:LUMA-${n}`);
   const plan = { shipped: orders, problems: [], warnings: [], shortages: [], short_parts: [] };
   let total = orders.length;
-  renderApp(READY_SESSION, "#/parcels", {
+  renderPage(READY_SESSION, "#/parcels", {
     "parcels-list": () => ({ rows: [], total, stages: { all: 2 }, statuses: {}, undeclared: {}, days: {} }),
     "parcels-select": () => orders,
     "parcels-ship-preview": () => plan,

@@ -3,7 +3,7 @@
 import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 it("stores what the customs forms lack and prints again", async () => {
   const entry = { about: `party:${ME}`, name: "packaging-grams", value: "50" };
@@ -16,7 +16,7 @@ it("stores what the customs forms lack and prints again", async () => {
     options: [],
     problem: null,
   };
-  const core = renderApp(READY_SESSION, "#/parcels?stage=shipped", {
+  const core = renderPage(READY_SESSION, "#/parcels?stage=shipped", {
     "parcels-list": () => ({ rows: [], total: 1, stages: { all: 1 }, statuses: {}, undeclared: {}, days: {} }),
     "parcels-select": () => [`order:${ME}:LUMA-1`],
     "parcels-print": () => ({ files: [], problems: [], notes: [], gaps: [gap], needs_website: false }),

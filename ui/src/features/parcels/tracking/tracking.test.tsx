@@ -4,11 +4,11 @@ import { fireEvent, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { findAction } from "../../../test/actions";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 it("signs a status for stuck parcels and names those passed over", async () => {
   const order = `order:${ME}:LUMA-1`;
-  const core = renderApp(READY_SESSION, "#/parcels?status=stuck", {
+  const core = renderPage(READY_SESSION, "#/parcels?status=stuck", {
     "parcels-list": () => ({
       rows: [],
       total: 1,

@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { Quantity, UnknownLotCause, UnknownLotRow } from "../../../api/generated";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const product = `product:${ME}:LAMP`;
 const quantity: Quantity = { value: 2, scale: 0, unit: "H87" };
@@ -22,7 +22,7 @@ const row = (number: string, cause: UnknownLotCause): UnknownLotRow => ({
 });
 
 it("names lots in the order of ticking, for the ticked shipments of one group", async () => {
-  const core = renderApp(READY_SESSION, "#/parcels/lots", {
+  const core = renderPage(READY_SESSION, "#/parcels/lots", {
     "unknown-lots": () => ({
       rows: [row("S-1", "rejected"), row("S-2", "rejected"), row("S-3", "elsewhere")],
       products: [

@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { BulkDraft, BulkInput, BulkLine, Train } from "../../../api/generated";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import { assemble, initialValues } from "./actions";
 
 const XIAN = { name: "Xi'an" };
@@ -51,7 +51,7 @@ const preview = ({ input }: { input: BulkInput }) => ({
 
 describe("a train", () => {
   it("departs with the previewed shipments, without one that is unticked", async () => {
-    const core = renderApp(READY_SESSION, "#/shipments", {
+    const core = renderPage(READY_SESSION, "#/shipments", {
       "train-page": () => ({ trains: [TRAIN], total: 1 }),
       "bulk-draft": () => DRAFT,
       "bulk-preview": preview,

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { ContainerProgress, Detail, RowTransport, ShipmentProgress } from "../../../api/generated";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const SUBJECT = `shipment:${ME}:S-1`;
 const row = (own: Partial<ContainerProgress>) => ({ holds: [], legs: [], history: [], ...own }) as ContainerProgress;
@@ -39,7 +39,7 @@ function shipmentDetail(): Detail {
 
 it("enters a discharge in three actions, and offers the rolled container for a split", async () => {
   const review = () => ({ review: "r", records: [], fingerprint: "f", problems: [] });
-  const core = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+  const core = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: shipmentDetail,
     "shipment-progress": () => ({ containers, split_into: ["S-0"] }) as ShipmentProgress,
     "review-status": review,
@@ -63,7 +63,7 @@ it("heads the page with the working status and the slip of the ETA", async () =>
   const working = { code: "rolled", label: "containers.status.rolled", count: 1, total: 2, lateness: null, eta_slip };
   const detail = shipmentDetail();
   detail.row.transport = { working } as RowTransport;
-  const core = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+  const core = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: () => detail,
     "shipment-progress": () =>
       ({ containers, split_into: ["S-0"], eta: rolled.at, mistaken_etas: ["2027-01-02"] }) as ShipmentProgress,

@@ -4,7 +4,7 @@ import { screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { ShipmentOutlook, ShipmentView } from "../../../api/generated";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp } from "../../../test/render";
+import { renderPage } from "../../../test/render";
 
 const SUBJECT = `shipment:${ME}:S-1`;
 const DUISBURG = { name: "Duisburg", country: "DE", locode: "DEDUI" };
@@ -58,7 +58,7 @@ it("states the forecast as days at the destination, with its method and what is 
   const open = () => ({ ...lotDetail(SUBJECT), row, view: { type: "shipment", ...VIEW }, timeline: [], actions: [] });
   const locate = () => [{ point: null, zone: "Europe/Berlin" }];
   const overrides = { open, locate, "shipment-outlook": () => OUTLOOK };
-  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, overrides);
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, overrides);
   await screen.findByText("Forecast arrival: 15 Mar 2027");
   const text = (id: string) => screen.getByTestId(id).textContent;
   expect(text("forecast")).toMatch(/80% between 13 Mar 2027 and 19 Mar 2027.*last 12 trips on this lane/);

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Detail, MovementView, Payload, ShipmentView, TimelineEntry } from "../../../api/generated";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp } from "../../../test/render";
+import { renderPage } from "../../../test/render";
 import * as M from "../../trade/sales/fixtures";
 
 const SUBJECT = `shipment:${ME}:S-1`;
@@ -66,7 +66,7 @@ describe("a shipment for a consignee without the app", () => {
     const kinds = ["departed", "delivered", "handover-offered", "exception-raised"];
     const actions = kinds.map((kind) => ({ kind: `logistics.${kind}`, refused: null }));
     const open = () => ({ ...page, actions, view: { ...view, stage: "at-place", movements, consignee } });
-    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open });
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open });
     return (await screen.findAllByTestId(/^action-logistics/)).map((button) => button.dataset.testid);
   }
 
@@ -89,7 +89,7 @@ describe("a shipment for a consignee without the app", () => {
   ])("names the shipper as holder only before it leaves: %s", async (stage, holderRows) => {
     const page = shipmentDetail();
     const view = { ...page.view, stage, consignee: { partner: `partner:${ME}:K` } };
-    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => ({ ...page, view }) });
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => ({ ...page, view }) });
     await screen.findByTestId("route-strip");
     expect(screen.queryAllByText("In the custody of")).toHaveLength(holderRows);
   });
@@ -97,7 +97,7 @@ describe("a shipment for a consignee without the app", () => {
 
 describe("a delivered shipment", () => {
   it("shows the delivery in local time without warnings", async () => {
-    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
     const line = await screen.findByTestId("delivered-line");
     expect(line).toHaveTextContent(/Delivered 15 Nov.*12:00 \(\+01:00\) in Duisburg · 3 days early/);
     expect(screen.getByTestId("route-strip")).toHaveTextContent(DESTINATION_TIME);
@@ -117,7 +117,7 @@ describe("a delivered shipment", () => {
     const shown = shipmentDetail();
     shown.row.recalled = false;
     if (shown.view.type === "shipment") change(shown, shown.view);
-    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => shown });
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => shown });
   };
 
   it("leaves a parcel's delivery to its order", async () => {
@@ -170,7 +170,7 @@ describe("a delivered shipment", () => {
         timeline: [{ ...firstEntry, claimed: "2026-11-10T11:00:00.000Z", witnessed: "2026-11-15T12:00:00.000Z" }],
       };
     };
-    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: far });
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: far });
     const entry = await screen.findByTestId("entry-logistics.delivered");
     expect(within(entry).getByTestId("clock-gap")).toHaveTextContent("signed 5 days before the validators recorded it");
   });
@@ -183,7 +183,7 @@ describe("the packages of a shipment", () => {
     const planned = { kind: "logistics.shipment-planned.1", body: { number: "S-1", orders: [M.ORDER] } } as Payload;
     const shipment = { ...shown, timeline: [{ ...firstEntry, payload: planned }] };
     const sold = M.orderDetail({ buyer: { party: M.SELLER }, seller: { party: ME } });
-    renderApp(READY_SESSION, `#/form/logistics.packed?about=${encodeURIComponent(SUBJECT)}`, {
+    renderPage(READY_SESSION, `#/form/logistics.packed?about=${encodeURIComponent(SUBJECT)}`, {
       open: ({ subject }) => (subject === M.ORDER ? sold : shipment),
     });
     // All covers are received or in transit, and 96 of 100 towels.
@@ -198,7 +198,7 @@ describe("repeated timeline entries", () => {
     const shown = shipmentDetail();
     const [firstEntry] = shown.timeline as [TimelineEntry];
     const many = ["1", "2", "3", "4"].map((id) => ({ ...firstEntry, id: id.repeat(64) }));
-    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
       open: () => ({ ...shown, timeline: many }),
     });
     const line = await screen.findByTestId("alike-logistics.delivered");

@@ -10,7 +10,7 @@ import { assembleBody } from "../../../shared/form/assemble";
 import type { FormContext } from "../../../shared/form/spec";
 import { latenessOf } from "../../../shared/subject/State";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 import { forms } from "./forms";
 
 const SUBJECT = `shipment:${ME}:S-1`;
@@ -56,7 +56,7 @@ function shipmentDetail(): Detail {
 
 describe("an imported shipment", () => {
   it("shows the latest value of each private field with its unit", async () => {
-    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
     const top = (await screen.findByTestId(`detail-${SUBJECT}`)).querySelector(".sr-detail-top");
     expect(top).toHaveTextContent(/Seal number\s*SL456\s*Booking number\s*BK-7/);
     expect(screen.getAllByTestId("changes").map((one) => one.textContent)).toEqual(["", "Seal numberSL123SL456"]);
@@ -72,7 +72,7 @@ describe("an imported shipment", () => {
     const working = { code: "discharged", label: "containers.status.discharged", count: 1, total: 1, lateness: null };
     const actions = ["logistics.departed", "logistics.exception-raised"].map((kind) => ({ kind, refused: null }));
     Object.assign(detail, { actions, row: { ...ROW, transport: { working } } });
-    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => detail });
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => detail });
     await screen.findByTestId("action-logistics.exception-raised");
     expect(screen.queryByRole("button", { name: "Record departure" })).toBeNull();
   });
@@ -139,7 +139,7 @@ describe("an imported shipment", () => {
 
 it("adds a forwarder while the shipment is sent to it", async () => {
   const partner = `partner:${ME}:F`;
-  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+  const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: shipmentDetail,
     "sender-code": () => "AB12",
     review: () =>

@@ -6,7 +6,7 @@ import { beforeEach, expect, it } from "vitest";
 import type { Detail } from "../../../api/generated";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const SUBJECT = `shipment:${ME}:S-1`;
 const FILE = { name: "made.pdf", content: btoa("%PDF"), path: null, size: 4 };
@@ -40,7 +40,7 @@ beforeEach(() => {
 
 it("asks for the GS1 prefix at the first labels, and then prints them", async () => {
   let hasPrefix = false;
-  const transport = renderApp(READY_SESSION, subjectUrl(SUBJECT), {
+  const transport = renderPage(READY_SESSION, subjectUrl(SUBJECT), {
     ...PAGE,
     "transport-paper": () => {
       if (!hasPrefix) throw { code: "labels.no-prefix", values: {} };
@@ -59,7 +59,7 @@ it("asks for the GS1 prefix at the first labels, and then prints them", async ()
 });
 
 it("names the boxes that a CMR leaves blank", async () => {
-  renderApp(READY_SESSION, subjectUrl(SUBJECT), {
+  renderPage(READY_SESSION, subjectUrl(SUBJECT), {
     ...PAGE,
     "transport-paper": () => ({ ...FILE, incomplete_boxes: [4, 6] }),
   });
@@ -68,7 +68,7 @@ it("names the boxes that a CMR leaves blank", async () => {
 });
 
 it("signs a scanned waybill as soon as it is chosen", async () => {
-  const transport = renderApp(READY_SESSION, subjectUrl(SUBJECT), {
+  const transport = renderPage(READY_SESSION, subjectUrl(SUBJECT), {
     ...PAGE,
     "document-attach": () => ({ id: "a1", name: "scan.pdf", media_type: "application/pdf", size: 4 }),
     "note-add": () => ({ records: [] }),
@@ -80,7 +80,7 @@ it("signs a scanned waybill as soon as it is chosen", async () => {
 });
 
 it("proposes the shipment's customer for a status report", async () => {
-  const transport = renderApp(READY_SESSION, subjectUrl(SUBJECT), {
+  const transport = renderPage(READY_SESSION, subjectUrl(SUBJECT), {
     ...PAGE,
     "report-customers": () => ["Becker", "Weber"],
     "status-report": () => FILE,

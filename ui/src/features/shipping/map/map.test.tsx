@@ -9,7 +9,7 @@ import { WORLD } from "../../../components/map/countries";
 import { seaRoute } from "../../../components/map/seaLanes";
 import { along, type LonLat, lonLat, type WayFinder } from "../../../components/map/ways";
 import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp } from "../../../test/render";
+import { axeViolations, renderPage } from "../../../test/render";
 import { positionOf } from "./positions";
 
 const place = (name: string, lon: number, lat: number) => ({ name, point: { lon_e6: lon * 1e6, lat_e6: lat * 1e6 } });
@@ -57,7 +57,7 @@ describe("the map of open shipments", () => {
   });
 
   it("counts the late ones of a place, lists them first and opens a single shipment", async () => {
-    renderApp(READY_SESSION, "#/shipments/map", { "shipment-map": () => MAP });
+    renderPage(READY_SESSION, "#/shipments/map", { "shipment-map": () => MAP });
     await userEvent.click(
       await screen.findByRole("button", { name: "Xi'an · 2 shipments · 1 late" }, { timeout: 9000 }),
     );

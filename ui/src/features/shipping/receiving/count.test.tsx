@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Call, CountProgress, CountSheet, ScanAnswer } from "../../../api/generated";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderApp, renderPage, requestsOf } from "../../../test/render";
 
 const SHIPMENT = `shipment:${ME}:S-1`;
 const MARKS = ["P-1", "P-2"];
@@ -43,6 +43,7 @@ function renderCount(hash: string) {
     const result = MARKS.includes(mark) ? "counted" : "foreign";
     return { result, mark, belongs_to: null, is_recalled: false, progress: progress(scanned) };
   };
+  // The frame listens for scans too, and must leave them to the count.
   return renderApp(READY_SESSION, hash, {
     count: sheet,
     "count-change": sheet,
@@ -93,7 +94,7 @@ it("corrects a miscount from the figures of its receipt", async () => {
   const payload = { kind: "logistics.annotated.1", body: { about: SHIPMENT } };
   const entry = { id: "r1", payload, claimed: "2026-02-01T04:00:00.000Z", private: { receipt } };
   const about = { subject: SHIPMENT, type: "shipment", number: "S-1" };
-  const transport = renderApp(READY_SESSION, "#/correct/r1", {
+  const transport = renderPage(READY_SESSION, "#/correct/r1", {
     correction: () => ({ entry, about, remedy: "void", problem: null }) as never,
     "count-correct": () => {
       throw { code: "logistics.void-used", values: {} };

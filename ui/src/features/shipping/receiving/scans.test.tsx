@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { RecallView, SearchResults } from "../../../api/generated";
 import { lotRow, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderApp, renderPage, requestsOf } from "../../../test/render";
 
 const RECALL: RecallView = {
   record: "ab".repeat(32),
@@ -29,7 +29,7 @@ const UNKNOWN_SERIAL_MESSAGE = "Serial number SN9 of product DV-100 is not known
 
 describe("a scanned label", () => {
   it("of recalled goods shows the recall and keeps its separator", async () => {
-    const transport = renderApp(READY_SESSION, "#/scan", { search: () => RECALLED_RESULTS });
+    const transport = renderPage(READY_SESSION, "#/scan", { search: () => RECALLED_RESULTS });
     await userEvent.type(await screen.findByTestId("scan-field"), "10L7{Control>}]{/Control}01{Enter}");
     expect(await screen.findByTestId("scan-recalled")).toHaveTextContent("Recalled");
     expect(screen.getByTestId("recall-banner")).toHaveTextContent("Return it");
@@ -37,7 +37,7 @@ describe("a scanned label", () => {
   });
 
   it("with an unknown serial number is not counted as its lot", async () => {
-    renderApp(READY_SESSION, "#/scan", { search: () => UNKNOWN_SERIAL_RESULTS });
+    renderPage(READY_SESSION, "#/scan", { search: () => UNKNOWN_SERIAL_RESULTS });
     await userEvent.type(await screen.findByTestId("scan-field"), "x{Enter}");
     expect(await screen.findByTestId("scan-unknown")).toBeVisible();
     expect(screen.getByTestId("unknown-goods")).toHaveTextContent(UNKNOWN_SERIAL_MESSAGE);
@@ -47,7 +47,7 @@ describe("a scanned label", () => {
   it("is recorded only if it is ours, and then answered with the alarm that it raised", async () => {
     const label = { also: [], serial: "S1", is_undecided: false, alarms: [], sold: null };
     let state = "genuine";
-    const transport = renderApp(READY_SESSION, "#/scan", {
+    const transport = renderPage(READY_SESSION, "#/scan", {
       search: ({ text }) => ({ ...RECALLED_RESULTS, recalls: [], label: { ...label, state, is_own: text === "ours" } }),
       "sighting-record": () => {
         state = "copied";
@@ -72,7 +72,7 @@ describe("a scanned label", () => {
 
   it("is reported as unknown on Verify, below its lot's recall", async () => {
     const error = { code: "unknown-serial", values: { value: "SN9", product: "DV-100", recalls: "1" } };
-    renderApp(READY_SESSION, "#/verify", {
+    renderPage(READY_SESSION, "#/verify", {
       search: () => UNKNOWN_SERIAL_RESULTS,
       "verify-code": () => Promise.reject(error),
     });

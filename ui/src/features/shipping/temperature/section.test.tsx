@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import type { Detail, TemperaturePage } from "../../../api/generated";
 import { parseRoute } from "../../../shared/navigation/route";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const SUBJECT = `shipment:${ME}:S-1`;
 const START = 1_741_046_400;
@@ -56,7 +56,7 @@ function shipmentDetail(): Detail {
 
 it("saves a file with its limit, closes the dialog and prefills the exception", async () => {
   let page = EMPTY;
-  const core = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+  const core = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: shipmentDetail,
     temperature: () => page,
     "temperature-preview": () => SAVED,
@@ -82,7 +82,7 @@ it("saves a file with its limit, closes the dialog and prefills the exception", 
 
 it("keeps a limit that a colleague saves while the dialog is open, and shows one that both changed", async () => {
   let page = SAVED;
-  const core = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+  const core = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: shipmentDetail,
     temperature: () => page,
     "temperature-preview": () => page,
@@ -99,7 +99,7 @@ it("keeps a limit that a colleague saves while the dialog is open, and shows one
 
 it("shows the serial numbers that a colleague saves while others are typed on the same page", async () => {
   let runs: string[] = [];
-  const core = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+  const core = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: shipmentDetail,
     temperature: () => EMPTY,
     "shipment-serials": () => [{ lot: `lot:${ME}:L`, number: "L", packed: 9, count: runs.length, runs }],
@@ -113,7 +113,7 @@ it("shows the serial numbers that a colleague saves while others are typed on th
 
 it("does not say that there was no excursion if values are unclear", async () => {
   const series = SAVED.series.map((saved) => ({ ...saved, excursions: [], unclear: 2 }));
-  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: shipmentDetail,
     temperature: () => ({ ...SAVED, series }),
   });

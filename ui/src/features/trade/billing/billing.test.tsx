@@ -16,7 +16,7 @@ import type {
 } from "../../../api/generated";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import * as M from "../sales/fixtures";
 import { assembleReceipt } from "./receiptValues";
 
@@ -70,7 +70,7 @@ function invoicePage(overrides: Partial<InvoiceSheet>, bank: BankNotice | null =
 describe("credit note form", () => {
   it("sends a new price, deducts earlier reductions, and asks whether the credit is final", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, formUrl("marketplace.credited", M.INVOICE), {
+    const transport = renderPage(READY_SESSION, formUrl("marketplace.credited", M.INVOICE), {
       "billing-draft": () => ({ ...draft(), deductible: 300 }),
       "billing-review": () => review({ credited: { ...BILLED, is_final: true } }),
     });
@@ -93,7 +93,7 @@ describe("credit note form", () => {
 describe("invoice form", () => {
   it("sends only what was changed, and reviews lines, deposit and account readably", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
+    const transport = renderPage(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
       "billing-draft": draft,
       "bank-accounts": () => [],
       "billing-review": () => review({ billed: BILLED, bank: { account: ACCOUNT, proof: null } }),
@@ -129,7 +129,7 @@ describe("invoice form", () => {
       payload: review({}).records[0]?.payload,
       private: { billed: BILLED },
     };
-    const transport = renderApp(READY_SESSION, subjectUrl(M.INVOICE), {
+    const transport = renderPage(READY_SESSION, subjectUrl(M.INVOICE), {
       open: () => detail,
       billing: invoicePage({}),
       correction: () => ({ entry, about: detail.row, remedy: "void", problem: null }) as CorrectionOptions,
@@ -161,7 +161,7 @@ describe("invoice form", () => {
         e_invoice: { en: "Germany asks for one." },
       },
     };
-    const transport = renderApp(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
+    const transport = renderPage(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
       "billing-draft": () => domestic,
       "bank-accounts": () => [],
       "billing-review": () => review({ billed: domestic.billed }),
@@ -181,7 +181,7 @@ describe("invoice form", () => {
     const user = userEvent.setup();
     const about = `partner:${ME}:K1`;
     const target = { ...draft().target, type: "partner", subject: about };
-    const transport = renderApp(READY_SESSION, formUrl("marketplace.invoiced", about), {
+    const transport = renderPage(READY_SESSION, formUrl("marketplace.invoiced", about), {
       "billing-draft": () => ({ ...draft(), target, lines: [], orders: [] }),
       "bank-accounts": () => [],
       "billing-review": () => review({}),
@@ -199,7 +199,7 @@ it.each([
   [true, "Cancelled", "sr-step-ahead"],
   [false, "Settled", "sr-step-done"],
 ])("an order is paid only if its settled invoice is not cancelled (%s)", async (cancelled, label, step) => {
-  renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+  renderPage(READY_SESSION, subjectUrl(M.ORDER), {
     open: () => M.orderDetail({ stage: "agreed", invoices: [{ ...M.INVOICE_VIEW, standing: "settled" }] }),
     billing: () => ({
       ...invoicePage({ standing: "settled", cancelled })(),
@@ -214,7 +214,7 @@ it.each([
   [M.ORDER, M.orderDetail()],
   [M.INVOICE, M.invoiceDetail({})],
 ])("the page of %s says that rejected records are not counted", async (subject, detail) => {
-  renderApp(READY_SESSION, subjectUrl(subject), {
+  renderPage(READY_SESSION, subjectUrl(subject), {
     open: () => detail,
     billing: () => ({ ...invoicePage({})(), rejected: 2 }),
   });
@@ -254,7 +254,7 @@ describe("payment to a supplier", () => {
   });
 
   it("is saved in one step, with our bank's fee on top", async () => {
-    const transport = renderApp(READY_SESSION, `${url}&item=I1`, replies(0));
+    const transport = renderPage(READY_SESSION, `${url}&item=I1`, replies(0));
     await userEvent.type(await screen.findByTestId("field-fee"), "25");
     await userEvent.click(screen.getByTestId("save"));
     await waitFor(() => expect(requestsOf(transport, "receipt-review")).toHaveLength(1));
@@ -269,7 +269,7 @@ describe("payment to a supplier", () => {
     [500, "receipt-review", {}],
     [-500, "payment-review", { about: "I1", amount: -500 }],
   ] as const)("of %i is corrected by its id, which the draft keeps", async (amount, name, input) => {
-    const transport = renderApp(READY_SESSION, `${url}&payment=p1`, replies(amount));
+    const transport = renderPage(READY_SESSION, `${url}&payment=p1`, replies(amount));
     await userEvent.type(await screen.findByTestId("field-reference"), "a");
     await userEvent.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");
@@ -286,7 +286,7 @@ describe("payment form", () => {
     const sides = { seller: { party: ME }, buyer: { partner: `partner:${ME}:K1` } };
     const detail = M.orderDetail({ ...sides, stage: "agreed", invoices: [M.INVOICE_VIEW] });
     const order = { currency: "EUR", total: 100_000, invoiced: 100_000, uninvoiced: 0, deposits: [] };
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), {
       open: () => ({ ...detail, owed: [], actions: [{ kind: "marketplace.invoiced", refused: null }] }),
       billing: () => ({ ...invoicePage({})(), order }),
     });
@@ -298,7 +298,7 @@ describe("payment form", () => {
     const sides = { seller: ME, buyer: { partner: `partner:${ME}:K1` } };
     const consequences = [{ code: "consequence.billing-rejected", values: {}, names: {} }];
     const records = review({}).records.map((record) => ({ ...record, consequences }));
-    const transport = renderApp(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
+    const transport = renderPage(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
       open: () => M.invoiceDetail(sides),
       billing: invoicePage(sides),
       "receipt-draft": receiptDraft,
@@ -310,7 +310,7 @@ describe("payment form", () => {
   });
 
   it("returns from a deposit to the invoice, with what was typed there", async () => {
-    const transport = renderApp(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
+    const transport = renderPage(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
       drafts: (): unknown =>
         requestsOf(transport, "save-draft")
           .slice(-1)
@@ -331,7 +331,7 @@ describe("payment form", () => {
   it("signs a keyless customer's payment in one step, less the bank's charges", async () => {
     const user = userEvent.setup();
     const sides = { seller: ME, buyer: { partner: `partner:${ME}:K1` } };
-    const transport = renderApp(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
+    const transport = renderPage(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
       open: () => M.invoiceDetail(sides),
       billing: invoicePage(sides),
       "receipt-draft": receiptDraft,
@@ -355,7 +355,7 @@ describe("payment form", () => {
     const records = review({}).records.flatMap((record) =>
       ["a", "b"].map((text) => ({ ...record, text, consequences })),
     );
-    const transport = renderApp(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
+    const transport = renderPage(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
       open: () => M.invoiceDetail(sides),
       billing: invoicePage(sides),
       "receipt-draft": receiptDraft,
@@ -367,7 +367,7 @@ describe("payment form", () => {
   });
 
   it("pays in full in another currency with a click that shows the rate", async () => {
-    const transport = renderApp(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
+    const transport = renderPage(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
       open: () => M.invoiceDetail({ seller: ME }),
       billing: invoicePage({ seller: ME }),
       "receipt-draft": ({ input }) => ({
@@ -391,7 +391,7 @@ describe("payment form", () => {
       ...detail.timeline[0],
       payload: { kind: "marketplace.payment-confirmed.1", body },
     } as TimelineEntry;
-    const transport = renderApp(READY_SESSION, "#/correct/abc", {
+    const transport = renderPage(READY_SESSION, "#/correct/abc", {
       open: () => detail,
       correction: () => ({ entry, about: detail.row, remedy: "void", problem: null }),
       billing: invoicePage({ seller: ME }),
@@ -421,7 +421,7 @@ describe("payment form", () => {
   it("warns the buyer of an unsigned and changed account up to the review", async () => {
     const user = userEvent.setup();
     const bank: BankNotice = { account: ACCOUNT, standing: "unsigned", changed_from: "DE89370400440532013000" };
-    renderApp(READY_SESSION, formUrl("marketplace.paid", M.INVOICE), {
+    renderPage(READY_SESSION, formUrl("marketplace.paid", M.INVOICE), {
       open: () => M.invoiceDetail(),
       billing: invoicePage({}, bank),
       "receipt-draft": (request: { input: CashReceiptInput }) => ({
@@ -450,7 +450,7 @@ it("lists an invoice that came by file once, although the seller's own is read t
     open: 9,
     shares: [],
   };
-  renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+  renderPage(READY_SESSION, subjectUrl(M.ORDER), {
     open: () => M.orderDetail({ seller: { partner: "partner:S" } }),
     "payable-book": () => ({ supplier: "partner:S", invoices: [invoice], advances: [] }),
     billing: invoicePage({}),

@@ -6,7 +6,7 @@ import type { BuyerVoice, Detail, OpinionsPage, TenderOrder, TenderView } from "
 import { formPageUrl } from "../../../shared/form/open";
 import { lotDetail, ME, READY_SESSION } from "../../../test/mock-core";
 import { IDENTIFIERS } from "../../../test/record-values";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import { OPERATORS } from "../../membership/alliance/fixtures";
 
 const [, SELLER, BUYER] = OPERATORS;
@@ -47,7 +47,7 @@ describe("opinions", () => {
   });
 
   it("show the quorum, why a voice does not count and the reply, and let a buyer join", async () => {
-    const transport = renderApp(SESSION, subjectUrl(LISTING), { open: () => listing, opinions });
+    const transport = renderPage(SESSION, subjectUrl(LISTING), { open: () => listing, opinions });
     const flags = await screen.findByTestId("voices-flag");
     expect(flags).toHaveTextContent("2 of the 3 needed");
     expect(flags).toHaveTextContent(/Hansa.*does not count: no network operator vouches/);
@@ -73,7 +73,7 @@ describe("tenders", () => {
     });
 
   it("show the totals of a group order and take a pledge in its unit", async () => {
-    const transport = renderApp(SESSION, subjectUrl(TENDER), {
+    const transport = renderPage(SESSION, subjectUrl(TENDER), {
       open: () => tender(SELLER, { listing: LISTING, target: pieces(500) }),
       "tender-orders": () => [],
       "pledge-totals": () => ({ tender: TENDER, buyers: 2, quantity: pieces(300), reached: false }),
@@ -90,7 +90,7 @@ describe("tenders", () => {
   it("propose the list price and its currency to the seller of a group order", async () => {
     const page = { price: { amount: 1_250, currency: "GBP" }, price_per: 100 };
     const group = tender(ME, { listing: LISTING, target: pieces(500) });
-    const transport = renderApp(SESSION, formPageUrl("buyers.price", TENDER), {
+    const transport = renderPage(SESSION, formPageUrl("buyers.price", TENDER), {
       open: ({ subject }) => (subject === TENDER ? group : detailOf(LISTING, "on-offer", { page })),
       "tender-review": () => ({ problems: [{ code: "tender.no-pledges", field: "", values: {} }] }),
     });
@@ -110,7 +110,7 @@ describe("tenders", () => {
         payment_terms: null,
       },
     });
-    renderApp(SESSION, subjectUrl(TENDER), {
+    renderPage(SESSION, subjectUrl(TENDER), {
       open: () => tender(null, { lines: [{ name: { en: "Mugs" }, quantity: pieces(100) }] }),
       "tender-orders": () => [quotation("Rival", 95_000, true), quotation("Steppe", 120_000, false)],
     });

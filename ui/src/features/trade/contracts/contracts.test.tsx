@@ -4,7 +4,7 @@ import { act, fireEvent, screen, waitFor, within } from "@testing-library/react"
 import { describe, expect, it } from "vitest";
 import type { Call, ClauseTemplate, ClauseView, ContractStage, Detail } from "../../../api/generated";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import {
   CLAIM,
   CONTRACT,
@@ -24,7 +24,7 @@ type OpenCall = Extract<Call, { call: "open" }>;
 function openContract(clauses: ClauseView[], { open = true, as = ME, stage = "binding" as ContractStage } = {}) {
   const contract = contractDetail(clauses, { stage });
   const answer = ({ subject }: OpenCall): Detail => (subject === ORDER ? orderDetail(open) : contract);
-  return renderApp({ ...READY_SESSION, party: as }, `#/subject/${encodeURIComponent(CONTRACT)}`, { open: answer });
+  return renderPage({ ...READY_SESSION, party: as }, `#/subject/${encodeURIComponent(CONTRACT)}`, { open: answer });
 }
 
 const findFirstClause = () => screen.findByTestId("clause-0");
@@ -53,7 +53,7 @@ describe("contract page", () => {
     const reader = "ab".repeat(16);
     const clause = { ...lateClause().clause, when: { failed: { inspector: reader } } };
     const contract = contractDetail([lateClause({ clause, now: explainedOutcome(0) })]);
-    const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(CONTRACT)}`, {
+    const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(CONTRACT)}`, {
       open: () => ({ ...contract, actions: [{ kind: "grants.given", refused: null }] }),
     });
     fireEvent.click(await screen.findByTestId("share-with-inspector"));
@@ -149,7 +149,7 @@ function openOfferForm(refusal?: string) {
     if (refusal) throw { code: refusal, field: null, values: {}, retry: false };
     return { report: { buyer: score, merchant: score }, missing: 0, answer: null };
   };
-  return renderApp(READY_SESSION, `#/form/contracts.offered?about=${encodeURIComponent(ORDER)}`, {
+  return renderPage(READY_SESSION, `#/form/contracts.offered?about=${encodeURIComponent(ORDER)}`, {
     open: () => orderDetail(),
     "contract-templates": () => TEMPLATES,
     "contract-clause": clauseText,

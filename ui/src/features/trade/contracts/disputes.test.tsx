@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { Call, ContractView, Detail, DisputeView } from "../../../api/generated";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import { CLAIM, CONTRACT, claimView, contractDetail, lateClause, ORDER, orderDetail, SELLER } from "./fixtures";
 
 const THIRD = `did:key:z6Mk${"T".repeat(44)}`;
@@ -44,7 +44,7 @@ function open(path: string, as: string, dispute: Partial<DisputeView> = {}, term
     [DISPUTE]: { ...contract, row, view: { type: "dispute", ...CASE, ...dispute }, actions: [] },
   };
   const answer = ({ subject }: Extract<Call, { call: "open" }>) => details[subject] ?? contract;
-  return renderApp({ ...READY_SESSION, party: as }, `#/${path}`, { open: answer });
+  return renderPage({ ...READY_SESSION, party: as }, `#/${path}`, { open: answer });
 }
 
 const pageOf = (subject: string) => `subject/${encodeURIComponent(subject)}`;

@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { SetOff } from "../../../api/generated";
 import { READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 import { CLAIM, CONTRACT, claimView, contractDetail, lateClause, ORDER, orderDetail } from "./fixtures";
 
 const PENALTY: SetOff = {
@@ -25,7 +25,7 @@ const PENALTY: SetOff = {
 
 it("offers as much of a penalty as the invoice takes", async () => {
   const contract = contractDetail([lateClause({ claim: claimView({ stage: "due" }) })]);
-  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(CONTRACT)}`, {
+  const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(CONTRACT)}`, {
     open: ({ subject }) => (subject === ORDER ? orderDetail(true) : contract),
     "set-offs": () => [PENALTY],
   });
@@ -39,6 +39,6 @@ it("offers as much of a penalty as the invoice takes", async () => {
 
 it("leads from a refused restatement to the record that needs consent", async () => {
   const refusal = { code: "shared.void-consent", field: null, values: { restated: CLAIM }, retry: false };
-  renderApp(READY_SESSION, `#/correct/${"ef".repeat(32)}`, { correction: () => Promise.reject(refusal) });
+  renderPage(READY_SESSION, `#/correct/${"ef".repeat(32)}`, { correction: () => Promise.reject(refusal) });
   expect(await screen.findByTestId("correct-with-consent")).toHaveAttribute("href", `#/correct/${CLAIM}`);
 });

@@ -13,7 +13,7 @@ import type {
   View,
 } from "../../../api/generated";
 import { ENTRY, lotDetail, ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import { OPERATORS } from "../../membership/alliance/fixtures";
 import * as shrink from "./shrink";
 
@@ -131,7 +131,7 @@ const fillField = async (path: string, value: string) =>
   fireEvent.change(await screen.findByTestId(`field-${path}`), { target: { value } });
 
 /** Opens the review and returns the body of its record. */
-async function reviewedBody(transport: ReturnType<typeof renderApp>): Promise<JsonValue | undefined> {
+async function reviewedBody(transport: ReturnType<typeof renderPage>): Promise<JsonValue | undefined> {
   fireEvent.click(await screen.findByTestId("review"));
   await waitFor(() => expect(requestsOf(transport, "review")).toHaveLength(1));
   return requestsOf(transport, "review")[0]?.payloads[0]?.body as JsonValue | undefined;
@@ -139,7 +139,7 @@ async function reviewedBody(transport: ReturnType<typeof renderApp>): Promise<Js
 
 function renderClaim(badge: Badge) {
   const view: View = { type: "listing", ...LISTING_VIEW, claims: [{ ...NO_BACKING, standing: "backed" }] };
-  renderApp(READY_SESSION, subjectUrl(LISTING), {
+  renderPage(READY_SESSION, subjectUrl(LISTING), {
     open: () => marketDetail(view),
     badges: () => ({ badges: [], claims: [[badge]] }),
     ...pictureOverrides,
@@ -169,7 +169,7 @@ describe("listing page", () => {
   });
 
   it("shows each claim's backing and missing legal information", async () => {
-    renderApp(READY_SESSION, subjectUrl(LISTING), { open: () => listingDetail, ...pictureOverrides });
+    renderPage(READY_SESSION, subjectUrl(LISTING), { open: () => listingDetail, ...pictureOverrides });
     const expired = within(await screen.findByTestId("claim-expired"));
     expect(expired.getByText("The certificate has expired")).toBeVisible();
     expect(expired.getByText("No lead")).toBeVisible();
@@ -185,7 +185,7 @@ describe("listing page", () => {
     const two = [...LISTING_PAGE.pictures, { hash: "ef".repeat(32), shows: { en: "Its bottom" } }];
     const view: View = { type: "listing", ...LISTING_VIEW, page: { ...LISTING_PAGE, pictures: two } };
     const address = "data:image/png;base64,AA==";
-    const transport = renderApp(READY_SESSION, subjectUrl(LISTING), {
+    const transport = renderPage(READY_SESSION, subjectUrl(LISTING), {
       open: () => marketDetail(view),
       picture: ({ hash }) => ({ address: hash === HASH ? address : null }),
     });
@@ -198,7 +198,7 @@ describe("listing page", () => {
 
 describe("listing search", () => {
   it("defaults to active listings and applies the chosen filters", async () => {
-    const transport = renderApp(READY_SESSION, "#/market");
+    const transport = renderPage(READY_SESSION, "#/market");
     const last = () => requestsOf(transport, "list").at(-1);
     const choose = async (filter: string, option: RegExp) => {
       fireEvent.click(await screen.findByTestId(filter));
@@ -214,7 +214,7 @@ describe("listing search", () => {
   });
 
   it("has no violations (axe)", async () => {
-    renderApp(READY_SESSION, "#/market/certificates", { list: () => ({ rows: [], total: 0, chips: { all: 0 } }) });
+    renderPage(READY_SESSION, "#/market/certificates", { list: () => ({ rows: [], total: 0, chips: { all: 0 } }) });
     await screen.findByText(/No certificates yet/);
     expect(await axeViolations()).toEqual([]);
   });
@@ -222,7 +222,7 @@ describe("listing search", () => {
 
 describe("listing forms", () => {
   it("prefills a change with the whole current page", async () => {
-    const transport = renderApp(READY_SESSION, formUrl("listing-changed", LISTING), {
+    const transport = renderPage(READY_SESSION, formUrl("listing-changed", LISTING), {
       open: () => listingDetail,
       ...pictureOverrides,
     });
@@ -239,7 +239,7 @@ describe("listing forms", () => {
       payload: { kind: "marketplace.certified.1", body },
     } as unknown as TimelineEntry;
     const product = marketDetail({ type: "product", subject: PRODUCT } as View, { timeline: [entry] });
-    const transport = renderApp(READY_SESSION, formUrl("listed", PRODUCT), {
+    const transport = renderPage(READY_SESSION, formUrl("listed", PRODUCT), {
       open: () => product,
       ...pictureOverrides,
       "picture-keep": () => ({ hash: HASH }),
@@ -264,7 +264,7 @@ describe("listing forms", () => {
   });
 
   it("prefills the certificate's holder and hashes its document", async () => {
-    const transport = renderApp(READY_SESSION, formUrl("certified", LISTING), { open: () => listingDetail });
+    const transport = renderPage(READY_SESSION, formUrl("certified", LISTING), { open: () => listingDetail });
     await fillField("standard", "EN 1388");
     await fillField("number", "C/1");
     await fillField("valid_until", "2027-12-31");
@@ -281,7 +281,7 @@ describe("listing forms", () => {
 
 describe("a certificate", () => {
   it("checks a file against its document hash", async () => {
-    renderApp(READY_SESSION, subjectUrl(CERTIFICATE), {
+    renderPage(READY_SESSION, subjectUrl(CERTIFICATE), {
       open: () => marketDetail({ type: "certificate", ...CERTIFICATE_VIEW }),
       badges: () => ({ badges: [BADGE], claims: [] }),
     });
@@ -303,7 +303,7 @@ it("shows on a firm's page who signed a certificate, and that it is unconfirmed"
   const detail = marketDetail({ type: "party", subject, party: LAB, profile, mandates: [] });
   const row = { ...detail.row, subject: CERTIFICATE, type: "certificate", status: "ok" };
   const badge: Badge = { ...BADGE, trusted: false, issuer: { ...BADGE.issuer, standing: "not-vouched" } };
-  renderApp(READY_SESSION, subjectUrl(subject), {
+  renderPage(READY_SESSION, subjectUrl(subject), {
     open: () => detail,
     list: ({ table }) => ({ rows: [row], total: Number(table === "certificates"), chips: {} }),
     badges: () => ({ badges: [badge], claims: [] }),

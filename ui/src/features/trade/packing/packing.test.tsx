@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import type { PackingDraft, PackingList } from "../../../api/generated";
 import { resumeDraft } from "../../../shared/form/draft";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import { rowsForOrders } from "./orders";
 import { readSheet } from "./sheet";
 import { assemble, initialValues, productFinder } from "./values";
@@ -110,13 +110,17 @@ describe("shipping an order", () => {
     const totals = { packages: 120, net_grams: 1_080_000, gross_grams: null, volume_mm3: 10_224_000_000 };
     const empty = { ranges: [], lines: [], pallets: [], containers: [], marks: null, cargo: null };
     const list: PackingList = { ...empty, totals, with_pallets: totals };
-    const transport = renderApp(READY_SESSION, `#/form/logistics.shipment-planned?about=${encodeURIComponent(ORDER)}`, {
-      "packing-draft": () => DRAFT,
-      "packing-preview": () => ({ list, problems: [] }),
-      "packing-review": () => {
-        throw { code: "packing.recalled", field: "rows.0.product", values: { value: "B-2" } };
+    const transport = renderPage(
+      READY_SESSION,
+      `#/form/logistics.shipment-planned?about=${encodeURIComponent(ORDER)}`,
+      {
+        "packing-draft": () => DRAFT,
+        "packing-preview": () => ({ list, problems: [] }),
+        "packing-review": () => {
+          throw { code: "packing.recalled", field: "rows.0.product", values: { value: "B-2" } };
+        },
       },
-    });
+    );
     const type = async (path: string, value: string) =>
       fireEvent.change(await screen.findByTestId(`field-${path}`), { target: { value } });
     await type("carton.per_carton", "20");
@@ -148,7 +152,7 @@ describe("correcting a packing while a colleague does", () => {
     const empty = { ranges: [], lines: [], pallets: [], containers: [], marks: null, cargo: null };
     const list: PackingList = { ...empty, totals, with_pallets: totals };
     const review = { review: "1", records: [], problems: [], names: {}, documents: [] } as never;
-    const transport = renderApp(READY_SESSION, `#/form/logistics.packed?about=${encodeURIComponent(subject)}`, {
+    const transport = renderPage(READY_SESSION, `#/form/logistics.packed?about=${encodeURIComponent(subject)}`, {
       "packing-draft": () => draft,
       "packing-preview": () => ({ list, problems: [] }),
       "packing-review": () => ({ review, shipment: subject, list, made: [] }),
@@ -212,7 +216,7 @@ describe("several orders and missing stock", () => {
       { number: "SH-1-1", product: row.product, quantity: { value: 40, scale: 0, unit: "H87" as const }, origin: "CN" },
     ];
     const values = { ...resumeDraft(undefined, initialValues(DRAFT)), orders: [ORDER, second] };
-    const transport = renderApp(READY_SESSION, "#/draft/1", {
+    const transport = renderPage(READY_SESSION, "#/draft/1", {
       drafts: () => [
         { id: "1", kind: "logistics.shipment-planned", form: { about: ORDER, values } as never, changed: "" },
       ],

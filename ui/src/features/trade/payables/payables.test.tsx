@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { payableUrl } from "../../../shared/billing/Payables";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 import * as M from "../sales/fixtures";
 
 const SUPPLIER = `partner:${ME}:S`;
@@ -43,7 +43,7 @@ function render(url: string, changes: { total: number; [member: string]: unknown
   });
   const uninvoiced = 900 - (changes.total ?? 0);
   const settlement = { open: [], unpaid: [], is_overdue: false, uninvoiced, is_paid: uninvoiced === 0 };
-  return renderApp(READY_SESSION, url, {
+  return renderPage(READY_SESSION, url, {
     open: () => M.orderDetail({ seller: { partner: SUPPLIER }, invoices: [], complete: true }),
     billing: () => ({
       order: { currency: "EUR", total: 900, uninvoiced: 900, deposits: [] },

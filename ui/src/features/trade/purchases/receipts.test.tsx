@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import type { GoodsReceiptDraft, GoodsReceiptRow } from "../../../api/generated";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import * as M from "../sales/fixtures";
 
 const ROW: GoodsReceiptRow = {
@@ -42,7 +42,7 @@ const BOOKED: GoodsReceiptDraft = {
 
 function renderPurchase(receipt: GoodsReceiptDraft, replies = {}) {
   const actions = ["logistics.shipment-planned", "marketplace.received"].map((kind) => ({ kind, refused: null }));
-  return renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+  return renderPage(READY_SESSION, subjectUrl(M.ORDER), {
     open: () => M.orderDetail({}, { actions }),
     "goods-receipts": () => (receipt.status === "new" ? [] : [receipt]),
     "goods-receipt-draft": () => receipt,

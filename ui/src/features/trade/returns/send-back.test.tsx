@@ -4,7 +4,7 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { lotDetail, lotRow, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 
 const { subject: lot } = lotRow(0);
 const pieces = (value: number) => ({ value, scale: 0, unit: "H87" as const });
@@ -12,7 +12,7 @@ const pieces = (value: number) => ({ value, scale: 0, unit: "H87" as const });
 function openForm(awaits_delivery: boolean) {
   const stock = { lot, received_in: null, delivery: lot.replace("lot:", "shipment:"), number: "YB", article: "PAN" };
   const goods = [{ ...stock, rejected: pieces(10), accepted: pieces(70), awaits_delivery }];
-  return renderApp(READY_SESSION, `#/orders/send-back?order=${encodeURIComponent(lot)}`, {
+  return renderPage(READY_SESSION, `#/orders/send-back?order=${encodeURIComponent(lot)}`, {
     open: () => lotDetail(lot),
     "supplier-returnable": () => ({ goods, returns: [] }),
     "review-supplier-return": () => ({ review: "r", records: [], fingerprint: "AB", problems: [] }),

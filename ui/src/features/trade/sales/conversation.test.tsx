@@ -4,7 +4,7 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import * as M from "./fixtures";
 
 const OTHER = { party: M.SELLER, name: { en: "Rhine Home" } };
@@ -19,7 +19,7 @@ const conversation = {
 
 describe("conversation", () => {
   it("shows messages as text, marks them as read and sends an answer", async () => {
-    const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, {
+    const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, {
       open: () => M.orderDetail({}, { conversation }),
       "messages-read": () => ({}),
       "message-send": () => ({}),

@@ -8,7 +8,7 @@ import { utcOffset } from "../../../shared/time/zones";
 import { findAction } from "../../../test/actions";
 import type { MockTransport } from "../../../test/mock-core";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import * as M from "./fixtures";
 
 const allowedActions = (...kinds: string[]) => kinds.map((kind) => ({ kind, refused: null }));
@@ -35,7 +35,7 @@ describe("order page", () => {
   it("links to the undelivered shipments of a cancelled order", async () => {
     const detail = M.orderDetail({ stage: "cancelled" });
     const names = { ...detail.names, [M.SECOND]: M.namedRow(M.SECOND, "shipment", "To Duisburg", "packed") };
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail({ ...detail, names }));
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail({ ...detail, names }));
     const banner = await screen.findByTestId("leftover-shipments");
     expect(banner).toHaveTextContent("cancelled, but its goods are still packed");
     expect(within(banner).getByRole("link")).toHaveAttribute("href", subjectUrl(M.SECOND));
@@ -47,7 +47,7 @@ describe("order page", () => {
       { kind: "marketplace.received", by: { party: ME }, to: { party: M.SELLER }, until: null },
     ];
     const actions = allowedActions("marketplace.change-offered", "marketplace.received");
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({}, { owed, actions })));
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({}, { owed, actions })));
     const turn = await screen.findByTestId("turn");
     expect(turn.children[0]).toHaveTextContent("Action required: Record goods receipt");
     expect(turn.children[1]).toHaveTextContent("Waiting for Rhine Home: Confirm payment received");
@@ -61,12 +61,12 @@ describe("order page", () => {
   ])("offers to %s depending on whose answer is pending", async (label, by) => {
     const owed = [{ kind: "marketplace.accepted", by: { party: by }, to: { party: ME }, until: null }];
     const actions = allowedActions("marketplace.declined");
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({ stage: "ordered" }, { owed, actions })));
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({ stage: "ordered" }, { owed, actions })));
     expect(await screen.findByTestId("action-marketplace.declined")).toHaveTextContent(label);
   });
 
   it("totals ordered, in-transit and received quantities and prices", async () => {
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail()));
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail()));
     const lines = within(await screen.findByTestId("order-lines"));
     const cells = (name: string) => {
       const row = lines.getByRole("row", { name: new RegExp(name) });
@@ -95,7 +95,7 @@ describe("order page", () => {
     const detail = M.orderDetail();
     Object.assign(detail, { names: { ...detail.names, [M.SECOND]: { ...detail.names[M.SECOND], status } } });
     Object.assign(detail, { view: { ...detail.view, buyer: { partner: "partner:C-1" } } });
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(detail));
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail(detail));
     expect(await screen.findByTestId("order-lines")).toHaveTextContent(columns);
     expect(screen.getByTestId("sent-S-2")).toHaveTextContent("Counts as delivered in");
   });
@@ -104,7 +104,7 @@ describe("order page", () => {
     const lines = (M.orderDetail().view as OrderView).lines.slice(0, 1);
     const sold = { buyer: { party: M.SELLER }, seller: { party: ME }, invoices: [], lines };
     const actions = allowedActions("logistics.shipment-planned", "marketplace.invoiced");
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail(sold, { actions })));
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail(sold, { actions })));
     expect(await screen.findByTestId("action-marketplace.invoiced")).toHaveAttribute("data-variant", "filled");
     expect(screen.queryByTestId("action-logistics.shipment-planned")).toBeNull();
     fireEvent.click(screen.getByTestId("book-return"));
@@ -121,7 +121,7 @@ describe("order page", () => {
       to_credit: (detail.view as OrderView).invoices.map((one) => one.subject),
     };
     const billing = () => ({ order: null, invoices: [], bank: null, returns });
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), { ...withDetail(detail), billing });
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), { ...withDetail(detail), billing });
     expect(await screen.findByTestId("returned-R-1")).toHaveTextContent(/2 pcs Duvet cover.*Void return/);
     expect(screen.getByTestId("order-lines")).toHaveTextContent("Returned");
     fireEvent.click(await screen.findByTestId("next-credit"));
@@ -134,7 +134,7 @@ describe("order page", () => {
       answer = () => resolve({ order: null, invoices: [], bank: null });
     });
     const detail = M.orderDetail({ returns: [] }, { actions: allowedActions("logistics.shipment-planned") });
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), { ...withDetail(detail), billing: () => loaded });
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), { ...withDetail(detail), billing: () => loaded });
     await screen.findByTestId("order-lines");
     expect(screen.queryByTestId("export")).toBeNull();
     answer();
@@ -143,7 +143,7 @@ describe("order page", () => {
 
   it("books the returned quantity of a lot, but no number that reads in two ways", async () => {
     const goods = { subject: "lot:L-1", quantity: M.pieces(10), received_in: M.FIRST };
-    const transport = renderApp(READY_SESSION, `#/orders/return?order=${encodeURIComponent(M.ORDER)}`, {
+    const transport = renderPage(READY_SESSION, `#/orders/return?order=${encodeURIComponent(M.ORDER)}`, {
       ...withDetail(M.orderDetail()),
       "returnable-lots": () => [{ product: M.COVER, number: "L-1", goods, is_delivered: true }],
       "return-review": () => new Promise(() => undefined),
@@ -160,7 +160,7 @@ describe("order page", () => {
   it("compares a proposed change with the current order", async () => {
     const lines = [{ product: M.COVER, quantity: M.pieces(30) }];
     const change = { record: M.recordId(9), by: M.SELLER, change: { lines } };
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({ change })));
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({ change })));
     const compared = within(await screen.findByTestId("change-compared"));
     expect(compared.getByRole("row", { name: /Duvet cover/ })).toHaveTextContent(/20 pcs · EUR.2,000.00\s*30 pcs/);
     expect(compared.getByRole("row", { name: /Bath towel/ })).toHaveTextContent(/100 pcs · EUR.500.00\s*none/);
@@ -171,7 +171,7 @@ describe("order page", () => {
   it("marks a directly exchanged agreement as not final", async () => {
     const { timeline } = M.orderDetail();
     const waiting = timeline.map((entry) => ({ ...entry, height: null, witnessed: null, status: "signed" }));
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({}, { timeline: waiting })));
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail({}, { timeline: waiting })));
     expect(await screen.findByTestId("not-final")).toBeVisible();
   });
 
@@ -180,7 +180,7 @@ describe("order page", () => {
     const file = { name: "order-confirmation-PO-1.pdf", content: btoa("%PDF"), path: null, size: 4 };
     URL.createObjectURL = () => "blob:x";
     URL.revokeObjectURL = () => undefined;
-    const transport = renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+    const transport = renderPage(READY_SESSION, subjectUrl(M.ORDER), {
       ...withDetail(M.orderDetail()),
       paper: () => file,
     });
@@ -205,7 +205,7 @@ describe("order page", () => {
 describe("prefilled forms:", () => {
   it("an order copies its quotation", async () => {
     const quoted = M.orderDetail({ stage: "quoted", shipments: [], invoices: [], until: M.DELIVERY.by });
-    const transport = renderApp(READY_SESSION, formUrl("ordered"), withDetail(quoted));
+    const transport = renderPage(READY_SESSION, formUrl("ordered"), withDetail(quoted));
     const { body, own } = await reviewed(transport);
     expect(body).toEqual({
       number: "PO-1",
@@ -230,14 +230,14 @@ describe("prefilled forms:", () => {
     const values = { kind: "marketplace.ordered" };
     const entry = { code: "answer-owed", subject: M.ORDER, row: null, draft: null, time: null, values, names: {} };
     const home = () => ({ now: [entry], waiting: [], watch: [], thread: null });
-    const transport = renderApp(READY_SESSION, "#/", { ...withDetail(quoted), home });
+    const transport = renderPage(READY_SESSION, "#/", { ...withDetail(quoted), home });
     await userEvent.click(await screen.findByTestId("home-order"));
     expect((await reviewed(transport)).body).toMatchObject({ order: M.ORDER, quotation: M.recordId(3) });
   });
 
   it("a customer's goods receipt starts from the shipment's contents", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(
+    const transport = renderPage(
       READY_SESSION,
       subjectUrl(M.ORDER),
       withDetail(M.orderDetail(SALE, { actions: allowedActions("marketplace.received") })),
@@ -259,7 +259,7 @@ describe("prefilled forms:", () => {
 
   it("a prepared goods receipt also shows the shipment's contents", async () => {
     const prefill = { shipment: M.SECOND, lines: [{ product: M.TOWEL, received: M.pieces(90) }] };
-    const transport = renderApp(
+    const transport = renderPage(
       READY_SESSION,
       `${formUrl("received")}&said=${encodeURIComponent(JSON.stringify(prefill))}`,
       withDetail(M.orderDetail(SALE)),
@@ -271,7 +271,7 @@ describe("prefilled forms:", () => {
 
   it("a corrected receipt references the previous count", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(
+    const transport = renderPage(
       READY_SESSION,
       subjectUrl(M.ORDER),
       withDetail(M.orderDetail(SALE, { actions: allowedActions("marketplace.received") })),
@@ -299,7 +299,7 @@ describe("prefilled forms:", () => {
       refund: null,
     };
     const returns = [back] as OrderView["returns"];
-    renderApp(
+    renderPage(
       READY_SESSION,
       formUrl("return-closed"),
       withDetail(M.orderDetail({ buyer: { party: M.SELLER }, seller: { party: ME }, returns, invoices: [] })),
@@ -315,7 +315,7 @@ describe("prefilled forms:", () => {
     const returns: OrderView["returns"] = [{ ...back, reason: "defect", standing: "agreed" }];
     const invoices = [M.invoiceDetail({ payments: [] }).view].filter((view) => view.type === "invoice");
     const detail = M.orderDetail({ buyer: { party: M.SELLER }, seller: { party: ME }, returns, invoices });
-    renderApp(READY_SESSION, formUrl("return-closed"), withDetail(detail));
+    renderPage(READY_SESSION, formUrl("return-closed"), withDetail(detail));
     expect(await screen.findByTestId("field-amount")).toHaveValue("");
   });
 
@@ -325,7 +325,7 @@ describe("prefilled forms:", () => {
     const returns: OrderView["returns"] = [{ ...back, reason: "defect", standing: "refunded" }];
     const invoices = [M.invoiceDetail().view].filter((view) => view.type === "invoice");
     const detail = M.orderDetail({ buyer: { party: M.SELLER }, seller: { party: ME }, returns, invoices });
-    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(detail));
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail(detail));
     expect(await screen.findByRole("link", { name: /Count stock/ })).toHaveAttribute(
       "href",
       expect.stringContaining(encodeURIComponent(M.TOWEL)),
@@ -337,7 +337,7 @@ describe("prefilled forms:", () => {
   });
 
   it("a shipment takes parties, place and date from its order", async () => {
-    const transport = renderApp(
+    const transport = renderPage(
       READY_SESSION,
       `#/form/logistics.shipment-planned?about=${encodeURIComponent(M.ORDER)}`,
       withDetail(M.orderDetail()),
@@ -362,7 +362,7 @@ describe("accepting an order:", () => {
     M.orderDetail({ ...sold, stage: "ordered", shipments: [], invoices: [] }, timeline && { timeline });
 
   it("the acceptance repeats the price commitment", async () => {
-    const transport = renderApp(READY_SESSION, formUrl("accepted"), withDetail(ordered()));
+    const transport = renderPage(READY_SESSION, formUrl("accepted"), withDetail(ordered()));
     expect(await screen.findByTestId("order-terms")).toHaveTextContent("Duvet cover");
     expect((await reviewForm(transport)).body).toEqual({
       order: M.ORDER,
@@ -375,7 +375,7 @@ describe("accepting an order:", () => {
     const { by } = M.DELIVERY;
     const delivers = { code: "consequence.order-delivers", values: { by }, names: { place: { en: "Duisburg" } } };
     const record = { text: "", subjects: [], documents: [], consequences: [delivers] };
-    const transport = renderApp(READY_SESSION, formUrl("accepted"), {
+    const transport = renderPage(READY_SESSION, formUrl("accepted"), {
       ...withDetail(ordered()),
       review: ({ payloads }) => ({
         review: "r1",
@@ -392,7 +392,7 @@ describe("accepting an order:", () => {
 
   it("undisclosed prices are flagged and still referenced", async () => {
     const closed = ordered().timeline.map((entry) => ({ ...entry, private: undefined, private_closed: ["prices"] }));
-    const transport = renderApp(READY_SESSION, formUrl("accepted"), withDetail(ordered(closed)));
+    const transport = renderPage(READY_SESSION, formUrl("accepted"), withDetail(ordered(closed)));
     expect(await screen.findByTestId("prices-closed")).toHaveTextContent("Rhine Home");
     expect((await reviewForm(transport)).body).toEqual({
       order: M.ORDER,
@@ -407,7 +407,7 @@ describe("answering a change", () => {
 
   it("requires a choice and repeats the agreed change", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, formUrl("change-answered"), withDetail(M.orderDetail({ change })));
+    const transport = renderPage(READY_SESSION, formUrl("change-answered"), withDetail(M.orderDetail({ change })));
     await user.click(await screen.findByTestId("review"));
     expect(requestsOf(transport, "review")).toHaveLength(0);
     await user.click(screen.getByTestId("agree"));
@@ -420,12 +420,12 @@ describe("answering a change", () => {
 
   it("agrees to our own proposal for a partner without a key", async () => {
     const order = { change: { ...change, by: ME }, seller: { partner: `partner:${ME}:P-1` } };
-    const transport = renderApp(READY_SESSION, formUrl("change-answered"), withDetail(M.orderDetail(order)));
+    const transport = renderPage(READY_SESSION, formUrl("change-answered"), withDetail(M.orderDetail(order)));
     expect((await reviewed(transport)).body).toEqual({ order: M.ORDER, offer: M.recordId(9), agreed: { cancel: {} } });
   });
 
   it("withdraws our own proposal", async () => {
-    const transport = renderApp(
+    const transport = renderPage(
       READY_SESSION,
       formUrl("change-answered"),
       withDetail(M.orderDetail({ change: { ...change, by: ME } })),
@@ -438,7 +438,7 @@ describe("answering a change", () => {
 describe("invoice page", () => {
   it("answers with the commitment of the displayed amount", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(
+    const transport = renderPage(
       READY_SESSION,
       formUrl("invoice-answered", M.INVOICE),
       withDetail(M.invoiceDetail({ standing: "open", owed: null })),
@@ -466,7 +466,7 @@ describe("invoice page", () => {
     const balance = { currency: "EUR", open: 100_000, reported: 40_000, written_off: 0 };
     const sheet = { balance, buyer: { party: ME }, payments, credit_notes: [] };
     const names = { ...detail.names, [lender]: M.namedRow(`party:${lender}:self`, "party", "Harbour Bank") };
-    renderApp(READY_SESSION, subjectUrl(M.INVOICE), {
+    renderPage(READY_SESSION, subjectUrl(M.INVOICE), {
       ...withDetail({ ...detail, names, timeline: [...detail.timeline, payment] }),
       billing: () => ({ invoices: [sheet] }),
     });
@@ -483,7 +483,7 @@ describe("invoice page", () => {
 describe("lists", () => {
   it.each(["orders", "invoices"] as const)("of %s share a tab bar with the contracts", async (tab) => {
     const row = tab === "orders" ? M.orderDetail().row : M.invoiceDetail().row;
-    const transport = renderApp(READY_SESSION, tab === "orders" ? "#/orders" : "#/orders/invoices", {
+    const transport = renderPage(READY_SESSION, tab === "orders" ? "#/orders" : "#/orders/invoices", {
       list: () => ({ rows: [row], total: 1, chips: { all: 1 } }),
     });
     expect(await screen.findByTestId(`row-${row.subject}`)).toBeVisible();

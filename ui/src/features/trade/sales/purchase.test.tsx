@@ -6,7 +6,7 @@ import type { OrderView } from "../../../api/generated";
 import { FORMS } from "../../../app/features";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../test/render";
+import { renderPage, requestsOf } from "../../../test/render";
 import * as M from "./fixtures";
 
 const PURCHASE: Partial<OrderView> = { seller: { partner: `partner:${ME}:S` }, invoices: [], complete: true };
@@ -29,7 +29,7 @@ it("shows rejected goods and a pending return, and records the supplier's approv
   const actions = [{ kind: "marketplace.return-answered", refused: null }];
   const detail = M.orderDetail({ ...PURCHASE, lines, returns }, { actions });
   detail.row.status = "received";
-  const transport = renderApp(READY_SESSION, subjectUrl(M.ORDER), { open: () => detail });
+  const transport = renderPage(READY_SESSION, subjectUrl(M.ORDER), { open: () => detail });
   expect(await screen.findByTestId("order-lines")).toHaveTextContent("RejectedReturn pendingUnit price");
   expect(screen.getByText("Received with rejections")).toBeInTheDocument();
   fireEvent.click(await screen.findByText("Record the supplier’s answer"));
@@ -57,7 +57,7 @@ it("proposes a truck for a domestic purchase", () => {
 });
 
 it("shows our article number beside a member's", async () => {
-  renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+  renderPage(READY_SESSION, subjectUrl(M.ORDER), {
     open: () => M.orderDetail({ buyer: { party: ME } }),
     "order-sheet": () => ({ lines: [{ product: M.TOWEL, our_number: "HK-100" }] }),
   } as never);

@@ -4,13 +4,13 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { READY_SESSION } from "../../../../test/mock-core";
-import { renderApp, requestsOf } from "../../../../test/render";
+import { renderApp, renderPage, requestsOf } from "../../../../test/render";
 import { CLERK_KEY, KEYS_PAGE } from "./fixtures";
 
 it("invites a colleague with three clicks, and asks for a backup place", async () => {
   const user = userEvent.setup();
   const file = { name: "invitation-computer-2.json", content: "", path: null, size: 0 };
-  const transport = renderApp({ ...READY_SESSION, sample: false }, "#/", { "colleague-invite": () => file });
+  const transport = renderPage({ ...READY_SESSION, sample: false }, "#/", { "colleague-invite": () => file });
   for (const id of ["home-colleague", "role-logistics", "colleague-invite"])
     await user.click(await screen.findByTestId(id));
   expect(await screen.findByTestId("colleague-invited")).toHaveTextContent(file.name);
@@ -28,7 +28,7 @@ it("does not call a revoked computer up to date", async () => {
 it("names the role above a form that it does not cover", async () => {
   const ours = { key: CLERK_KEY.key, fingerprint: "", standing: "granted" as const };
   const keys = [{ ...CLERK_KEY, role: "logistics" as const }];
-  renderApp({ ...READY_SESSION, key_standing: "granted" }, "#/form/sales.price-list", {
+  renderPage({ ...READY_SESSION, key_standing: "granted" }, "#/form/sales.price-list", {
     keys: () => ({ ...KEYS_PAGE, ours, keys }),
   });
   expect(await screen.findByTestId("role-notice")).toHaveTextContent("Logistics");

@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import type { KeysPage } from "../../../../api/generated";
 import { countWords } from "../../../../shared/backup/RecoveryPhraseInput";
 import { FIRST_RUN_SESSION, READY_SESSION } from "../../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../../test/render";
+import { axeViolations, renderApp, renderPage, requestsOf } from "../../../../test/render";
 import { INVITATION } from "../../alliance/fixtures";
 import { CLERK_KEY, KEYS_PAGE, RECOVERY_KIT, ROOT_KEY } from "./fixtures";
 
@@ -35,7 +35,7 @@ describe("keys page", () => {
       },
       { ...ROOT_KEY, height: 2, here: false, standing: "revoked" as const, revoked_height: 3 },
     ];
-    renderApp(READY_SESSION, PAGE_URL, withKeys({ keys }));
+    renderPage(READY_SESSION, PAGE_URL, withKeys({ keys }));
     const lines = within(await screen.findByTestId("keys-list")).getAllByRole("listitem");
     expect(lines.map((line) => line.querySelector("strong")?.textContent)).toEqual([
       "Ends",
@@ -53,7 +53,7 @@ describe("keys page", () => {
 
   it("re-grants an expired key with its previous scope", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, PAGE_URL, withKeys({ keys: [{ ...CLERK_KEY, standing: "expired" }] }));
+    const transport = renderPage(READY_SESSION, PAGE_URL, withKeys({ keys: [{ ...CLERK_KEY, standing: "expired" }] }));
     await user.click(await screen.findByTestId("key-again"));
     await screen.findByTestId("form-parties.mandate-granted");
     await user.click(screen.getByTestId("review"));
@@ -65,7 +65,7 @@ describe("keys page", () => {
   });
 
   it("flags mandates a thief may have granted and offers revocation", async () => {
-    renderApp(
+    renderPage(
       READY_SESSION,
       PAGE_URL,
       withKeys({
@@ -81,7 +81,7 @@ describe("keys page", () => {
   });
 
   it("revokes a colleague by name", async () => {
-    const transport = renderApp(READY_SESSION, PAGE_URL, withKeys({ keys: [{ ...CLERK_KEY, name: "Li Na" }] }));
+    const transport = renderPage(READY_SESSION, PAGE_URL, withKeys({ keys: [{ ...CLERK_KEY, name: "Li Na" }] }));
     await userEvent.click(await screen.findByTestId("key-revoke"));
     await screen.findByDisplayValue(/^Li Na · Clerk 2/);
     await userEvent.type(screen.getByTestId("field-reason"), "left{Control>}{Enter}{/Control}");
@@ -91,7 +91,7 @@ describe("keys page", () => {
 
   it("renews a mandate, changing only its expiry", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, PAGE_URL, withKeys({ keys: [{ ...CLERK_KEY, standing: "expiring" }] }));
+    const transport = renderPage(READY_SESSION, PAGE_URL, withKeys({ keys: [{ ...CLERK_KEY, standing: "expiring" }] }));
     await user.click(await screen.findByTestId("key-renew"));
     await user.click(await screen.findByTestId("renew-review"));
     await screen.findByTestId("review-screen");
@@ -105,7 +105,7 @@ describe("keys page", () => {
 
   it("hides key management from an unauthorised key", async () => {
     const ours = { ...CLERK_KEY, standing: "granted" as const };
-    renderApp({ ...READY_SESSION, key_standing: "granted" }, PAGE_URL, withKeys({ ours }));
+    renderPage({ ...READY_SESSION, key_standing: "granted" }, PAGE_URL, withKeys({ ours }));
     await screen.findByTestId("keys-list");
     for (const id of ["keys-advanced", "key-revoke", "replace-root", "kit-make", "kit-another", "own-key"])
       expect(screen.queryByTestId(id)).toBeNull();
@@ -113,7 +113,7 @@ describe("keys page", () => {
   });
 
   it("shows the key of a device that awaits a mandate", async () => {
-    renderApp(READY_SESSION, PAGE_URL, withKeys({ ours: { ...CLERK_KEY, standing: "waiting" } }));
+    renderPage(READY_SESSION, PAGE_URL, withKeys({ ours: { ...CLERK_KEY, standing: "waiting" } }));
     const own = await screen.findByTestId("own-key");
     expect(own).toHaveTextContent(CLERK_KEY.fingerprint);
     expect(within(own).getByTestId("own-key-text")).toHaveTextContent(CLERK_KEY.key);
@@ -122,7 +122,7 @@ describe("keys page", () => {
 
   it("replaces the root key through a record form", async () => {
     const user = userEvent.setup();
-    renderApp(READY_SESSION, PAGE_URL);
+    renderPage(READY_SESSION, PAGE_URL);
     await user.click(await screen.findByTestId("replace-root"));
     await screen.findByTestId("form-parties.root-replaced");
     expect(screen.getByTestId("field-key")).toHaveValue(CLERK_KEY.key);
@@ -132,7 +132,7 @@ describe("keys page", () => {
 describe("the recovery kit", () => {
   it("is saved to the chosen folder", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, PAGE_URL, withKeys({ kit: null }));
+    const transport = renderPage(READY_SESSION, PAGE_URL, withKeys({ kit: null }));
     expect(await screen.findByTestId("kit-none")).toHaveTextContent("No recovery kit");
     const folder = screen.getByTestId("kit-folder");
     expect(folder).toHaveValue("/media/a/Downloads");
@@ -147,7 +147,7 @@ describe("the recovery kit", () => {
   it("reports an unknown word by position and preserves the input", async () => {
     const user = userEvent.setup();
     const wrong = refuseWith("keys.word-unknown", { position: "4", value: "duch" });
-    const transport = renderApp(READY_SESSION, PAGE_URL, {
+    const transport = renderPage(READY_SESSION, PAGE_URL, {
       ...withKeys({ kit: null, new_kit: NEW_KIT }),
       "kit-try": wrong,
     });
@@ -172,7 +172,7 @@ describe("the recovery kit", () => {
 
   it("warns that its file still exists and deletes it", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(
+    const transport = renderPage(
       READY_SESSION,
       PAGE_URL,
       withKeys({ kit: { ...RECOVERY_KIT, file: "/media/a/Downloads/kit.html" } }),
@@ -193,7 +193,7 @@ describe("recovery with the kit", () => {
 
   it("reviews and signs, preserving the words after an error", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(READY_SESSION, `${PAGE_URL}/recover`, {
+    const transport = renderPage(READY_SESSION, `${PAGE_URL}/recover`, {
       recover: refuseWith("keys.party-unseen", {}, null),
     });
     fireEvent.change(await screen.findByTestId("words"), { target: { value: words } });
@@ -243,7 +243,7 @@ describe("recovery with the kit", () => {
 
   it("joins as an existing firm by did:key or kit code", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(FIRST_RUN_SESSION, "#/", { "join-firm": () => READY_SESSION });
+    const transport = renderPage(FIRST_RUN_SESSION, "#/", { "join-firm": () => READY_SESSION });
     await user.click(await screen.findByTestId("first-run-join"));
     const input = (await screen.findByTestId("join-drop")).querySelector("input[type=file]") as HTMLInputElement;
     fireEvent.change(input, { target: { files: [new File([JSON.stringify(INVITATION)], "invitation.json")] } });
@@ -260,7 +260,7 @@ describe("recovery with the kit", () => {
 
   it("restores a backup and shows errors at the field", async () => {
     const user = userEvent.setup();
-    const transport = renderApp(FIRST_RUN_SESSION, "#/", {
+    const transport = renderPage(FIRST_RUN_SESSION, "#/", {
       restore: refuseWith("keys.path-relative", { value: "here" }, "folder"),
     });
     await user.click(await screen.findByTestId("first-run-restore"));
@@ -290,7 +290,7 @@ describe("keys on Home", () => {
       names: {},
     });
     const codes = ["key-expiring", "key-expired", "kit-missing", "kit-untried"];
-    renderApp(READY_SESSION, "#/", {
+    renderPage(READY_SESSION, "#/", {
       home: () => ({
         now: [entry("kit-file"), entry("key-waiting")],
         waiting: [],
@@ -311,7 +311,7 @@ describe("accessibility of the keys (axe)", () => {
     ["a key awaiting authorisation", PAGE_URL, "own-key", withKeys({ ours: { ...CLERK_KEY, standing: "waiting" } })],
     ["recovery", `${PAGE_URL}/recover`, "words", {}],
   ])("%s has no violations", async (_, hash, ready, own) => {
-    renderApp(READY_SESSION, hash, own);
+    renderPage(READY_SESSION, hash, own);
     await screen.findByTestId(ready);
     expect(await axeViolations()).toEqual([]);
   });

@@ -7,7 +7,7 @@ import type { CatalogProduct, OrderInput, PastedLine } from "../../../../api/gen
 import { splitBlock } from "../../../../shared/grid/block";
 import { findAction } from "../../../../test/actions";
 import { ME, type MockTransport, READY_SESSION } from "../../../../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../../../../test/render";
+import { axeViolations, renderPage, requestsOf } from "../../../../test/render";
 import { PRICE_LIST_KIND } from "../fields";
 import * as M from "../fixtures";
 
@@ -73,7 +73,7 @@ async function reviewedInput(transport: MockTransport): Promise<OrderInput | und
 }
 
 async function openSale(overrides: MockTransport["overrides"] = {}) {
-  const transport = renderApp(READY_SESSION, SALE_URL, { ...CORE, ...overrides });
+  const transport = renderPage(READY_SESSION, SALE_URL, { ...CORE, ...overrides });
   await waitFor(() => expect(screen.getByTestId("field-currency")).toHaveValue("EUR"));
   type("delivery.by", "2099-01-20");
   return transport;
@@ -186,7 +186,7 @@ describe("a new order", () => {
       prices: { currency: "CNY", lines: { [LAMP.subject]: { each: "9.99" } } },
     };
     const draft = { id: "d1", kind: "marketplace.order-entered", form: { about: null, values }, changed: "" };
-    const transport = renderApp(READY_SESSION, "#/draft/d1", { ...CORE, drafts: () => [draft] });
+    const transport = renderPage(READY_SESSION, "#/draft/d1", { ...CORE, drafts: () => [draft] });
     expect(await screen.findByTestId("prices-sum")).toHaveTextContent("CNY 99.90");
     expect(await reviewedInput(transport)).toMatchObject({
       number: "SO-1",
@@ -203,7 +203,7 @@ describe("an existing order", () => {
   it("is quoted from its enquiry, by unit price or by amount", async () => {
     const sold = { buyer: { party: M.SELLER }, seller: { party: ME } };
     const asking = M.orderDetail({ ...sold, stage: "enquired", prices: null, periods: null });
-    const transport = renderApp(READY_SESSION, url("quoted"), { ...CORE, open: () => asking });
+    const transport = renderPage(READY_SESSION, url("quoted"), { ...CORE, open: () => asking });
     await screen.findByTestId("field-lines.0.amount");
     type("lines.0.amount", "2100");
     type("lines.1.price", "5.10");
@@ -223,7 +223,7 @@ describe("an existing order", () => {
     ["EUR", "EUR"],
   ])("is quoted in its listing's currency, or warns of the usual one (%s)", async (currency, proposed) => {
     const offer = { picture: null, price: { amount: 950, currency: "CNY" }, price_per: 1 };
-    renderApp(READY_SESSION, url("quoted"), {
+    renderPage(READY_SESSION, url("quoted"), {
       ...CORE,
       open: () => M.orderDetail({ buyer: { party: M.SELLER }, seller: { party: ME }, stage: "enquired", prices: null }),
       "order-draft": () => ({ number: "Q-1", usual: { currency }, price_list: null }),
@@ -237,7 +237,10 @@ describe("an existing order", () => {
 
   it("takes a colleague's change into the open form of another", async () => {
     const detail = structuredClone(M.orderDetail());
-    const transport = renderApp(READY_SESSION, url("change-offered"), { ...CORE, open: () => structuredClone(detail) });
+    const transport = renderPage(READY_SESSION, url("change-offered"), {
+      ...CORE,
+      open: () => structuredClone(detail),
+    });
     await screen.findByTestId("field-lines.0.quantity");
     type("lines.0.quantity", "30");
     if (detail.view.type === "order") Object.assign(detail.view.lines[1]?.ordered ?? {}, { value: 5, scale: 0 });
@@ -247,7 +250,7 @@ describe("an existing order", () => {
   });
 
   it("is changed from its lines, and keeps a unit price when the quantity changes", async () => {
-    const transport = renderApp(READY_SESSION, url("change-offered"), { ...CORE, open: () => M.orderDetail() });
+    const transport = renderPage(READY_SESSION, url("change-offered"), { ...CORE, open: () => M.orderDetail() });
     await screen.findByTestId("field-lines.0.quantity");
     type("lines.0.quantity", "30");
     const input = await reviewedInput(transport);
@@ -286,7 +289,7 @@ describe("commercial lines", () => {
       party: ME,
       private: { ...entry?.private, terms: { pricing, letter_of_credit: "LC-7" } },
     });
-    const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, {
+    const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, {
       ...CORE,
       open: () => detail,
       correction: () => ({ entry, about: detail.row, remedy: "order", problem: null }),
@@ -359,7 +362,7 @@ it("splits a block with quoted cells and inch marks", () => {
 
 it("starts a quotation from the list price of our listing, if that is in its currency", async () => {
   const offer = { picture: null, price: { amount: 3_850, currency: "USD" }, price_per: 10 };
-  renderApp(READY_SESSION, "#/form/marketplace.quotation-issued", {
+  renderPage(READY_SESSION, "#/form/marketplace.quotation-issued", {
     ...CORE,
     "order-draft": () => ({ number: "Q-1", usual: { currency: "USD" }, price_list: null }),
     list: () => ({ rows: [{ subject: LAMP.subject.replace("product", "listing"), offer }], total: 1 }),
@@ -380,7 +383,7 @@ it.each([
   ],
 ])("quotes the list price of a product to %s", async (_, draft) => {
   const offer = { picture: null, price: { amount: 385, currency: "USD" }, price_per: 1 };
-  const transport = renderApp(READY_SESSION, "#/form/marketplace.quotation-issued", {
+  const transport = renderPage(READY_SESSION, "#/form/marketplace.quotation-issued", {
     ...CORE,
     "order-draft": () => ({ number: "Q-1", ...draft }),
     list: () => ({ rows: [{ subject: LAMP.subject.replace("product", "listing"), offer }], total: 1 }),
@@ -397,7 +400,7 @@ it("proposes the standard list of the document's currency", async () => {
     { name: "EUR", currency: "EUR", prices: [] },
     { name: "USD", currency: "USD", prices: PRICES },
   ];
-  renderApp(READY_SESSION, "#/form/marketplace.quotation-issued", {
+  renderPage(READY_SESSION, "#/form/marketplace.quotation-issued", {
     ...CORE,
     "order-draft": () => ({ number: "Q-1", usual: { currency: "USD" }, price_list: null, standard_lists }),
   });
@@ -412,7 +415,7 @@ it("proposes the standard list of the document's currency", async () => {
 
 it("keeps later changes of a price list when an old draft of it is resumed", async () => {
   const lists = (prices: typeof PRICES) => () => ({ lists: [{ name: "Europe", currency: "EUR", prices }] });
-  const first = renderApp(READY_SESSION, `#/form/${PRICE_LIST_KIND}?about=Europe`, {
+  const first = renderPage(READY_SESSION, `#/form/${PRICE_LIST_KIND}?about=Europe`, {
     ...CORE,
     "price-lists": lists(PRICES),
   });
@@ -422,7 +425,7 @@ it("keeps later changes of a price list when an old draft of it is resumed", asy
   await waitFor(() => expect(requestsOf(first, "save-draft")).toHaveLength(1));
   const draft = { ...requestsOf(first, "save-draft")[0], id: "d1", changed: "" };
   const later = [0, 1_000, 5_000].map((from) => ({ number: "LT-100", from, price: 35_000 - from }));
-  renderApp(READY_SESSION, "#/draft/d1", { ...CORE, "price-lists": lists(later), drafts: () => [draft] });
+  renderPage(READY_SESSION, "#/draft/d1", { ...CORE, "price-lists": lists(later), drafts: () => [draft] });
   const prices = await screen.findAllByTestId<HTMLInputElement>(/^field-prices\.[012]\.price$/);
   expect(prices.map((input) => input.value)).toEqual(["3.99", "3.40", "3.00"]);
   expect(screen.getByTestId("changed-meanwhile")).toHaveTextContent("3.50");
@@ -444,7 +447,7 @@ it("reviews no order while a picker holds the earlier choice instead of the type
 
 it("names an enquiry as such, and does not offer to repeat it", async () => {
   const open = () => M.orderDetail({ stage: "enquired", prices: null });
-  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, { open });
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, { open });
   await screen.findByTestId("order-steps");
   expect(screen.queryByTestId("order-repeat")).toBeNull();
   expect(screen.getByRole("heading", { name: /^Enquiry / })).toBeInTheDocument();
@@ -456,7 +459,7 @@ describe("a purchase from a member", () => {
     const theirs = { ...LAMP, subject: `product:${seller}:YK-28`, number: "YK-28", name: { en: "Light" } };
     const delivery = { incoterm: "FOB", place: { name: "Ningbo" }, by: "2099-01-20T00:00:00.000Z" };
     const said = encodeURIComponent(JSON.stringify({ seller, delivery }));
-    const transport = renderApp(READY_SESSION, `#/form/marketplace.ordered?said=${said}`, {
+    const transport = renderPage(READY_SESSION, `#/form/marketplace.ordered?said=${said}`, {
       ...CORE,
       "order-products": () => [theirs, LAMP],
       "supplier-articles": ({ numbers }) => numbers.map((ours) => ({ ours, theirs: null, is_remembered: false })),
