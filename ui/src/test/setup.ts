@@ -4,6 +4,7 @@ import "./browser";
 import "@testing-library/jest-dom/vitest";
 import { cleanup, configure } from "@testing-library/react";
 import React from "react";
+import { setI18n } from "react-i18next";
 import { afterEach, beforeEach, expect } from "vitest";
 import { i18next, loadAllLanguages } from "../app/i18n";
 import { resetKeyTiming } from "../components/scannerInput";
@@ -21,6 +22,9 @@ configure({
 // React's development build captures a stack trace for each element until this counter reaches its limit.
 const reactInternals = Reflect.get(React, "__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE");
 Object.defineProperty(reactInternals, "recentlyCreatedOwnerStacks", { get: () => Infinity, set() {} });
+
+// `useTranslation` copies all own properties of the instance for each component. This one inherits them instead.
+setI18n(Object.create(i18next));
 
 beforeEach(async () => {
   window.location.hash = "#/";
