@@ -11,6 +11,7 @@ import { joinParts, shortId, useLocale } from "../shared/format/format";
 import { syncStatus } from "../shared/membership/network";
 import { routeUrl } from "../shared/navigation/route";
 import { useSession, useWorksAlone } from "../shared/session/session";
+import { DAY_MS } from "../shared/time/day";
 import { useDurationFormat } from "../shared/time/duration";
 import { UPLOAD_POLL_MS, WEBSITE_URL } from "../shared/website/useWebsite";
 
@@ -62,7 +63,7 @@ function StampingStatus() {
 }
 
 /** How long after an update its backup is mentioned, in milliseconds: one day. */
-const UPDATE_NOTICE_MS = 24 * 60 * 60 * 1000;
+const UPDATE_NOTICE_MS = DAY_MS;
 
 /** Mentions a verified update, or the backup that the last one made. */
 function UpdateStatus() {

@@ -14,13 +14,14 @@ import {
   readValidatorSet,
   type ValidatorSet,
 } from "./commit";
+import { DAY_MS } from "./day";
 import { ensure, Refusal } from "./refusal";
 import * as form from "./schema";
 
 /** How far a header's time may be ahead of the node's clock, in milliseconds. */
 export const MAX_CLOCK_DRIFT_MS = 10_000;
 /** The maximum age of the trusted state, in milliseconds: 30 days. */
-export const TRUSTING_PERIOD_MS = 30 * 24 * 60 * 60 * 1000;
+export const TRUSTING_PERIOD_MS = 30 * DAY_MS;
 
 /** Maximum size of a checkpoint in bytes. */
 export const MAX_CHECKPOINT_BYTES = 65_536;

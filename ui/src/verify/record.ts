@@ -3,6 +3,7 @@
 import { concatBytes, hash, toHex } from "./bytes";
 import { canonicalBytes, depthOf, type Json, type JsonObject, MAX_DEPTH, omitMember } from "./canonical";
 import { type Commitment, readCommitments } from "./commitment";
+import { DAY_MS } from "./day";
 import { fromBase58, isSignedBy } from "./keys";
 import { ensure } from "./refusal";
 import * as form from "./schema";
@@ -26,7 +27,7 @@ const PROOF_MEMBERS = ["cryptosuite", "proofPurpose", "proofValue", "type", "ver
 /** Maximum size of a record in bytes, including its proof. */
 const MAX_RECORD_BYTES = 65_536;
 /** The maximum time from `claimed` to `until`: thirty days, in milliseconds. */
-const MAX_VALIDITY_MS = 30 * 24 * 60 * 60 * 1000;
+const MAX_VALIDITY_MS = 30 * DAY_MS;
 
 /** A structurally valid record. Its signature and inclusion are not checked yet. */
 export type LedgerRecord = {

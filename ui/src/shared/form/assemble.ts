@@ -4,6 +4,7 @@ import type { JsonValue, LocalText, UserError } from "../../api/generated";
 import { type MoneyInput, parseMinorUnits } from "../format/money";
 import type { Body } from "../records/payload";
 import { currentTime } from "../time/clock";
+import { DAY_MS } from "../time/day";
 import { asDateOnly, END_OF_DAY, utcOffset } from "../time/zones";
 import { localiseDateInput, parseDate } from "./dates";
 import { ambiguousNumberError, parseAmount, parseDecimal, parseWholeNumber } from "./numbers";
@@ -71,7 +72,7 @@ export function toTimeInput(iso: string): { text: string; zone: string } {
 
 /** The field value for the date `days` from now. */
 export function dateInputInDays(days: number): { text: string; zone: string } {
-  const { text, zone } = toTimeInput(new Date(currentTime().getTime() + days * 86_400_000).toISOString());
+  const { text, zone } = toTimeInput(new Date(currentTime().getTime() + days * DAY_MS).toISOString());
   return { text: text.slice(0, 10), zone };
 }
 

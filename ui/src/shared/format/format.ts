@@ -4,6 +4,7 @@ import { useMemo } from "react";
 import { useTranslation } from "react-i18next";
 import type { EventTime, LocalText, Money, PartyRef, Place, Quantity, Row } from "../../api/generated";
 import { currentTime } from "../time/clock";
+import { DAY_MS } from "../time/day";
 import { asDateOnly, firmDay, firmWallTime, utcOffset } from "../time/zones";
 import { minorDigits } from "./money";
 import { findTradePlace } from "./places";
@@ -145,14 +146,14 @@ export interface Formats {
 
 /** Calendar days from today, as the lists count them; negative for the past. */
 export function daysFromToday(iso: string): number {
-  const midnight = (time: Date) => Math.floor(firmWallTime(time).getTime() / 86_400_000) * 86_400_000;
+  const midnight = (time: Date) => Math.floor(firmWallTime(time).getTime() / DAY_MS) * DAY_MS;
   const whole = asDateOnly(iso);
-  return ((whole ? Date.parse(whole.day) : midnight(new Date(iso))) - midnight(currentTime())) / 86_400_000;
+  return ((whole ? Date.parse(whole.day) : midnight(new Date(iso))) - midnight(currentTime())) / DAY_MS;
 }
 
 function distanceFromNow(iso: string, relative: Intl.RelativeTimeFormat): string {
   const seconds = (new Date(iso).getTime() - currentTime().getTime()) / 1000;
-  if (asDateOnly(iso) || Math.abs(seconds) >= 86_400) return relative.format(daysFromToday(iso), "day");
+  if (asDateOnly(iso) || Math.abs(seconds) >= DAY_MS / 1000) return relative.format(daysFromToday(iso), "day");
   const steps: Array<[Intl.RelativeTimeFormatUnit, number]> = [
     ["hour", 3_600],
     ["minute", 60],
@@ -180,7 +181,7 @@ function timeFormats(tag: string) {
     const year = fullDate ? ({ year: "numeric" } as const) : undefined;
     if (whole) return dayOf(new Date(whole.day), year);
     // An event with only a date is stored at local midnight.
-    if (shiftToLocal(stated).getTime() % 86_400_000 === 0) return dayOf(shiftToLocal(stated), year);
+    if (shiftToLocal(stated).getTime() % DAY_MS === 0) return dayOf(shiftToLocal(stated), year);
     const zone = timeZone ? utcOffset(new Date(stated.time), timeZone) : stated.zone;
     const date = shiftToLocal({ time: stated.time, zone });
     return `${dateTimeFormat(tag, { ...options, ...withYear(date) }).format(date)} (${zone})`;

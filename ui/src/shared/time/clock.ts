@@ -2,6 +2,7 @@
 // Also computes the gap between a record's claimed and witnessed time.
 
 import type { TimelineEntry } from "../../api/generated";
+import { DAY_MS } from "./day";
 import { firmWallTime } from "./zones";
 
 type RecordTimes = Pick<TimelineEntry, "claimed" | "witnessed" | "self_dated">;
@@ -24,7 +25,7 @@ export const currentYear = (): number => firmWallTime(currentTime()).getUTCFullY
  * The gap between claimed and witnessed time from which the user is warned. An event may be this far in the future
  * (rule `shared.time-future`).
  */
-const CLOCK_GAP_THRESHOLD_MS = 24 * 60 * 60 * 1000;
+const CLOCK_GAP_THRESHOLD_MS = DAY_MS;
 
 /** The time at which a record counts: its block's, unless it has none or is self-dated. */
 export function recordTime(entry: RecordTimes): string {

@@ -1,9 +1,10 @@
 // Formats durations and relative times: "5 minutes", "12 seconds ago".
 
 import { useTranslation } from "react-i18next";
+import { DAY_MS } from "./day";
 
 const UNIT_SECONDS: Array<[Intl.RelativeTimeFormatUnit, number]> = [
-  ["day", 86_400],
+  ["day", DAY_MS / 1000],
   ["hour", 3_600],
   ["minute", 60],
   ["second", 1],

@@ -1,5 +1,6 @@
 // Handles UTC offsets and date-only values, which are stored as the last millisecond of the local day (decision 0023).
 
+import { DAY_MS } from "./day";
 export const END_OF_DAY = "23:59:59.999";
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -67,5 +68,5 @@ export function asDateOnly(iso: string): { day: string; zone: string } | null {
   if (midnight % (15 * MINUTE_MS) !== 0) return null;
   // A day that ends between −10:45 and +13:00 is that day in UTC eleven hours earlier.
   const day = new Date(midnight - 11 * HOUR_MS).toISOString().slice(0, 10);
-  return { day, zone: offsetText((Date.parse(day) + 24 * HOUR_MS - midnight) / MINUTE_MS) };
+  return { day, zone: offsetText((Date.parse(day) + DAY_MS - midnight) / MINUTE_MS) };
 }

@@ -1,6 +1,7 @@
 // Gives a time the offset of the place where it happened. A record holds the offset of its author's computer, which may
 // be anywhere.
 
+import { DAY_MS } from "../day";
 import type { Moment, Place } from "./values";
 
 /** The countries with one civil time among those of `trade-places.tsv`. */
@@ -21,7 +22,6 @@ const ZONE_BY_COUNTRY: Readonly<Record<string, string>> = Object.fromEntries(
 );
 
 const MINUTE_MS = 60_000;
-const DAY_MS = 24 * 60 * MINUTE_MS;
 
 /** The moment with the offset of the place; unchanged if that is not known, or if the moment stands for a whole day. */
 export function atPlace(at: Moment, place: Place | null): Moment {

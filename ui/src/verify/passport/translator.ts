@@ -3,12 +3,12 @@
 import de from "../../../../locales/de/goods/passport-page.json";
 import en from "../../../../locales/en/goods/passport-page.json";
 import zh from "../../../../locales/zh/goods/passport-page.json";
+import { DAY_MS } from "../day";
 import type { Language } from "../page/i18n";
 import type { LocalText } from "../page/values";
 
 const MESSAGES: Readonly<Record<Language, Readonly<Record<string, string>>>> = { en, zh, de };
 const TAGS = { en: "en-GB", zh: "zh-Hans", de: "de" } as const;
-const DAY_MILLIS = 86_400_000;
 
 export class Translator {
   readonly language: Language;
@@ -43,8 +43,8 @@ export class Translator {
 
   /** How long ago a time was, by the reader's clock. */
   age(time: string): string {
-    if (Date.parse(time) > Date.now() + DAY_MILLIS) return this.text("age.future");
-    const days = Math.max(0, Math.floor((Date.now() - Date.parse(time)) / DAY_MILLIS));
+    if (Date.parse(time) > Date.now() + DAY_MS) return this.text("age.future");
+    const days = Math.max(0, Math.floor((Date.now() - Date.parse(time)) / DAY_MS));
     return days === 0 ? this.text("age.today") : new Intl.RelativeTimeFormat(this.tag).format(-days, "day");
   }
 

@@ -32,6 +32,7 @@ import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
 import { SsccForm } from "../../../shared/packing/SsccSettings";
 import { useSession } from "../../../shared/session/session";
 import { currentTime } from "../../../shared/time/clock";
+import { DAY_MS } from "../../../shared/time/day";
 import { ConnectionSection } from "./Connection";
 import { LetterheadSection } from "./Letterhead";
 import { ProtectionSection } from "./Protection";
@@ -80,7 +81,7 @@ function AppearanceSection({ settings, onChange }: SettingsProps) {
 }
 
 /** How long before a mandate expires the warning appears, in milliseconds: 30 days. */
-const EXPIRY_WARNING_MS = 30 * 24 * 60 * 60 * 1000;
+const EXPIRY_WARNING_MS = 30 * DAY_MS;
 
 /**
  * Warns of keys whose mandate expires soon. It is only a warning, since a mandate can be granted again even after

@@ -9,6 +9,7 @@ import type { Field, Form, FormContext, FormValues } from "../../../shared/form/
 import { customField } from "../../../shared/form/spec";
 import type { Body } from "../../../shared/records/payload";
 import { currentTime } from "../../../shared/time/clock";
+import { DAY_MS } from "../../../shared/time/day";
 import { detailsField } from "../export-declaration/detailsField";
 import { importFormField } from "../filings/importFormField";
 import {
@@ -160,7 +161,7 @@ const requestDocumentForm: Form = {
   fields: [{ path: "what", type: "local", wide: true }, UNTIL],
   start: () => {
     const { zone } = nowInput();
-    const last = new Date(currentTime().getTime() + DEFAULT_ANSWER_DAYS * 86_400_000);
+    const last = new Date(currentTime().getTime() + DEFAULT_ANSWER_DAYS * DAY_MS);
     return { until: { text: formatTimeInput(last.toISOString(), zone).slice(0, 10), zone } };
   },
   fixed: filingRef,

@@ -47,6 +47,7 @@ import { ConversationSection } from "../../../shared/subject/Conversation";
 import { RowStates, StateChip } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
+import { DAY_MS } from "../../../shared/time/day";
 import { useTimeZone } from "../../../shared/time/LocalTime";
 import { asDateOnly } from "../../../shared/time/zones";
 import { ContainerAlerts } from "../containers/Alerts";
@@ -140,8 +141,7 @@ function ShipmentProblems({ view, row, timeline }: { view: ShipmentView; row: Ro
   const missing = row.discrepancy?.missing ?? 0;
   const sent = row.quantity?.value ?? 0;
   const departed = view.stage !== "delivered" && view.movements.find(({ event }) => event === "departed");
-  const isEtaEarly =
-    departed && view.expected && Date.parse(view.expected) + 24 * HOUR_MS < Date.parse(departed.at.time);
+  const isEtaEarly = departed && view.expected && Date.parse(view.expected) + DAY_MS < Date.parse(departed.at.time);
   return (
     <>
       {isEtaEarly && <Warning>{t("errors.bulk.eta-early")}</Warning>}

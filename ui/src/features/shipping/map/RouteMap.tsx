@@ -8,11 +8,11 @@ import type { Coordinates } from "../../../components/map/ways";
 import { type MapLine, type MapPoint, WorldMap } from "../../../components/WorldMap";
 import { useLocale } from "../../../shared/format/format";
 import { lastReachedIndex, pointOf, type Stop, shipmentStops } from "../../../shared/shipping/stops";
+import { DAY_MS } from "../../../shared/time/day";
 import { useLocate } from "../../../shared/time/LocalTime";
 import { asDateOnly, utcOffset } from "../../../shared/time/zones";
 
 type Locale = ReturnType<typeof useLocale>;
-const DAY_MS = 86_400_000;
 
 /** The calendar day of a time at its place, in milliseconds of UTC. */
 function dayOf(time: string, zone: string): number {

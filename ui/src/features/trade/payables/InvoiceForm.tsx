@@ -13,6 +13,7 @@ import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { dateInputInDays } from "../../../shared/form/assemble";
 import { parseDate } from "../../../shared/form/dates";
 import { CURRENCIES } from "../../../shared/format/money";
+import { DAY_MS } from "../../../shared/time/day";
 import { dayText, moneyText, Parser, TextField } from "../billing/inputs";
 import { termsOf } from "../sales/prefill";
 import { EarlierYearWarning, EntryDialog, type EntryEvents, RemoveButton } from "./EntryDialog";
@@ -78,7 +79,7 @@ function useProposedDue(order: string | null, dayInput: string): string {
   const { schedule, payment_text: text } = termsOf(detail, detail.view);
   const [first, second] = schedule ?? [{ due: "net", days: detail.view.periods?.payment }];
   if (text || second || first?.due !== "net" || first.days === undefined) return dayInput;
-  return dayText(new Date(Date.parse(day) + first.days * 86_400_000).toISOString().slice(0, 10));
+  return dayText(new Date(Date.parse(day) + first.days * DAY_MS).toISOString().slice(0, 10));
 }
 
 interface FieldsProps {

@@ -24,6 +24,7 @@ import { idOf, localText } from "../../../../shared/format/format";
 import { toMoneyInput } from "../../../../shared/format/money";
 import { type Body, viewOf } from "../../../../shared/records/payload";
 import { readTerms, shownPrice, statedPrice } from "../../../../shared/sales/terms";
+import { DAY_MS } from "../../../../shared/time/day";
 import { orderOf, pricesOf, termsOf } from "../prefill";
 import { type ChargeValues, parseCharges, pricingValues, withFreeGoods } from "./charges";
 import { quantityCells } from "./lineDetails";
@@ -163,7 +164,7 @@ export function subjectValues(detail: Detail | null, purpose: OrderPurpose, me: 
 export function repeatedValues(detail: Detail, me: string, label: ProductLabel): FormValues {
   const due = orderOf({ detail })?.by;
   const placed = detail.timeline[0]?.claimed;
-  const days = Math.floor((Date.parse(due ?? "") - Date.parse(placed ?? "")) / 86_400_000);
+  const days = Math.floor((Date.parse(due ?? "") - Date.parse(placed ?? "")) / DAY_MS);
   const own = { reference: undefined, letter_of_credit: undefined, by: days > 0 ? dateInputInDays(days) : undefined };
   return withoutEmpty({ ...subjectValues(detail, "sale", me, label), ...own });
 }
