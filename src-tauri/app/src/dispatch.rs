@@ -9,7 +9,7 @@ use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 use std::time::Instant;
-use workspace::call::{Context, Handler, Host, call_name};
+use workspace::call::{Context, Handler, Handlers, Host, call_name};
 use workspace::context::guarding;
 use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
@@ -18,7 +18,7 @@ use workspace::signing::late_entry;
 
 macro_rules! route {
     ($($($module:ident)::+),+ $(,)?) => {
-        static MODULES: &[&[(&str, Handler)]] = &[$($($module)::+::HANDLERS),+];
+        static MODULES: &[fn() -> Handlers] = &[$($($module)::+::handlers),+];
 
         #[cfg(test)]
         pub(crate) mod bindings {
@@ -125,7 +125,7 @@ route!(
 );
 
 static HANDLERS: LazyLock<BTreeMap<String, Handler>> = LazyLock::new(|| {
-    let handlers = MODULES.iter().copied().flatten();
+    let handlers = MODULES.iter().flat_map(|handlers| handlers());
     handlers
         .map(|(function, handler)| (call_name(function), *handler))
         .collect()

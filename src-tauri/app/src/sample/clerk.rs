@@ -7,25 +7,25 @@ use node::LocalStore;
 use serde_json::{Value, json};
 use std::sync::Arc;
 use std::time::Duration;
-use workspace::call::{Handler, Host};
+use workspace::call::{Handlers, Host};
 use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
 use workspace::signing::review;
 
 /// The modules whose calls a story can make.
-static MODULES: &[&[(&str, Handler)]] = &[
-    import::files::calls::HANDLERS,
-    parcels::batch::calls::HANDLERS,
-    parcels::declare::calls::HANDLERS,
-    parcels::orders::calls::HANDLERS,
-    parcels::tracking::calls::HANDLERS,
-    recall::cases::calls::HANDLERS,
-    shipping::containers::calls::HANDLERS,
-    trade::billing::calls::HANDLERS,
-    trade::packing::calls::HANDLERS,
-    trade::payables::calls::HANDLERS,
-    trade::purchases::calls::HANDLERS,
-    trade::sales::calls::HANDLERS,
+static MODULES: &[fn() -> Handlers] = &[
+    import::files::calls::handlers,
+    parcels::batch::calls::handlers,
+    parcels::declare::calls::handlers,
+    parcels::orders::calls::handlers,
+    parcels::tracking::calls::handlers,
+    recall::cases::calls::handlers,
+    shipping::containers::calls::handlers,
+    trade::billing::calls::handlers,
+    trade::packing::calls::handlers,
+    trade::payables::calls::handlers,
+    trade::purchases::calls::handlers,
+    trade::sales::calls::handlers,
 ];
 
 const IMPORT_POLL_INTERVAL: Duration = Duration::from_millis(5);
@@ -48,7 +48,8 @@ impl Clerk {
 
     fn call(&self, call: &str, members: Value) -> Result<Value> {
         let function = call.replace('-', "_");
-        let found = MODULES.iter().copied().flatten().find(|(name, _)| *name == function);
+        let mut handlers = MODULES.iter().flat_map(|handlers| handlers());
+        let found = handlers.find(|(name, _)| *name == function);
         let (_, handler) = found.ok_or_else(|| bad_sample_error(call))?;
         handler(self, members)
     }

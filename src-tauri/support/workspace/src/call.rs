@@ -44,6 +44,8 @@ impl Context for Arc<Workspace> {
 
 /// Takes the members of a request other than `call`.
 pub type Handler = fn(&dyn Host, Value) -> Result<Value>;
+/// The handlers of one module, by the names of their functions.
+pub type Handlers = &'static [(&'static str, Handler)];
 
 /// The name of the call that a function of [`calls!`](crate::calls) declares.
 pub fn call_name(function: &str) -> String {
@@ -93,18 +95,15 @@ macro_rules! calls {
             use super::*;
         }
 
-        const HANDLER_TABLE: &[(&str, $crate::call::Handler)] = &[$((stringify!($name), |host, members| {
-            let handler = |$context: &$Context, requests::$name { $($member),* }| -> Result<$Reply> { $body };
-            $crate::call::answer(host, members, handler)
-        })),+];
-
-        /// This module's handlers, by the names of their functions. As a constant they would be compiled where it is used.
-        #[cfg(not(test))]
-        pub static HANDLERS: &[(&str, $crate::call::Handler)] = HANDLER_TABLE;
-
-        /// A static would make the crate's unit tests compile every handler, although they call none.
-        #[cfg(test)]
-        pub const HANDLERS: &[(&str, $crate::call::Handler)] = HANDLER_TABLE;
+        /// This module's handlers. As a static they would be compiled into the crate's unit tests, which call none, and
+        /// inlined they would be compiled again by each caller.
+        #[inline(never)]
+        pub fn handlers() -> $crate::call::Handlers {
+            &[$((stringify!($name), |host, members| {
+                let handler = |$context: &$Context, requests::$name { $($member),* }| -> Result<$Reply> { $body };
+                $crate::call::answer(host, members, handler)
+            })),+]
+        }
 
         /// Adds this module's calls to a catalogue.
         #[cfg(any(test, feature = "bindings"))]

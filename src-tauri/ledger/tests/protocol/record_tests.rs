@@ -1,10 +1,8 @@
 //! Tests record parsing and signature verification, and the text forms of subjects and times.
 
-#![allow(clippy::disallowed_methods, reason = "tests read files; the crate does not")]
-
 use serde_json::{Value, json};
 
-use super::*;
+use ledger::record::*;
 use crate::testing::vectors::CountingRng;
 use crate::testing::{alliance, key, lies, time, vectors};
 
@@ -175,7 +173,7 @@ fn alliance_subjects_are_public_codes() {
         assert_eq!(subject.as_str(), text);
         assert_eq!(text.parse::<Subject>().as_ref(), Ok(&subject));
         assert_eq!(subject.owner(), None);
-        let crate::SubjectParts::Code { scheme, code } = subject.parts() else {
+        let ledger::SubjectParts::Code { scheme, code } = subject.parts() else {
             panic!("{text} is owned");
         };
         assert_eq!(format!("{scheme}:{code}"), text);
@@ -187,7 +185,7 @@ fn subjects_are_owned_or_public_codes() {
     let party = crate::testing::party("exporter");
     let lot = Subject::owned("lot", &party, "L 1/茶%").unwrap();
     assert!(lot.as_str().ends_with(":L%201/%E8%8C%B6%25"));
-    let crate::SubjectParts::Owned {
+    let ledger::SubjectParts::Owned {
         type_name,
         party: owner,
         local,
@@ -196,7 +194,7 @@ fn subjects_are_owned_or_public_codes() {
         panic!("not owned")
     };
     assert_eq!(
-        (type_name, owner, crate::ids::decode(local).as_str()),
+        (type_name, owner, ledger::ids::decode(local).as_str()),
         ("lot", party, "L 1/茶%")
     );
     let code: Subject = "gs1:01/09506000134352/21/12345".parse().unwrap();

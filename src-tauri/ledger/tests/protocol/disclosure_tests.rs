@@ -2,10 +2,10 @@
 
 use serde_json::json;
 
-use super::*;
+use ledger::disclosure::*;
 use crate::testing::lies::other_anchor;
 use crate::testing::vectors::audience::{file_of, good, vectors};
-use crate::{Anchor, Trust, Verdict, verify};
+use ledger::{Anchor, Trust, Verdict, verify};
 
 #[test]
 fn every_vector_has_its_report() {

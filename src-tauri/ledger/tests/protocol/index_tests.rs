@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::*;
+use ledger::index::*;
 use jmt::mock::MockTreeStore;
 use jmt::{KeyHash, Sha256Jmt};
 use proptest::prelude::*;

@@ -1,6 +1,6 @@
 //! Tests that a sealed document opens only for its recipients and that tampering is detected.
 
-use super::*;
+use ledger::sealing::*;
 use crate::testing::vectors::CountingRng;
 
 #[test]

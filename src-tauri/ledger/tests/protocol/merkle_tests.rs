@@ -1,6 +1,6 @@
 //! Tests the Merkle tree of a block's records and its inclusion proofs.
 
-use super::*;
+use ledger::merkle::*;
 use proptest::prelude::*;
 
 fn sample_leaves(count: usize) -> Vec<Hash> {

@@ -2,8 +2,8 @@
 
 use proptest::prelude::*;
 
-use super::*;
-use crate::commit::CommitError;
+use ledger::validators::*;
+use ledger::commit::CommitError;
 use crate::testing::{MemoryLedger, certificate_of, time, validator_set};
 
 #[test]

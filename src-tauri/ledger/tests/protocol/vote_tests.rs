@@ -1,7 +1,7 @@
 //! Tests of vote and proposal encoding and of double-vote proofs.
 
-use super::*;
-use crate::limits::ROUND;
+use ledger::vote::*;
+use ledger::limits::ROUND;
 use crate::testing::vectors::alliance::NOT_OF_ITS_FORM;
 use crate::testing::vote_key;
 
@@ -57,9 +57,9 @@ fn signed_bytes_are_canonical_and_domain_separated() {
     all.push(proposal_bytes(&id, 7, 2, &one, None));
     all.push(proposal_bytes(&id, 7, 2, &one, Some(1)));
     for bytes in &all {
-        assert_eq!(crate::canonical::check(bytes, 2), Ok(()));
+        assert_eq!(ledger::canonical::check(bytes, 2), Ok(()));
     }
-    assert_eq!(all[2], crate::commit::precommit_bytes(&id, 7, 2, &one));
+    assert_eq!(all[2], ledger::commit::precommit_bytes(&id, 7, 2, &one));
     let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
     assert_eq!(
         text(&all[1]),
@@ -88,7 +88,7 @@ fn votes_and_proposals_round_trip_and_are_network_bound() {
         assert!(vote.verify(&network_id()) && !vote.verify(&one));
         let bytes = vote.to_bytes();
         assert_eq!(SignedVote::parse(&bytes).as_ref(), Ok(&vote));
-        let canonical = crate::canonical::to_bytes(&serde_json::to_value(&vote).unwrap());
+        let canonical = ledger::canonical::to_bytes(&serde_json::to_value(&vote).unwrap());
         assert_eq!(canonical.unwrap(), bytes);
         assert!(
             !SignedVote {
@@ -103,7 +103,7 @@ fn votes_and_proposals_round_trip_and_are_network_bound() {
         assert!(proposal.verify(&network_id()) && !proposal.verify(&one));
         let bytes = proposal.to_bytes();
         assert_eq!(SignedProposal::parse(&bytes).as_ref(), Ok(&proposal));
-        let canonical = crate::canonical::to_bytes(&serde_json::to_value(&proposal).unwrap());
+        let canonical = ledger::canonical::to_bytes(&serde_json::to_value(&proposal).unwrap());
         assert_eq!(canonical.unwrap(), bytes);
         let moved = SignedProposal {
             proof_round: Some(0),
@@ -139,7 +139,7 @@ fn votes_and_proposals_round_trip_and_are_network_bound() {
 fn assert_round_trip(double: &DoubleVote) {
     let bytes = double.to_bytes();
     assert_eq!(DoubleVote::parse(&bytes).as_ref(), Ok(double));
-    let canonical = crate::canonical::to_bytes(&serde_json::to_value(double).unwrap());
+    let canonical = ledger::canonical::to_bytes(&serde_json::to_value(double).unwrap());
     assert_eq!(canonical.unwrap(), bytes);
 }
 

@@ -1,6 +1,6 @@
 //! Tests the append-only history tree against RFC 6962 and the `tlog_tiles` crate.
 
-use super::*;
+use ledger::history::*;
 use crate::testing::Stored;
 use proptest::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Tests commit certificate verification and the hand-written canonical encodings.
 
-use super::*;
+use ledger::commit::*;
 use crate::testing::{alliance, key};
 
 #[test]
@@ -48,7 +48,7 @@ fn verify_accepts_quorum_and_names_each_failure() {
 fn hand_written_encodings_match_canonical_writer() {
     let ledger = alliance().ledger;
     let certificate = ledger.certificate(ledger.head(), 4);
-    let canonical = |value: &serde_json::Value| crate::canonical::to_bytes(value).unwrap();
+    let canonical = |value: &serde_json::Value| ledger::canonical::to_bytes(value).unwrap();
     assert_eq!(
         certificate.to_bytes(),
         canonical(&serde_json::to_value(&certificate).unwrap())
@@ -61,17 +61,17 @@ fn hand_written_encodings_match_canonical_writer() {
         ledger.genesis.to_bytes(),
         canonical(&serde_json::to_value(&ledger.genesis).unwrap())
     );
-    let anchor = crate::Anchor::of(ledger.genesis.clone());
+    let anchor = ledger::Anchor::of(ledger.genesis.clone());
     assert_eq!(anchor.to_bytes(), canonical(&serde_json::to_value(&anchor).unwrap()));
-    let quoted = crate::Genesis::new(
+    let quoted = ledger::Genesis::new(
         r#"a "b" \c"#,
-        crate::Profile::Solo,
-        crate::Clock::Simulated,
+        ledger::Profile::Solo,
+        ledger::Clock::Simulated,
         crate::testing::time(0),
         [0; 16],
         ledger.genesis.validators().clone(),
     )
     .unwrap();
     assert_eq!(quoted.to_bytes(), canonical(&serde_json::to_value(&quoted).unwrap()));
-    assert_eq!(crate::Genesis::parse(&quoted.to_bytes()), Ok(quoted));
+    assert_eq!(ledger::Genesis::parse(&quoted.to_bytes()), Ok(quoted));
 }

@@ -2,12 +2,12 @@
 
 use proptest::prelude::*;
 
-use super::*;
-use crate::keys::SecretKey;
+use ledger::light::*;
+use ledger::keys::SecretKey;
 use crate::testing::light::{NOW, followed, offers};
 use crate::testing::vectors::alliance::{TOO_LONG, light_error};
 use crate::testing::{MemoryLedger, SETS, certificate_of, changed_alliance, changed_at, party, time, validator_set};
-use crate::validators::Clock;
+use ledger::validators::Clock;
 
 fn trusted_genesis(ledger: &MemoryLedger) -> Trusted {
     Trusted::from_anchor(&Anchor::of(ledger.genesis.clone()))
@@ -43,7 +43,7 @@ fn advances_through_set_changes_and_newest_headers() {
         assert_eq!(Trusted::parse(&bytes).as_ref(), Ok(&trusted));
         assert_eq!(
             bytes,
-            crate::canonical::to_bytes(&serde_json::to_value(&trusted).unwrap()).unwrap()
+            ledger::canonical::to_bytes(&serde_json::to_value(&trusted).unwrap()).unwrap()
         );
     }
 }
@@ -60,7 +60,7 @@ fn checkpoint_is_equivalent_to_following_the_chain() {
     assert_eq!(Checkpoint::parse(&good.to_bytes()), Ok(good.clone()));
     assert_eq!(
         good.to_bytes(),
-        crate::canonical::to_bytes(&serde_json::to_value(&good).unwrap()).unwrap()
+        ledger::canonical::to_bytes(&serde_json::to_value(&good).unwrap()).unwrap()
     );
     let trusted = Trusted::from_checkpoint(&good).unwrap();
     assert_eq!(Ok(&trusted), advance_to(&followed(&ledger), &ledger, 5).as_ref());
@@ -215,7 +215,7 @@ fn state_before_step(vectors: &Vectors, case: &VectorCase) -> Result<Trusted, &'
     let start = match &case.checkpoint {
         None => Trusted::from_anchor(&vectors.anchor),
         Some(checkpoint) => {
-            let parsed = Checkpoint::parse(&crate::canonical::to_bytes(checkpoint).unwrap());
+            let parsed = Checkpoint::parse(&ledger::canonical::to_bytes(checkpoint).unwrap());
             let checkpoint = parsed.map_err(|error| match error {
                 DocumentError::TooLong(_) => TOO_LONG,
                 other => panic!("{other}"),
@@ -302,7 +302,7 @@ fn fork_yields_verifiable_proof() {
     assert_eq!(Fork::parse(&bytes).as_ref(), Ok(&*fork));
     assert_eq!(
         bytes,
-        crate::canonical::to_bytes(&serde_json::to_value(&fork).unwrap()).unwrap()
+        ledger::canonical::to_bytes(&serde_json::to_value(&fork).unwrap()).unwrap()
     );
     let one = fork.first().clone();
     let other = fork.second().clone();

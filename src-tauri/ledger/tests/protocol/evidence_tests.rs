@@ -1,14 +1,12 @@
 //! Tests that evidence verification accepts valid files and refuses each kind of forgery at the expected check.
 
-#![allow(clippy::disallowed_methods, reason = "tests read files; the crate does not")]
-
 use serde_json::json;
 
-use super::*;
-use crate::anchor::Anchor;
+use ledger::evidence::*;
+use ledger::anchor::Anchor;
 use crate::testing::lies::{self, Lie, sets};
 use crate::testing::{MemoryLedger, Sample, alliance, changed_alliance, sample};
-use crate::validators::Clock;
+use ledger::validators::Clock;
 
 fn expect_anchor(ledger: &MemoryLedger) -> Trust {
     Trust::Expect(Anchor::of(ledger.genesis.clone()))
@@ -174,7 +172,7 @@ fn evidence_with_set_changes_round_trips() {
     assert_eq!(Evidence::parse(&bytes).unwrap(), evidence);
     for change in &evidence.sets {
         assert_eq!(SetChange::parse(&change.to_bytes()).as_ref(), Ok(change));
-        let canonical = crate::canonical::to_bytes(&serde_json::to_value(change).unwrap());
+        let canonical = ledger::canonical::to_bytes(&serde_json::to_value(change).unwrap());
         assert_eq!(canonical.unwrap(), change.to_bytes());
     }
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::holds;
+use ledger::mandate::holds;
 use crate::testing::{key, party, time};
 
 fn may_sign(entry: &Value, signer: &str, kind: &str, height: u64, at: i64) -> bool {
@@ -78,7 +78,7 @@ fn mandate_holds_only_for_its_period_and_kinds() {
 
 #[test]
 fn rows_of_a_table_count_as_in_the_other_verifiers() {
-    let file: Value = serde_json::from_str(include_str!("../../../tests/fixtures/mandate-rows.json")).unwrap();
+    let file: Value = serde_json::from_str(include_str!("../../../../tests/fixtures/mandate-rows.json")).unwrap();
     let signer = file["signer"].as_str().unwrap().parse().unwrap();
     let kind = file["kind"].as_str().unwrap().parse().unwrap();
     let at = file["time"].as_str().unwrap().parse().unwrap();
