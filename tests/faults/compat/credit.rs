@@ -2,10 +2,9 @@
 //! validators and consent after the switch.
 
 use super::reading::switch_to_newest_set;
-use super::upgrade::alliance_fixture;
+use super::upgrade::{alliance_fixture, fresh_invitation};
 use super::{PASSPHRASE, run_json};
 use crate::processes::{VALIDATORS, ValidatorProcess, validator_dir, wait_until};
-use node::Invitation;
 use serde_json::{Value, json};
 
 #[test]
@@ -13,7 +12,7 @@ fn scores_need_consent_from_the_switch_on() {
     let scratch = alliance_fixture("released-credit");
     let start = |at: usize| ValidatorProcess::start(&validator_dir(scratch.path(), at));
     let _running: Vec<ValidatorProcess> = (0..VALIDATORS).map(start).collect();
-    let invitation = Invitation::load(&scratch.join("lane/validator-1")).unwrap().unwrap();
+    let invitation = fresh_invitation(&scratch);
     let other = invitation.seats[0].party.to_string();
     let data = Some(scratch.join("member"));
     let app = app::App::open(app::Options { data }).unwrap();

@@ -3,7 +3,7 @@
 
 use super::interface::assert_commands_repeat;
 use super::upgrade::{force_rebuild, replay_story, rule_set_history};
-use super::{extract, read_json, run, run_json};
+use super::{confirm_clock, extract, read_json, run, run_json};
 use systems::RuleSet;
 
 const ARCHIVES: [(&str, RuleSet); 3] = [
@@ -54,6 +54,7 @@ fn assert_firm_goes_on(archive: &str) {
             orders.contains("Weber Leuchten GmbH") && orders.contains("37.02"),
             "{orders}"
         );
+        confirm_clock(&scratch, folder);
         run_json(
             &scratch,
             &format!("import more.csv --as products --json --data {folder}"),

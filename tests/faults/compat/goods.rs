@@ -1,7 +1,7 @@
 //! Tests that the third release's purchases keep their stock, and that a recall finds the lots it suffixed or replaced.
 
 use super::third_release::{ARCHIVE, assert_same, own};
-use super::{assert_runs, extract, open_workspace, read_text};
+use super::{assert_runs, confirm_clock, extract, open_workspace, read_text};
 use app::App;
 use serde_json::{Value, json};
 use test_support::{TempFolder, poll};
@@ -95,6 +95,7 @@ fn recall_of_a_typed_lot_asks_about_its_other_delivery() {
 #[test]
 fn suppliers_files_add_no_goods_again_and_its_recall_finds_both_customers() {
     let scratch = extract(ARCHIVE, "old-files");
+    confirm_clock(&scratch, "by-file");
     for file in ["S-2", "recall"] {
         assert_runs(
             &scratch,
@@ -111,6 +112,7 @@ fn suppliers_files_add_no_goods_again_and_its_recall_finds_both_customers() {
 #[test]
 fn replaced_lot_is_recalled_by_either_number_and_its_old_label_warns() {
     let scratch = extract(ARCHIVE, "replaced-lot");
+    confirm_clock(&scratch, "renumbered");
     assert_runs(
         &scratch,
         "recall RIGHT --risk fire --contact recall.example --data renumbered",

@@ -59,10 +59,19 @@ fn run_json(scratch: &TempFolder, line: &str) -> Value {
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
+/// Lets commands sign in a folder whose newest record is over 60 days old. [`extract`] cannot do this: opening a folder
+/// updates it, which the tests must see, and a repair forgets the confirmation.
+fn confirm_clock(scratch: &TempFolder, folder: &str) {
+    assert_runs(scratch, &format!("clock --confirm --data {folder}"));
+}
+
+/// Opens and unlocks a folder, and confirms its clock if it asks.
 fn open_workspace(scratch: &TempFolder, folder: &str) -> app::App {
     let data = Some(scratch.join(folder));
     let app = app::App::open(app::Options { data }).unwrap();
     let unlock = serde_json::json!({ "call": "unlock", "passphrase": PASSPHRASE });
-    app.call(unlock).unwrap();
+    if !app.call(unlock).unwrap()["clock_jump"].is_null() {
+        app.call(serde_json::json!({ "call": "confirm-clock" })).unwrap();
+    }
     app
 }

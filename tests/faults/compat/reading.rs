@@ -2,7 +2,7 @@
 //! after it, and that a desktop of that release loses nothing meanwhile.
 
 use super::run_json;
-use super::upgrade::{alliance_fixture, rule_set_history};
+use super::upgrade::{alliance_fixture, fresh_invitation, rule_set_history};
 use crate::processes::{VALIDATORS, ValidatorProcess, validator_dir, wait_until};
 use bench::traffic::Traffic;
 use bytes::Bytes;
@@ -147,7 +147,7 @@ fn readers_are_checked_from_the_switch_on() {
     let scratch = alliance_fixture("released-readers");
     let start = |at: usize| ValidatorProcess::start(&validator_dir(scratch.path(), at));
     let _running: Vec<ValidatorProcess> = (0..VALIDATORS).map(start).collect();
-    let invitation = Invitation::load(&scratch.join("lane/validator-1")).unwrap().unwrap();
+    let invitation = fresh_invitation(&scratch);
     let network = invitation.genesis.network();
     let validator = &invitation.seats[1];
     let mut traffic = Traffic::new(network, SystemClock.now(), 1).unwrap();

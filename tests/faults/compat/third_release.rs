@@ -2,7 +2,7 @@
 
 use super::interface::{assert_calls_repeat, assert_commands_repeat, assert_flags_remain};
 use super::upgrade::{force_rebuild, rule_set_history};
-use super::{assert_runs, extract, open_workspace, read_json, read_text, run_json};
+use super::{assert_runs, confirm_clock, extract, open_workspace, read_json, read_text, run_json};
 use crate::processes::wrapped_command;
 use app::App;
 use base::convert::decode_base64;
@@ -51,6 +51,7 @@ fn solo_ledgers_replay_to_their_roots_and_go_on_under_the_newest_rules() {
     for folder in ["restored", "typed", "by-file", "supplier", "renumbered", "shop"] {
         let root = run_json(&scratch, &format!("fsck --json --data {folder}"))["root"].take();
         assert_eq!(force_rebuild(&scratch, folder), root, "{folder}");
+        confirm_clock(&scratch, folder);
         assert_runs(&scratch, &format!("import more.csv --as products --data {folder}"));
         assert_eq!(
             rule_set_history(&scratch.join(folder)),
@@ -158,6 +159,7 @@ fn third_release_imports_a_partner_file_of_the_newest_rules() {
 
     let released = std::env::var("SEALROAD_THIRD_BUILD").unwrap();
     for line in [
+        "clock --confirm",
         "import new.json --as evidence",
         "export --table shipments --out shipments.csv",
     ] {

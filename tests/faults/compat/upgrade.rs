@@ -1,9 +1,10 @@
 //! Tests the upgrade of ledgers of the first release to the newest rule set.
 
-use super::{extract_fixtures, open_workspace, run, run_json};
+use super::{extract_fixtures, open_workspace, read_text, run, run_json};
 use crate::processes::{VALIDATORS, ValidatorProcess, admit, query_height, validator_dir, wait_until};
 use crate::support::query_rows;
 use ledger::{Hash, Header};
+use node::Invitation;
 use node::sans_io::{BftEvent, Candidate, Driver, DriverConfig, Timeouts};
 use rusqlite::types::Value;
 use std::path::Path;
@@ -154,6 +155,16 @@ pub fn alliance_fixture(name: &str) -> TempFolder {
         }
     }
     scratch
+}
+
+/// An invitation to the running fixture alliance. Its newest block is trusted for only 30 days, so a vote makes another.
+pub fn fresh_invitation(scratch: &TempFolder) -> Invitation {
+    assert_eq!(admit(&[], &validator_dir(scratch.path(), 0), 100), "confirmed");
+    run_json(
+        scratch,
+        "network invite --out fresh.json --json --data lane/validator-1",
+    );
+    Invitation::parse(read_text(scratch, "fresh.json").as_bytes()).unwrap()
 }
 
 /// The validators start on the binary that `SEALROAD_RELEASED_BUILD` names, or else on this build.
