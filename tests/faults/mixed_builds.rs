@@ -1,5 +1,5 @@
-//! Tests an alliance of two builds and its rolling upgrade to the newer one. `cargo xtask builds` builds the three
-//! releases, and names them in `SEALROAD_OTHER_BUILD`, `SEALROAD_RELEASED_BUILD` and `SEALROAD_THIRD_BUILD`.
+//! Tests an alliance of two builds and its rolling upgrade to the newer one. `cargo xtask builds` builds each
+//! release, and names its program in a variable.
 
 use crate::processes::{VALIDATORS, ValidatorProcess, admit, create_network, query_height, validator_dir, wait_until};
 use crate::support::query_rows;
@@ -32,6 +32,12 @@ fn alliance_on_set_2_goes_on_with_the_second_release() {
 #[ignore = "needs SEALROAD_THIRD_BUILD: `cargo xtask builds` sets it"]
 fn alliance_on_set_3_goes_on_with_the_third_release() {
     assert_update_keeps_format("SEALROAD_THIRD_BUILD", 8);
+}
+
+#[test]
+#[ignore = "needs SEALROAD_FOURTH_BUILD: `cargo xtask builds` sets it"]
+fn alliance_on_set_4_goes_on_with_the_fourth_release() {
+    assert_update_keeps_format("SEALROAD_FOURTH_BUILD", 9);
 }
 
 /// Updates an alliance of the build that a variable names. Only a switch of the rule set raises the format.

@@ -166,6 +166,12 @@ fn working_alliance_is_updated_from_the_third_release() {
     update_working_alliance("SEALROAD_THIRD_BUILD", RuleSet::Three);
 }
 
+#[test]
+#[ignore = "needs SEALROAD_FOURTH_BUILD: `cargo xtask builds` sets it"]
+fn working_alliance_is_updated_from_the_fourth_release() {
+    update_working_alliance("SEALROAD_FOURTH_BUILD", RuleSet::Four);
+}
+
 /// `variable` names the released program, whose newest set is `rules`.
 fn update_working_alliance(variable: &str, rules: RuleSet) {
     let released = std::env::var(variable).expect(variable);

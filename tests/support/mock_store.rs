@@ -117,7 +117,13 @@ pub struct MockStore {
 
 impl MockStore {
     pub fn start() -> Self {
-        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        Self::start_at(0)
+    }
+
+    /// Waits while another test has that port.
+    pub fn start_at(port: u16) -> Self {
+        let bind = || TcpListener::bind(("127.0.0.1", port)).map_err(|error| format!("port {port}: {error}"));
+        let listener = crate::poll(bind);
         let address = listener.local_addr().unwrap();
         let bucket = Arc::new(Mutex::new(Bucket::default()));
         let shared = Arc::downgrade(&bucket);

@@ -69,7 +69,9 @@ pub fn assert_flags_remain(scratch: &TempFolder, count: usize) {
         assert!(output.status.success(), "{command}: {output:?}");
         let help = String::from_utf8(output.stdout).unwrap();
         for flag in flags.as_array().unwrap() {
-            assert!(help.split_whitespace().any(|word| flag == word), "{command} {flag}");
+            // An optional value follows its flag in brackets.
+            let mut words = help.split(|c: char| c.is_whitespace() || c == '[');
+            assert!(words.any(|word| flag == word), "{command} {flag}");
         }
     }
 }

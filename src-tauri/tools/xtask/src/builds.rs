@@ -13,6 +13,7 @@ use crate::{
 const FIRST_RELEASE: &str = "302a253";
 const SECOND_RELEASE: &str = "5fc36cd6";
 const THIRD_RELEASE: &str = "c9197422";
+const FOURTH_RELEASE: &str = "536ddc57";
 
 /// Returns whether both builds reached consensus.
 pub fn run() -> Result<bool> {
@@ -24,8 +25,9 @@ pub fn run() -> Result<bool> {
     let test = test.env("SEALROAD_OTHER_BUILD", build_commit(FIRST_RELEASE, "app")?);
     let test = test.env("SEALROAD_RELEASED_BUILD", build_commit(SECOND_RELEASE, "sealroad")?);
     let test = test.env("SEALROAD_THIRD_BUILD", build_commit(THIRD_RELEASE, "sealroad")?);
+    let test = test.env("SEALROAD_FOURTH_BUILD", build_commit(FOURTH_RELEASE, "sealroad")?);
     let step = Step::new("validators of two builds", StepKind::Tests, test);
-    Ok(step.require([Min(Before("passed"), 6.0)]).run().failed == 0)
+    Ok(step.require([Min(Before("passed"), 8.0)]).run().failed == 0)
 }
 
 /// Builds the CLI of a commit, unless an earlier run has.

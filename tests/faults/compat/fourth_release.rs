@@ -1,0 +1,140 @@
+//! Tests that what the fourth release stored, printed and published still opens, and that its scripts still work.
+
+use super::interface::{assert_calls_repeat, assert_commands_repeat, assert_flags_remain};
+use super::third_release::assert_same;
+use super::upgrade::{force_rebuild, rule_set_history};
+use super::{assert_runs, confirm_clock, extract, open_workspace, read_json, read_text, run_json};
+use serde_json::json;
+use systems::RuleSet;
+use test_support::TempFolder;
+use test_support::mock_store::MockStore;
+
+const ARCHIVE: &str = "536ddc57.zip";
+/// The folder `website` and its labels name this port.
+const STORE_PORT: u16 = 9536;
+
+/// Serves what the folder `website` has uploaded. That folder may be open only meanwhile, since it uploads by itself.
+fn serve_website(scratch: &TempFolder) -> MockStore {
+    let store = MockStore::start_at(STORE_PORT);
+    for (key, content) in read_json(scratch, "website-objects.json").as_object().unwrap() {
+        store.insert(key, content.as_str().unwrap());
+    }
+    store
+}
+
+#[test]
+fn commands_keep_their_flags_exit_codes_and_output() {
+    let scratch = extract(ARCHIVE, "fourth-commands");
+    assert_flags_remain(&scratch, 157);
+    assert_commands_repeat(&scratch, 33);
+}
+
+#[test]
+fn call_replies_keep_their_members() {
+    let scratch = extract(ARCHIVE, "fourth-calls");
+    let _store = serve_website(&scratch);
+    assert_calls_repeat(&scratch, 144);
+}
+
+#[test]
+fn solo_ledgers_replay_to_their_roots_and_go_on_under_the_newest_rules() {
+    let scratch = extract(ARCHIVE, "fourth-solo");
+    assert_runs(&scratch, "restore backup --nothing-later --data restored");
+    std::fs::write(scratch.join("more.csv"), "SKU,Name,Unit\nCORD,Cord,pcs\n").unwrap();
+    let mut sets = vec![RuleSet::Four, RuleSet::NEWEST];
+    sets.dedup();
+    for folder in ["restored", "by-file", "shop", "kit", "imported", "unpacked"] {
+        let root = run_json(&scratch, &format!("fsck --json --data {folder}"))["root"].take();
+        assert_eq!(force_rebuild(&scratch, folder), root, "{folder}");
+        confirm_clock(&scratch, folder);
+        assert_runs(&scratch, &format!("import more.csv --as products --data {folder}"));
+        assert_eq!(rule_set_history(&scratch.join(folder)), sets, "{folder}");
+        assert_runs(&scratch, &format!("fsck --data {folder}"));
+    }
+}
+
+#[test]
+fn alliance_replays_to_its_root_and_keeps_its_credit_reports() {
+    let scratch = extract(ARCHIVE, "fourth-alliance");
+    let root = read_json(&scratch, "commands.json")[1]["output"]["root"].take();
+    assert_eq!(force_rebuild(&scratch, "lane/validator-1"), root);
+    for folder in ["creditor", "debtor"] {
+        let app = open_workspace(&scratch, folder);
+        assert_eq!(app.call(json!({ "call": "network" })).unwrap()["rules"]["current"], 4);
+        for pointer in ["/answer", "/report"] {
+            assert_same(&scratch, &app, folder, "credit", pointer);
+        }
+    }
+}
+
+#[test]
+fn backups_keep_the_file_and_serials_that_are_newer_than_the_kit() {
+    let scratch = extract(ARCHIVE, "fourth-kit");
+    for firm in ["kit", "kit-protected"] {
+        let restored = format!("{firm}-restored");
+        assert_runs(
+            &scratch,
+            &format!("restore {firm}-backup --nothing-later --data {restored}"),
+        );
+        for folder in [firm, &restored] {
+            let run_here = |line: &str| assert_runs(&scratch, &format!("{line} --data {folder}"));
+            let listed = run_json(&scratch, &format!("documents list --json --data {folder}"));
+            let [record, place] = ["record", "place"].map(|name| listed["documents"][1][name].as_str().unwrap());
+            run_here(&format!("documents save {record} {place} --out {folder}.txt"));
+            assert_eq!(read_text(&scratch, &format!("{folder}.txt")), "test report");
+
+            run_here("labels K1 --hidden-code --out again.csv");
+            let printed = read_text(&scratch, &format!("{firm}-labels.csv"));
+            assert_eq!(read_text(&scratch, "again.csv"), printed);
+        }
+    }
+}
+
+#[test]
+fn first_day_kit_opens_the_encrypted_backup() {
+    let scratch = extract(ARCHIVE, "fourth-words");
+    let data = Some(scratch.join("restored"));
+    let app = app::App::open(app::Options { data }).unwrap();
+    let words = read_text(&scratch, "kit-protected-words.txt");
+    let restore = json!({ "call": "restore", "folder": scratch.join("kit-protected-backup"), "words": words });
+    app.call(restore).unwrap();
+    assert_same(&scratch, &app, "kit-protected", "notes", "/notes/0/text");
+}
+
+#[test]
+fn imported_and_unpacked_goods_keep_their_stock_and_debts() {
+    let scratch = extract(ARCHIVE, "fourth-stock");
+    for (folder, call, pointer) in [
+        ("imported", "stock-on-hand", "/totals"),
+        ("imported", "billing", "/invoices/0/balance/paid"),
+        ("unpacked", "stock-on-hand", "/totals"),
+        ("unpacked", "unknown-lots-total", "/value"),
+        ("unpacked", "customer-account", "/balances/0/open"),
+    ] {
+        assert_same(&scratch, &open_workspace(&scratch, folder), folder, call, pointer);
+    }
+}
+
+#[test]
+fn website_keeps_its_addresses_and_recall_and_takes_a_new_one() {
+    let scratch = extract(ARCHIVE, "fourth-website");
+    let store = serve_website(&scratch);
+    let page_of = |labels: &str| {
+        let printed = read_text(&scratch, labels);
+        let (_, address) = printed.split_once(&format!("{}/", store.base_url())).unwrap();
+        let directory = address.split(['?', ',']).next().unwrap();
+        store.file(&format!("{directory}index.html")).unwrap()
+    };
+    assert!(!page_of("website-labels-sound.csv").contains("second.example"));
+    let published = store.keys();
+
+    confirm_clock(&scratch, "website");
+    for line in ["recall SOUND --risk fire --contact second.example", "passport sync"] {
+        assert_runs(&scratch, &format!("{line} --data website"));
+    }
+    assert!(page_of("website-labels-sound.csv").contains("second.example"));
+    assert!(page_of("website-labels-recalled.csv").contains("recall.example"));
+    for key in published {
+        assert!(store.file(&key).is_some(), "{key} is gone");
+    }
+}
