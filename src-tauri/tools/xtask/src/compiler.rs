@@ -1,36 +1,53 @@
-//! Stands between cargo and rustc while the tests are built, for two things that a profile cannot express: unit tests
-//! are not optimised with their crate, and Clippy checks the code while it is compiled.
+//! Stands between cargo and rustc, for three things that a profile cannot express: tests are not optimised with
+//! their crate, a crate is compiled incrementally from its second build on, and Clippy checks the code while it is
+//! compiled.
 
 use std::{
     env,
     ffi::OsString,
+    path::{Path, PathBuf},
     process::{Command, ExitCode},
 };
 
-use crate::process::Cmd;
+use crate::paths;
 
 /// Tells xtask that cargo has started it as the wrapper, and whether to lint.
 const MODE: &str = "SEALROAD_COMPILER_MODE";
 const LINT: &str = "lint";
 
-/// Makes a cargo command compile through this program.
-pub fn wrap(cargo: Cmd, lint: bool) -> Cmd {
-    let xtask = env::current_exe().unwrap_or_else(|_| "xtask".into());
-    if lint {
+/// The variables that make a cargo command compile through this program.
+pub fn variables(lint: bool) -> Vec<(&'static str, OsString)> {
+    let (wrapper, mode) = if lint {
         // Cargo keeps this wrapper's output apart, so nothing that was built without Clippy passes as checked.
-        cargo.env("RUSTC_WORKSPACE_WRAPPER", xtask).env(MODE, LINT)
+        ("RUSTC_WORKSPACE_WRAPPER", LINT)
     } else if env::var_os("RUSTC_WRAPPER").is_none() {
-        // This wrapper's output is shared with `start` and plain cargo.
-        cargo.env("RUSTC_WRAPPER", xtask).env(MODE, "build")
+        // This wrapper's output is shared with plain cargo.
+        ("RUSTC_WRAPPER", "build")
     } else {
-        cargo
+        return Vec::new();
+    };
+    let mut variables = vec![
+        (wrapper, paths::this_program().into()),
+        (MODE, mode.into()),
+        // Keeps what cargo knows of the plain compiler, which it could not ask again under `faketime`.
+        ("CARGO_CACHE_RUSTC_INFO", "0".into()),
+    ];
+    if cfg!(target_os = "linux") {
+        // Huge pages spare the compiler's allocator many page faults, which are dear in a virtual machine.
+        variables
+            .extend(["MALLOC_CONF", "_RJEM_MALLOC_CONF"].map(|name| (name, "thp:always,metadata_thp:always".into())));
     }
+    variables
 }
 
 /// Runs the compiler if cargo has started this program as its wrapper.
 pub fn run_if_wrapper() -> Option<ExitCode> {
     let lint = env::var_os(MODE)? == LINT && env::var_os("CARGO_PRIMARY_PACKAGE").is_some();
-    let words = command_line(env::args_os().skip(1).collect(), lint);
+    let mut words = command_line(env::args_os().skip(1).collect(), lint);
+    let is_ours = env::var_os("CARGO_MANIFEST_DIR").is_some_and(|dir| Path::new(&dir).starts_with(paths::repo("")));
+    if is_ours && env::var_os("CARGO_INCREMENTAL").is_none() {
+        words.extend(incremental_flag(&words));
+    }
     let (program, args) = words.split_first()?;
     match Command::new(program).args(args).status() {
         Ok(status) if status.success() => return Some(ExitCode::SUCCESS),
@@ -39,6 +56,19 @@ pub fn run_if_wrapper() -> Option<ExitCode> {
         Err(error) => eprintln!("{}: {error}", program.display()),
     }
     Some(ExitCode::FAILURE)
+}
+
+/// Turns on incremental compilation for a crate that was compiled before. It would slow a first build by a quarter.
+fn incremental_flag(words: &[OsString]) -> Option<OsString> {
+    let value_of = |flag: &str| words.iter().skip_while(|word| *word != flag).nth(1);
+    let out_dir = PathBuf::from(value_of("--out-dir")?);
+    let name = value_of("--crate-name")?.to_str()?;
+    let hash = words
+        .iter()
+        .find_map(|word| word.to_str()?.strip_prefix("extra-filename="))?;
+    let mut flag = OsString::from("-Cincremental=");
+    flag.push(out_dir.with_file_name("incremental"));
+    out_dir.join(format!("{name}{hash}.d")).exists().then_some(flag)
 }
 
 /// `words` are the path of rustc and its arguments.

@@ -19,6 +19,11 @@ pub fn repo(relative: impl AsRef<Path>) -> PathBuf {
     path.components().collect()
 }
 
+/// The file of xtask itself.
+pub fn this_program() -> PathBuf {
+    env::current_exe().unwrap_or_else(|_| "xtask".into())
+}
+
 /// Whether a program is in `PATH`.
 pub fn is_installed(program: &str) -> bool {
     find_program(program).is_some()

@@ -5,7 +5,7 @@
 
 use std::{
     env,
-    ffi::OsStr,
+    ffi::{OsStr, OsString},
     fs::{self, File},
     io,
     num::NonZero,
@@ -63,6 +63,11 @@ impl Cmd {
 
     pub fn env(mut self, name: &str, value: impl AsRef<OsStr>) -> Self {
         self.command.env(name, value);
+        self
+    }
+
+    pub fn envs(mut self, variables: Vec<(&str, OsString)>) -> Self {
+        self.command.envs(variables);
         self
     }
 

@@ -9,7 +9,7 @@ use std::{
 use serde_json::Value;
 
 use crate::{
-    Result, paths, process,
+    Result, compiler, paths, process,
     setup::{self, Level},
 };
 
@@ -69,6 +69,7 @@ fn why_no_display(system: &str, is_set: impl Fn(&str) -> bool) -> Option<&'stati
 fn build(program: &str) -> Result<PathBuf> {
     let mut cargo = process::clean_command("cargo");
     cargo.current_dir(paths::repo("")).stderr(Stdio::inherit());
+    cargo.envs(compiler::variables(false));
     cargo.args(["build", "--workspace", "--example", "test-features", "--bin", program]);
     cargo.arg("--message-format=json-render-diagnostics");
     let output = cargo.output().map_err(|error| format!("cargo: {error}"))?;

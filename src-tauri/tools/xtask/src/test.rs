@@ -157,7 +157,7 @@ impl Selection {
             "{nice} cargo test --workspace --no-run {}",
             self.targets(stage).join(" ")
         );
-        compiler::wrap(Cmd::new(&line, 90), self.lint)
+        Cmd::new(&line, 90).envs(compiler::variables(self.lint))
     }
 
     /// What to run of the programs that are built.
