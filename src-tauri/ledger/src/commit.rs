@@ -139,7 +139,3 @@ impl CommitCertificate {
         ensure(set.is_quorum(weight), CommitError::TooLittleWeight)
     }
 }
-
-#[cfg(test)]
-#[path = "commit_tests.rs"]
-mod tests;

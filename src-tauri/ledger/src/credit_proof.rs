@@ -248,6 +248,3 @@ pub fn independent_weight(set: &ValidatorSet, firm: &Party) -> u64 {
     let others = set.validators().iter().filter(|validator| validator.party != *firm);
     others.map(|validator| validator.weight).sum()
 }
-
-#[cfg(test)]
-mod tests;

@@ -380,7 +380,3 @@ fn write_subject(out: &mut Vec<u8>, shown: &ShownSubject) {
     }
     out.push(b'}');
 }
-
-#[cfg(test)]
-#[path = "evidence_tests.rs"]
-mod tests;

@@ -147,7 +147,3 @@ pub fn verify(id: &Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -> 
     }
     last == 0 && hash == *root
 }
-
-#[cfg(test)]
-#[path = "history_tests.rs"]
-mod tests;

@@ -131,7 +131,3 @@ impl IndexProof {
         Some(self.siblings.iter().enumerate().fold(start, step))
     }
 }
-
-#[cfg(test)]
-#[path = "index_tests.rs"]
-mod tests;

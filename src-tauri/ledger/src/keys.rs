@@ -235,7 +235,3 @@ pub fn verify_zip215(key: &PublicKey, message: &[u8], signature: &[u8; 64]) -> b
             .is_ok()
     })
 }
-
-#[cfg(test)]
-#[path = "keys_tests.rs"]
-mod tests;

@@ -396,7 +396,3 @@ fn check_clock_drift(header: &Header, now: Time) -> Result<(), LightError> {
 fn check_set_unchanged(header: &Header) -> Result<(), LightError> {
     ensure(header.next_validators == header.validators, LightError::NextSetMissing)
 }
-
-#[cfg(test)]
-#[path = "light_tests.rs"]
-mod tests;

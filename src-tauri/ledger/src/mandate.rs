@@ -75,7 +75,3 @@ pub fn holds(party_state: &Value, key: &PublicKey, party: &Party, kind: &Kind, h
         .filter_map(|entry| Entry::deserialize(entry).ok())
         .any(authorises)
 }
-
-#[cfg(test)]
-#[path = "mandate_tests.rs"]
-mod tests;

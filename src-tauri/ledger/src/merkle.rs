@@ -113,7 +113,3 @@ impl InclusionProof {
         path.next().is_none() && value == *root
     }
 }
-
-#[cfg(test)]
-#[path = "merkle_tests.rs"]
-mod tests;

@@ -449,7 +449,3 @@ pub fn verify_batch(records: &[Record], rng: &mut impl CryptoRng) -> Vec<bool> {
         }
     }
 }
-
-#[cfg(test)]
-#[path = "record_tests.rs"]
-mod tests;

@@ -192,7 +192,3 @@ fn decrypt(sealed: &SealedDocument, key: &[u8; 32]) -> Result<Zeroizing<Vec<u8>>
     let content = ChaCha20Poly1305::new(key.into()).decrypt(&[0; 12].into(), payload);
     content.map(Zeroizing::new).map_err(|_| SealError::Opening)
 }
-
-#[cfg(test)]
-#[path = "sealing_tests.rs"]
-mod tests;

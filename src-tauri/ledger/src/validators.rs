@@ -278,7 +278,3 @@ impl Genesis {
         &self.validators
     }
 }
-
-#[cfg(test)]
-#[path = "validators_tests.rs"]
-mod tests;

@@ -433,7 +433,3 @@ impl<'de> Deserialize<'de> for DoubleVote {
         })
     }
 }
-
-#[cfg(test)]
-#[path = "vote_tests.rs"]
-mod tests;

@@ -116,3 +116,26 @@ impl Claim {
         RistrettoRangeProof::verify_batch(transcripts, &[statement], &[proof], VerifyAction::VerifyOnly).is_ok()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::vectors::CountingRng;
+
+    /// A prover may skip the check in `CreditProof::prove`.
+    #[test]
+    fn a_false_claim_has_no_proof_with_the_true_score_or_a_better_one() {
+        let blinding = Blinding([9; 64]);
+        let prove = |at_least, score| {
+            let claim = Claim {
+                at_least,
+                commitment: ScoreCommitment::new(640, &blinding),
+                context: b"attested".to_vec(),
+            };
+            claim.prove(score, &blinding, &mut CountingRng(0))
+        };
+        assert!(prove(640, 640).is_some());
+        assert_eq!(prove(641, 640), None);
+        assert_eq!(prove(641, 900), None);
+    }
+}

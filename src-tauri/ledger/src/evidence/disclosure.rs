@@ -264,7 +264,3 @@ impl Disclosure {
         }
     }
 }
-
-#[cfg(test)]
-#[path = "disclosure_tests.rs"]
-mod tests;

@@ -155,3 +155,6 @@ pub(super) fn parse_wire(text: &str) -> Option<(WireRecord<'_>, WireProof<'_>)> 
     };
     Some((record, proof_members))
 }
+
+#[cfg(test)]
+mod tests;

@@ -1,7 +1,8 @@
 //! Tests commit certificate verification and the hand-written canonical encodings.
 
-use ledger::commit::*;
 use crate::testing::{alliance, key};
+use ledger::Hash;
+use ledger::commit::*;
 
 #[test]
 fn verify_accepts_quorum_and_names_each_failure() {

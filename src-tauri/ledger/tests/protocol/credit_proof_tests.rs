@@ -1,10 +1,13 @@
 //! Tests that a credit proof holds only if it is true, unchanged, current and made for its verifier.
 
-use ledger::credit_proof::*;
-use ledger::anchor::Anchor;
 use crate::testing::vectors::CountingRng;
 use crate::testing::{MemoryLedger, alliance, certificate_of, changed_alliance, party, time, vote_key};
+use ledger::anchor::Anchor;
+use ledger::attestation::Domain;
+use ledger::credit_proof::*;
 use ledger::validators::Clock;
+use ledger::{Attestation, Hash, Header, SetChange, canonical};
+use std::collections::BTreeMap;
 
 const SCORE: u16 = 640;
 const BLINDING: Blinding = Blinding([9; 64]);

@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
-use ledger::disclosure::*;
 use crate::testing::lies::other_anchor;
 use crate::testing::vectors::audience::{file_of, good, vectors};
+use ledger::disclosure::*;
 use ledger::{Anchor, Trust, Verdict, verify};
 
 #[test]

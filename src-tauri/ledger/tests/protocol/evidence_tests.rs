@@ -2,11 +2,13 @@
 
 use serde_json::json;
 
-use ledger::evidence::*;
-use ledger::anchor::Anchor;
 use crate::testing::lies::{self, Lie, sets};
 use crate::testing::{MemoryLedger, Sample, alliance, changed_alliance, sample};
+use ledger::anchor::Anchor;
+use ledger::evidence::*;
+use ledger::limits::EVIDENCE_BYTES;
 use ledger::validators::Clock;
+use ledger::{SetChange, Subject};
 
 fn expect_anchor(ledger: &MemoryLedger) -> Trust {
     Trust::Expect(Anchor::of(ledger.genesis.clone()))

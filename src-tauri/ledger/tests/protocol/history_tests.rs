@@ -1,7 +1,8 @@
 //! Tests the append-only history tree against RFC 6962 and the `tlog_tiles` crate.
 
-use ledger::history::*;
 use crate::testing::Stored;
+use ledger::Hash;
+use ledger::history::*;
 use proptest::prelude::*;
 
 fn sample_ids(count: u64) -> Vec<Hash> {
@@ -15,7 +16,8 @@ fn reference_root(ids: &[Hash]) -> Hash {
         [one] => leaf_hash(one),
         many => {
             let split = many.len().next_power_of_two() / 2;
-            node_hash(&reference_root(&many[..split]), &reference_root(&many[split..]))
+            let [left, right] = [&many[..split], &many[split..]].map(reference_root);
+            Hash::of_parts(&[&[1], left.as_bytes(), right.as_bytes()])
         }
     }
 }

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use ledger::index::*;
 use jmt::mock::MockTreeStore;
 use jmt::{KeyHash, Sha256Jmt};
+use ledger::Hash;
+use ledger::index::*;
 use proptest::prelude::*;
 
 /// Generates keys with long common prefixes, so that they diverge deep in the tree.
@@ -81,6 +82,7 @@ fn absence_proof_needs_leaf_on_the_key_path() {
     store.extend(update(&store, &entries).unwrap().nodes);
     let root = root(&store).unwrap();
     let absent = Hash::of(b"absent");
+    let key_bit = |key: &Hash, at: usize| key.0[at / 8] >> (7 - at % 8) & 1;
     // Reuse a present key's proof as an absence proof, with that key as the other leaf.
     for (key, value) in &entries {
         let mut proof = prove(&store, key).unwrap().proof;

@@ -1,8 +1,8 @@
 //! Tests key validation, `did:key` encoding and Ed25519 signatures.
 
+use crate::testing::{key, vectors::weak_keys};
 use hex::FromHex as _;
 use ledger::keys::*;
-use crate::testing::{key, vectors::weak_keys};
 
 #[test]
 fn rejects_weak_keys() {
@@ -32,8 +32,7 @@ fn key_order_matches_text_order() {
 /// RFC 8032, 7.1, test 3.
 #[test]
 fn signature_matches_rfc_8032_vector() {
-    let seed =
-        <[u8; 32]>::from_hex("c5aa8df43f9f837bedb7442f31dcb7b166d38535076f094b85ce3a2e0b4458f7").unwrap();
+    let seed = <[u8; 32]>::from_hex("c5aa8df43f9f837bedb7442f31dcb7b166d38535076f094b85ce3a2e0b4458f7").unwrap();
     let secret = SecretKey::from_seed(&seed);
     assert_eq!(
         hex::encode(secret.public().as_bytes()),
@@ -60,9 +59,7 @@ fn rejects_changed_message_key_or_signature() {
         assert!(!verify_zip215(&secret.public(), message, &other), "byte {at}");
     }
     // s + group order satisfies the same equation, but s must be below the order.
-    let mut order =
-        <[u8; 32]>::from_hex("edd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010")
-            .unwrap();
+    let mut order = <[u8; 32]>::from_hex("edd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010").unwrap();
     let mut carry = 0;
     for (digit, s) in order.iter_mut().zip(&signature[32..]) {
         let sum = u16::from(*digit) + u16::from(*s) + carry;

@@ -2,12 +2,15 @@
 
 use proptest::prelude::*;
 
-use ledger::light::*;
-use ledger::keys::SecretKey;
 use crate::testing::light::{NOW, followed, offers};
 use crate::testing::vectors::alliance::{TOO_LONG, light_error};
 use crate::testing::{MemoryLedger, SETS, certificate_of, changed_alliance, changed_at, party, time, validator_set};
+use ledger::block::DocumentError;
+use ledger::commit::CommitError;
+use ledger::keys::SecretKey;
+use ledger::light::*;
 use ledger::validators::Clock;
+use ledger::{Anchor, CommitCertificate, Hash, Header, SetChange, Time};
 
 fn trusted_genesis(ledger: &MemoryLedger) -> Trusted {
     Trusted::from_anchor(&Anchor::of(ledger.genesis.clone()))

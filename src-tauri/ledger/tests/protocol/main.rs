@@ -11,3 +11,17 @@ pub mod testing;
 // `testing` names the crate's items by `crate::`.
 use ledger::*;
 
+mod commit_tests;
+mod credit_proof_tests;
+mod disclosure_tests;
+mod evidence_tests;
+mod history_tests;
+mod index_tests;
+mod keys_tests;
+mod light_tests;
+mod mandate_tests;
+mod merkle_tests;
+mod record_tests;
+mod sealing_tests;
+mod validators_tests;
+mod vote_tests;

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use ledger::mandate::holds;
 use crate::testing::{key, party, time};
+use ledger::mandate::holds;
 
 fn may_sign(entry: &Value, signer: &str, kind: &str, height: u64, at: i64) -> bool {
     let state = json!({ "keys": [{ "key": "nonsense" }, entry] });

@@ -1,5 +1,6 @@
 //! Tests the Merkle tree of a block's records and its inclusion proofs.
 
+use ledger::Hash;
 use ledger::merkle::*;
 use proptest::prelude::*;
 
@@ -32,7 +33,7 @@ fn distinguishes_two_lists_with_the_same_root() {
 #[test]
 fn inner_node_cannot_pose_as_leaf() {
     let leaves = sample_leaves(4);
-    let upper = [node_hash(&leaves[0], &leaves[1]), node_hash(&leaves[2], &leaves[3])];
+    let upper = [root(&leaves[..2]), root(&leaves[2..])];
     assert_eq!(
         root(&upper),
         root(&leaves),

@@ -1,7 +1,7 @@
 //! Tests that a sealed document opens only for its recipients and that tampering is detected.
 
-use ledger::sealing::*;
 use crate::testing::vectors::CountingRng;
+use ledger::sealing::*;
 
 #[test]
 fn opens_only_for_its_recipients() {

@@ -2,9 +2,10 @@
 
 use proptest::prelude::*;
 
-use ledger::validators::*;
-use ledger::commit::CommitError;
 use crate::testing::{MemoryLedger, certificate_of, time, validator_set};
+use ledger::commit::CommitError;
+use ledger::limits::WEIGHT;
+use ledger::validators::*;
 
 #[test]
 fn quorum_needs_more_than_two_thirds() {

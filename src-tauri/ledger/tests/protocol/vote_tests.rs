@@ -1,9 +1,11 @@
 //! Tests of vote and proposal encoding and of double-vote proofs.
 
-use ledger::vote::*;
-use ledger::limits::ROUND;
 use crate::testing::vectors::alliance::NOT_OF_ITS_FORM;
 use crate::testing::vote_key;
+use ledger::Hash;
+use ledger::block::DocumentError;
+use ledger::limits::ROUND;
+use ledger::vote::*;
 
 fn network_id() -> Hash {
     Hash::of(b"network")

@@ -75,7 +75,7 @@ fn incremental_flag(words: &[OsString]) -> Option<OsString> {
 fn command_line(mut words: Vec<OsString>, lint: bool) -> Vec<OsString> {
     let is_test = words.iter().any(|word| word == "--test");
     let is_library = words.windows(2).any(|pair| pair == ["--crate-type", "lib"]);
-    if is_test && words.iter().any(|word| word == "opt-level=1") {
+    if is_test && words.iter().any(|word| word == "opt-level=1" || word == "opt-level=2") {
         // Level 0 would turn debug assertions on. This comes first, so that a profile can still ask for them.
         words.insert(1, "-Cdebug-assertions=off".into());
         words.push("-Copt-level=0".into());
@@ -103,11 +103,28 @@ mod tests {
     }
 
     #[test]
-    fn only_fully_optimised_crates_have_optimised_tests() {
-        let unoptimised = "rustc -Cdebug-assertions=off --test -C opt-level=1 -Copt-level=0";
-        assert_eq!(rewritten("rustc --test -C opt-level=1", false), unoptimised);
-        let optimised = "rustc --test -C opt-level=2";
-        assert_eq!(rewritten(optimised, false), optimised);
+    fn tests_are_not_optimised_with_their_crate() {
+        for level in [1, 2] {
+            let unoptimised = format!("rustc -Cdebug-assertions=off --test -C opt-level={level} -Copt-level=0");
+            assert_eq!(
+                rewritten(&format!("rustc --test -C opt-level={level}"), false),
+                *unoptimised
+            );
+        }
+    }
+
+    #[test]
+    fn only_a_second_compilation_is_incremental() {
+        let profile = paths::repo(format!("target/tmp/xtask-compiler-{}", std::process::id()));
+        let line = "rustc --crate-name goods -C extra-filename=-1a --out-dir";
+        let mut words = Vec::from_iter(line.split(' ').map(OsString::from));
+        words.push(profile.join("deps").into());
+        paths::write(&profile.join("deps/goods-2b.d"), b"").unwrap();
+        assert_eq!(incremental_flag(&words), None);
+        paths::write(&profile.join("deps/goods-1a.d"), b"").unwrap();
+        let expected = format!("-Cincremental={}", profile.join("incremental").display());
+        assert_eq!(incremental_flag(&words), Some(expected.into()));
+        std::fs::remove_dir_all(profile).unwrap();
     }
 
     #[test]

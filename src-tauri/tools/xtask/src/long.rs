@@ -30,7 +30,6 @@ pub const MIN_PYTHON_TESTS: Threshold = Min(Before("tests in"), 42.0);
 
 /// Cargo's target flags, a name filter and the fewest tests they must select, so that no suite silently drops out.
 const MIN_RUST_TESTS: &[(&str, &str, u32)] = &[
-    ("--lib -p ledger", "", 75),
     ("--lib", "contracts::", 25),
     ("--lib", "credit::", 25),
     ("--lib", "credit::deposit_model", 3),
@@ -49,6 +48,7 @@ const MIN_RUST_TESTS: &[(&str, &str, u32)] = &[
     ("--test faults", "", 9),
     ("--test network", "", 5),
     ("--test power", "", 8),
+    ("--test protocol", "", 75),
     ("--test sim", "", 8),
     ("--test terminal", "customs::", 4),
     ("--test tidy", "", 32),
@@ -107,8 +107,7 @@ fn suite_checks() -> Vec<Step> {
     let find = format!("find {SCREENSHOT_DIR} -size +{}c", MIN_SCREENSHOT_BYTES - 1);
     let mut steps = vec![check("screenshots", &find).require(screenshots)];
     steps.extend(MIN_RUST_TESTS.iter().map(|(targets, filter, count)| {
-        let scope = if targets.contains("-p ") { "" } else { "--workspace" };
-        let list = format!("cargo test {scope} {targets} -- --list {filter}");
+        let list = format!("cargo test --workspace {targets} -- --list {filter}");
         check(&format!("test count {targets} {filter}"), &list).require([min("tests,", *count)])
     }));
     steps.extend([

@@ -68,6 +68,7 @@ pub const SUITES: &[Suite] = &[
     // Building it also builds the program that a Python test runs.
     suite("--test terminal", QuickMatching("demo_leaves")),
     suite("--test crash", QuickMatching("recovers_from_crash_at_every_save_point")),
+    suite("--test protocol", Quick),
     suite("--test corpus", Quick),
     suite("--test tidy --bin xtask", Quick),
     suite("--bin sealroad --bin sealroad-desktop", E2e),
