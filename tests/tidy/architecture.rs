@@ -31,6 +31,10 @@ pub mod crate_edges {
         ),
         ("src-tauri/tools/xtask/Cargo.toml", &[]),
         ("src-tauri/tools/no-bindings/Cargo.toml", &[]),
+        (
+            "src-tauri/tools/workspace-features/Cargo.toml",
+            &["node", "app", "sealroad"],
+        ),
         ("tests/model/Cargo.toml", &["node", "app"]),
         ("tests/support/Cargo.toml", &[]),
         (

@@ -1,5 +1,5 @@
 //! Generates the UI's types and the reference of calls from the calls' declarations, and fails when a committed file
-//! differs. `SEALROAD_WRITE_BINDINGS=1 cargo test -p app bindings` rewrites them.
+//! differs. `SEALROAD_WRITE_BINDINGS=1 cargo xtask test app bindings` rewrites them.
 
 use std::any::TypeId;
 use std::collections::BTreeSet;
@@ -8,7 +8,7 @@ use systems::shared::money::{Money, Prices};
 use ts_rs::{Config, TS, TypeVisitor};
 use workspace::call::{Catalogue, call_name};
 
-const GENERATED_HEADER: &str = "// Written by `cargo test -p app bindings` from the Rust types; do not edit.\n";
+const GENERATED_HEADER: &str = "// Written by `cargo xtask test app bindings` from the Rust types; do not edit.\n";
 
 /// Hand-written types for the report of `sealroad verify --json`, since `ledger` has no TypeScript bindings.
 const MANUAL_TYPES: [&str; 2] = [
@@ -19,7 +19,7 @@ checks: Array<VerifyCheck>, not_proved: Array<string>, };",
 ];
 
 const REFERENCE_HEADER: &str = "\
-<!-- Written by `cargo test -p app bindings` from the declarations of the calls; do not edit. -->
+<!-- Written by `cargo xtask test app bindings` from the declarations of the calls; do not edit. -->
 
 # Calls
 
@@ -139,7 +139,7 @@ fn committed_bindings_are_up_to_date() {
         let is_current = std::fs::read_to_string(&path).unwrap() == rendered;
         assert!(
             is_current,
-            "{name}: run SEALROAD_WRITE_BINDINGS=1 cargo test -p app bindings"
+            "{name}: run SEALROAD_WRITE_BINDINGS=1 cargo xtask test app bindings"
         );
     }
 }

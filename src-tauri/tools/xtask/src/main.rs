@@ -26,7 +26,9 @@ mod seaweedfs;
 mod setup;
 mod start;
 mod step;
+mod subset;
 mod suites;
+mod targets;
 mod test;
 mod threshold;
 mod wine;
@@ -40,7 +42,8 @@ const USAGE: &str = "usage: cargo xtask COMMAND
   test                     run the unit, call, UI and compatibility tests
   test --e2e [--lint]      run the others: windows, the terminal, networks and faults
   test --all [--lint]      run both levels; --lint adds the checks of `lint --quick`
-  test FILTER              run the tests of both levels whose names contain FILTER
+  test FILTER              build and run only the tests whose names or UI paths contain FILTER
+  test SUITE [FILTER]      likewise within one suite: calls, ui, python, tidy, a crate's name, ...
   test --long [FILTER]     lint, and run both levels, the long tests, fuzzing and mutation testing (hours)
   test --long --part NAME...
                            run only these: lint, suites, mutants, fuzz, planted, builds, installs, wine, clone

@@ -111,18 +111,11 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-    use crate::{process::Cmd, programs::target_flag};
+    use crate::targets::Target;
 
     #[test]
     fn every_test_target_is_in_one_suite() {
-        let metadata = Cmd::new("cargo metadata --quiet --no-deps --format-version 1", 5);
-        let metadata = metadata.read_json().unwrap();
-        let packages = metadata["packages"].as_array().unwrap().iter();
-        let targets = packages.flat_map(|package| package["targets"].as_array().unwrap());
-        let existing: BTreeSet<String> = targets
-            .filter(|target| target["test"] == true)
-            .filter_map(target_flag)
-            .collect();
+        let existing = BTreeSet::from_iter(Target::all().unwrap().into_iter().map(|target| target.flag));
         let mut listed: Vec<&str> = SUITES.iter().flat_map(Suite::target_flags).collect();
         listed.sort_unstable();
         assert_eq!(listed, Vec::from_iter(existing));

@@ -11,28 +11,14 @@ use crate::{
     programs::TestProgram,
     seaweedfs, setup,
     step::{self, Step, StepKind},
+    subset::{Subset, filter_in},
     suites::{Level, SUITES, Suite},
+    targets,
 };
-
-/// Each business system and its folders in `ui/src/features`.
-const SYSTEMS: [(&str, &[&str]); 9] = [
-    ("supply-chain", &["goods", "recall"]),
-    ("logistics", &["shipping", "trade/packing", "parcels"]),
-    (
-        "marketplace",
-        &["trade/marketplace", "trade/buyers", "trade/sales", "trade/billing"],
-    ),
-    ("contracts", &["trade/contracts"]),
-    ("customs", &["customs"]),
-    ("credit", &["finance"]),
-    ("grants", &["membership/grants"]),
-    ("parties", &["membership/parties", "membership/sealed"]),
-    ("alliance", &["membership/alliance", "membership/direct-exchange"]),
-];
 
 /// Suites that run at the same time. The second fills the cores while the first waits for its last tests.
 const LANES: usize = 2;
-const USAGE: &str = "usage: cargo xtask test [--long] [--e2e [--lint] | --all [--lint] | FILTER | --system NAME], or --long --part NAME...";
+const USAGE: &str = "usage: cargo xtask test [--long] [--e2e [--lint] | --all [--lint] | [SUITE] [FILTER] | --system NAME], or --long --part NAME...";
 const MEMORY_DISK: &str = "/dev/shm";
 
 /// Which tests to run.
@@ -43,10 +29,8 @@ pub struct Selection {
     parts: Vec<&'static str>,
     /// Whether the checks of `lint --quick` run too.
     lint: bool,
-    /// Part of the test names.
-    filter: Option<String>,
-    /// The UI folders of the system, if only one is tested.
-    system: Option<&'static [&'static str]>,
+    /// The tests that were named, if not all of the level run.
+    subset: Option<Subset>,
 }
 
 /// The suites that are built and run together.
@@ -67,19 +51,15 @@ impl Selection {
     pub fn parse(args: &[&str]) -> Result<Self> {
         let rest: Vec<&str> = args.iter().copied().filter(|arg| *arg != "--long").collect();
         let long = rest.len() < args.len();
-        let (filter, system) = match rest[..] {
-            [] | ["--e2e" | "--all"] | ["--e2e" | "--all", "--lint"] => (None, None),
+        let subset = match rest[..] {
+            [] | ["--e2e" | "--all"] | ["--e2e" | "--all", "--lint"] => None,
             ["--part", ref names @ ..] if long && !names.is_empty() => {
                 mutation::check_names(names, long::PARTS.into_iter())?;
-                (None, None)
+                None
             }
-            [filter] if !filter.starts_with('-') => (Some(filter.to_owned()), None),
-            ["--system", name] => {
-                let known = SYSTEMS.map(|(name, _)| name).join(", ");
-                let system = SYSTEMS.iter().find(|(system, _)| *system == name);
-                let (_, folders) = system.ok_or(format!("unknown system {name}; choose from {known}"))?;
-                (Some(name.replace('-', "_") + "::"), Some(*folders))
-            }
+            ["--system", name] => Some(Subset::of_system(name)?),
+            [name] if !name.starts_with('-') => Some(Subset::named(name)?),
+            [suite, filter] if !suite.starts_with('-') => Some(Subset::of_suite(suite, filter)?),
             _ => return Err(USAGE.to_owned()),
         };
         if long && !cfg!(target_os = "linux") {
@@ -96,8 +76,7 @@ impl Selection {
             parts: long::PARTS.into_iter().filter(is_chosen).collect(),
             long,
             lint: rest.contains(&"--lint"),
-            filter,
-            system,
+            subset,
         })
     }
 
@@ -105,8 +84,7 @@ impl Selection {
         let of_stage = SUITES
             .iter()
             .filter(move |suite| suite.runs_alone == (stage == Stage::Alone));
-        let of_level = of_stage.filter(|suite| suite.filter(self.level).is_some());
-        of_level.filter(|suite| self.system.is_none() || suite.targets == "--lib")
+        of_stage.filter(|suite| suite.filter(self.level).is_some())
     }
 
     const fn timeout_minutes(&self) -> u64 {
@@ -138,7 +116,7 @@ impl Selection {
             _ if self.long => targets.clear(),
             Stage::Alone if targets.is_empty() => return self.targets(Stage::Shared),
             // Window tests start the terminal program. Unit tests compile while one crate waits for another.
-            Stage::Alone => targets.push("--test terminal --lib"),
+            Stage::Alone => targets.push("--test terminal --test calls --lib"),
             Stage::Shared if self.lint => return SUITES.iter().filter_map(flags).chain(["--examples"]).collect(),
             Stage::Shared => {}
         }
@@ -162,9 +140,7 @@ impl Selection {
 
     /// What to run of the programs that are built.
     fn plan(&self, stage: Stage) -> Result<Plan> {
-        let mut programs = TestProgram::built_by(self.build_cmd(stage))?;
-        // This puts `app`, the longest, first among the libraries.
-        programs.sort_by(|a, b| a.name.cmp(&b.name));
+        let programs = TestProgram::built_by(self.build_cmd(stage))?;
         let mut plan = Plan::default();
         for suite in self.suites(stage) {
             if !suite.runs_here() {
@@ -192,11 +168,29 @@ impl Selection {
         Ok(plan)
     }
 
+    /// What to run of the programs that these commands have built.
+    fn plan_subset(&self, subset: &Subset, builds: Vec<Cmd>) -> Result<Plan> {
+        let mut plan = Plan::default();
+        for build in builds {
+            for program in TestProgram::built_by(build)? {
+                let is_its = |suite: &&Suite| suite.target_flags().any(|flag| flag == program.target);
+                if let Some(suite) = SUITES.iter().find(is_its).filter(|_| subset.has_suite(&program.name)) {
+                    self.add_program(&mut plan, suite, &program)?;
+                }
+            }
+        }
+        plan.steps.extend(self.ui_step());
+        plan.steps.extend(self.python_step());
+        Ok(plan)
+    }
+
     fn add_program(&self, plan: &mut Plan, suite: &Suite, program: &TestProgram) -> Result {
         let mut filter: Vec<&str> = suite.filter(self.level).unwrap_or_default();
-        // The names of a crate's own tests lack that of the crate.
-        let is_whole_crate = |part: &&str| part.strip_suffix("::") == Some(&program.name);
-        filter.extend(self.filter.as_deref().filter(|part| !is_whole_crate(part)));
+        filter.extend(
+            self.subset
+                .iter()
+                .map(|subset| filter_in(&program.name, &subset.filter)),
+        );
         if ignored::list_tests(program.cmd(5).arg("--list").args(&filter))?.is_empty() {
             return Ok(());
         }
@@ -221,23 +215,24 @@ impl Selection {
         }
         // Each worker loads and compiles the whole app, so few cost least. The build takes the other cores.
         let vitest = self.cmd(&format!("npm --prefix ui test -- --maxWorkers {}", cores().div_ceil(2)));
-        if let Some(folders) = self.system {
-            let folders = folders.iter().map(|folder| format!("src/features/{folder}/"));
-            let vitest = vitest.arg("--passWithNoTests").args(folders);
-            return Some(Step::new("UI tests", StepKind::Tests, vitest));
-        }
-        if let Some(filter) = &self.filter {
-            let vitest = vitest.args(["--testNamePattern", filter]);
+        if let Some(subset) = &self.subset {
+            let vitest = vitest.arg("--passWithNoTests").args(subset.ui.as_ref()?);
             return Some(Step::new("UI tests", StepKind::FilteredTests, vitest));
         }
         Some(Step::new("UI tests", StepKind::Tests, vitest).require(self.long.then_some(long::MIN_UI_TESTS)))
     }
 
     fn python_step(&self) -> Option<Step> {
-        if self.level == Level::E2e || self.filter.is_some() {
+        if self.level == Level::E2e {
             return None;
         }
         let python = setup::python("-m unittest discover --verbose --start-directory tests/python");
+        if let Some(subset) = &self.subset {
+            let python = python.args(["-k", &subset.filter]);
+            return subset
+                .has_python
+                .then(|| Step::new("Python tests", StepKind::Tests, python));
+        }
         Some(Step::new("Python tests", StepKind::Tests, python).require(self.long.then_some(long::MIN_PYTHON_TESTS)))
     }
 }
@@ -289,15 +284,50 @@ pub fn run(selection: &Selection) -> bool {
 
 fn build_and_run(selection: &Selection) -> Counts {
     let mut results = Vec::new();
-    if run_stages(selection, &mut results).is_none() {
+    let outcome = match &selection.subset {
+        Some(subset) => run_subset(selection, subset).map(|counts| results.push(counts)),
+        None => run_stages(selection, &mut results),
+    };
+    if outcome.is_none() {
         results.push(Counts::single(false));
     }
     let total: Counts = results.into_iter().sum();
     if total == Counts::default() {
-        println!("no test matches");
+        println!("no test matches; if a macro names the test, give its suite before the filter");
         return Counts::single(false);
     }
     total
+}
+
+/// Builds and runs only what holds the named tests. Returns `None` if a preparation or a build fails.
+fn run_subset(selection: &Selection, subset: &Subset) -> Option<Counts> {
+    let mut flags = targets::build_flags(&subset.targets);
+    let has_windows = subset.has_suite("e2e_desktop");
+    // These tests start programs of other packages.
+    if has_windows || subset.has_python {
+        flags.push("--workspace --test terminal".to_owned());
+    }
+    run_preparation("set-up", || {
+        if flags.is_empty() {
+            return setup::prepare_npm();
+        }
+        if subset.has_suite("evidence") {
+            seaweedfs::install()?;
+        }
+        setup::prepare(setup::Level::Tests)
+    })?;
+    let cargo = |line: &str| Cmd::new(line, 90).envs(compiler::variables(false));
+    let build = |flags: &String| cargo(&format!("cargo test --no-run {flags}"));
+    // A long window test starts this example.
+    let example = (has_windows && selection.long).then(|| cargo("cargo build --workspace --example empty-window"));
+    for cmd in flags.iter().map(build).chain(example) {
+        if Step::new("build", StepKind::Build, cmd).run().failed > 0 {
+            return None;
+        }
+    }
+    let builds = flags.iter().map(build).collect();
+    let plan = run_preparation("list tests", || selection.plan_subset(subset, builds))?;
+    Some(plan.run(if has_windows { 1 } else { LANES }))
 }
 
 /// Our crates compile one after the other, and window tests often wait, so each has other work beside it. Returns
@@ -330,7 +360,7 @@ fn run_stages(selection: &Selection, results: &mut Vec<Counts>) -> Option<()> {
 
 fn install_test_tools(selection: &Selection) -> Result {
     setup::prepare(setup::Level::Tests)?;
-    if selection.level != Level::Quick && selection.system.is_none() {
+    if selection.level != Level::Quick {
         seaweedfs::install()?;
     }
     Ok(())
@@ -358,13 +388,6 @@ fn run_preparation<T>(name: &str, task: impl FnOnce() -> Result<T>) -> Option<T>
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_system_selects_its_rust_module_and_ui_folders() {
-        let selection = Selection::parse(&["--system", "supply-chain"]).unwrap();
-        assert_eq!(selection.filter.as_deref(), Some("supply_chain::"));
-        assert_eq!(selection.system, Some(&["goods", "recall"][..]));
-    }
 
     #[test]
     #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]

@@ -1,4 +1,4 @@
-// Written by `cargo test -p app bindings` from the Rust types; do not edit.
+// Written by `cargo xtask test app bindings` from the Rust types; do not edit.
 
 export type About = { 
 /**
