@@ -163,6 +163,8 @@ fn writer_matches_published_number_stream() {
 fn run_cargo(args: &[&str]) -> String {
     let output = std::process::Command::new(env!("CARGO"))
         .args(args)
+        // Cargo asks rustc for its version, which hangs under `faketime`.
+        .env_remove("LD_PRELOAD")
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .output()
         .unwrap();

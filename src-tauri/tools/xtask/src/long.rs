@@ -1,7 +1,8 @@
 //! The parts of `cargo xtask test --long`, and what they check beyond the test suites.
 
 use crate::{
-    paths,
+    clock::FAKETIME,
+    compiler, paths,
     process::Cmd,
     step::{Step, StepKind},
     threshold::{
@@ -13,9 +14,10 @@ use crate::{
 /// The part that runs the test suites with `SEALROAD_LONG=1`.
 pub const SUITES_PART: &str = "suites";
 /// In the order in which they run. None needs another.
-pub const PARTS: [&str; 9] = [
+pub const PARTS: [&str; 10] = [
     "lint",
     SUITES_PART,
+    "future",
     "mutants",
     "fuzz",
     "planted",
@@ -117,12 +119,28 @@ fn suite_checks() -> Vec<Step> {
     steps
 }
 
+/// Runs `cargo xtask test` years from now, at an hour when Hamburg and Shanghai are in the next year and UTC is not.
+fn future_steps() -> Vec<Step> {
+    // A build inside the run would use up the half hour.
+    let build = Cmd::new("cargo test --workspace --no-run", 90).envs(compiler::variables(false));
+    let test = Cmd::new(FAKETIME, 240)
+        .arg("2029-12-31 23:30:00 UTC")
+        .arg(paths::this_program())
+        .arg("test")
+        .env("TZ", "America/Los_Angeles");
+    vec![
+        Step::new("build", StepKind::Build, build),
+        Step::new("tests in the future", StepKind::Check, test).require([min("passed, 0 failed", 4_000)]),
+    ]
+}
+
 /// The steps of a part, to be run one after the other: most build a copy of the repository.
 pub fn steps(part: &str) -> Vec<Step> {
     let clone = |name, mode| check(name, &format!("sh src-tauri/tools/xtask/scripts/clone.sh {mode}"));
     match part {
         "lint" => vec![check("lint", "cargo xtask lint")],
         SUITES_PART => suite_checks(),
+        "future" => future_steps(),
         "mutants" => vec![check("mutants", "cargo xtask mutants").require([min("caught,", 17)])],
         "fuzz" => vec![
             check("fuzzing", "cargo xtask fuzz --seconds 120")

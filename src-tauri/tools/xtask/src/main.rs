@@ -10,6 +10,7 @@ mod bench;
 mod build_script_tests;
 mod builds;
 mod bundle;
+mod clock;
 mod compiler;
 mod counts;
 mod fuzz;
@@ -46,7 +47,7 @@ const USAGE: &str = "usage: cargo xtask COMMAND
   test SUITE [FILTER]      likewise within one suite: calls, ui, python, tidy, a crate's name, ...
   test --long [FILTER]     lint, and run both levels, the long tests, fuzzing and mutation testing (hours)
   test --long --part NAME...
-                           run only these: lint, suites, mutants, fuzz, planted, builds, installs, wine, clone
+                           run only these: lint, suites, future, mutants, fuzz, planted, builds, installs, wine, clone
   test --system NAME       run the Rust and UI tests of one business system
   bench [NAME]             run the benchmarks and compare the results with their thresholds
   lint [--quick]           check formatting, lints, types and licences; --quick leaves out the crates' licences

@@ -21,7 +21,7 @@ use std::{
 
 use serde_json::Value;
 
-use crate::{Result, paths};
+use crate::{Result, clock, paths};
 
 /// A command that runs in the repository root, without standard input.
 pub struct Cmd {
@@ -216,6 +216,7 @@ pub fn clean_command(program: impl AsRef<OsStr>) -> Command {
             command.env_remove(&name);
         }
     }
+    clock::use_real_time(&mut command);
     command
 }
 

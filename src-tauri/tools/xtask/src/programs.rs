@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::{Result, process::Cmd};
+use crate::{Result, clock::FAKETIME, process::Cmd};
 
 pub struct TestProgram {
     pub name: String,
@@ -36,6 +36,12 @@ impl TestProgram {
     /// Runs in its package's folder, as under cargo.
     pub fn cmd(&self, timeout_minutes: u64) -> Cmd {
         Cmd::program(&self.path, timeout_minutes).current_dir(&self.package_dir)
+    }
+
+    /// Like [`Self::cmd`], with a clock that is so many days ahead.
+    pub fn cmd_ahead(&self, days: u32, timeout_minutes: u64) -> Cmd {
+        let faketime = Cmd::new(&format!("{FAKETIME} -f +{days}d"), timeout_minutes);
+        faketime.arg(&self.path).current_dir(&self.package_dir)
     }
 }
 

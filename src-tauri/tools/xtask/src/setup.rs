@@ -77,9 +77,13 @@ pub fn prepare(level: Level) -> Result {
     Ok(())
 }
 
-pub fn prepare_ui() -> Result {
+pub fn prepare_npm() -> Result {
     check_node()?;
-    install_npm_packages()?;
+    install_npm_packages()
+}
+
+pub fn prepare_ui() -> Result {
+    prepare_npm()?;
     build_ui()
 }
 

@@ -3,7 +3,7 @@
 use std::{env, fs, thread, time::Instant};
 
 use crate::{
-    Result, compiler,
+    Result, clock, compiler,
     counts::Counts,
     ignored::{self, SkippedTest},
     lint, long, mutation,
@@ -19,6 +19,8 @@ use crate::{
 /// Suites that run at the same time. The second fills the cores while the first waits for its last tests.
 const LANES: usize = 2;
 const USAGE: &str = "usage: cargo xtask test [--long] [--e2e [--lint] | --all [--lint] | [SUITE] [FILTER] | --system NAME], or --long --part NAME...";
+/// By then an invitation has expired, a year has turned, and a ledger asks whether its clock is right.
+const DAYS_AHEAD: u32 = 400;
 const MEMORY_DISK: &str = "/dev/shm";
 
 /// Which tests to run.
@@ -104,7 +106,9 @@ impl Selection {
         } else {
             cmd
         };
-        cmd.env("PATH", setup::path_with_test_tools()).env("PYTHONUTF8", "1")
+        clock::for_tests(cmd)
+            .env("PATH", setup::path_with_test_tools())
+            .env("PYTHONUTF8", "1")
     }
 
     /// Cargo's flags for what must be built before a stage.
@@ -161,6 +165,9 @@ impl Selection {
         }
         if stage == Stage::Shared {
             plan.steps.extend(self.python_step());
+            let faults = programs.iter().find(|program| program.name == "faults");
+            plan.steps
+                .extend(faults.and_then(|program| self.aged_fixtures_step(program)));
             if self.lint {
                 plan.steps.extend(lint::source_steps());
             }
@@ -182,6 +189,14 @@ impl Selection {
         plan.steps.extend(self.ui_step());
         plan.steps.extend(self.python_step());
         Ok(plan)
+    }
+
+    /// Repeats the compatibility tests as if the releases' fixtures were older.
+    fn aged_fixtures_step(&self, faults: &TestProgram) -> Option<Step> {
+        let cmd = self.with_environment(faults.cmd_ahead(DAYS_AHEAD, self.timeout_minutes()));
+        let name = format!("Compatibility in {DAYS_AHEAD} days");
+        let step = Step::new(&name, StepKind::FilteredTests, cmd.arg("compat::"));
+        (self.level != Level::Quick && cfg!(target_os = "linux")).then_some(step)
     }
 
     fn add_program(&self, plan: &mut Plan, suite: &Suite, program: &TestProgram) -> Result {
@@ -226,7 +241,9 @@ impl Selection {
         if self.level == Level::E2e {
             return None;
         }
-        let python = setup::python("-m unittest discover --verbose --start-directory tests/python");
+        let python = clock::for_tests(setup::python(
+            "-m unittest discover --verbose --start-directory tests/python",
+        ));
         if let Some(subset) = &self.subset {
             let python = python.args(["-k", &subset.filter]);
             return subset
