@@ -14,6 +14,7 @@ impl TempFolder {
 
     /// Like [`Self::new`], below `parent`.
     pub fn inside(parent: &Path, name: &str) -> Self {
+        crate::avoid_midnight();
         let path = parent.join(format!("sealroad-{name}-{:016x}", RandomState::new().hash_one(name)));
         std::fs::create_dir_all(&path).unwrap();
         Self(path)

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod folder;
+mod midnight;
 #[allow(missing_docs, reason = "the names of a mock say enough")]
 pub mod mock_store;
 pub mod ports;
@@ -10,6 +11,7 @@ mod processes;
 mod wait;
 
 pub use folder::TempFolder;
+pub use midnight::avoid_midnight;
 pub use processes::ProcessGroup;
 pub use wait::{TIMEOUT, poll, wait_until};
 

@@ -27,6 +27,7 @@ pub struct TestFolder(pub PathBuf);
 
 impl TestFolder {
     pub fn new() -> Self {
+        test_support::avoid_midnight();
         let path = std::env::temp_dir().join(format!("sealroad-app-{}", hex::encode(node::random::<8>().unwrap())));
         Self(path)
     }
