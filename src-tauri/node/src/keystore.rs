@@ -6,6 +6,7 @@
 
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, write_atomic};
+use crate::kit_sealing::{KeySeed, seal_to_kit};
 use crate::storage_key::StorageKey;
 use argon2::{Algorithm, Argon2, Params, Version};
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
@@ -155,7 +156,10 @@ impl Keystore {
     }
 
     pub(crate) fn open_in(folder: &Path, lock: &KeyLock) -> Result<Self> {
-        let path = folder.join(KEYSTORE_FILE);
+        Self::open_file(folder.join(KEYSTORE_FILE), lock)
+    }
+
+    fn open_file(path: PathBuf, lock: &KeyLock) -> Result<Self> {
         let file = read_sealed_file(&path)?;
         let sealing = sealing_key(&file.header, lock)?;
         let seeds = unseal(&file, &sealing)?;
@@ -330,46 +334,44 @@ impl Keystore {
         self.keys.remove(name)
     }
 
-    /// Exports the named key encrypted under `secret` (32 unguessable bytes), safe to store anywhere: hex of the nonce
-    /// and the XChaCha20-Poly1305 ciphertext, with the name as associated data. `None` if there is no such key.
-    ///
-    /// # Errors
-    /// If the operating system has no randomness.
-    pub fn export_key(&self, name: &str, secret: &[u8; 32]) -> Result<Option<String>> {
-        let Some(seed) = self.seeds.get(name) else {
-            return Ok(None);
-        };
-        let nonce = crate::random::<24>()?;
-        let sealed = XChaCha20Poly1305::new(&Key::from(*secret))
-            .encrypt(
-                &XNonce::from(nonce),
-                Payload {
-                    msg: &**seed,
-                    aad: name.as_bytes(),
-                },
-            )
-            .map_err(|_| NodeError::damaged(KEYSTORE_FILE, "could not be sealed"))?;
-        Ok(Some(hex::encode([nonce.as_slice(), &sealed].concat())))
+    /// The public key of that name, taken or not.
+    #[must_use]
+    pub fn public_key(&self, name: &str) -> Option<PublicKey> {
+        self.seeds.get(name).map(|seed| SecretKey::from_seed(seed).public())
     }
 
-    /// Imports a key that was [exported](Self::export_key) under this name, and saves it before returning.
+    /// The named key, sealed so that only a recovery kit opens it. `None` if there is no such key.
     ///
     /// # Errors
-    /// [`NodeError::WrongPassphrase`] if the secret or name is wrong or the text was altered; or if the write fails.
-    pub fn import_key(&mut self, name: &str, exported: &str, secret: &[u8; 32]) -> Result<PublicKey> {
-        let seed = decrypt_exported(name, exported, secret).ok_or(NodeError::WrongPassphrase)?;
+    /// If the kit's key is not usable, or the operating system has no randomness.
+    pub fn seal_to_kit(&self, name: &str, kit: &PublicKey) -> Result<Option<String>> {
+        self.seeds.get(name).map(|seed| seal_to_kit(seed, kit)).transpose()
+    }
+
+    /// Saves a key that a recovery kit has opened.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn import_key(&mut self, name: &str, KeySeed(seed): KeySeed) -> Result<()> {
         let key = SecretKey::from_seed(&seed);
-        let public = key.public();
         self.seeds.insert(name.to_owned(), seed);
         self.save()?;
         self.keys.insert(name.to_owned(), key);
-        Ok(public)
+        Ok(())
     }
 
-    /// Whether [`import_key`](Self::import_key) would accept this.
+    /// Whether a recovery has replaced a key file of this folder.
     #[must_use]
-    pub fn can_import(name: &str, exported: &str, secret: &[u8; 32]) -> bool {
-        decrypt_exported(name, exported, secret).is_some()
+    pub fn has_archived(folder: &Path) -> bool {
+        archived_paths(folder).take(1).any(|path| path.exists())
+    }
+
+    /// The replaced key files of a folder that this passphrase opens.
+    #[must_use]
+    pub fn open_archived(folder: &Path, passphrase: String) -> Vec<Self> {
+        let lock = KeyLock::Passphrase(passphrase);
+        let archived = archived_paths(folder).take_while(|path| path.exists());
+        archived.filter_map(|path| Self::open_file(path, &lock).ok()).collect()
     }
 
     /// Renames a key file that can no longer be unlocked to an unused name; it is never deleted. Does nothing if there
@@ -382,8 +384,7 @@ impl Keystore {
         if !path.exists() {
             return Ok(None);
         }
-        let free = (1_u32..).map(|n| folder.path().join(format!("{KEYSTORE_FILE}.lost-{n}")));
-        let Some(archived) = free.into_iter().find(|archived| !archived.exists()) else {
+        let Some(archived) = archived_paths(folder.path()).find(|archived| !archived.exists()) else {
             return Ok(None);
         };
         crate::folder::rename_durably(&path, &archived)?;
@@ -466,17 +467,9 @@ fn unseal(file: &SealedFile, sealing: &[u8; 32]) -> Result<BTreeMap<String, Zero
         .collect()
 }
 
-fn decrypt_exported(name: &str, exported: &str, secret: &[u8; 32]) -> Option<Zeroizing<[u8; 32]>> {
-    let bytes = hex::decode(exported).ok()?;
-    let (nonce, sealed) = bytes.split_first_chunk::<24>()?;
-    let payload = Payload {
-        msg: sealed,
-        aad: name.as_bytes(),
-    };
-    let opened = XChaCha20Poly1305::new(&Key::from(*secret)).decrypt(&XNonce::from(*nonce), payload);
-    let opened = Zeroizing::new(opened.ok()?);
-    let seed: [u8; 32] = opened.as_slice().try_into().ok()?;
-    Some(Zeroizing::new(seed))
+/// The names that replaced key files get, in their order.
+fn archived_paths(folder: &Path) -> impl Iterator<Item = PathBuf> {
+    (1_u32..).map(|number| folder.join(format!("{KEYSTORE_FILE}.lost-{number}")))
 }
 
 fn sealing_key(header: &SealedHeader, lock: &KeyLock) -> Result<Zeroizing<[u8; 32]>> {

@@ -1,9 +1,9 @@
 //! The key of a protected data folder, which encrypts its secrets and opens its backups (decision 0091).
 
 use crate::error::{NodeError, Result};
+use crate::kit_sealing::{KeySeed, seal_to_kit};
 use chacha20poly1305::aead::{Aead, KeyInit};
 use chacha20poly1305::{Key, XChaCha20Poly1305, XNonce};
-use ed25519_dalek::{SigningKey, VerifyingKey};
 use ledger::sealing::{self, RecipientSecret};
 use ledger::{Hash, PublicKey};
 use rand::SeedableRng as _;
@@ -38,15 +38,12 @@ impl StorageKey {
         Some(Self { seed, public })
     }
 
-    /// Seals this key to the X25519 form of a kit's public key, so that nobody has to fetch the kit.
     pub(crate) fn seal_to_kit(&self, kit: &PublicKey) -> Result<String> {
-        let kit = VerifyingKey::from_bytes(kit.as_bytes()).map_err(|_| unusable())?;
-        seal_key(&self.seed, kit.to_montgomery().to_bytes())
+        seal_to_kit(&self.seed, kit)
     }
 
     pub(crate) fn open_with_kit(sealed: &str, kit_seed: &[u8; 32]) -> Option<Self> {
-        let scalar = Zeroizing::new(SigningKey::from_bytes(kit_seed).to_scalar_bytes());
-        Self::from_seed(open_key(sealed, &RecipientSecret::from_bytes(&scalar).ok()?)?)
+        Self::from_seed(KeySeed::open_with_kit(sealed, kit_seed)?.0)
     }
 
     /// Opens a key that was sealed to our public key.
@@ -86,7 +83,7 @@ pub(crate) fn seal_key(key: &[u8; 32], recipient: [u8; 32]) -> Result<String> {
     String::from_utf8(sealed).map_err(|_| unusable())
 }
 
-fn open_key(sealed: &str, secret: &RecipientSecret) -> Option<Zeroizing<[u8; 32]>> {
+pub(crate) fn open_key(sealed: &str, secret: &RecipientSecret) -> Option<Zeroizing<[u8; 32]>> {
     let opened = sealing::open(sealed.as_bytes(), secret).ok()?;
     <[u8; 32]>::try_from(opened.as_slice()).ok().map(Zeroizing::new)
 }

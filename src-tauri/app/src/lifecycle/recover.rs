@@ -7,12 +7,13 @@ use base::logging::run_logged;
 use ledger::{SecretKey, Time};
 use membership::alliance::{local_state, setup, validators};
 use membership::parties::mandates::{fingerprint, unused_root_key};
-use membership::parties::{kit, phrase};
+use membership::parties::phrase;
 use node::Keystore;
 use std::sync::Arc;
 use systems::Payload;
 use systems::parties::records::RootReplaced;
 use systems::parties::state::PartyState;
+use workspace::backup::{escrow, former_keys};
 use workspace::keys::{self, NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
 use workspace::open_ledger::Workspace;
 use workspace::signing::review;
@@ -102,14 +103,14 @@ fn reopen_with_new_keystore(
     if locked.local_store.is_protected() && matches!(lock, node::KeyLock::Keychain) {
         return Err(UserError::from(node::NodeError::PassphraseTooShort).at("passphrase"));
     }
-    let escrowed = kit::escrowed_keys(locked, &key.public(), &entered.seed)?;
+    let escrowed = escrow::open(&locked.local_store, &key.public(), &entered.seed)?;
     let party = locked.party();
     let current = validators::current_validators(&locked.node)?;
     let validators = current.validators().iter();
     let others = validators.filter(|one| one.party != party);
     let needed = !current.is_quorum(others.map(|one| one.weight).sum());
     let votes_here = !locked.is_alliance() || local_state::is_full_node(&app.folder, &app.local_store)?;
-    if needed && votes_here && escrowed.iter().all(|one| one.name != VOTE_KEY) {
+    if needed && votes_here && escrowed.iter().all(|(name, _)| *name != VOTE_KEY) {
         // The other validators have no quorum to confirm the new key.
         return Err(UserError::new(ErrorCode::KeysVoteLost));
     }
@@ -118,19 +119,19 @@ fn reopen_with_new_keystore(
         Stage::Ready(workspace) if workspace.is_locked() => workspace.close(),
         _ => return Err(UserError::new(ErrorCode::NotLocked)),
     }
+    former_keys::forget_count(&app.local_store)?;
     Keystore::archive_key_file(&app.folder)?;
     let mut keys = Keystore::create(&app.folder, &lock)?;
     workspace::protection::unlock(&mut keys, &app.local_store)?;
-    for one in &escrowed {
-        keys.import_key(one.name, &one.sealed, &one.secret)?;
+    for (name, seed) in escrowed {
+        keys.import_key(name, seed)?;
     }
     keys.get_or_create(ROOT_KEY_NAME)?;
     if locked.is_alliance() {
         keys.get_or_create(NODE_KEY)?;
         let descriptor = local_state::read_validator_file(&locked.path)?.filter(|_| keys.has(VOTE_KEY));
         if let Some(descriptor) = descriptor {
-            // A kit from before the ledger was opened to others has no node key, so the validator file is rewritten
-            // with the new one.
+            // A backup of an earlier release may lack the node key, so the validator file is rewritten with the new one.
             setup::create_validator_with(
                 &locked.path,
                 &locked.local_store,

@@ -126,7 +126,11 @@ pub(crate) fn restore(
         base::logging::warn_on_error("unlock the restored keys", unlock(app, passphrase).map(drop));
     }
     let session = notify_session_changed(app)?;
-    Ok(RestoredBackup { session, losses })
+    Ok(RestoredBackup {
+        session,
+        losses,
+        warnings: backup::key_warnings(app.folder.path(), &app.local_store)?,
+    })
 }
 
 /// Creates our own ledger and registers the firm on it, or applies to the network of an invitation.

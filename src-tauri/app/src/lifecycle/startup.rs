@@ -19,7 +19,7 @@ use node::{
 use std::sync::Arc;
 use workspace::attachments::attach;
 use workspace::firm_data::time_zone;
-use workspace::keys::{ROOT_KEY_NAME, VOTE_KEY};
+use workspace::keys::{DECRYPTION_KEY, ROOT_KEY_NAME, VOTE_KEY};
 use workspace::listeners::Listeners;
 use workspace::open_ledger::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
 use workspace::{backup, follow_up, hooks, protection};
@@ -114,6 +114,7 @@ pub(crate) fn create(
     }
     let identity = first.ok_or(ErrorCode::NoKey)?;
     keys.get_or_create(VOTE_KEY)?;
+    keys.get_or_create(DECRYPTION_KEY)?;
     let vote = vote_key(&mut keys)?;
     let validators = ValidatorSet::new(vec![Validator {
         key: vote.public(),
@@ -170,6 +171,8 @@ pub(crate) fn open_with(
 ) -> Result<Arc<Workspace>> {
     warn_on_error("read the time zone", time_zone::load(&local_store));
     protection::unlock(&mut keys, &local_store)?;
+    // A solo ledger of an earlier release may lack it, and must open on a full disk too.
+    warn_on_error("make the reading key", keys.get_or_create(DECRYPTION_KEY).map(drop));
     let key = roots
         .iter()
         .find(|root| keys.get(root).is_some())
@@ -188,7 +191,6 @@ pub(crate) fn open_with(
                 keys.set_party(party)?;
             }
             identity.party = party;
-            attach::ensure_decryption_key(&mut keys)?;
             let (node, network) = connect::open(
                 folder.folder(),
                 &local_store,

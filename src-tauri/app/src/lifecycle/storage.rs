@@ -5,7 +5,7 @@ use super::startup;
 use super::storage_types::{About, Fault, Fsck};
 use crate::sample;
 use base::convert::saturating_u32;
-use base::error::Result;
+use base::error::{Result, UserError};
 use std::collections::BTreeMap;
 use std::fs::Metadata;
 use std::path::{Path, PathBuf};
@@ -27,12 +27,20 @@ pub(crate) fn fsck(app: &App) -> Result<Fsck> {
         .losses
         .extend(key_faults.iter().map(|fault| node::Loss::File(fault.file.to_owned())));
     losses::announce(&workspace, &report.losses);
-    Ok(fsck_report(report, key_faults))
+    let warnings = backup::current_key_warnings(&workspace);
+    fsck_report(report, key_faults, warnings)
 }
 
 /// Checks the integrity of a ledger that is not open.
 pub fn fsck_closed(folder: &Path, passphrase: Option<&str>) -> Result<Fsck> {
-    Ok(fsck_report(node::fsck(folder)?, node::fsck_keys(folder, passphrase)))
+    let report = node::fsck(folder)?;
+    fsck_report(report, node::fsck_keys(folder, passphrase), closed_key_warnings(folder))
+}
+
+/// What of the files of a folder that is not open cannot be opened, here or with the recovery kit alone.
+pub fn closed_key_warnings(folder: &Path) -> Result<Vec<UserError>> {
+    let store = node::LocalStore::open_read_only(folder)?;
+    store.map_or(Ok(Vec::new()), |store| backup::key_warnings(folder, &store))
 }
 
 /// Finds the ledger's folder: the data folder itself, else the sample's. A folder with only leftover files of a ledger
@@ -49,13 +57,20 @@ pub fn find_ledger_folder(data: &Path) -> Option<PathBuf> {
 }
 
 /// Builds the report that the API and `sealroad fsck --json` return.
-fn fsck_report(checked: node::FsckReport, key_faults: Vec<node::FsckFault>) -> Fsck {
-    Fsck {
-        clean: checked.clean && key_faults.is_empty(),
+fn fsck_report(
+    checked: node::FsckReport,
+    key_faults: Vec<node::FsckFault>,
+    warnings: Result<Vec<UserError>>,
+) -> Result<Fsck> {
+    let clean = checked.clean && key_faults.is_empty();
+    Ok(Fsck {
+        clean,
+        // The faults say why a damaged folder gives no answer.
+        warnings: warnings.or_else(|error| if clean { Err(error) } else { Ok(Vec::new()) })?,
         height: saturating_u32(checked.height),
         root: checked.root.to_string(),
         faults: checked.faults.iter().chain(&key_faults).map(fault_reply).collect(),
-    }
+    })
 }
 
 /// Version, folder and sizes.

@@ -17,6 +17,10 @@ pub struct Fsck {
     pub root: String,
     /// The faults found.
     pub faults: Vec<Fault>,
+    /// What cannot be opened, here or with the recovery kit alone. That is no damage, so it leaves `clean` as it is.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<UserError>>", optional)]
+    pub warnings: Vec<UserError>,
 }
 
 /// A fault in storage.
@@ -82,4 +86,8 @@ pub struct RestoredBackup {
     pub session: Session,
     /// What the backup lacked.
     pub losses: Losses,
+    /// What cannot be opened, here or with the recovery kit alone.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<UserError>>", optional)]
+    pub warnings: Vec<UserError>,
 }

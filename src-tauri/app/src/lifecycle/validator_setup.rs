@@ -17,8 +17,8 @@ use membership::alliance::local_state::{
 use membership::alliance::validators::{current_validators, validator_change};
 use membership::alliance::{candidacy, setup, stamps};
 use membership::colleagues::{address, invitations};
+use membership::parties::mandates;
 use membership::parties::types::KeyAuthority;
-use membership::parties::{kit, mandates};
 use node::transport::Address;
 use node::{Applicant, Invitation, NodeError, Purpose, ValidatorDescriptor};
 use parking_lot::RwLockWriteGuard;
@@ -148,7 +148,6 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<()> {
         invitation.open = stamps::policy(&workspace)?.is_some();
         session::reopen(app, &mut stage, workspace, |workspace| {
             ensure_not_halted(workspace)?;
-            kit::require_retest(workspace)?;
             Ok(invitation.save(&workspace.path)?)
         })?;
     }
@@ -186,7 +185,6 @@ pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<G
     }
     let json = {
         let (mut stage, workspace) = lock_workspace(app)?;
-        kit::require_retest(&workspace)?;
         if workspace.node.is_light()? && !candidacy::are_blocks_public(&workspace.node) {
             candidacy::begin(&workspace.local_store)?;
         }

@@ -18,7 +18,6 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 use systems::{RuleSet, State};
-use workspace::attachments::attach;
 use workspace::keys::{DECRYPTION_KEY, NODE_KEY};
 use workspace::open_ledger::Workspace;
 use workspace::records::submit::sign_all;
@@ -77,7 +76,6 @@ impl Transfer {
         *guard = guard.take().map(Keystore::with_all_keys);
         let keys = guard.as_mut().ok_or(ErrorCode::Locked)?;
         keys.get_or_create(NODE_KEY)?;
-        attach::ensure_decryption_key(keys)?;
         let options = NodeOptions {
             views: false,
             ..options

@@ -2,7 +2,7 @@
 
 use crate::alliance::governance::{list_field, text_field};
 use crate::client::{self, Client};
-use crate::output::outln;
+use crate::output::{errln, outln};
 use crate::{CliContext, print_json, read_file};
 use app::lifecycle::storage;
 use app::sample;
@@ -45,6 +45,7 @@ pub(crate) fn fsck(context: &CliContext, json: bool) -> Result<u8> {
         print_json(&report)?;
     } else {
         print_fsck_report(context, &report, clean);
+        print_warnings(context, &report["warnings"]);
     }
     Ok(u8::from(!clean))
 }
@@ -190,10 +191,18 @@ pub(crate) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8> {
     } else {
         context.print("terminal.backup-written", &[("path", &path)]);
     }
+    print_warnings(context, &written["warnings"]);
     if let Some(file) = written["passphrase_file"].as_str() {
         context.eprint("backups.passphrase-file", &[("path", file)]);
     }
     Ok(0)
+}
+
+fn print_warnings(context: &CliContext, warnings: &Value) {
+    let warnings = base::json::from_value::<Vec<UserError>>(warnings.clone()).unwrap_or_default();
+    for warning in warnings {
+        errln!("{}", warning.message(context.language));
+    }
 }
 
 fn print_losses(context: &CliContext, losses: &Value) {
@@ -276,7 +285,10 @@ pub(crate) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
     };
     erasures::collect(file, held.path(), None);
     let has_erasures = erasures::ids(&held.path().join(node::BACKUP_FOLDER)).is_ok_and(|ids| !ids.is_empty());
+    let warnings = storage::closed_key_warnings(held.path());
     drop(held);
+    // A damaged local store is among the losses.
+    print_warnings(context, &json!(warnings.unwrap_or_default()));
     if !lacking.is_empty() {
         print_losses(context, &json!(losses::summary(&lacking)));
     }

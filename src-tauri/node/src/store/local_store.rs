@@ -88,9 +88,25 @@ impl LocalStore {
              PRIMARY KEY(space, key))",
         ])?;
         connection.pragma_update(None, "cache_size", -8192)?;
+        Ok(Self::with_connection(connection, folder.path()))
+    }
+
+    /// Opens the store of a folder that is not in use, for reading; `None` if it has none.
+    ///
+    /// # Errors
+    /// If the file is damaged.
+    pub fn open_read_only(folder: &Path) -> Result<Option<Self>> {
+        let file = folder.join(LOCAL_STORE_FILE);
+        let connection = file.exists().then(|| super::open_reader(&file, LOCAL_STORE_FILE, 1));
+        Ok(connection
+            .transpose()?
+            .map(|connection| Self::with_connection(connection, folder)))
+    }
+
+    fn with_connection(connection: Connection, folder: &Path) -> Self {
         let store = Self(Mutex::new(connection), SaveCountdown::default(), Mutex::default());
-        store.load_protection(folder.path());
-        Ok(store)
+        store.load_protection(folder);
+        store
     }
 
     pub(super) fn protection(&self) -> MutexGuard<'_, Protection> {

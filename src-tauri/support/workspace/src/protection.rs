@@ -1,10 +1,11 @@
 //! Turns the protection of a data folder on, and keeps its storage key within reach of passphrase and recovery kit.
 
+use crate::backup::{escrow, former_keys};
 use crate::keys;
 use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result};
 use ledger::PublicKey;
-use node::{KIT_SLOTS_SPACE, Keystore, LocalStore, StorageKey};
+use node::{Keystore, LocalStore, StorageKey};
 
 /// Encrypts secrets and backups from now on. If it is interrupted, the next unlocking completes it.
 pub fn turn_on(workspace: &Workspace) -> Result<()> {
@@ -31,30 +32,27 @@ fn ensure_key(keys: &mut Keystore, store: &LocalStore) -> Result<()> {
     Ok(())
 }
 
-/// Encrypts the secrets from before the protection, once the kit can open them.
+/// Brings an unlocked folder up to date with its keys. Secrets from before the protection are encrypted once the kit
+/// can open them.
 pub fn complete(workspace: &Workspace) -> Result<()> {
     follow_kit(workspace)?;
-    Ok(workspace.private.encrypt_secrets()?)
+    workspace.private.encrypt_secrets()?;
+    former_keys::count(workspace)
 }
 
-/// Lets the firm's current kit open a protected folder, and no replaced one. Returns the current kit.
+/// Lets the firm's current kit open the folder's keys, and no replaced one. Returns the current kit.
 pub fn follow_kit(workspace: &Workspace) -> Result<Option<PublicKey>> {
     let store = &workspace.local_store;
-    if !store.is_protected() {
-        return Ok(None);
-    }
     let Some(state) = keys::party_state(workspace, &workspace.party())? else {
         return Ok(None);
     };
     let current = state.kit_key().copied();
     if let Some(kit) = &current {
         store.admit_kit(kit)?;
+        escrow::update(workspace, kit)?;
     }
-    let admitted = store.newest_keys(KIT_SLOTS_SPACE, u32::MAX)?;
-    for mandate in state.keys.iter().filter(|mandate| Some(mandate.key) != current) {
-        if admitted.contains(&mandate.key.to_string()) {
-            store.delete(KIT_SLOTS_SPACE, &mandate.key.to_string())?;
-        }
-    }
+    let replaced = state.keys.iter().filter(|mandate| Some(mandate.key) != current);
+    let replaced = Vec::from_iter(replaced.map(|mandate| mandate.key.to_string()));
+    escrow::prune(store, |kit| replaced.iter().any(|key| key == kit))?;
     Ok(current)
 }

@@ -184,11 +184,14 @@ fn add_units(
     for one in &series {
         if let Some(root) = &one.series.root {
             data.has_list_files = true;
-            // A list that is still locked in the old ledger must not keep a recall from being published.
+            // A list that only a former passphrase opens must not keep a recall from being published.
             if former.contains(one) && serials::query::list(workspace, lot, root)?.is_none() {
                 continue;
             }
-            let list = serials::query::require_list(workspace, lot, root)?;
+            let list = match serials::query::require_list(workspace, lot, root) {
+                Err(error) if error.code == ErrorCode::DocumentsFormerKey && !entry.recalls.is_empty() => continue,
+                list => list?,
+            };
             add_list(files, &format!("{directory}/lists/{root}"), &list)?;
         }
         if is_forwarded {

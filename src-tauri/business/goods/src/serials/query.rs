@@ -65,6 +65,13 @@ pub fn series(workspace: &Workspace, lot: &Subject) -> Result<Vec<AttestedSeries
     Ok(found)
 }
 
+/// The errors of a list that is intact as far as is known, and cannot be read here.
+const LIST_UNAVAILABLE: [ErrorCode; 3] = [
+    ErrorCode::DocumentsNotHere,
+    ErrorCode::DocumentsOtherKey,
+    ErrorCode::DocumentsFormerKey,
+];
+
 /// The lists that were read last, the newest at the end.
 #[derive(Default)]
 struct ListCache(Mutex<Vec<Arc<SerialList>>>);
@@ -74,12 +81,20 @@ pub(crate) fn list_file_name(root: &Hash) -> String {
     format!("serials-{}.txt", hex::encode(&root.as_bytes()[..8]))
 }
 
-/// The list with this root; `None` if it is not on this computer, as another firm's never is. Needs the keys.
+/// The list with this root; `None` if this computer lacks it or its key, as it does for another firm's. Needs the keys.
 pub(crate) fn list(workspace: &Workspace, lot: &Subject, root: &Hash) -> Result<Option<Arc<SerialList>>> {
+    match require_list(workspace, lot, root) {
+        Err(error) if LIST_UNAVAILABLE.iter().any(|code| error.code == *code) => Ok(None),
+        list => list.map(Some),
+    }
+}
+
+/// Like [`list`], with an error that says why it cannot be read.
+pub(crate) fn require_list(workspace: &Workspace, lot: &Subject, root: &Hash) -> Result<Arc<SerialList>> {
     let cache = workspace.extension::<ListCache>();
     let mut cached = cache.0.lock();
     if let Some(known) = cached.iter().find(|known| known.root() == *root) {
-        return Ok(Some(Arc::clone(known)));
+        return Ok(Arc::clone(known));
     }
     let name = list_file_name(root);
     let attached = workspace.attachments().into_iter().flat_map(|index| index.all());
@@ -94,15 +109,10 @@ pub(crate) fn list(workspace: &Workspace, lot: &Subject, root: &Hash) -> Result<
                 cached.remove(0);
             }
             cached.push(Arc::clone(&list));
-            return Ok(Some(list));
+            return Ok(list);
         }
     }
-    Ok(None)
-}
-
-/// Like [`list`], but an error if it is not here.
-pub(crate) fn require_list(workspace: &Workspace, lot: &Subject, root: &Hash) -> Result<Arc<SerialList>> {
-    list(workspace, lot, root)?.ok_or_else(|| ErrorCode::DocumentsNotHere.with("value", list_file_name(root)))
+    Err(ErrorCode::DocumentsNotHere.with("value", name))
 }
 
 /// The serial numbers of a series, in the order of their labels.

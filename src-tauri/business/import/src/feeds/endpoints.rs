@@ -9,7 +9,6 @@ use base::sort::IndirectSort;
 use node::transport::WebUrl;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use workspace::keys::DECRYPTION_KEY;
 use workspace::local::secrets;
 use workspace::open_ledger::Workspace;
 use workspace::reads::discard_if_damaged;
@@ -173,11 +172,7 @@ fn seal(workspace: &Workspace, secret: &str, field: &str) -> Result<String> {
     if secret.len() > MAX_TOKEN_BYTES || !secret.chars().all(|c| matches!(c, ' '..='~')) {
         return Err(ErrorCode::FeedsBadToken.at(field));
     }
-    let mut guard = workspace.keys();
-    let keys = guard.as_mut().ok_or(ErrorCode::Locked)?;
-    // A solo ledger gets its reading key on first use.
-    keys.get_or_create(DECRYPTION_KEY)?;
-    secrets::seal(keys, secret)
+    secrets::seal(workspace.keys().as_ref().ok_or(ErrorCode::Locked)?, secret)
 }
 
 /// Each secret that the setting needs, as given or else as saved for the same addresses.

@@ -7,28 +7,18 @@ use base::error::{ErrorCode, Result, UserError};
 use base::files::write_new_file;
 use base::i18n::Language;
 use base::replies::GeneratedFile;
-use ledger::{Hash, PublicKey, SecretKey, Time};
-use node::Keystore;
+use ledger::{PublicKey, SecretKey, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use systems::parties::state::PartyState;
+use workspace::backup::daily;
+use workspace::backup::escrow::{self, KITS_NAMESPACE};
 use workspace::destination;
-use workspace::keys::{self, DECRYPTION_KEY, NODE_KEY, VOTE_KEY};
+use workspace::keys;
 use workspace::open_ledger::Workspace;
 use zeroize::Zeroizing;
-
-/// Local store namespace of kit metadata, keyed by did:key. It holds no secrets.
-const KITS_NAMESPACE: &str = "recovery-kits";
-/// Irreplaceable keys, escrowed so that only the kit's phrase decrypts them: local store namespace (keyed by the kit's
-/// did:key), keystore name and domain separator. Without the vote key a ledger with no other validator could never be
-/// written again; the node key lets peers find its validator; the third key decrypts documents.
-const ESCROWED_KEYS: [(&str, &str, &[u8]); 3] = [
-    ("recovery-votes", VOTE_KEY, b"sealroad-kit-vote.1"),
-    ("recovery-nodes", NODE_KEY, b"sealroad-kit-node.1"),
-    ("recovery-reading", DECRYPTION_KEY, b"sealroad-kit-reading.1"),
-];
 
 /// Local metadata of a kit.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -106,45 +96,10 @@ pub(crate) fn require_tested(workspace: &Workspace, key: &PublicKey) -> Result<(
     Ok(())
 }
 
-/// Escrows the irreplaceable keys under a kit. A desktop's node key is skipped, since its peers can be given a new one.
-fn escrow_keys(workspace: &Workspace, key: &PublicKey, seed: &[u8; 32]) -> Result<()> {
-    let keys = workspace.keys();
-    let Some(keys) = keys.as_ref() else { return Ok(()) };
-    for (namespace, name, domain) in ESCROWED_KEYS {
-        let sealed = keys.export_key(name, &escrow_secret(domain, seed))?;
-        if let Some(sealed) = sealed.filter(|_| name != NODE_KEY || keys.has(VOTE_KEY)) {
-            workspace.local_store.put(namespace, &key.to_string(), &json!(sealed))?;
-        }
-    }
-    Ok(())
-}
-
-/// Marks kits that lack an escrowed key as untested; entering the phrase again escrows the missing keys.
-pub fn require_retest(workspace: &Workspace) -> Result<()> {
-    for (key, info) in load_all(workspace)? {
-        let mut lacks = false;
-        for (namespace, ..) in ESCROWED_KEYS {
-            lacks |= workspace.local_store.get(namespace, &key.to_string())?.is_none();
-        }
-        if lacks {
-            save(workspace, &key, &KitInfo { tried: None, ..info })?;
-        }
-    }
-    Ok(())
-}
-
 /// Deletes the escrowed keys of all kits except the given ones.
 fn prune_escrow(workspace: &Workspace, retained: &[Option<PublicKey>]) -> Result<()> {
     let retained: Vec<String> = retained.iter().flatten().map(PublicKey::to_string).collect();
-    let namespaces = ESCROWED_KEYS.map(|(namespace, ..)| namespace);
-    for namespace in namespaces.into_iter().chain([node::KIT_SLOTS_SPACE]) {
-        for (key, _, _) in workspace.local_store.list(namespace)? {
-            if !retained.contains(&key) {
-                workspace.local_store.delete(namespace, &key)?;
-            }
-        }
-    }
-    Ok(())
+    escrow::prune(&workspace.local_store, |kit| retained.iter().all(|key| key != kit))
 }
 
 /// Whether its phrase was entered correctly here.
@@ -171,10 +126,7 @@ pub(crate) fn create(workspace: &Workspace, to: Option<&str>, language: Language
     let path = output_path(workspace, to, &key)?;
     let now = workspace.clock.now().to_string();
     let page = recovery_sheet::render(workspace, &seed, &key, language)?;
-    if !workspace.is_sample() {
-        prune_escrow(workspace, &[state.kit_key().copied()])?;
-        escrow_keys(workspace, &key, &seed)?;
-    }
+    prune_escrow(workspace, &[state.kit_key().copied()])?;
     write_new_file(&path, page.as_bytes())?;
     save(
         workspace,
@@ -191,35 +143,6 @@ pub(crate) fn create(workspace: &Workspace, to: Option<&str>, language: Language
         fingerprint: fingerprint(&key),
         file: GeneratedFile::saved(&path, page.len() as u64),
     })
-}
-
-/// Derives the secret that encrypts an escrowed key.
-fn escrow_secret(domain: &[u8], seed: &[u8; 32]) -> [u8; 32] {
-    *Hash::of_parts(&[domain, seed]).as_bytes()
-}
-
-/// A key escrowed under a kit.
-pub struct EscrowedKey {
-    /// Its name in the key file.
-    pub name: &'static str,
-    /// The encrypted key.
-    pub sealed: String,
-    /// The secret that decrypts it.
-    pub secret: [u8; 32],
-}
-
-/// The escrowed keys of a kit that its seed can decrypt.
-pub fn escrowed_keys(workspace: &Workspace, key: &PublicKey, seed: &[u8; 32]) -> Result<Vec<EscrowedKey>> {
-    let mut escrowed = Vec::new();
-    for (namespace, name, domain) in ESCROWED_KEYS {
-        let secret = escrow_secret(domain, seed);
-        let sealed = workspace.local_store.get(namespace, &key.to_string())?;
-        let sealed = sealed.and_then(|value| value.as_str().map(str::to_owned));
-        if let Some(sealed) = sealed.filter(|sealed| Keystore::can_import(name, sealed, &secret)) {
-            escrowed.push(EscrowedKey { name, sealed, secret });
-        }
-    }
-    Ok(escrowed)
 }
 
 /// Tests whether a phrase matches the current kit or the newest one created here. Only a tested kit counts as usable.
@@ -247,10 +170,9 @@ pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestRe
     let mut info = kits.remove(&key).unwrap_or_default();
     info.tried = Some(workspace.clock.now().to_string());
     save(workspace, &key, &info)?;
-    if !workspace.is_sample() {
-        // The kit may be older than some of our keys, or than this local store.
-        escrow_keys(workspace, &key, &entered.seed)?;
-        workspace.local_store.admit_kit(&key)?;
+    workspace.local_store.admit_kit(&key)?;
+    if escrow::seal_to(workspace, &key)? && daily::has_written(workspace) {
+        daily::ask_for_backup(workspace)?;
     }
     prune_escrow(workspace, &[current.copied(), new])?;
     workspace.listeners.emit_session_changed();

@@ -33,6 +33,20 @@ impl AttachmentIndex {
         Ok(Some(key))
     }
 
+    /// Lets `own` open a document that only `former`, an earlier reading key of this device, opens. Returns whether
+    /// it did.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn pass_on_key(&self, hash: &Hash, former: &RecipientSecret, own: &RecipientSecret) -> Result<bool> {
+        let Some(key) = self.content_key(hash, former)? else {
+            return Ok(false);
+        };
+        let sealed = Value::String(self.seal_key(&key, own)?);
+        self.local_store.put(KEYS_SPACE, &hash.to_string(), &sealed)?;
+        Ok(true)
+    }
+
     /// Seals a content key to this device.
     pub(crate) fn seal_key(&self, key: &[u8; 32], secret: &RecipientSecret) -> Result<String> {
         let sealed = seal(key, &[secret.public()])?.map_err(|error| NodeError::Unknown(error.to_string()))?;

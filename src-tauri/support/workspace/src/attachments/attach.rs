@@ -2,7 +2,6 @@
 //! all readers at review, and referenced from a private field of the record.
 
 use super::types::{AttachedFile, DocumentLine, ReviewDocument};
-use crate::keys::DECRYPTION_KEY;
 use crate::local::contacts;
 use crate::local::drafts::{self, StoredDraft};
 use crate::open_ledger::Workspace;
@@ -70,8 +69,6 @@ pub fn attach(workspace: &Workspace, name: &str, media_type: &str, file: &str) -
             .with("value", name)
             .with("expected", format!("{} MiB", MAX_FILE_BYTES >> 20)));
     }
-    // A solo ledger has had no use for this key before its first file.
-    ensure_decryption_key(workspace.keys().as_mut().ok_or(ErrorCode::Locked)?)?;
     let document = encrypt(&content, &[decryption_key(workspace)?.public()])?;
     let stored = StoredAttachment {
         hash: attachment_index(workspace)?.documents().put(&document)?,
@@ -388,12 +385,6 @@ impl SubmittedAttachments {
     pub(crate) fn on_refused(self, workspace: &Workspace) -> Result<()> {
         Ok(attachment_index(workspace)?.withdraw(&self.record)?)
     }
-}
-
-/// Makes the key with which documents are read, where there is none yet.
-pub fn ensure_decryption_key(keys: &mut node::Keystore) -> Result<()> {
-    keys.get_or_create(DECRYPTION_KEY)?;
-    Ok(())
 }
 
 /// Deletes the drafts that have outlived their signing.

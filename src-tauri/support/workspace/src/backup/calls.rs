@@ -1,7 +1,7 @@
 //! The calls of `backup`.
 
-use super::daily;
 use super::types::DailyBackup;
+use super::{daily, former_keys};
 use crate::calls;
 use crate::open_ledger::Workspace;
 use base::error::Result;
@@ -10,6 +10,15 @@ calls!(
     /// The folder and the last outcome of the daily backups.
     fn daily_backup(workspace: &Workspace) -> Result<DailyBackup> {
         daily::status(workspace)
+    }
+
+    /// Open the `closed_files` of `daily-backup` for good. The reply says how many it has opened.
+    fn former_keys_open(
+        workspace: &Workspace,
+        /// The passphrase from before the recovery.
+        passphrase: String,
+    ) -> Result<u32> {
+        former_keys::open(workspace, passphrase)
     }
 
     /// Go on with this computer although `daily-backup` says `replaced`, as after a trial of restoring.

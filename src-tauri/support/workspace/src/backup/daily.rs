@@ -3,7 +3,7 @@
 use super::origin::Origin;
 use super::rotation::Rotation;
 use super::types::{DailyBackup, WrittenBackup};
-use super::{drive, erasures, losses, passphrase_file, successor};
+use super::{BACKUP_FOLDER, drive, erasures, former_keys, losses, passphrase_file, successor};
 use crate::open_ledger::Workspace;
 use crate::{keys, protection};
 use base::background::BackgroundTask;
@@ -22,6 +22,8 @@ const NAMESPACE: &str = "settings";
 const KEY: &str = "daily-backup";
 /// Key of the [`revision`] that the newest backup holds.
 const REVISION_KEY: &str = "daily-backup-revision";
+/// Present while the recovery kit opens more of the folder than of its backups.
+const DUE_KEY: &str = "backup-due";
 /// How often the thread looks whether today's backup exists. A terminal command ends before the first look.
 const CHECK_INTERVAL: Duration = Duration::from_secs(120);
 /// How often it looks whether the firm has a new key.
@@ -59,10 +61,33 @@ pub fn status(workspace: &Workspace) -> Result<DailyBackup> {
     );
     Ok(DailyBackup {
         replaced: has_successor.then_some(true),
+        is_due: is_due(&workspace.local_store)?.then_some(true),
+        closed_files: Some(former_keys::closed_count(&workspace.local_store)?).filter(|count| *count > 0),
         losses: losses::load(&workspace.local_store)?,
         passphrase_file: passphrase_file(workspace),
         ..stored
     })
+}
+
+fn is_due(store: &LocalStore) -> Result<bool> {
+    Ok(store.get(NAMESPACE, DUE_KEY)?.is_some())
+}
+
+/// Notes that the recovery kit has got a key that no backup holds.
+pub fn ask_for_backup(workspace: &Workspace) -> Result<()> {
+    workspace.local_store.put(NAMESPACE, DUE_KEY, &json!(true))?;
+    workspace.listeners.emit_session_changed();
+    Ok(())
+}
+
+/// Notes that a backup holds what the kit has got.
+pub(super) fn note_backup(workspace: &Workspace) -> Result<()> {
+    Ok(workspace.local_store.delete(NAMESPACE, DUE_KEY)?)
+}
+
+/// Whether this computer is known to have written a backup.
+pub fn has_written(workspace: &Workspace) -> bool {
+    load(&workspace.local_store).written.is_some() || workspace.path.join(BACKUP_FOLDER).exists()
 }
 
 /// Notes a person's word that the firm goes on with this computer. It and its backups tell any other.
@@ -137,7 +162,7 @@ fn run(workspace: &Workspace, now: Time, must_be_current: bool) -> Result<()> {
     };
     erasures::copy_to_daily(workspace);
     // A backup that failed on closing is made up for.
-    let must_be_current = must_be_current || status.failed.is_some();
+    let must_be_current = must_be_current || status.failed.is_some() || is_due(&workspace.local_store)?;
     match write_if_due(workspace, Path::new(&folder), now, must_be_current) {
         Ok(false) if status.failed.is_none() => return Ok(()),
         Ok(false) => status.failed = None,
@@ -168,8 +193,11 @@ fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current
     let store = &workspace.local_store;
     let mut to = rotation.first_of_day(now);
     if to.exists() {
-        if !must_be_current || store.get(NAMESPACE, REVISION_KEY)? == Some(revision(workspace)?) {
+        if !must_be_current {
             return Ok(false);
+        }
+        if store.get(NAMESPACE, REVISION_KEY)? == Some(revision(workspace)?) {
+            return note_backup(workspace).map(|()| false);
         }
         to = rotation.on_closing(now);
     }
@@ -178,6 +206,7 @@ fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current
     warn_on_error("note the backup's origin", Origin::write(workspace, &to));
     losses::announce(workspace, &lacking);
     store.put(NAMESPACE, REVISION_KEY, &saved)?;
+    note_backup(workspace)?;
     // A successor whose data folder has the same path uses the same names.
     if !successor::check(workspace, Some(folder))? {
         rotation.prune(&to, &lacking)?;

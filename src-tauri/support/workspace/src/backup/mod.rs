@@ -4,6 +4,8 @@ pub mod calls;
 pub mod daily;
 mod drive;
 pub mod erasures;
+pub mod escrow;
+pub mod former_keys;
 pub mod losses;
 mod origin;
 pub mod restore;
@@ -19,6 +21,7 @@ use crate::protection;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::run_logged;
 use base::replies::GeneratedFile;
+use node::LocalStore;
 use std::fs::Metadata;
 use std::path::Path;
 use types::WrittenBackup;
@@ -48,11 +51,27 @@ fn write_into(workspace: &Workspace, folder: &Path) -> Result<WrittenBackup> {
     let store = &workspace.local_store;
     let kit = protection::follow_kit(workspace)?;
     let lacking = run_logged("backup", || Ok(workspace.node.protected_backup(&path, store, kit)?))?;
+    daily::note_backup(workspace)?;
     Ok(WrittenBackup {
         file: GeneratedFile::saved(&path, stored_bytes(&path)?),
         losses: losses::announce(workspace, &lacking),
         passphrase_file: passphrase_file(workspace),
+        warnings: current_key_warnings(workspace)?,
     })
+}
+
+/// What of a folder's files cannot be opened, here or with the kit alone, and what would open them.
+pub fn key_warnings(folder: &Path, store: &LocalStore) -> Result<Vec<UserError>> {
+    let closed = former_keys::closed_count(store)?;
+    let mut warnings = Vec::from_iter((closed > 0).then(|| ErrorCode::BackupFormerKeys.with("total", closed)));
+    warnings.extend(escrow::has_gap(folder, store)?.then(|| ErrorCode::BackupKitIncomplete.into()));
+    Ok(warnings)
+}
+
+/// Like [`key_warnings`], after trying the closed files again.
+pub fn current_key_warnings(workspace: &Workspace) -> Result<Vec<UserError>> {
+    former_keys::count(workspace)?;
+    key_warnings(&workspace.path, &workspace.local_store)
 }
 
 /// Checks a backup before it is restored.

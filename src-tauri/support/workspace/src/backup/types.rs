@@ -31,6 +31,14 @@ pub struct DailyBackup {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub replaced: Option<bool>,
+    /// Present if the recovery kit has got a key that no backup holds yet.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_due: Option<bool>,
+    /// How many files only the passphrase from before a recovery opens; absent if none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub closed_files: Option<u32>,
 }
 
 /// Local data that is damaged or missing.
@@ -73,6 +81,10 @@ pub struct WrittenBackup {
     pub losses: Losses,
     /// The file with the passphrase of its keys, which is in no backup.
     pub passphrase_file: Option<String>,
+    /// What could not be opened after restoring it, and what would open that.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<UserError>>", optional)]
+    pub warnings: Vec<UserError>,
 }
 
 /// A backup in a folder.

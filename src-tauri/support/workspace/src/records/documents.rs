@@ -1,5 +1,6 @@
 //! Decrypts the documents that are attached to records.
 
+use crate::backup::former_keys;
 use crate::keys::DECRYPTION_KEY;
 use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result, UserError};
@@ -35,7 +36,9 @@ pub fn decrypt(workspace: &Workspace, hash: &Hash, name: &str) -> Result<zeroize
     {
         opened = ledger::sealing::open_with_content_key(&sealed, &key);
     }
+    let has_closed_files = former_keys::closed_count(&workspace.local_store)? > 0;
     opened.map_err(|error| match error {
+        SealError::NotForThisKey if has_closed_files => failed(ErrorCode::DocumentsFormerKey),
         SealError::NotForThisKey => failed(ErrorCode::DocumentsOtherKey),
         _ => failed(ErrorCode::DocumentsDamaged),
     })

@@ -13,6 +13,7 @@ import { ExposedFolderNotice } from "./ExposedFolder";
 import { Figures } from "./Figures";
 import { SynchronisedFolderNotice } from "./SynchronisedFolder";
 import { PAGE_ENTRIES, TaskList } from "./Tasks";
+import { KeyNotices } from "../../../shared/backup/KeyNotices";
 import { BackupNotice, ColleagueOffer, FirstSteps, LossesNotice, RecentWork, UsualTasks } from "./Work";
 import "./home.css";
 
@@ -43,6 +44,7 @@ export function HomePage() {
       </PageHead>
       <QueryStatus query={home} />
       <LossesNotice />
+      <KeyNotices />
       <SynchronisedFolderNotice />
       <ExposedFolderNotice />
       <BackupNotice />

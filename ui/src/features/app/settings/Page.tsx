@@ -20,6 +20,7 @@ import {
 } from "../../../components/Blocks";
 import { DailyBackupSection } from "../../../shared/backup/DailyBackup";
 import { FaultList } from "../../../shared/backup/Faults";
+import { KeyWarnings } from "../../../shared/backup/KeyNotices";
 import { LossesBanner } from "../../../shared/backup/Losses";
 import { RepairButton } from "../../../shared/backup/Repair";
 import { BankAccountsSection } from "../../../shared/billing/BankAccounts";
@@ -204,6 +205,7 @@ function MaintenanceSection() {
         </p>
       )}
       {backup.data && <LossesBanner losses={backup.data.losses}>{!sample && <RepairButton />}</LossesBanner>}
+      <KeyWarnings warnings={fsck.data?.warnings ?? backup.data?.warnings} />
       <ErrorBanner error={fsck.error} />
       {fsck.data?.clean && (
         <p role="status" data-testid="fsck-clean">

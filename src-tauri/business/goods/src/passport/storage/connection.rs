@@ -10,7 +10,6 @@ use base::error::{ErrorCode, Result};
 use node::NodeError;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use workspace::attachments::attach::ensure_decryption_key;
 use workspace::local::secrets;
 use workspace::open_ledger::Workspace;
 use workspace::reads::preference;
@@ -77,11 +76,7 @@ fn choose_secret(workspace: &Workspace, access_key: &str, typed: Option<&str>) -
 }
 
 fn seal(workspace: &Workspace, secret: &str) -> Result<String> {
-    let mut guard = workspace.keys();
-    let keys = guard.as_mut().ok_or(ErrorCode::Locked)?;
-    // A firm on its own may have had no use for this key yet.
-    ensure_decryption_key(keys)?;
-    secrets::seal(keys, secret)
+    secrets::seal(workspace.keys().as_ref().ok_or(ErrorCode::Locked)?, secret)
 }
 
 /// Checks what was typed, without sending anything.
