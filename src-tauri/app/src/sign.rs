@@ -8,7 +8,9 @@ use workspace::signing::review;
 use workspace::signing::types::SignResult;
 
 calls!(
-    /// Sign and submit a review.
+    /// Sign and submit a review. A repeat signs nothing and fails with `review-gone`. For a week, also after a kill, that
+    /// error has the values `outcome` (`signed` or `partly-signed`) and `records` (their ids, separated by spaces) if the
+    /// review was signed.
     fn sign(
         workspace: &Workspace,
         /// From `Review`.
@@ -16,7 +18,7 @@ calls!(
         /// The draft this came from, discarded when signed.
         draft: Option<String>,
     ) -> Result<SignResult> {
-        let signed = review::sign(workspace, &review, draft.as_deref())?;
+        let signed = review::sign_repeatably(workspace, &review, draft.as_deref())?;
         mail::on_signed(workspace, &signed);
         Ok(signed)
     }

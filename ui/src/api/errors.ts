@@ -42,6 +42,7 @@ export function errorMessage(t: TFunction, problem: unknown): string {
     return t("forms.share-range", { least: percentOf(least), most: percentOf(most) });
   if (error.code === "shared.amendment-fixed" && error.field?.endsWith("consignee"))
     return t("shipments.consignee-fixed");
+  if (error.code === "review-gone" && error.values.outcome) return t(`errors.review-gone-${error.values.outcome}`);
   const [left, expected] = [error.values.left, error.values.expected].map((text) => withUnitName(t, text));
   const values = { ...error.values, ...(left && { left }), ...(expected && { expected }), code: error.code };
   return t([`rules.${error.code}`, `errors.${error.code}`, "errors.other"], values);

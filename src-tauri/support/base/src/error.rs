@@ -1039,7 +1039,12 @@ impl UserError {
         if let Some(field) = &self.field {
             values.entry("field".to_owned()).or_insert_with(|| field.clone());
         }
-        i18n::format_message(language, &self.code, &values)
+        // A released code keeps its name when it learns to tell outcomes apart.
+        let code = match values.get("outcome").filter(|_| self.code == ErrorCode::ReviewGone) {
+            Some(outcome) => format!("{}-{outcome}", self.code),
+            None => self.code.clone(),
+        };
+        i18n::format_message(language, &code, &values)
     }
 }
 

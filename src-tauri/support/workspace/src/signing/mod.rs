@@ -4,6 +4,7 @@ pub mod calls;
 pub mod consent;
 pub mod correction;
 pub mod late_entry;
+mod repeats;
 pub mod restatement;
 pub mod review;
 pub mod sign;

@@ -1,9 +1,9 @@
 //! The check, review and sign calls. They sign exactly the bytes that the review showed.
 
 use super::correction::{self, Correction};
-use super::late_entry;
 use super::sign::{compose_all, find_problems};
 use super::types::{CheckResult, Review, ReviewPrivateFields, ReviewRecord, SignResult};
+use super::{late_entry, repeats};
 use crate::attachments::attach::{self, ReviewAttachments};
 use crate::hooks::effects::effect_message;
 use crate::local::{contacts, drafts};
@@ -337,13 +337,35 @@ fn review_record(
 
 /// Signs what was reviewed and submits it as one ordered batch.
 pub fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> Result<SignResult> {
-    let prepared = {
-        let reviews = workspace.extension::<OpenReviews>();
-        let mut reviews = reviews.lock();
-        let index = reviews.iter().position(|(id, _)| id == review);
-        reviews.remove(index.ok_or(ErrorCode::ReviewGone)?).1
+    sign_open_review(workspace, review, draft, |_| Ok(()))
+}
+
+/// Like [`sign`], for a caller who may get no answer and ask again.
+pub fn sign_repeatably(workspace: &Workspace, review: &str, draft: Option<&str>) -> Result<SignResult> {
+    repeats::one_at_a_time(workspace, review, || {
+        sign_open_review(workspace, review, draft, |records| {
+            repeats::note(workspace, review, records)
+        })
+    })
+}
+
+fn take_review(workspace: &Workspace, review: &str) -> Option<PreparedReview> {
+    let reviews = workspace.extension::<OpenReviews>();
+    let mut reviews = reviews.lock();
+    let index = reviews.iter().position(|(id, _)| id == review)?;
+    Some(reviews.remove(index).1)
+}
+
+fn sign_open_review(
+    workspace: &Workspace,
+    review: &str,
+    draft: Option<&str>,
+    before_submitting: impl FnOnce(&[Record]) -> Result<()>,
+) -> Result<SignResult> {
+    let Some(prepared) = take_review(workspace, review) else {
+        return Err(repeats::gone(workspace, review)?);
     };
-    let signed = submit_reviewed(workspace, &prepared, draft);
+    let signed = submit_reviewed(workspace, &prepared, draft, before_submitting);
     if signed.as_ref().is_err_and(|error| error.retry) {
         // Another attempt signs the same bytes, which can count only once.
         workspace
@@ -384,7 +406,12 @@ fn sequence_problems(workspace: &Workspace, records: &[Record], salted: &[Salted
     Ok(Vec::new())
 }
 
-fn submit_reviewed(workspace: &Workspace, prepared: &PreparedReview, draft: Option<&str>) -> Result<SignResult> {
+fn submit_reviewed(
+    workspace: &Workspace,
+    prepared: &PreparedReview,
+    draft: Option<&str>,
+    before_submitting: impl FnOnce(&[Record]) -> Result<()>,
+) -> Result<SignResult> {
     let records = sign_drafts(workspace, &prepared.identity, prepared.kit.as_ref(), &prepared.drafts)?;
     let problems = if prepared.is_sequence {
         sequence_problems(workspace, &records, &prepared.salted)?
@@ -397,6 +424,7 @@ fn submit_reviewed(workspace: &Workspace, prepared: &PreparedReview, draft: Opti
     if let Some((draft, record)) = draft.zip(records.last()) {
         drafts::note_signing(workspace, draft, record.id())?;
     }
+    before_submitting(&records)?;
     let attachments = match prepared.attachments.clone() {
         Some((at, attachments)) => Some(attachments.persist(workspace, &records[at])?),
         None => None,
