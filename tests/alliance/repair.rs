@@ -19,7 +19,14 @@ const DERIVED_TABLES: [&str; 7] = ["bodies", "records", "subjects", "touches", "
 fn run_repair(path: &Path) -> RepairReport {
     let folder = DataFolder::open(path).unwrap();
     let at = path.file_name().unwrap().to_str().unwrap()[1..].parse().unwrap();
-    node::repair_with_key(&folder, false, Some(node_key(at)), &mut |_, _| {}).unwrap()
+    node::repair_from(
+        &folder,
+        false,
+        Some(node_key(at)),
+        &node::RepairBackups::default(),
+        &mut |_, _| {},
+    )
+    .unwrap()
 }
 
 /// Flips a bit in the first record of a block and returns the record's id.

@@ -66,8 +66,8 @@ pub use maintenance::moving::{finish_move, stage_move};
 pub use maintenance::recovery::{BackupSources, Recovered, give_up};
 pub use maintenance::repair::future_blocks::{FutureBlocks, take_back_future_blocks};
 pub use maintenance::repair::{
-    RepairFailure, RepairReport, RepairedBlock, follow_restored_chain, recreate_missing_ledger, repair,
-    repair_with_key, reset_after_fork,
+    RepairBackups, RepairFailure, RepairReport, RepairedBlock, follow_restored_chain, recreate_missing_ledger, repair,
+    repair_from, reset_after_fork,
 };
 pub use maintenance::rollback::{Rollback, roll_back};
 pub use membership::{BadInvitation, DeviceTicket, Invitation, InvitedFirm, VALIDATOR_FILE, ValidatorDescriptor};

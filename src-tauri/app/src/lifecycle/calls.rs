@@ -289,8 +289,11 @@ calls!(
         /// Treat the values and documents that no backup holds as erased.
         #[ts(optional)]
         give_up: Option<bool>,
+        /// Opens encrypted backups if the ledger is too damaged to be unlocked.
+        #[ts(optional)]
+        passphrase: Option<String>,
     ) -> Result<RepairResult> {
-        repair::repair(app, backup.as_deref(), give_up == Some(true))
+        repair::repair(app, backup.as_deref(), give_up == Some(true), passphrase)
     }
 
     /// The user confirms that our validator key signed no later blocks elsewhere; needed once after restoring a backup

@@ -1,7 +1,7 @@
-//! The part of a repair that brings private values and documents back from backups, or gives them up.
+//! Finds the backups for a repair, and brings private values and documents back from them or gives them up.
 
 use base::error::{ErrorCode, Result};
-use node::{BackupSources, DataFolder, EncryptedBackup, FsckReport, LocalStore, Loss};
+use node::{BackupSources, DataFolder, EncryptedBackup, FsckReport, LocalStore, Loss, RepairBackups};
 use std::path::{Path, PathBuf};
 use workspace::backup::{self, BACKUP_FOLDER, EXTENSION, list_folder, losses};
 use workspace::records::profiles;
@@ -24,6 +24,16 @@ impl LostDataPlan {
                 Err(ErrorCode::BackupNotFound.at("backup").with("path", from.display()))
             }
             _ => Ok(Self { backups, gives_up }),
+        }
+    }
+
+    /// The backups that may have blocks which the ledger has lost. `store` is `None` if it cannot be opened.
+    #[must_use]
+    pub fn for_blocks(&self, folder: &DataFolder, store: Option<&LocalStore>) -> RepairBackups {
+        let reachable = known_places(folder, store).filter_map(|place| backups_at(&place).ok());
+        RepairBackups {
+            paths: self.backups.iter().cloned().chain(reachable.flatten()).collect(),
+            storage_key: store.and_then(LocalStore::storage_key),
         }
     }
 
@@ -62,11 +72,7 @@ impl LostDataPlan {
 
     fn with_known_backups(&self, folder: &DataFolder, store: &LocalStore) -> Result<Vec<PathBuf>> {
         let mut backups = self.backups.clone();
-        let own = Some(folder.path().join(BACKUP_FOLDER)).filter(|own| own.exists());
-        for place in own
-            .into_iter()
-            .chain(backup::daily::load(store).folder.map(PathBuf::from))
-        {
+        for place in known_places(folder, Some(store)) {
             match backups_at(&place) {
                 Ok(found) => backups.extend(found),
                 // Nothing is given up because a drive is not connected.
@@ -76,6 +82,13 @@ impl LostDataPlan {
         }
         Ok(backups)
     }
+}
+
+/// The data folder's own backups, and the daily ones.
+fn known_places(folder: &DataFolder, store: Option<&LocalStore>) -> impl Iterator<Item = PathBuf> {
+    let own = Some(folder.path().join(BACKUP_FOLDER)).filter(|own| own.exists());
+    let daily = store.and_then(|store| backup::daily::load(store).folder);
+    own.into_iter().chain(daily.map(PathBuf::from))
 }
 
 fn has_lost_values(report: &FsckReport) -> bool {

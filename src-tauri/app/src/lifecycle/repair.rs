@@ -9,7 +9,7 @@ use base::error::{ErrorCode, Result, UserError};
 use base::logging::run_logged;
 use membership::alliance::{local_state, validators};
 use membership::colleagues;
-use node::{BadInvitation, Halt, Invitation, NodeError, RepairReport};
+use node::{BadInvitation, Halt, Invitation, KeyLock, Keystore, NodeError, RepairReport};
 use serde_json::json;
 use std::path::Path;
 use workspace::backup::losses;
@@ -20,7 +20,12 @@ use workspace::open_ledger::Workspace;
 const PROGRESS_EVENT: &str = "repair";
 
 /// Closes the ledger, repairs it and reopens it. Other calls block meanwhile.
-pub(crate) fn repair(app: &App, backup: Option<&str>, give_up: bool) -> Result<RepairResult> {
+pub(crate) fn repair(
+    app: &App,
+    backup: Option<&str>,
+    give_up: bool,
+    passphrase: Option<String>,
+) -> Result<RepairResult> {
     let backup = backup.map(|path| Path::new(path.trim()));
     if let Some(relative) = backup.filter(|path| !path.is_absolute()) {
         return Err(ErrorCode::KeysPathRelative
@@ -28,6 +33,11 @@ pub(crate) fn repair(app: &App, backup: Option<&str>, give_up: bool) -> Result<R
             .with("value", relative.display()));
     }
     let plan = LostDataPlan::new(backup, give_up)?;
+    if let Some(passphrase) = passphrase {
+        let keys = Keystore::open(&app.folder, &KeyLock::Passphrase(passphrase));
+        let keys = keys.map_err(|error| UserError::from(error).at("passphrase"))?;
+        app.local_store.use_storage_key(keys.storage_key());
+    }
     // Validators give blocks only to a validator's node key, which is at hand if the ledger is unlocked.
     let workspace = app.workspace().ok().filter(|workspace| workspace.is_alliance());
     let keys = workspace.and_then(|workspace| workspace.keys().take());
@@ -67,7 +77,8 @@ fn while_closed<T>(app: &App, operation: &'static str, work: impl FnOnce() -> Re
 fn run_repair(app: &App, node_key: Option<ledger::SecretKey>, plan: LostDataPlan) -> Result<RepairResult> {
     let is_alliance = Invitation::load(app.folder.path())?.is_some();
     let light = is_alliance && !local_state::is_full_node(&app.folder, &app.local_store)?;
-    let mut report = node::repair_with_key(&app.folder, light, node_key, &mut |height, of| {
+    let backups = plan.for_blocks(&app.folder, Some(&app.local_store));
+    let mut report = node::repair_from(&app.folder, light, node_key, &backups, &mut |height, of| {
         let height = saturating_u32(height);
         let of = saturating_u32(of);
         app.listeners
@@ -89,6 +100,7 @@ fn to_reply(report: &RepairReport, recovered: usize) -> RepairResult {
         found: saturating_u32(report.before.len() as u64),
         left: report.after.faults.iter().map(fault_reply).collect(),
         given: saturating_u32(report.blocks_by_peer.values().sum()),
+        from_backups: Some(saturating_u32(report.blocks_by_backup.values().sum())).filter(|count| *count > 0),
         begun_again: report.light_reset,
         votes_anew: report.votes_reset,
         lost: saturating_u32(report.lost_records),

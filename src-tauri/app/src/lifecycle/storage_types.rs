@@ -62,6 +62,10 @@ pub struct RepairResult {
     pub left: Vec<Fault>,
     /// Number of blocks fetched from other validators.
     pub given: u32,
+    /// Number of blocks taken from backups; absent if none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub from_backups: Option<u32>,
     /// Whether the light node was reset, to fetch its subjects again.
     pub begun_again: bool,
     /// Whether our validator only follows for a while before it votes again.

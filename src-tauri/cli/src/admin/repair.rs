@@ -27,33 +27,31 @@ pub(crate) fn run(context: &CliContext, from: Option<&Path>, give_up: bool, json
     let place = place.ok_or_else(|| ErrorCode::NodeNoLedger.with("folder", data.display()))?;
     let folder = DataFolder::open(&place)?;
     let mut last = Instant::now();
-    // The node type from the local store, used only if the ledger does not show it. A damaged store gives no answer.
-    let whole = node::LocalStore::open(&folder).map(|context| is_full_node(&folder, &context));
-    let light = invitation.is_some() && matches!(whole, Ok(Ok(false)));
+    // A local store that cannot be opened is among the faults.
+    let store = node::LocalStore::open(&folder).ok();
+    // The node type from the local store, used only if the ledger does not show it.
+    let whole = store.as_ref().map(|store| is_full_node(&folder, store));
+    let light = invitation.is_some() && matches!(whole, Some(Ok(false)));
     let passphrase = crate::client::known_passphrase(context, &place)?;
     let node_key = read_node_key(&folder, passphrase.clone());
-    let mut report = node::repair_with_key(&folder, light, node_key, &mut |height, of| {
+    let protected = store.as_ref().filter(|store| store.is_protected());
+    if let Some(store) = protected {
+        let keys = passphrase.and_then(|text| node::Keystore::open(&folder, &node::KeyLock::Passphrase(text)).ok());
+        store.use_storage_key(keys.and_then(|keys| keys.storage_key()));
+    }
+    let backups = plan.for_blocks(&folder, store.as_ref());
+    let mut report = node::repair_from(&folder, light, node_key, &backups, &mut |height, of| {
         if last.elapsed() >= PROGRESS_INTERVAL || height == of {
             last = Instant::now();
             let values = [("height", &*height.to_string()), ("of", &*of.to_string())];
             context.eprint("terminal.repair-block", &values);
         }
     })?;
-    // A local store that cannot be opened is among the faults.
-    let recovered = match node::LocalStore::open(&folder) {
-        Ok(store) => {
-            if store.is_protected() {
-                let keys =
-                    passphrase.and_then(|text| node::Keystore::open(&folder, &node::KeyLock::Passphrase(text)).ok());
-                store.use_storage_key(keys.and_then(|keys| keys.storage_key()));
-                if store.storage_key().is_none() && !report.after.losses.is_empty() {
-                    context.eprint("protection.repair-locked", &[]);
-                }
-            }
-            plan.run(&folder, &store, &mut report.after)?
-        }
-        Err(_) => 0,
-    };
+    let needs_backups = report.failure.is_some() || !report.after.losses.is_empty();
+    if needs_backups && protected.is_some() && backups.storage_key.is_none() {
+        context.eprint("protection.repair-locked", &[]);
+    }
+    let recovered = store.map_or(Ok(0), |store| plan.run(&folder, &store, &mut report.after))?;
     let descriptors = invitation.map_or_else(Vec::new, |invitation| invitation.seats);
     if json {
         print_json(&report_json(&report, &descriptors, recovered))?;
@@ -99,6 +97,7 @@ fn report_json(report: &RepairReport, descriptors: &[ValidatorDescriptor], recov
         "begun_again": report.light_reset,
         "mended": repaired.collect::<Vec<_>>(),
         "given": fetched.collect::<Vec<_>>(),
+        "from_backups": report.blocks_by_backup.values().sum::<u64>(),
         "same": report.head_unchanged,
         "lost": report.lost_records,
         "votes_anew": report.votes_reset,
@@ -133,6 +132,13 @@ fn print_report(context: &CliContext, report: &RepairReport, descriptors: &[Vali
                 ("count", &blocks.to_string()),
             ],
         );
+    }
+    for (backup, blocks) in &report.blocks_by_backup {
+        let values = [
+            ("name", &*backup.display().to_string()),
+            ("count", &*blocks.to_string()),
+        ];
+        context.print("terminal.repair-given", &values);
     }
     if report.light_reset {
         context.print("terminal.repair-begun-again", &[]);

@@ -1,6 +1,6 @@
 // Repairs a damaged ledger from wherever the damage is reported: a button, progress and a summary of the result.
 
-import { Button, Checkbox, TextInput } from "@mantine/core";
+import { Button, Checkbox, PasswordInput, TextInput } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { asUserError, errorMessage } from "../../api/errors";
@@ -64,29 +64,48 @@ export function RepairButton() {
   );
 }
 
-/** The ways on when no known backup holds what is lost: another backup, or doing without. */
-function StillLostForm() {
+/** The ways on when no known backup holds what is lost: another backup, or doing without all but a block. */
+function StillLostForm({ lacksBlock }: { lacksBlock: boolean }) {
   const { t } = useLocale();
   const client = useQueryClient();
   const [backup, setBackup] = useState("");
+  const [passphrase, setPassphrase] = useState("");
   const [givesUp, setGivesUp] = useState(false);
   const mutation = useCallMutation<"repair">((result) => client.setQueryData(REPAIR_RESULT_KEY, result));
+  const repair = () =>
+    mutation.mutate({
+      call: "repair",
+      backup: backup.trim() || undefined,
+      give_up: givesUp,
+      passphrase: passphrase || undefined,
+    });
+  const error = mutation.error && errorMessage(t, mutation.error);
+  const isOfPassphrase = mutation.error?.field === "passphrase";
   return (
-    <SubmitForm
-      onSubmit={() => mutation.mutate({ call: "repair", backup: backup.trim() || undefined, give_up: givesUp })}
-    >
+    <SubmitForm onSubmit={repair}>
       <TextInput
         label={t("losses.other-backup")}
         value={backup}
-        error={mutation.error && errorMessage(t, mutation.error)}
+        error={!isOfPassphrase && error}
         onChange={(event) => setBackup(event.currentTarget.value)}
       />
-      <Checkbox
-        my={8}
-        label={t("losses.give-up")}
-        checked={givesUp}
-        onChange={(event) => setGivesUp(event.currentTarget.checked)}
-      />
+      {lacksBlock ? (
+        <PasswordInput
+          my={8}
+          label={t("repair.passphrase")}
+          visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
+          value={passphrase}
+          error={isOfPassphrase && error}
+          onChange={(event) => setPassphrase(event.currentTarget.value)}
+        />
+      ) : (
+        <Checkbox
+          my={8}
+          label={t("losses.give-up")}
+          checked={givesUp}
+          onChange={(event) => setGivesUp(event.currentTarget.checked)}
+        />
+      )}
       <Button size="xs" type="submit" loading={mutation.isPending} data-testid="repair-again">
         {t("repair.do")}
       </Button>
@@ -100,6 +119,7 @@ function useRepairSummary(result: RepairResult): string[] {
   const sentences = [
     result.unmended && errorMessage(t, result.unmended),
     result.given > 0 && t("repair.given", { count: result.given }),
+    result.from_backups && t("repair.from-backups", { total: f.number(result.from_backups) }),
     result.recovered > 0 && t("losses.recovered", { total: f.number(result.recovered) }),
     result.begun_again && t("repair.begun-again"),
     result.votes_anew && t("repair.votes"),
@@ -125,9 +145,8 @@ export function RepairSummary({ result }: { result: RepairResult }) {
       {sentences.map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
-      <LossesBanner losses={result.losses}>
-        <StillLostForm />
-      </LossesBanner>
+      {result.unmended && <StillLostForm lacksBlock />}
+      <LossesBanner losses={result.losses}>{!result.unmended && <StillLostForm lacksBlock={false} />}</LossesBanner>
       {result.left.length > 0 && <FaultList faults={result.left} />}
       <Button onClick={dismiss} data-testid="mended-on">
         {t("repair.on")}

@@ -1,19 +1,22 @@
 //! Recovers a ledger: recreates a missing one and repairs a damaged one.
 //!
 //! A ledger is derived from its blocks, so a repair rebuilds the whole file next to the damaged one. Each block is
-//! taken from the damaged file if its certificate, records and resulting state are valid, and from peers otherwise;
-//! both are validated by the same code as in a running network ([`Chain`]). All derived data (index, history, states,
-//! record positions) is regenerated on the way. The new file replaces the damaged one by a rename, after passing a full
-//! check. Until then the folder is unchanged, and the damaged file is quarantined until a check of the whole folder is
-//! clean.
+//! taken from the damaged file if its certificate, records and resulting state are valid, and from peers or backups
+//! otherwise; all are validated by the same code as in a running network ([`Chain`]). All derived data (index, history,
+//! states, record positions) is regenerated on the way. The new file replaces the damaged one by a rename, after passing
+//! a full check. Until then the folder is unchanged, and the damaged file is quarantined until a check of the whole
+//! folder is clean.
 
+mod backups;
 pub mod future_blocks;
+mod rebuild;
 mod salvage;
 mod sources;
 mod swap;
 
+pub use backups::RepairBackups;
+
 use crate::chain::Chain;
-use crate::chain::execute::Candidate;
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, remove_database, remove_logs};
 use crate::light::evidence_cache::EvidenceCache;
@@ -22,20 +25,13 @@ use crate::maintenance::fsck::{FsckFault, FsckReport};
 use crate::membership::Invitation;
 use crate::runtime::Driver;
 use crate::runtime::clock_check::CLOCK_CHECK_KEYS;
-use crate::store::{LEDGER_FILE, REFETCHED_KEY, Store, VOTES_FILE, VoteStore};
-use ledger::{CommitCertificate, Genesis, Hash, Header, Party, PublicKey, Record, SecretKey};
-use rand::SeedableRng;
-use rand::rngs::StdRng;
+use crate::store::{LEDGER_FILE, Store, VOTES_FILE, VoteStore};
+use ledger::{Genesis, Hash, Party, PublicKey, Record, SecretKey};
+use rebuild::rebuild_ledger;
 use salvage::Salvage;
-use sources::{BlockSources, FetchedBlock};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use tracing::{info, warn};
-
-/// Maximum repaired blocks that are listed individually; all are counted.
-const MAX_LISTED_BLOCKS: usize = 100;
-/// Maximum records listed per repaired block.
-const MAX_LISTED_RECORDS: usize = 100;
 
 /// A damaged block that was replaced by a peer's copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +47,7 @@ pub struct RepairedBlock {
 /// Why a ledger could not be repaired; nothing was changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RepairFailure {
-    /// The block is damaged and no other node has this ledger; only a backup has it.
+    /// The block is damaged, no other node has this ledger, and no backup had it.
     NoOtherCopy(u64),
     /// The block is damaged or missing, and no reachable validator supplied it.
     BlockUnavailable(u64),
@@ -100,6 +96,8 @@ pub struct RepairReport {
     pub repaired_blocks: Vec<RepairedBlock>,
     /// The number of blocks fetched from each peer, by node key.
     pub blocks_by_peer: BTreeMap<PublicKey, u64>,
+    /// The number of blocks taken from each backup.
+    pub blocks_by_backup: BTreeMap<PathBuf, u64>,
     /// Whether the newest block that was readable before is unchanged; `None` if none was readable.
     pub head_unchanged: Option<bool>,
     /// The number of unreadable outbox records; they were signed here and no other node has them.
@@ -135,18 +133,19 @@ pub fn recreate_missing_ledger(folder: &DataFolder) -> Result<bool> {
 /// # Errors
 /// If there is no trace of a ledger, the disk is full, or a file cannot be written. Nothing is changed then.
 pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u64)) -> Result<RepairReport> {
-    repair_with_key(folder, light, None, progress)
+    repair_from(folder, light, None, &RepairBackups::default(), progress)
 }
 
-/// Like [`repair`], asking for blocks with the folder's node key. From rule set 2 on only a validator's key gets any;
-/// without it the ledger keeps the blocks below the damage, and fetches the rest when it next runs.
+/// Like [`repair`], with backups, and asking peers with the folder's node key. From rule set 2 on only a validator's key
+/// gets any blocks; without it the ledger keeps those below the damage, and fetches the rest when it next runs.
 ///
 /// # Errors
 /// As [`repair`].
-pub fn repair_with_key(
+pub fn repair_from(
     folder: &DataFolder,
     light: bool,
     key: Option<SecretKey>,
+    backups: &RepairBackups,
     progress: &mut dyn FnMut(u64, u64),
 ) -> Result<RepairReport> {
     let path = folder.path();
@@ -163,6 +162,7 @@ pub fn repair_with_key(
         light_reset: false,
         repaired_blocks: Vec::new(),
         blocks_by_peer: BTreeMap::new(),
+        blocks_by_backup: BTreeMap::new(),
         head_unchanged: None,
         lost_records: 0,
         votes_reset: false,
@@ -187,7 +187,7 @@ pub fn repair_with_key(
             }
             None => rebuild_ledger(
                 path,
-                (invitation.as_ref(), key),
+                (invitation.as_ref(), key, backups),
                 old,
                 &quarantine,
                 &mut report,
@@ -216,45 +216,6 @@ pub fn repair_with_key(
         "repair finished"
     );
     Ok(report)
-}
-
-/// Builds and verifies the new file and swaps it in, or notes in the report why it cannot.
-fn rebuild_ledger(
-    path: &Path,
-    (invitation, key): (Option<&Invitation>, Option<SecretKey>),
-    old: Salvage,
-    quarantine: &swap::Quarantine,
-    report: &mut RepairReport,
-    progress: &mut dyn FnMut(u64, u64),
-) -> Result<()> {
-    let genesis = invitation.map(|invitation| invitation.genesis.clone());
-    let Some(genesis) = genesis.or_else(|| old.read_genesis()) else {
-        report.failure = Some(RepairFailure::NoGenesis);
-        return Ok(());
-    };
-    let sources = invitation
-        .map(|invitation| BlockSources::start(invitation, key))
-        .transpose()?;
-    let draft = swap::StagedLedger::create(path)?;
-    let chain = create_empty_chain(draft.path(), &genesis)?;
-    let mut rebuild = Rebuild {
-        chain,
-        next_record: 0,
-        old,
-        sources,
-        random: StdRng::from_seed(crate::random()?),
-        unknown_rules: false,
-        report,
-    };
-    rebuild.report.failure = rebuild.run(progress)?;
-    if rebuild.report.failure.is_some() {
-        return Ok(());
-    }
-    rebuild.finish()?;
-    draft.verify()?;
-    draft.replace(path, quarantine)?;
-    report.rebuilt = true;
-    Ok(())
 }
 
 /// Resets a light node after a fork to the folder's current invitation, which the user obtained from the network's
@@ -362,181 +323,6 @@ fn reset_damaged_votes(path: &Path, genesis: &Genesis, quarantine: &swap::Quaran
     remove_database(path, VOTES_FILE)?;
     drop(VoteStore::create(path, &network, VoteStore::FLOOR_UNKNOWN)?);
     Ok(true)
-}
-
-/// A ledger rebuild in progress.
-struct Rebuild<'a> {
-    chain: Chain,
-    /// The number of the next block's first record.
-    next_record: u64,
-    old: Salvage,
-    /// `None` if no other node has the ledger.
-    sources: Option<BlockSources>,
-    random: StdRng,
-    /// Whether a block was certified under rules that this version lacks.
-    unknown_rules: bool,
-    report: &'a mut RepairReport,
-}
-
-impl Rebuild<'_> {
-    /// Imports blocks up to the newest one known here or, if there is none, as far as peers supply them.
-    fn run(&mut self, progress: &mut dyn FnMut(u64, u64)) -> Result<Option<RepairFailure>> {
-        let peer_height = self.sources.as_ref().map_or(0, BlockSources::newest_height);
-        loop {
-            let height = self.chain.height() + 1;
-            let known = height <= self.old.newest_height();
-            if !known && self.old.newest_height() > 0 {
-                break;
-            }
-            if !self.import_local(height)? && !self.import_from_peers(height)? {
-                if self.unknown_rules {
-                    return Ok(Some(RepairFailure::UnknownRules(height)));
-                }
-                if self.sources.as_ref().is_some_and(BlockSources::were_refused)
-                    && peer_height >= self.old.newest_height()
-                {
-                    // The running node fetches the rest with its own key.
-                    self.chain.store.set_meta(REFETCHED_KEY, &[])?;
-                    return Ok(None);
-                }
-                // With nothing readable here, the chain ends where the peers' does.
-                if !known && height > 1 {
-                    break;
-                }
-                return Ok(Some(match &self.sources {
-                    Some(_) => RepairFailure::BlockUnavailable(height),
-                    None => RepairFailure::NoOtherCopy(height),
-                }));
-            }
-            progress(height, peer_height.max(self.old.newest_height()).max(height));
-        }
-        // No block was recovered, here or from peers, so the result is unusable.
-        let lost = self.chain.height() == 0 && !self.old.is_empty();
-        Ok(lost.then_some(match &self.sources {
-            Some(_) => RepairFailure::BlockUnavailable(1),
-            None => RepairFailure::NoOtherCopy(1),
-        }))
-    }
-
-    /// Imports a block from the damaged file, if it is valid.
-    fn import_local(&mut self, height: u64) -> Result<bool> {
-        let Some(header) = self.old.header(height) else {
-            return Ok(false);
-        };
-        let Some(records) = self.old.records(self.next_record, header.records_count) else {
-            return Ok(false);
-        };
-        let certificate = self.old.certificate(&header, self.chain.validators());
-        // In solo mode the newest block may not have been voted for yet.
-        let waits = certificate.is_none()
-            && self.chain.validators().validators().len() == 1
-            && self.sources.is_none()
-            && height == self.old.newest_height();
-        if certificate.is_none() && !waits {
-            return Ok(false);
-        }
-        self.import_block(&header, certificate.as_ref(), &records)
-    }
-
-    /// Imports a block from a peer.
-    fn import_from_peers(&mut self, height: u64) -> Result<bool> {
-        let mut sources = self.sources.take();
-        let imported = match &mut sources {
-            Some(sources) => self.import_from(sources, height),
-            None => Ok(false),
-        };
-        self.sources = sources;
-        imported
-    }
-
-    fn import_from(&mut self, sources: &mut BlockSources, height: u64) -> Result<bool> {
-        while let Some(FetchedBlock { from, decided }) = sources.fetch_block(height) {
-            let first = self.next_record;
-            if self.import_block(&decided.header, Some(&decided.certificate), &decided.records)? {
-                *self.report.blocks_by_peer.entry(from).or_default() += 1;
-                // Blocks that were missing entirely are not listed individually.
-                if height <= self.old.newest_height() && self.report.repaired_blocks.len() < MAX_LISTED_BLOCKS {
-                    let missing = self.old.differing_ids(first, &decided.records);
-                    let records = missing.into_iter().take(MAX_LISTED_RECORDS).collect();
-                    self.report
-                        .repaired_blocks
-                        .push(RepairedBlock { height, from, records });
-                }
-                return Ok(true);
-            }
-            if self.unknown_rules {
-                return Ok(false);
-            }
-            sources.distrust(from, "block.altered");
-        }
-        Ok(false)
-    }
-
-    /// Commits a block if it is the next one and its certificate, record signatures and resulting state are valid.
-    fn import_block(
-        &mut self,
-        header: &Header,
-        certificate: Option<&CommitCertificate>,
-        records: &[Record],
-    ) -> Result<bool> {
-        if certificate.is_some_and(|one| one.verify(header, self.chain.validators()).is_err()) {
-            return Ok(false);
-        }
-        if systems::RuleSet::from_hash(&header.rules).is_none() {
-            self.unknown_rules |= certificate.is_some();
-            return Ok(false);
-        }
-        let signed = records.chunks(256).all(|batch| {
-            ledger::record::verify_batch(batch, &mut self.random)
-                .iter()
-                .all(|good| *good)
-        });
-        if !signed {
-            return Ok(false);
-        }
-        let candidates: Vec<Candidate> = records.iter().cloned().map(Candidate::parse).collect();
-        let Ok(prepared) = self.chain.validate_block(header, &candidates)? else {
-            return Ok(false);
-        };
-        self.chain.commit(prepared, certificate)?;
-        self.chain.recent_changes.clear();
-        self.next_record += header.records_count;
-        Ok(true)
-    }
-
-    /// Copies the outbox and flushes everything to disk.
-    fn finish(self) -> Result<()> {
-        let Self {
-            mut chain,
-            old,
-            sources,
-            report,
-            ..
-        } = self;
-        drop(sources);
-        let (outbox, lost) = old.outbox(chain.network());
-        report.lost_records = lost;
-        for record in &outbox {
-            if chain.store.record_number(&record.id())?.is_none() {
-                chain.store.save_pending(record)?;
-            }
-        }
-        for one in old.rejected_records() {
-            chain.store.save_rejected(&one.record, &one.violation, one.at)?;
-        }
-        keep_clock_check(&old, &chain.store)?;
-        chain.flush()?;
-        report.head_unchanged = match old.header(old.newest_height()) {
-            Some(header) => Some(
-                chain
-                    .store
-                    .read_block_row(header.height)?
-                    .is_some_and(|row| row.id == header.id()),
-            ),
-            None => None,
-        };
-        checkpoint_and_close(chain.store)
-    }
 }
 
 /// This setting is not derived from the blocks.

@@ -124,6 +124,16 @@ impl Salvage {
         Header::parse(&bytes).ok().filter(|header| header.height == height)
     }
 
+    /// The id of a block, if it or its successor has a header that agrees with its certificate.
+    pub fn block_id(&self, height: u64) -> Option<Hash> {
+        let intact = |height: u64| {
+            let certified = self.stored_certificate(height)?.block;
+            self.header(height).filter(|header| header.id() == certified)
+        };
+        let own = intact(height).map(|header| header.id());
+        own.or_else(|| intact(height + 1).map(|next| next.previous))
+    }
+
     /// A block's valid certificate; for a sole validator it can also be rebuilt from the vote log.
     pub fn certificate(&self, header: &Header, set: &ValidatorSet) -> Option<CommitCertificate> {
         let stored = self.stored_certificate(header.height);
