@@ -31,6 +31,11 @@ pub const CLOCK_CHECK_KEYS: [&str; 2] = [ENABLED_KEY, SHARED_KEY];
 /// In `meta`: the height and the time at which the user last confirmed the clock.
 const CONFIRMED_KEY: &str = "clock-confirmed";
 
+/// Whether a key of `meta` is one of these. Damage to their values only makes the node ask again.
+pub fn is_clock_setting(key: &str) -> bool {
+    key == CONFIRMED_KEY || CLOCK_CHECK_KEYS.contains(&key)
+}
+
 /// An implausible reading of the clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClockJump {

@@ -2,6 +2,7 @@
 
 use super::{BlockRow, LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
+use crate::runtime::clock_check::is_clock_setting;
 use ledger::light::{Certified, Fork};
 use ledger::{CommitCertificate, Hash, Header, Party, Subject, Time, Trusted, merkle};
 use rusqlite::{OptionalExtension, params};
@@ -97,7 +98,8 @@ impl Store {
     pub(crate) fn light_meta_is_intact(&self) -> Result<bool> {
         let checked_otherwise = ["genesis", TRUSTED_KEY, SCANNED_HEIGHT_KEY, OFFERS_HEIGHT_KEY, FORK_KEY];
         for key in self.connection.query_column::<String>("SELECT key FROM meta", [])? {
-            let is_known = checked_otherwise.contains(&key.as_str()) || key.starts_with(TOO_NEW_PREFIX);
+            let is_known =
+                checked_otherwise.contains(&key.as_str()) || key.starts_with(TOO_NEW_PREFIX) || is_clock_setting(&key);
             if !is_known && self.checked_meta(&key)?.is_none() {
                 return Ok(false);
             }
