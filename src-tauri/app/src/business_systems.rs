@@ -77,6 +77,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
         &logistics::Logistics,
         &marketplace::Marketplace,
         &trade::sales::corrections::OrderCorrections,
+        &trade::series::Numbering,
         &contracts::Contracts,
         &parcels::after_sale::AfterSale,
         &parcels::unknown_lots::warning::UnknownLotWarning,

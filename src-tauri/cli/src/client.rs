@@ -90,6 +90,7 @@ impl Client {
     pub(super) fn ensure_ready(&self, context: &CliContext, create: bool) -> Result<bool> {
         let session = self.request("session")?;
         super::admin::clock::warn_of_jump(context, &session);
+        super::admin::last_numbers::warn_if_unconfirmed(context, &session);
         // Only for a person: a scheduled script would mail it on every run.
         if std::io::stderr().is_terminal() {
             if let Some(path) = session["exposed_folder"].as_str() {

@@ -259,6 +259,8 @@ enum Command {
     },
     /// Show whether this computer's clock has jumped, or confirm its date: exit 0 plausible, 1 jumped.
     Clock(clock::ClockArgs),
+    /// After a restore, say which document numbers were last sent out: exit 0 confirmed, 1 still open.
+    LastNumbers(admin::last_numbers::LastNumbersArgs),
     /// Write a backup and verify it.
     Backup {
         /// Folder to write, which must not exist; defaults to one in `backups` of the data folder.
@@ -407,6 +409,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Fsck { json } => maintenance::fsck(context, json),
         Command::Repair { from, give_up, json } => repair::run(context, from.as_deref(), give_up, json),
         Command::Clock(args) => clock::run(context, &args),
+        Command::LastNumbers(args) => admin::last_numbers::run(context, &args),
         Command::Import(import) => import_export::import(context, &import),
         Command::Template(template) => import_export::write_template(context, &template),
         Command::Export(export) => import_export::export(context, &export),

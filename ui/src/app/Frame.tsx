@@ -27,6 +27,7 @@ import { LaterCountsDialog } from "./LaterCountsDialog";
 import { NavRail, useMainEntries } from "./NavRail";
 import { Palette } from "./Palette";
 import { ReadFailureBanner } from "./ReadFailure";
+import { LastNumbersBanner } from "./LastNumbers";
 import { RestoreNoticeBanner } from "./RestoreNotice";
 import { ShortcutsDialog } from "./ShortcutsDialog";
 import { StatusLine } from "./StatusLine";
@@ -199,6 +200,7 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
         <ReadFailureBanner />
         <ClockBanner />
         {session.halted ? <HaltBanner code={session.halted} /> : <RestoreNoticeBanner />}
+        <LastNumbersBanner />
         <main id="page" className="sr-main" tabIndex={-1}>
           {props.children}
         </main>

@@ -448,8 +448,10 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.works_alone = colleagues::works_alone(workspace).ok().filter(|is_alone| *is_alone);
     session.unsent = saturating_u32(workspace.node.unsent_count(&workspace.local_store)? as u64);
     session.rejected = Some(workspace.node.rejected_count()?).filter(|count| *count > 0);
-    // A damaged notice must not keep the window from opening.
+    // Damaged notes of a restore must not keep the window from opening.
     session.restore_notice = restored_main::notice(workspace).unwrap_or_default();
+    let restore = workspace.local_store.open_restore().unwrap_or_default();
+    session.restored_from = restore.map(|restore| restore.backup.to_string());
     session.stamping = stamps::progress(workspace)?;
     session.drafts = saturating_u32(drafts::unsigned(workspace)?.len() as u64);
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;

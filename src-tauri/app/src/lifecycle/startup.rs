@@ -281,6 +281,7 @@ fn assemble_workspace(
         listeners,
         &SYSTEMS,
     ));
+    warn_on_error("note the restore", backup::restores::register(&workspace));
     warn_on_error("apply the time zone", time_zone::apply(&workspace));
     warn_on_error("restore members' goods", disclosed_goods::restore_on_open(&workspace));
     if !workspace.is_sample() {

@@ -108,6 +108,10 @@ pub struct Session {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub restore_notice: Option<RestoreNotice>,
+    /// After a restore, until `last-numbers-confirm`: the time of the backup's newest entry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub restored_from: Option<String>,
 }
 
 /// The lock of a protected folder.

@@ -4,6 +4,7 @@ pub(super) mod clock;
 pub(super) mod erasure;
 pub(super) mod keys;
 pub(super) mod keys_output;
+pub(super) mod last_numbers;
 pub(super) mod maintenance;
 pub(super) mod repair;
 pub(super) mod update;

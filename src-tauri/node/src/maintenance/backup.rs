@@ -11,8 +11,9 @@ use crate::membership::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
 use crate::snapshot::{MANIFEST_FILE, Manifest, hash_file};
 use crate::store::blob_store::BlobStore;
 use crate::store::local_store::{LOCAL_STORE_FILE, LocalStore};
+use crate::store::restores::note_restored;
 use crate::store::{LEDGER_FILE, Store, flush_drive_cache};
-use ledger::Hash;
+use ledger::{Hash, Time};
 use rusqlite::Connection;
 use rusqlite::backup::Backup;
 use std::collections::{BTreeMap, BTreeSet};
@@ -249,7 +250,8 @@ fn stage_restore(backup: &Path, folder: &Path, staged: &Path, local_store: Optio
         .filter(|_| has_local_store)
         .map(|local_store| local_store.restore_from(backup))
         .transpose()?;
-    crate::store::local_store::note_restored(folder)?;
+    let newest_block = Store::open_read_only(backup)?.newest_block(false)?;
+    note_restored(folder, Some(newest_block.map_or(Time::MIN, |block| block.time)))?;
     copy_documents(backup, folder)?;
     // Views of another ledger would be wrong; they are rebuilt.
     let _absent = fs::remove_file(&folder.join("views.db"));

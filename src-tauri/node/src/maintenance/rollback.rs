@@ -117,7 +117,7 @@ fn stage(folder: &Path, snapshot: &Snapshot) -> Result<()> {
     snapshot.copy_to(&draft)?;
     // Peers send again what a restored desktop has lost, and a vote key no longer counts as unused.
     if draft.join(INVITATION_FILE).exists() || draft.join(VALIDATOR_FILE).exists() {
-        local_store::note_restored(&draft)?;
+        crate::store::restores::note_restored(&draft, None)?;
     }
     std::fs::create_dir_all(&aside).map_err(NodeError::io_at("make", &aside))?;
     Snapshot::describe(folder, &aside)

@@ -17,37 +17,6 @@ use std::path::Path;
 
 /// File name of the local store.
 pub const LOCAL_STORE_FILE: &str = "desk.db";
-/// Namespace and key of the time of the last restore from a backup.
-const RESTORED_AT_KEY: (&str, &str) = ("desk", "restored");
-
-/// Key that marks a vote key as generated in this folder and not yet used.
-pub const FRESH_VOTE_MARKER: &str = "fresh-vote";
-
-/// Records that a folder's local store was restored now, and clears the unused-vote-key marker, as that key may have
-/// signed since. Does nothing if there is no store.
-///
-/// # Errors
-/// If the write fails.
-pub fn note_restored(folder: &Path) -> Result<()> {
-    let file = folder.join("desk.db");
-    if !file.exists() {
-        return Ok(());
-    }
-    let now = SystemClock.now();
-    let connection = Connection::open(file)?;
-    crate::store::flush_drive_cache(&connection)?;
-    connection.execute("DELETE FROM desk WHERE key = ?1", [FRESH_VOTE_MARKER])?;
-    connection.execute(
-        "INSERT OR REPLACE INTO desk VALUES(?1, ?2, ?3, ?4)",
-        params![
-            RESTORED_AT_KEY.0,
-            RESTORED_AT_KEY.1,
-            serde_json::json!(now).to_string(),
-            now.millis()
-        ],
-    )?;
-    Ok(())
-}
 
 /// A value to be stored under a key.
 pub struct Change {
@@ -282,27 +251,6 @@ impl LocalStore {
             )?;
         }
         Ok(transaction.commit()?)
-    }
-
-    /// Records that records received from peers were lost with the ledger. Peers see this as a restore and resend them.
-    ///
-    /// # Errors
-    /// If the write fails.
-    pub fn note_ledger_lost(&self) -> Result<()> {
-        self.put(
-            RESTORED_AT_KEY.0,
-            RESTORED_AT_KEY.1,
-            &serde_json::json!(SystemClock.now()),
-        )
-    }
-
-    /// When the store was last restored from a backup or lost its ledger, if ever.
-    ///
-    /// # Errors
-    /// If the read fails.
-    pub fn restored_at(&self) -> Result<Option<Time>> {
-        let at = self.get(RESTORED_AT_KEY.0, RESTORED_AT_KEY.1)?;
-        Ok(at.and_then(|at| serde_json::from_value(at).ok()))
     }
 
     /// Deletes a key if it exists.

@@ -21,6 +21,7 @@ mod parsed_blocks;
 mod pending;
 pub mod protection;
 mod recent_hashes;
+pub mod restores;
 mod rule_sets;
 pub mod scrub;
 pub mod spool;

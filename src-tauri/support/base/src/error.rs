@@ -763,6 +763,7 @@ error_codes! {
     SeriesCounter = "series.counter",
     SeriesDate = "series.date",
     SeriesLength = "series.length",
+    SeriesOtherForm = "series.other-form",
     SeriesPlaceholder = "series.placeholder",
     SeriesStart = "series.start",
     SharedNotRegistered = "shared.not-registered",

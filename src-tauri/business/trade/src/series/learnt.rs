@@ -9,16 +9,18 @@ use base::error::{Result, UserError};
 use base::sort::IndirectSort;
 use chrono::{Datelike as _, Months, NaiveDate};
 use std::ops::Range;
+use workspace::backup::restores;
 use workspace::query::numbering;
 
 /// This many of the first and of the last numbers decide between the readings of one. Counting uses all.
 const EXAMPLES: u32 = 25;
 
-/// Where a number has what may be a computer's letter.
+/// Where a number has what may be the letter of a computer or a restore.
 pub(super) fn letter_span(number: &str) -> Option<Range<usize>> {
     number.rmatch_indices('-').find_map(|(end, _)| {
         let before = number[..end].trim_end_matches(|letter: char| letter.is_ascii_uppercase());
-        let is_letter = (1..=2).contains(&(end - before.len()))
+        let letters = &number[before.len()..end];
+        let is_letter = ((1..=2).contains(&letters.len()) || restores::has_form_of_letters(letters))
             && before.ends_with(|last: char| !last.is_alphanumeric())
             && number[end + 1..].starts_with(|first: char| first.is_ascii_digit());
         is_letter.then_some(before.len()..end)
@@ -51,7 +53,7 @@ fn examples(used: &UsedNumbers<'_>, other_letters: &[String]) -> Result<Vec<Exam
         }
     }
     if rows.is_empty() && used.kind == SeriesKind::Invoice {
-        return Ok(used.rejected.clone());
+        return Ok(used.unrecorded.clone());
     }
     rows.order_by_key(|row| row.rank);
     let parse = |data: &str| -> Result<Example> {
@@ -97,7 +99,9 @@ fn restart_of(used: &UsedNumbers<'_>, pattern: &Pattern, day: NaiveDate) -> Resu
 
 pub(super) fn series(used: &UsedNumbers<'_>) -> Result<Series> {
     let mut letters = numbering::other_letters(used.workspace)?;
+    letters.extend(restores::all_letters(used.workspace)?);
     let written = examples(used, &letters)?;
+    letters.extend(numbering::own_letter(used.workspace)?);
     letters.extend(used.letter.clone());
     let plain = Vec::from_iter(written.iter().map(|example| without_letter(example, &letters)));
     let default = used.kind.default_pattern()?;

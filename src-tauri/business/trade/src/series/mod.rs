@@ -1,6 +1,7 @@
 //! Proposes the numbers of the firm's documents. A series is a pattern that the firm sets, or that is learnt from its
 //! last number. No counter is stored, so only a signed document uses up a number (decision 0090).
 
+mod after_restore;
 pub mod calls;
 mod derive;
 pub mod infer;

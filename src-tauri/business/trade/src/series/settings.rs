@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
 use systems::Payload;
+use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::records::subjects::{creating_record, parse_payload};
@@ -108,7 +109,11 @@ pub(super) fn describe(
     setting: Option<&SeriesSetting>,
 ) -> Result<NumberSeries> {
     let day = day_or_today(workspace, day)?;
-    let used = UsedNumbers::read(workspace, kind)?;
+    let used = match setting {
+        Some(_) => UsedNumbers::of_own_series(workspace, kind)?,
+        None => UsedNumbers::read(workspace, kind)?,
+    };
+    let may_be_used = restores::open_letters(workspace)?.is_some_and(|letters| used.letter != Some(letters));
     let series = match setting {
         Some(setting) => checked(&used, setting, day)?.series(&used)?,
         None => Series::current(&used)?,
@@ -121,6 +126,7 @@ pub(super) fn describe(
         is_imported: is_imported(&used, series.learnt_from.as_deref().unwrap_or_default())?.then_some(true),
         learnt_from: series.learnt_from,
         next,
+        may_be_used: may_be_used.then_some(true),
         counter,
     })
 }
@@ -133,7 +139,7 @@ pub(super) fn save(
 ) -> Result<()> {
     let day = day_or_today(workspace, day)?;
     if let Some(setting) = setting {
-        let stored = checked(&UsedNumbers::read(workspace, kind)?, setting, day)?;
+        let stored = checked(&UsedNumbers::of_own_series(workspace, kind)?, setting, day)?;
         workspace.local_store.put(NAMESPACE, kind.name(), &json!(stored))?;
     } else {
         workspace.local_store.delete(NAMESPACE, kind.name())?;

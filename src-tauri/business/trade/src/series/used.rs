@@ -1,5 +1,6 @@
 //! Looks up the numbers that a series has given.
 
+use super::after_restore::sent_numbers;
 use super::derive::{NUMBERED, number_key, numbered};
 use super::infer::Example;
 use super::pattern::{Affixes, MAX_DIGITS};
@@ -20,20 +21,31 @@ pub(crate) struct UsedNumbers<'a> {
     pub(super) kind: SeriesKind,
     /// Of this computer.
     pub(super) letter: Option<String>,
-    /// The numbers of this kind's rejected records, the last first. They may be on printed documents.
-    pub(super) rejected: Vec<Example>,
+    /// The numbers of this kind that may be on printed documents and are on no record: those of rejected records, the
+    /// last first, and those that a restore has lost.
+    pub(super) unrecorded: Vec<Example>,
     /// Numbers of any kind that are given and not on the ledger.
     pub(super) reserved: BTreeSet<String>,
 }
 
 impl<'a> UsedNumbers<'a> {
+    /// For proposing a number.
     pub(crate) fn read(workspace: &'a Workspace, kind: SeriesKind) -> Result<Self> {
+        Self::under(workspace, kind, numbering::proposed_letter(workspace)?)
+    }
+
+    /// For this computer's lasting series, even while a restore's letters stand in for it.
+    pub(super) fn of_own_series(workspace: &'a Workspace, kind: SeriesKind) -> Result<Self> {
+        Self::under(workspace, kind, numbering::own_letter(workspace)?)
+    }
+
+    fn under(workspace: &'a Workspace, kind: SeriesKind, letter: Option<String>) -> Result<Self> {
         let mut used = Self {
             workspace,
             model: read_model::current(workspace, &[kind.subject_type()])?,
             kind,
-            letter: numbering::own_letter(workspace)?,
-            rejected: Vec::new(),
+            letter,
+            unrecorded: Vec::new(),
             reserved: BTreeSet::new(),
         };
         let us = workspace.party();
@@ -47,9 +59,10 @@ impl<'a> UsedNumbers<'a> {
             }
             if its_kind == kind {
                 let day = days::day_of(rejected.record.claimed());
-                used.rejected.push(Example { number, day });
+                used.unrecorded.push(Example { number, day });
             }
         }
+        used.unrecorded.extend(sent_numbers(workspace, kind)?);
         Ok(used)
     }
 
@@ -77,10 +90,10 @@ impl<'a> UsedNumbers<'a> {
         }
     }
 
-    /// The first counter of each length, and all of rejected records.
+    /// The first counter of each length, and all that are on no record.
     fn counters(&self, affixes: &Affixes, within: RangeInclusive<u32>, descending: bool) -> Result<Vec<u32>> {
-        let rejected = self.rejected.iter().filter_map(|one| affixes.counter(&one.number));
-        let mut counters = Vec::from_iter(rejected.filter(|counter| within.contains(counter)));
+        let unrecorded = self.unrecorded.iter().filter_map(|one| affixes.counter(&one.number));
+        let mut counters = Vec::from_iter(unrecorded.filter(|counter| within.contains(counter)));
         for digits in 1..=MAX_DIGITS {
             let length = affixes.prefix.len() + digits + affixes.suffix.len();
             let before = number_key(self.kind, length, &affixes.prefix);

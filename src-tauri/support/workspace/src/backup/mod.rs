@@ -9,6 +9,7 @@ pub mod former_keys;
 pub mod losses;
 mod origin;
 pub mod restore;
+pub mod restores;
 pub mod rotation;
 pub mod search;
 pub mod successor;

@@ -28,7 +28,7 @@ fn origins_in(folder: Option<&Path>) -> Vec<Origin> {
 }
 
 /// Any node but an only validator learns of a takeover from the ledger.
-fn is_only_validator(workspace: &Workspace) -> Result<bool> {
+pub(super) fn is_only_validator(workspace: &Workspace) -> Result<bool> {
     Ok(!workspace.node.is_light()? && workspace.node.validators_of(u64::MAX)?.validators().len() == 1)
 }
 

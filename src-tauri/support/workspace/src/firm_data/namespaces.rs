@@ -1,6 +1,7 @@
 //! The shared namespaces whose entries are independent of each other. Others come from `StorageHooks`.
 
 use super::{EVERYONE, Shared};
+use crate::backup::restores;
 use crate::local::import_history as imports;
 use systems::shared::entitlement::PRICES_SCOPE;
 
@@ -42,4 +43,5 @@ pub(super) const GENERAL: &[Shared] = &[
     Shared::new(DOCUMENT_LANGUAGE, EVERYONE),
     Shared::new(PASSPORT_DEFAULTS, "supply-chain").entered(),
     Shared::new(LETTERHEAD_COPIES, EVERYONE),
+    Shared::new(restores::NAMESPACE, EVERYONE),
 ];

@@ -2,6 +2,8 @@
 //!
 //! Each computer but that of the root key counts under a letter of its own, as in `SO-2026-B-0001` (decision 0090).
 
+use crate::backup::restores;
+use crate::context::is_guarded;
 use crate::keys;
 use crate::open_ledger::Workspace;
 use crate::records::subjects::{created_subjects, parse_payload};
@@ -67,6 +69,15 @@ pub fn own_letter(workspace: &Workspace) -> Result<Option<String>> {
         .map(|_| letter))
 }
 
+/// The letters in the numbers that are proposed. After a restore the window gets some that no sent number can have,
+/// until a person has said how far each series had come. A script keeps its series, and is warned.
+pub fn proposed_letter(workspace: &Workspace) -> Result<Option<String>> {
+    match restores::open_letters(workspace)? {
+        Some(letters) if is_guarded() => Ok(Some(letters)),
+        _ => own_letter(workspace),
+    }
+}
+
 fn granted_letter(workspace: &Workspace) -> Result<Option<String>> {
     if !workspace.is_alliance() {
         return Ok(None);
@@ -103,7 +114,7 @@ pub fn has_letter(stem: &str, letter: &str) -> bool {
 /// The stem under which this computer counts in a series.
 pub fn own_stem(workspace: &Workspace, stem: &str) -> Result<String> {
     Ok(
-        match own_letter(workspace)?.filter(|letter| !has_letter(stem, letter)) {
+        match proposed_letter(workspace)?.filter(|letter| !has_letter(stem, letter)) {
             None => stem.to_owned(),
             Some(letter) if stem.is_empty() => format!("N-{letter}-"),
             Some(letter) if stem.ends_with(char::is_alphanumeric) => format!("{stem}-{letter}-"),

@@ -1,0 +1,119 @@
+//! Asks how far each series had come before a restore, and warns of numbers that may have been sent until then.
+
+use super::infer::{Example, is_countable};
+use super::pattern::Part;
+use super::types::{LastNumber, LastNumbers, SeriesKind, SeriesProgress};
+use super::{Numbering, Series, UsedNumbers, numbered};
+use base::error::{ErrorCode, Result};
+use serde_json::json;
+use workspace::backup::restores;
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::hooks::traits::ReviewHooks;
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::signing::types::SigningEffect;
+
+/// The local store's namespace of the numbers that were sent and then lost, by series. Each has the day of its entry.
+const NAMESPACE: &str = "numbers-sent";
+
+const KINDS: [SeriesKind; 6] = [
+    SeriesKind::Invoice,
+    SeriesKind::CreditNote,
+    SeriesKind::Quotation,
+    SeriesKind::Sale,
+    SeriesKind::Purchase,
+    SeriesKind::Shipment,
+];
+
+fn stored(workspace: &Workspace, kind: SeriesKind) -> Result<Vec<(String, String)>> {
+    Ok(workspace
+        .local_store
+        .get_as(NAMESPACE, kind.name())?
+        .unwrap_or_default())
+}
+
+/// The numbers of a series that a person has reported as sent, the last first.
+pub(super) fn sent_numbers(workspace: &Workspace, kind: SeriesKind) -> Result<Vec<Example>> {
+    let example = |(number, day): (String, String)| {
+        let day = days::parse_day(&day, "day")?;
+        Ok(Example { number, day })
+    };
+    stored(workspace, kind)?.into_iter().rev().map(example).collect()
+}
+
+/// What the backup knows of each series; `None` unless the question is open.
+pub(super) fn question(workspace: &Workspace) -> Result<Option<LastNumbers>> {
+    let Some(restore) = workspace.local_store.open_restore()? else {
+        return Ok(None);
+    };
+    let today = days::today(workspace);
+    let mut all = Vec::new();
+    for kind in KINDS {
+        let used = UsedNumbers::of_own_series(workspace, kind)?;
+        let series = Series::current(&used)?;
+        // Such a counter begins anew with each invoice.
+        if series.pattern.has(Part::Invoice) {
+            continue;
+        }
+        let (counter, next) = series.next(&used, today, "")?;
+        let previous = series
+            .pattern
+            .with_letter(used.letter.as_deref())
+            .on(today, "")
+            .number(counter - 1);
+        all.push(SeriesProgress {
+            series: kind,
+            last: used.is_taken(&previous)?.then_some(previous),
+            next,
+        });
+    }
+    Ok(Some(LastNumbers {
+        since: restore.backup.to_string(),
+        series: all,
+    }))
+}
+
+/// A series that the backup has never used may have begun in any form.
+fn check(workspace: &Workspace, kind: SeriesKind, number: &str) -> Result<()> {
+    let used = UsedNumbers::of_own_series(workspace, kind)?;
+    let series = Series::current(&used)?;
+    let own = series.pattern.with_letter(used.letter.as_deref());
+    let is_new_series = !series.is_set && series.learnt_from.is_none() && is_countable(number);
+    if is_new_series || own.on_any_day().counter(number).is_some() {
+        return Ok(());
+    }
+    let (_, next) = series.next(&used, days::today(workspace), "")?;
+    let error = ErrorCode::SeriesOtherForm.at(kind.name());
+    Err(error.with("value", number).with("expected", next))
+}
+
+/// Lets each series go on after these numbers, and ends the question.
+pub(super) fn confirm(workspace: &Workspace, numbers: &[LastNumber]) -> Result<()> {
+    let typed = numbers.iter().map(|last| (last.series, last.number.trim()));
+    let typed = Vec::from_iter(typed.filter(|(_, number)| !number.is_empty()));
+    for (kind, number) in &typed {
+        check(workspace, *kind, number)?;
+    }
+    for (kind, number) in typed {
+        let mut sent = stored(workspace, kind)?;
+        sent.push((number.to_owned(), days::today(workspace).to_string()));
+        workspace.local_store.put(NAMESPACE, kind.name(), &json!(sent))?;
+    }
+    // The letters stay known, or the series would be learnt from a number that has them.
+    restores::register(workspace)?;
+    workspace.local_store.close_restore()?;
+    workspace.listeners.emit_session_changed();
+    Ok(())
+}
+
+impl ReviewHooks for Numbering {
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        let Some((_, number)) = numbered(signing.payload, signing.us) else {
+            return Ok(Vec::new());
+        };
+        let may_be_used = restores::open_letters(signing.workspace)?.is_some_and(|letters| !number.contains(&letters));
+        let warning = || effect_message("consequence.number-after-restore", []).with_value("number", &number);
+        Ok(Vec::from_iter(may_be_used.then(warning)))
+    }
+}
