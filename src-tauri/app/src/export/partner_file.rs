@@ -177,6 +177,7 @@ fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Subjec
         None => outgoing.add_shipment(subject)?,
     }
     outgoing.add_invoices()?;
+    outgoing.add_document_ids()?;
     match invoice.zip(outgoing.advice.order.as_ref()) {
         Some((_, order)) if order.invoices.is_none() => Err(ErrorCode::DetailsNotHere.into()),
         Some((invoice, _)) => Ok((!invoice.cancelled).then_some(PdfKind::Invoice)),

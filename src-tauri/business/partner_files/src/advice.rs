@@ -9,7 +9,7 @@ use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use shipping::tracking::types::StatusEvent;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::ShipmentPlanned;
 use systems::marketplace::records::{Delivery, ReceivedLine};
 use systems::parties::records::Identifier;
@@ -19,6 +19,7 @@ use trade::payables::bookings::Booking;
 use trade::payables::types::StatedInvoice;
 use trade::pricing::Pricing;
 use trade::sales::types::OrderTerms;
+use workspace::backup::restores::LostPeriod;
 use workspace::query::days::parse_day;
 use workspace::query::names::number_of;
 
@@ -88,6 +89,9 @@ pub struct Head {
     /// Of the order.
     pub terms: Option<OrderTerms>,
     pub note: Option<String>,
+    /// What restores have taken from the sender's ledger. It may not know what its files of those times said.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lost: Vec<LostPeriod>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,6 +115,9 @@ pub enum Side {
 pub struct Ids {
     pub id: Subject,
     pub yours: Option<Subject>,
+    /// It stays when the document is corrected, and differs for another document with the same number.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub document: Option<String>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -139,6 +146,9 @@ pub struct Order {
     /// All of a sale that are not void; none if the file says nothing of them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub invoices: Option<Vec<StatedInvoice>>,
+    /// Their ids by their numbers, like [`Ids::document`].
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub invoice_ids: BTreeMap<String, String>,
     /// What the seller has booked on those, and as the deposit.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub bookings: Vec<Booking>,

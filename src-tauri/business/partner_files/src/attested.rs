@@ -126,6 +126,7 @@ fn ids(id: &Subject) -> Ids {
     Ids {
         id: id.clone(),
         yours: None,
+        document: None,
     }
 }
 
@@ -243,6 +244,7 @@ impl Reader<'_> {
             pricing: stated.unwrap_or_else(|| Pricing::plain(currency, lines.collect(), freight)),
             delivery: order.delivery,
             invoices: None,
+            invoice_ids: Default::default(),
             bookings: Vec::new(),
         })
     }

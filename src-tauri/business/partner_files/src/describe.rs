@@ -173,6 +173,7 @@ impl<'a> Outgoing<'a> {
         Ok(Ids {
             id: ours.clone(),
             yours,
+            document: None,
         })
     }
 
@@ -236,6 +237,7 @@ impl<'a> Outgoing<'a> {
             pricing,
             delivery: delivery.ok_or(ErrorCode::PartnerFileNoOrder)?,
             invoices: None,
+            invoice_ids: BTreeMap::new(),
             bookings: Vec::new(),
         };
         self.link(subject, orders::values_of(&sheet)?)?;
@@ -256,6 +258,12 @@ impl<'a> Outgoing<'a> {
             super::invoices::describe(self.workspace, order)?;
         }
         Ok(())
+    }
+
+    /// Lets the recipient notice what a restore has made us forget. A member's ledger is the alliance's, so only files
+    /// have this.
+    pub fn add_document_ids(&mut self) -> Result<()> {
+        super::documents::describe(self.workspace, &mut self.advice)
     }
 
     /// What we have counted in these shipments of each order that the recipient knows.

@@ -5,7 +5,7 @@ use super::file::{PartnerFile, sender_code};
 use super::late_orders::{self, LateOrder};
 use super::links::{Link, Links, Target};
 use super::types::{PartnerFileChoices, PartnerFileEntry, PartnerFileOutcome, PartnerFileReport};
-use super::{answers, lots, notices, orders, products, senders, shipments};
+use super::{answers, documents, lots, notices, orders, products, senders, shipments};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::products::catalog;
@@ -96,9 +96,13 @@ impl<'a> Intake<'a> {
             late_orders: Vec::new(),
             report,
         };
+        if intake.report.conflict.is_none() {
+            intake.report.conflict = documents::reused_number(&intake)?;
+        }
         if intake.report.conflict.is_some() && choices.replace != Some(true) {
             return Ok(intake);
         }
+        let forgotten = documents::forgotten_by_sender(&intake)?;
         products::take(&mut intake, ours, &choices.products.clone().unwrap_or_default())?;
         if let Some(order) = &advice.order {
             intake.take_order(order)?;
@@ -111,6 +115,10 @@ impl<'a> Intake<'a> {
         notices::take(&mut intake)?;
         if let Some(answer) = &advice.answer {
             answers::take(&mut intake, answer)?;
+        }
+        if let Some(number) = forgotten.filter(|_| documents::revises(&intake)) {
+            let conflict = ErrorCode::PartnerFileSenderRestored.with("number", number);
+            intake.report.conflict.get_or_insert(conflict);
         }
         // A file has one order.
         if let Some(invoice) = intake.report.entries.iter().find(|entry| entry.kind == "invoice") {
@@ -196,6 +204,9 @@ impl<'a> Intake<'a> {
         if link.theirs.as_ref() != Some(theirs) && ours.type_name() != "lot" {
             self.store(&self.key(theirs)?, &Target(ours.clone()))?;
         }
+        // Plain evidence and the files of earlier releases have no id, which does not take it back.
+        let known = link.document.take().filter(|_| link.theirs.as_ref() == Some(theirs));
+        link.document = documents::stated_id(&self.file.advice, theirs).cloned().or(known);
         (link.theirs, link.as_of) = (Some(theirs.clone()), Some(self.file.as_of));
         self.store_link(ours, link, thread)
     }

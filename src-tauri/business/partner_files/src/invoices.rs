@@ -90,7 +90,11 @@ fn is_valid(invoice: &StatedInvoice) -> bool {
 }
 
 /// The purchase whose file has last stated or dropped an invoice. One for several orders comes in the file of each.
-fn newest_statement(workspace: &Workspace, partner: &Subject, number: &str) -> Result<Option<(Subject, Link)>> {
+pub(super) fn newest_statement(
+    workspace: &Workspace,
+    partner: &Subject,
+    number: &str,
+) -> Result<Option<(Subject, Link)>> {
     let Some(Target(order)) = details::read(workspace, &statement_key(workspace, partner, number)?)? else {
         return Ok(None);
     };
@@ -139,5 +143,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, order: &Order, link:
     }
     link.bookings = bookings_after(link, invoices, &order.bookings)?;
     link.invoices.clone_from(invoices);
+    // The number of a dropped invoice stays used.
+    link.invoice_ids.extend(order.invoice_ids.clone());
     Ok(())
 }

@@ -17,6 +17,7 @@ pub mod contents;
 pub mod copies;
 mod customs_data;
 pub mod describe;
+mod documents;
 pub mod file;
 mod intake;
 mod invoices;

@@ -27,6 +27,9 @@ use workspace::records::shape::{Shape, Sides};
 #[serde(default)]
 pub(super) struct Link {
     pub theirs: Option<Subject>,
+    /// The id that the partner gives that document.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub document: Option<String>,
     pub as_of: Option<Time>,
     /// Our subject was made from its file.
     pub is_source: bool,
@@ -74,6 +77,9 @@ pub(super) struct Link {
     pub recalled: Option<Hazard>,
     /// Its invoices for our purchase.
     pub invoices: Vec<StatedInvoice>,
+    /// The ids of all that it has stated, by their numbers.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub invoice_ids: BTreeMap<String, String>,
     /// What it has booked on those and as the deposit, and the invoices that it has withdrawn.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub bookings: Vec<Booking>,

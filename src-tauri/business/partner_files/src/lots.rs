@@ -176,6 +176,7 @@ pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
         let ids = Ids {
             id: lot.shipment.clone(),
             yours: None,
+            document: None,
         };
         let links = intake.find(&ids)?.map(|ours| Links::read(intake.workspace, &ours));
         let links = links.transpose()?.unwrap_or_default();

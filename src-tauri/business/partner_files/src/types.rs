@@ -47,7 +47,7 @@ pub struct PartnerFileReport {
     pub pinned: bool,
     /// Our partner for the sender; null if one is added.
     pub partner: Option<String>,
-    /// What contradicts an earlier confirmation.
+    /// What contradicts an earlier confirmation, or a document that the sender has sent before.
     pub conflict: Option<UserError>,
     /// The time up to which it shows the sender's ledger.
     pub as_of: String,

@@ -415,7 +415,7 @@ mod tests {
         let data = DataFolder::open(folder.0.join("new")).unwrap();
         let ledger = Store::open(data.path()).unwrap();
         ledger.require_rule_set(systems::RuleSet::NEWEST).unwrap();
-        drop((ledger, local_store::LocalStore::open(&data).unwrap()));
+        drop((ledger, crate::LocalStore::open(&data).unwrap()));
         drop(MailboxStore::open(data.path()).unwrap());
         drop(VoteStore::create(data.path(), &Hash::of(b""), 0).unwrap());
         let databases = FORMATS.into_iter().filter(|(name, _)| DATABASES.contains(name));

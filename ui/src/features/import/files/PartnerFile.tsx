@@ -16,6 +16,9 @@ import { HelpTopic } from "../../../shared/navigation/help";
 import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
 import { ShipmentMatchSelect } from "../../../shared/shipping/ShipmentMatchSelect";
 
+/** The conflicts that concern a document, and not its sender. */
+const DOCUMENT_CONFLICTS = ["partner-file.other-document", "partner-file.sender-restored"];
+
 const urlOf = ({ kind, id }: PartnerFileEntry) =>
   kind === "recall" || kind === "answer" ? routeUrl(["recall", id]) : subjectUrl(id);
 
@@ -70,7 +73,7 @@ function Choices({ report, choices, onChange }: ChoicesProps) {
       {report.conflict && (
         <Banner tone="refused" title={errorMessage(t, report.conflict)}>
           <Checkbox
-            label={t("partner-file.accept")}
+            label={t(DOCUMENT_CONFLICTS.includes(report.conflict.code) ? "partner-file.replace-document" : "partner-file.accept")}
             checked={choices.replace === true}
             onChange={() => onChange({ ...choices, replace: !choices.replace })}
           />

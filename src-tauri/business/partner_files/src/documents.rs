@@ -1,0 +1,99 @@
+//! Tells a revised document from another one under the same number, which a sender's restore can make.
+
+use super::advice::{Advice, Ids};
+use super::intake::Intake;
+use super::invoices::newest_statement;
+use super::links::{Link, Links};
+use super::types::PartnerFileOutcome as Outcome;
+use base::error::{ErrorCode, Result, UserError};
+use goods::supply_chain::receiving::suppliers::own_subject;
+use ledger::Subject;
+use systems::brought;
+use workspace::backup::restores;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+
+/// The id of one of our documents: the start of the id of the first record under its number. A correction leaves that
+/// record in place, and after a move its copy names it. `None` until it is confirmed.
+fn id_of(workspace: &Workspace, subject: &Subject) -> Result<Option<String>> {
+    let first = workspace.node.history(subject, 0, 1)?.pop().map(|stored| stored.record);
+    let prefix = first.map(|record| brought::original(&record).unwrap_or_else(|| brought::prefix(&record.id())));
+    Ok(prefix.map(hex::encode))
+}
+
+/// Adds the ids of the advice's documents, and the periods that our ledger has lost.
+pub(super) fn describe(workspace: &Workspace, advice: &mut Advice) -> Result<()> {
+    advice.head.lost = restores::lost_periods(workspace)?;
+    if let Some(shipment) = &mut advice.shipment {
+        shipment.ids.document = id_of(workspace, &shipment.ids.id)?;
+    }
+    let Some(order) = &mut advice.order else {
+        return Ok(());
+    };
+    order.ids.document = id_of(workspace, &order.ids.id)?;
+    for invoice in order.invoices.iter().flatten() {
+        let id = id_of(workspace, &own_subject(workspace, "invoice", &invoice.number)?)?;
+        order.invoice_ids.extend(id.map(|id| (invoice.number.clone(), id)));
+    }
+    Ok(())
+}
+
+fn main_documents(advice: &Advice) -> impl Iterator<Item = &Ids> {
+    let order = advice.order.iter().map(|order| &order.ids);
+    order.chain(advice.shipment.iter().map(|shipment| &shipment.ids))
+}
+
+/// The id that a file gives its order or shipment.
+pub(super) fn stated_id<'a>(advice: &'a Advice, theirs: &Subject) -> Option<&'a String> {
+    main_documents(advice).find(|ids| ids.id == *theirs)?.document.as_ref()
+}
+
+/// What the sender's earlier files have said under the same number.
+fn known_link(intake: &Intake<'_>, ids: &Ids) -> Result<Option<Link>> {
+    let Some(ours) = intake.find(ids)? else {
+        return Ok(None);
+    };
+    let links = Links::read(intake.workspace, &ours)?;
+    Ok(links.of(&intake.partner).and_then(|link| link.about(&ids.id)).cloned())
+}
+
+/// The conflict of a file that has another document under a number which the sender has sent before.
+pub(super) fn reused_number(intake: &Intake<'_>) -> Result<Option<UserError>> {
+    let advice = &intake.file.advice;
+    let mut reused = Vec::new();
+    for ids in main_documents(advice) {
+        let known = known_link(intake, ids)?.and_then(|link| link.document);
+        if known
+            .zip(ids.document.as_ref())
+            .is_some_and(|(known, stated)| known != *stated)
+        {
+            reused.push(number_of(&ids.id));
+        }
+    }
+    for (number, stated) in advice.order.iter().flat_map(|order| &order.invoice_ids) {
+        let known = newest_statement(intake.workspace, &intake.partner, number)?;
+        if known.is_some_and(|(_, link)| link.invoice_ids.get(number).is_some_and(|known| known != stated)) {
+            reused.push(number.clone());
+        }
+    }
+    Ok((!reused.is_empty()).then(|| ErrorCode::PartnerFileOtherDocument.with("number", reused.join(", "))))
+}
+
+/// The number of a document whose last file is from a time that the sender has lost. Ask before planning anything.
+pub(super) fn forgotten_by_sender(intake: &Intake<'_>) -> Result<Option<String>> {
+    let advice = &intake.file.advice;
+    for ids in main_documents(advice).filter(|_| !advice.head.lost.is_empty()) {
+        let last_file = known_link(intake, ids)?.and_then(|link| link.as_of);
+        if last_file.is_some_and(|time| advice.head.lost.iter().any(|period| period.contains(time))) {
+            return Ok(Some(number_of(&ids.id)));
+        }
+    }
+    Ok(None)
+}
+
+/// Whether the planned file changes or takes back anything that an earlier one has said.
+pub(super) fn revises(intake: &Intake<'_>) -> bool {
+    let [corrected_statuses, _] = &intake.events;
+    let mut outcomes = intake.report.entries.iter().map(|entry| entry.outcome);
+    outcomes.any(|outcome| matches!(outcome, Outcome::Changed | Outcome::Cancelled)) || !corrected_statuses.is_empty()
+}
