@@ -73,7 +73,7 @@ pub use maintenance::rollback::{Rollback, roll_back};
 pub use membership::{BadInvitation, DeviceTicket, Invitation, InvitedFirm, VALIDATOR_FILE, ValidatorDescriptor};
 pub use p2p::MailboxStatus;
 pub use p2p::{Applicant, Application, ApplicationAnswer, Applications, ApplyResponse, Purpose, short_code};
-pub use p2p::{ContactStatus, Network, NetworkConfig, StampBacklog};
+pub use p2p::{ContactStatus, Network, NetworkConfig, StampBacklog, forget_takeover};
 pub use planned::PlannedRecords;
 pub use private::attachments::{
     ATTACHMENT_PREFIX, Attachment, AttachmentIndex, DeliveryStatus, DocumentMetadata, normalize_media_type,

@@ -28,7 +28,7 @@ import { NavRail, useMainEntries } from "./NavRail";
 import { Palette } from "./Palette";
 import { ReadFailureBanner } from "./ReadFailure";
 import { LastNumbersBanner } from "./LastNumbers";
-import { RestoreNoticeBanner } from "./RestoreNotice";
+import { RestoreNoticeBanner, ValidatorLossBanner } from "./RestoreNotice";
 import { ShortcutsDialog } from "./ShortcutsDialog";
 import { StatusLine } from "./StatusLine";
 import { useScanner } from "./scanner";
@@ -140,6 +140,13 @@ function HaltBanner({ code }: { code: string }) {
   );
 }
 
+/** Why the ledger does not go on as usual, if it does not. */
+function LedgerBanner() {
+  const { halted, validator_loss: loss } = useSession();
+  if (loss && (!halted || halted === "halt.fork")) return <ValidatorLossBanner loss={loss} />;
+  return halted ? <HaltBanner code={halted} /> : <RestoreNoticeBanner />;
+}
+
 /** Shows a code that was scanned while a form was open. */
 function ScanNotice(props: { text: string; onLookUp(): void; onClose(): void }) {
   const { t } = useLocale();
@@ -199,7 +206,7 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
         <AdmissionBanner />
         <ReadFailureBanner />
         <ClockBanner />
-        {session.halted ? <HaltBanner code={session.halted} /> : <RestoreNoticeBanner />}
+        <LedgerBanner />
         <LastNumbersBanner />
         <main id="page" className="sr-main" tabIndex={-1}>
           {props.children}

@@ -1,15 +1,17 @@
-// Says what has come back from colleagues' computers since the main computer was restored from a backup.
+// Says what a restore of the only validator has lost, what has come back, and how colleagues and members go on.
 
 import { Button } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { UserError } from "../api/generated";
+import type { UserError, ValidatorLoss } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
 import { call } from "../api/host";
 import { Banner, ButtonRow, Paragraph, SecondaryButton, Warning } from "../components/Blocks";
+import { InvitationDrop } from "../features/membership/alliance/Trust";
 import { finishTakeover, heldKit } from "../shared/backup/takeover";
 import { ErrorBanner } from "../shared/errors/CallStatus";
+import { useLocale } from "../shared/format/format";
 import { navigate } from "../shared/navigation/route";
 import { useSession } from "../shared/session/session";
 import { MainInvitation } from "./MainInvitation";
@@ -74,10 +76,37 @@ function TakeoverBanner() {
   );
 }
 
-export function RestoreNoticeBanner() {
+/** For a member. It takes the place of the halt, whose words are about many validators. */
+export function ValidatorLossBanner({ loss }: { loss: ValidatorLoss }) {
+  const { t, f } = useLocale();
+  const counts = { own: f.number(loss.own_records), others: f.number(loss.other_records) };
+  return (
+    <Banner tone="refused" title={t("restored.validator")} id="validator-loss">
+      <Paragraph>{t("restored.validator-why")}</Paragraph>
+      <Paragraph>
+        {loss.since ? t("restored.validator-lost", { ...counts, since: f.time(loss.since) }) : t("restored.validator-none")}
+      </Paragraph>
+      <Paragraph>{t("restored.validator-rejoin")}</Paragraph>
+      <InvitationDrop />
+    </Banner>
+  );
+}
+
+function FormerMainBanner() {
   const { t } = useTranslation();
-  const { restore_notice: notice, follows_main, key_standing } = useSession();
+  return (
+    <Banner tone="refused" title={t("restored.former-main")} id="former-main">
+      <Paragraph>{t("restored.former-main-why")}</Paragraph>
+      <InvitationDrop />
+    </Banner>
+  );
+}
+
+export function RestoreNoticeBanner() {
+  const { t, f } = useLocale();
+  const { restore_notice: notice, follows_main, key_standing, main_replaced } = useSession();
   const close = useRefreshingMutation<"restore-notice-close">();
+  if (main_replaced) return <FormerMainBanner />;
   if (!notice) return null;
   if (!follows_main && key_standing === "waiting") return <TakeoverBanner />;
   const lines = notice.returns.map((work) =>
@@ -95,6 +124,7 @@ export function RestoreNoticeBanner() {
       ))}
       {lines.length > 0 && !isWhole && <Paragraph>{t("restored.late-why")}</Paragraph>}
       {lines.length > 0 && !follows_main && <Paragraph>{t("restored.check")}</Paragraph>}
+      {notice.others_since && <Paragraph>{t("restored.members", { since: f.time(notice.others_since) })}</Paragraph>}
       <ButtonRow>
         {!follows_main && <MainInvitation />}
         <SecondaryButton size="xs" onClick={() => close.mutate({ call: "restore-notice-close" })}>

@@ -307,7 +307,7 @@ calls!(
         session::confirm_clock(app)
     }
 
-    /// On a main computer whose clock was ahead: take back the blocks that are dated in the future, and record their
+    /// On a sole validator whose clock was ahead: take back the blocks that are dated in the future, and record their
     /// records again now (`clock_jump.future_records` is present). Those that report a future event are rejected.
     fn record_again_today(app: &App) -> Result<Session> {
         super::future_blocks::take_back(app)

@@ -1,4 +1,4 @@
-//! Lets a main computer go on after its clock was ahead, by recording the entries of that time again (decision 0081).
+//! Lets a sole validator go on after its clock was ahead, by recording the entries of that time again (decision 0081).
 
 use super::app::App;
 use super::session;
@@ -6,17 +6,18 @@ use super::types::Session;
 use super::validator_setup::{ensure_not_halted, lock_workspace};
 use base::error::{ErrorCode, Result};
 use base::logging::run_logged;
-use membership::colleagues::works_alone;
 use node::FutureBlocks;
 use serde_json::json;
 use workspace::open_ledger::Workspace;
 
-/// The blocks that can be taken back. An unshared ledger goes on without that, and another firm would see a fork.
+/// The blocks that can be taken back. An unshared ledger goes on without that. A member with a right clock has refused
+/// them, and one that has accepted any would see a fork.
 pub(super) fn find(workspace: &Workspace) -> Result<Option<FutureBlocks>> {
-    match workspace.node.future_blocks()? {
-        Some(blocks) if workspace.is_alliance() && works_alone(workspace)? => Ok(Some(blocks)),
-        _ => Ok(None),
-    }
+    let Some(network) = workspace.network() else {
+        return Ok(None);
+    };
+    let blocks = workspace.node.future_blocks()?;
+    Ok(blocks.filter(|blocks| network.height_accepted_by_members() <= blocks.kept_height))
 }
 
 pub(super) fn take_back(app: &App) -> Result<Session> {

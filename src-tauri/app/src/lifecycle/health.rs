@@ -1,4 +1,4 @@
-//! Tells the front ends when the disk or the clock begins or ceases to stop the ledger, since no block announces that.
+//! Tells the front ends when the disk, the clock or a sole validator begins or ceases to stop the ledger, since no block announces that.
 
 use super::future_blocks;
 use super::types::ClockJump;
@@ -54,7 +54,7 @@ pub(super) fn clock_jump(workspace: &Workspace) -> Result<Option<ClockJump>> {
         now: jump.now.to_string(),
         last: jump.last.to_string(),
         stops_signing: jump.stops_signing,
-        // A server without tables cannot tell whether its firm is alone, and must still report the jump.
+        // The jump is reported even if its remedy cannot be found.
         future_records: match future_blocks::find(workspace) {
             Ok(Some(blocks)) => Some(saturating_u32(blocks.records)),
             Ok(None) | Err(_) => None,
@@ -65,15 +65,21 @@ pub(super) fn clock_jump(workspace: &Workspace) -> Result<Option<ClockJump>> {
 /// Starts the thread.
 pub(super) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
     BackgroundTask::spawn("health", move |shutdown| {
-        let mut announced = (None, Ok(None));
+        let mut announced = (None, Ok(None), None);
         while shutdown.recv_timeout(PAUSE) == Err(RecvTimeoutError::Timeout) {
             let Some(workspace) = workspace.upgrade() else { return };
             follow_up::retry(&workspace);
             let jump = clock_jump(&workspace).map(|jump| jump.map(|jump| jump.stops_signing));
-            let found = (halt_code(&workspace), jump);
+            let network = workspace.network();
+            let validator = network.map(|network| (network.is_main_replaced(), network.lacking_chain().is_some()));
+            let found = (
+                halt_code(&workspace),
+                jump,
+                validator.filter(|found| *found != (false, false)),
+            );
             if found != announced {
                 // A server has no window to ask in.
-                if matches!(found, (_, Ok(Some(true)))) {
+                if matches!(found, (_, Ok(Some(true)), _)) {
                     tracing::warn!("no blocks after a jump of the clock; correct it or run `sealroad clock --confirm`");
                 }
                 announced = found;

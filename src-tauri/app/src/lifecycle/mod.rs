@@ -20,6 +20,7 @@ mod recover;
 mod repair;
 pub(crate) mod reservations;
 mod restored_main;
+mod restored_validator;
 mod session;
 pub(crate) mod startup;
 pub mod storage;

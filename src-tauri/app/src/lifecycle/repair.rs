@@ -2,6 +2,7 @@
 
 use super::app::{App, Stage};
 use super::lost_data::LostDataPlan;
+use super::restored_validator;
 use super::storage::fault_reply;
 use super::storage_types::RepairResult;
 use base::convert::saturating_u32;
@@ -125,13 +126,16 @@ fn only_moves_main_computer(workspace: &Workspace, invitation: &Invitation) -> R
 /// Trusts the checkpoint of a new invitation; the validators it lists are contacted shortly after.
 pub(crate) fn trust_invitation(app: &App, invitation: &[u8]) -> Result<()> {
     let invitation = Invitation::parse(invitation)?;
-    {
+    let way_back = {
         let workspace = app.workspace()?;
         if only_moves_main_computer(&workspace, &invitation)? {
             colleagues::readmission::keep_proof(&workspace, &invitation)?;
-            return Ok(invitation.save(&workspace.path)?);
+            invitation.save(&workspace.path)?;
+            // A person has chosen the main computer, whatever its clock said at its takeover.
+            return Ok(node::forget_takeover(&workspace.path)?);
         }
-        if workspace.node.halt_reason() != Some(Halt::Fork) {
+        let way_back = restored_validator::way_back(&workspace)?;
+        if workspace.node.halt_reason() != Some(Halt::Fork) && way_back.is_none() {
             workspace.node.trust_checkpoint(invitation.trusted_state()?)?;
             return Ok(invitation.save(&workspace.path)?);
         }
@@ -139,6 +143,12 @@ pub(crate) fn trust_invitation(app: &App, invitation: &[u8]) -> Result<()> {
             return Err(NodeError::from(BadInvitation::OtherNetwork).into());
         }
         invitation.save(&workspace.path)?;
+        way_back
+    };
+    match way_back {
+        Some((chain, lost)) => while_closed(app, "follow the restored validator", || {
+            Ok(node::follow_restored_chain(&app.folder, &chain, &lost)?)
+        }),
+        None => restart_after_fork(app),
     }
-    restart_after_fork(app)
 }

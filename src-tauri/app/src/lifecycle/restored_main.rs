@@ -8,13 +8,14 @@ use base::convert::saturating_u32;
 use base::error::{Result, UserError};
 use base::logging::run_logged;
 use ledger::{Hash, Record, Time};
-use membership::alliance::validators::current_validators;
-use membership::colleagues::readmission;
+use membership::alliance::validators::{current_validators, is_sole_validator};
+use membership::colleagues::{readmission, works_alone};
 use node::{Mail, Network, RestoredChain};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::clerks;
 use workspace::records::edits;
@@ -195,5 +196,13 @@ pub(super) fn notice(workspace: &Workspace) -> Result<Option<RestoreNotice>> {
             returns.push(work);
         }
     }
-    Ok((is_shown || !returns.is_empty()).then_some(RestoreNotice { returns }))
+    if !is_shown && returns.is_empty() {
+        return Ok(None);
+    }
+    let has_members = is_sole_validator(workspace)? && !works_alone(workspace)?;
+    let lost = restores::lost_periods(workspace)?.pop().filter(|_| has_members);
+    Ok(Some(RestoreNotice {
+        returns,
+        others_since: lost.map(|period| period.after.to_string()),
+    }))
 }

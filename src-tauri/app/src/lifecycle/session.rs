@@ -4,7 +4,7 @@ use super::app::{App, Stage};
 use super::startup::{self, NewLedger, SAMPLE_FOLDER};
 use super::storage_types::RestoredBackup;
 use super::types::Session;
-use super::{folder_access, folder_place, health, lock, restored_main};
+use super::{folder_access, folder_place, health, lock, restored_main, restored_validator};
 use crate::sample;
 use base::convert::{any_language, decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
@@ -452,6 +452,11 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.restore_notice = restored_main::notice(workspace).unwrap_or_default();
     let restore = workspace.local_store.open_restore().unwrap_or_default();
     session.restored_from = restore.map(|restore| restore.backup.to_string());
+    session.main_replaced = workspace
+        .network()
+        .is_some_and(node::Network::is_main_replaced)
+        .then_some(true);
+    session.validator_loss = restored_validator::loss(workspace).unwrap_or_default();
     session.stamping = stamps::progress(workspace)?;
     session.drafts = saturating_u32(drafts::unsigned(workspace)?.len() as u64);
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;

@@ -112,6 +112,14 @@ pub struct Session {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub restored_from: Option<String>,
+    /// True while a main computer answers that a later one has replaced. Nothing is exchanged with it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub main_replaced: Option<bool>,
+    /// Present while another firm's sole validator lacks blocks that it has certified; `trust` rejoins it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub validator_loss: Option<ValidatorLoss>,
 }
 
 /// The lock of a protected folder.
@@ -143,6 +151,21 @@ pub struct ClockJump {
 pub struct RestoreNotice {
     /// One for each colleague's computer that has finished.
     pub returns: Vec<ReturnedWork>,
+    /// If other firms are on the ledger: the time from which their entries are missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub others_since: Option<String>,
+}
+
+/// The records that this computer holds and its network's only validator has lost.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ValidatorLoss {
+    /// When the first was signed; null if there is none.
+    pub since: Option<String>,
+    /// Those of our firm, which are sent again after rejoining.
+    pub own_records: u32,
+    /// Those of other firms.
+    pub other_records: u32,
 }
 
 /// The work since the backup that one computer has handed in again.

@@ -1,4 +1,4 @@
-//! The chain of a main computer that was restored from a backup, and the records that it has lost.
+//! The chain of a sole validator that was restored from a backup, and the records that it has lost.
 
 use crate::error::Result;
 use crate::store::Store;

@@ -6,7 +6,7 @@ use super::documents;
 use super::mailbox::server::{MailboxServer, UNREADABLE};
 use super::requester::Requester;
 use super::stamp_check::StampCheck;
-use super::takeover::read_notice;
+use super::takeover;
 use super::validators::{VALIDATORS_ONLY, ValidatorDirectory};
 use super::verified_certificates::VerifiedCertificates;
 use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, parse_records};
@@ -57,6 +57,34 @@ impl RequestHandler {
 
     fn identify(&self, node: &Node, from: &PublicKey, request: &PeerRequest) -> Result<Requester> {
         Requester::identify(node, &self.validators, &self.certificates, from, &request.credentials)
+    }
+
+    fn serve_headers(&self, node: &Node, from: &PublicKey, request: &PeerRequest) -> Result<Reply> {
+        let Ok(asked) = serde_json::from_slice::<HeadersRequest>(&request.body) else {
+            return Ok(malformed_reply("question"));
+        };
+        if node.future_block_time().is_some() {
+            self.note_accepted(node, &self.identify(node, from, request)?, &asked)?;
+        }
+        let response = crate::runtime::light::server::serve_headers(node, &asked)?;
+        let body = serde_json::to_vec(&response).map_err(|error| NodeError::Unknown(error.to_string()))?;
+        Ok(Reply::whole(body))
+    }
+
+    /// Notes which of our blocks a registered firm without a validator trusts, since that cannot be taken back.
+    fn note_accepted(&self, node: &Node, requester: &Requester, asked: &HeadersRequest) -> Result<()> {
+        let set = node.validators_of(u64::MAX)?;
+        let is_of_member = requester.device.as_ref().is_some_and(|device| {
+            device.mandate.is_some() && set.validators().iter().all(|one| one.party != device.certificate.party)
+        });
+        if is_of_member
+            && node
+                .block(asked.from)?
+                .is_some_and(|block| Some(block.header.id()) == asked.known)
+        {
+            self.validators.accepted_height.fetch_max(asked.from, Ordering::Relaxed);
+        }
+        Ok(())
     }
 
     /// Handles a contact's direct exchange.
@@ -191,12 +219,11 @@ impl PeerService for RequestHandler {
                 .map(|reply| reply.unwrap_or_else(|| malformed_reply("application"))),
             Path::Attest => self.serve_attestation(&node, &from, &request),
             Path::Head => {
-                let notice = query_param(&request.query, "takeover").zip(query_param(&request.query, "signature"));
-                let announced = notice.and_then(|notice| read_notice(notice, &self.validators.own, &node.network()));
+                let announced = takeover::read_notice(&request.query, &self.validators.own, &node.network());
                 self.validators.note_takeover(announced);
-                serve_head(&node)
+                serve_head(&node, request.query == takeover::QUESTION)
             }
-            Path::Light => serve_headers(&node, &request.body),
+            Path::Light => self.serve_headers(&node, &from, &request),
             Path::RecordsWanted | Path::Peers => {
                 Ok(Reply::refused(404, "net.not-served", "this node does not serve it"))
             }
@@ -244,7 +271,7 @@ fn record_status(node: &Node, asking: Asking, body: &Bytes) -> Result<Reply> {
     Ok(Reply::whole(body))
 }
 
-fn serve_head(node: &Node) -> Result<Reply> {
+fn serve_head(node: &Node, with_takeover: bool) -> Result<Reply> {
     let height = node.head().map_or(0, |head| head.height);
     let Some((header, certificate)) = node
         .block(height)?
@@ -256,6 +283,10 @@ fn serve_head(node: &Node) -> Result<Reply> {
     body.extend(certificate.to_bytes());
     body.extend(br#","header":"#);
     body.extend(header.to_bytes());
+    if with_takeover {
+        let notice = serde_json::Value::String(takeover::stored_notice(&node.folder)?);
+        body.extend(format!(r#","takeover":{notice}"#).into_bytes());
+    }
     body.push(b'}');
     Ok(Reply::whole(body))
 }
@@ -290,15 +321,6 @@ fn serve_blocks(node: &Node, (asking, vote): (Asking, Option<PublicKey>), query:
     let blocks = node.read(|store| crate::bft::encode_decided_blocks(store, from..until))?;
     let frames: Vec<Bytes> = blocks.into_iter().map(Bytes::from).collect();
     Ok(Reply::whole(encode_frames(frames.iter())))
-}
-
-fn serve_headers(node: &Node, body: &Bytes) -> Result<Reply> {
-    let Ok(request) = serde_json::from_slice::<HeadersRequest>(body) else {
-        return Ok(malformed_reply("question"));
-    };
-    let response = crate::runtime::light::server::serve_headers(node, &request)?;
-    let body = serde_json::to_vec(&response).map_err(|error| NodeError::Unknown(error.to_string()))?;
-    Ok(Reply::whole(body))
 }
 
 fn serve_page(node: &Node, asking: Asking, body: &Bytes) -> Result<Reply> {

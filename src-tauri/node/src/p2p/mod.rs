@@ -33,6 +33,7 @@ pub use documents::ChunkRequest;
 pub use mailbox::client::MailboxStatus;
 pub use mailbox::wire::{MailboxAction, MailboxRequest, MailboxResponse};
 pub use stamped_batch::StampBacklog;
+pub use takeover::forget_takeover;
 
 use crate::error::{NodeError, Result};
 use crate::exchange::Contact;
@@ -328,8 +329,8 @@ impl Network {
     /// # Errors
     /// If the node has stopped or no thread can be started.
     pub fn announce_takeover(&self, millis: i64, addresses: Vec<Address>) -> Result<()> {
-        let network = self.node.upgrade().ok_or(NodeError::Stopped)?.network();
-        takeover::announce(&self.node_key, network, millis, addresses)
+        let node = self.node.upgrade().ok_or(NodeError::Stopped)?;
+        takeover::announce(&node.folder, &self.node_key, node.network(), millis, addresses)
     }
 
     /// The time of the latest takeover that was announced to us since the start. It may be our own.

@@ -7,6 +7,7 @@ use ledger::PublicKey;
 use parking_lot::{RwLock, RwLockReadGuard};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, AtomicU64};
 use std::time::{Duration, Instant};
 
 /// The code with which blocks are refused to a node that is not a validator.
@@ -44,6 +45,12 @@ pub struct ValidatorDirectory {
     pub restored: OnceLock<RestoredChain>,
     /// The time of the latest takeover that a computer with our node key has announced.
     pub takeover: RwLock<Option<i64>>,
+    /// Whether the main computer that answers us has been replaced by another.
+    pub is_main_replaced: AtomicBool,
+    /// The chain of another firm's sole validator, while it lacks blocks that we have.
+    pub lacking: RwLock<Option<RestoredChain>>,
+    /// The highest of our blocks that a member was seen to trust while the newest lay in the future.
+    pub accepted_height: AtomicU64,
 }
 
 impl ValidatorDirectory {
@@ -60,6 +67,9 @@ impl ValidatorDirectory {
             refusing: RwLock::default(),
             restored: OnceLock::new(),
             takeover: RwLock::new(None),
+            is_main_replaced: AtomicBool::new(false),
+            lacking: RwLock::new(None),
+            accepted_height: AtomicU64::new(0),
         }
     }
 

@@ -1,4 +1,4 @@
-//! Takes back the blocks that a firm's main computer made while its clock was ahead (decision 0081).
+//! Takes back the blocks that a sole validator made while its clock was ahead (decision 0081).
 
 use super::salvage::Salvage;
 use super::swap::{Quarantine, StagedLedger};
@@ -18,7 +18,7 @@ const LONGEST_SPAN_MILLIS: i64 = 60 * DAY_MILLIS;
 #[derive(Clone, Copy, Debug)]
 pub struct FutureBlocks {
     /// The height of the last block before them.
-    kept_height: u64,
+    pub kept_height: u64,
     /// The number of their records.
     pub records: u64,
 }
@@ -60,7 +60,7 @@ impl Node {
 }
 
 /// Rebuilds the ledger without these blocks, with their records at the head of the outbox. The old ledger is
-/// quarantined. The folder must not be open, and no other firm may follow the ledger.
+/// quarantined. The folder must not be open, and no other firm may have accepted those blocks.
 ///
 /// # Errors
 /// If a block is damaged or a file cannot be written. The old ledger is then still in place.

@@ -239,8 +239,8 @@ pub fn reset_after_fork(folder: &DataFolder, party: Option<&Party>) -> Result<Op
     quarantine.finish(false)
 }
 
-/// Resets a colleague's computer to the chain of its restored main computer, with `lost` at the head of the outbox. The
-/// old ledger is quarantined. The folder must not be open.
+/// Resets a light node to the chain of its restored sole validator, with `lost` at the head of the outbox. The old
+/// ledger is quarantined. The folder must not be open.
 ///
 /// # Errors
 /// If a file cannot be written. The old ledger is then still in place, and the difference is found again.
@@ -249,7 +249,7 @@ pub fn follow_restored_chain(folder: &DataFolder, chain: &RestoredChain, lost: &
     let mut invitation = Invitation::load(path)?.ok_or_else(|| NodeError::NoLedger(path.to_path_buf()))?;
     warn!(
         records = lost.len(),
-        "the main computer has lost blocks; handing their records in again"
+        "the only validator has lost blocks; handing their records in again"
     );
     invitation.checkpoint = Some(chain.checkpoint.clone());
     invitation.save(path)?;
