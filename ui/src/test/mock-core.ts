@@ -300,6 +300,8 @@ function cannedWebsiteReply(request: Call): unknown {
     case "website-status":
     case "parcels-site":
       return { base_url: null };
+    case "website-lost-recalls":
+      return [];
     case "storage":
       return { setting: null, base_url: null };
     default:

@@ -5,6 +5,7 @@ use super::uploader::{Step, Uploader, adopt_manual_pages};
 use base::background::BackgroundTask;
 use base::error::Result;
 use base::logging::warn_on_error;
+use goods::passport::folder_pages;
 use goods::passport::online::website;
 use goods::passport::storage::connection;
 use node::JournalPosition;
@@ -25,8 +26,12 @@ pub(crate) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
         let is_stopped = || shutdown.try_recv() != Err(TryRecvError::Empty);
         let mut watcher = Watcher::default();
         let mut has_failed = false;
+        let mut has_read_folder = false;
         while shutdown.recv_timeout(TICK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
             let Some(workspace) = workspace.upgrade() else { return };
+            if !std::mem::replace(&mut has_read_folder, true) {
+                warn_on_error("read the site's folder", folder_pages::adopt_after_restore(&workspace));
+            }
             let outcome = watcher.tick(&workspace, &is_stopped);
             // A lasting failure is logged once.
             if !std::mem::replace(&mut has_failed, outcome.is_err()) {

@@ -7,8 +7,9 @@ use goods::labels::address::require_base_url;
 use goods::passport::online::types::{PageState, RecallPages, WebsitePage, WebsiteStatus};
 use goods::passport::online::uploads::PageKind;
 use goods::passport::online::{self, passports, website};
-use goods::passport::our_goods;
 use goods::passport::storage::public_site::PublicSite;
+use goods::passport::types::LostRecall;
+use goods::passport::{lost_recalls, our_goods};
 use goods::supply_chain::recalls::recall_cases;
 use ledger::Subject;
 use parcels::page::online as parcel_pages;
@@ -126,7 +127,7 @@ calls!(
         /// Also upload the pages that are online.
         #[ts(optional)]
         all: Option<bool>,
-        /// Upload all pages even if the website has newer ones, or those of another ledger.
+        /// Upload all pages even if the website has those of another ledger. A page with a lost recall still stays.
         #[ts(optional)]
         overwrite: Option<bool>,
     ) -> Result<WebsiteStatus> {
@@ -162,6 +163,12 @@ calls!(
         subjects: Option<Vec<String>>,
     ) -> Result<Vec<WebsitePage>> {
         check(workspace, subjects.as_deref())
+    }
+
+    /// The recalls that published pages show and the ledger lacks, as after a restore. Such a page stays as it is until
+    /// a recall of its goods with the same reason is signed.
+    fn website_lost_recalls(workspace: &Workspace) -> Result<Vec<LostRecall>> {
+        lost_recalls::all(workspace)
     }
 
     /// How many pages carry an open recall.

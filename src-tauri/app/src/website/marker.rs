@@ -1,14 +1,17 @@
-//! The file in the storage that keeps a replaced computer, an older head or another ledger from overwriting pages.
+//! The file in the storage that keeps a replaced computer or another ledger from overwriting pages, and tells a restored
+//! ledger that the website is newer.
 
 use base::error::{ErrorCode, Result, UserError};
 use goods::labels::former::FormerNames;
 use goods::passport::did_web::firm_name;
+use goods::passport::online::search;
 use goods::passport::online::website::Website;
 use goods::passport::storage::client::Storage;
 use ledger::{Hash, Subject};
 use membership::alliance::validators::current_validators;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
+use workspace::backup::successor;
 use workspace::open_ledger::Workspace;
 use workspace::records::details;
 
@@ -52,19 +55,24 @@ impl Marker {
         if stored.term > self.term {
             return Ok(Some(ErrorCode::WebsiteNotUploader));
         }
-        if stored.height > self.height {
-            let can_catch_up =
-                workspace.node.is_light()? || current_validators(&workspace.node)?.validators().len() > 1;
-            return Ok(Some(if can_catch_up {
-                ErrorCode::WebsiteNotSynced
-            } else {
-                ErrorCode::WebsiteNewer
-            }));
+        if !self.is_behind(workspace, stored)? {
+            return Ok(None);
+        }
+        Ok(if current_validators(&workspace.node)?.validators().len() > 1 {
+            Some(ErrorCode::WebsiteNotSynced)
+        } else {
+            // A restored ledger is halted until a person goes on with it. Until then it may be a trial.
+            workspace.node.halt_reason().map(|_| ErrorCode::WebsiteNewer)
+        })
+    }
+
+    /// Whether the stored marker names a block of this ledger that we lack.
+    fn is_behind(&self, workspace: &Workspace, stored: &Self) -> Result<bool> {
+        if stored.firm != self.firm || stored.height > self.height {
+            return Ok(stored.firm == self.firm);
         }
         let roots = records_root(workspace, stored.height)?.zip(stored.records_root);
-        Ok(roots
-            .is_some_and(|(ours, theirs)| ours != theirs)
-            .then_some(ErrorCode::WebsiteNewer))
+        Ok(roots.is_some_and(|(ours, theirs)| ours != theirs))
     }
 }
 
@@ -91,6 +99,11 @@ pub(super) fn advance(
         }
         if let Some(code) = ours.obstacle(workspace, &stored)? {
             return Err(refusal(code));
+        }
+        // Empty blocks all have the same root, so the comparison can miss a restore.
+        let may_lack_blocks = stored.term < ours.term && successor::took_over(workspace)? > Some(stored.term);
+        if may_lack_blocks || ours.is_behind(workspace, &stored)? {
+            search::begin(workspace)?;
         }
     }
     storage.put(PATH, &json!(ours).to_string(), is_stopped)

@@ -3,6 +3,7 @@
 pub(crate) mod background;
 mod batch;
 pub(crate) mod calls;
+mod existing;
 mod marker;
 mod retries;
 mod transfer;

@@ -1,12 +1,14 @@
 //! Works through the queues of the website, one batch at a time and recalls first.
 
 use super::batch::{Batch, FILES_PER_STEP, Outcomes};
+use super::existing::StoredPages;
 use super::retries::Retries;
 use super::{marker, transfer};
 use base::error::{ErrorCode, Result};
 use goods::passport::left_behind;
 use goods::passport::online::passports;
 use goods::passport::online::queue::{FilesLeft, Queue};
+use goods::passport::online::search::Search;
 use goods::passport::online::uploads::PageKind;
 use goods::passport::online::website::{self, Failure, Website};
 use goods::passport::site_files::SiteFiles;
@@ -32,6 +34,8 @@ const OTHER_QUEUES: [(Queue, PageKind); 4] = [
 const MAX_SYNC_AGE: Duration = Duration::from_secs(30);
 /// Pages of goods in a batch. Each has several large files.
 const GOODS_PER_BATCH: usize = 8;
+/// Goods whose pages are looked for in one batch.
+const GOODS_PER_SEARCH: u32 = 32;
 
 /// What lasts for one term of this computer. Its lock keeps two batches from running at once; no query takes it.
 #[derive(Default)]
@@ -57,15 +61,15 @@ pub(super) struct Uploader<'a> {
 
 /// The website, if this computer uploads to it.
 fn our_website(workspace: &Workspace) -> Result<Website> {
-    let website = website::connected(workspace)?.ok_or(ErrorCode::WebsiteNotConnected)?;
+    let mut website = website::connected(workspace)?.ok_or(ErrorCode::WebsiteNotConnected)?;
     if !website.is_uploaded_here(workspace)? {
         return Err(ErrorCode::WebsiteNotUploader.into());
     }
     if workspace.is_locked() {
-        Err(ErrorCode::Locked.into())
-    } else {
-        Ok(website)
+        return Err(ErrorCode::Locked.into());
     }
+    website::follow_takeover(workspace, &mut website)?;
+    Ok(website)
 }
 
 fn open_storage(workspace: &Workspace) -> Result<Storage> {
@@ -188,6 +192,9 @@ impl Uploader<'_> {
                 return Ok(Step::Worked);
             }
         }
+        if self.search(website, session, Search::Recalled)? {
+            return Ok(Step::Worked);
+        }
         let shared = transfer::split_errors(self.upload_shared_files(website, session))?;
         for _ in OTHER_QUEUES {
             let (queue, kind) = OTHER_QUEUES[session.turn];
@@ -199,7 +206,30 @@ impl Uploader<'_> {
                 return Ok(Step::Worked);
             }
         }
+        if self.search(website, session, Search::Others)? {
+            return Ok(Step::Worked);
+        }
         shared.map(|()| Step::Idle)
+    }
+
+    /// Returns false if no goods wait to be looked for.
+    fn search(&self, website: &Website, session: &mut Session, search: Search) -> Result<bool> {
+        let (goods, _) = search.waiting(self.workspace, GOODS_PER_SEARCH)?;
+        if goods.is_empty() {
+            return Ok(false);
+        }
+        require_synced(self.workspace)?;
+        let storage = self.claim_storage(website, session)?;
+        self.stored_pages(&storage).search(website, &goods)?;
+        Ok(true)
+    }
+
+    const fn stored_pages<'a>(&'a self, storage: &'a Storage) -> StoredPages<'a> {
+        StoredPages {
+            workspace: self.workspace,
+            storage,
+            is_stopped: self.is_stopped,
+        }
     }
 
     /// Finds a revoked key, a newer website or an emptied bucket even while no page waits.
@@ -242,12 +272,13 @@ impl Uploader<'_> {
         };
         let mut outcomes = Outcomes::new();
         let pages = batch.render(subjects, &mut outcomes).into_iter();
-        let (kept, erased): (Vec<_>, Vec<_>) = pages.partition(|(_, page)| page.version.is_some());
+        let (current, erased): (Vec<_>, Vec<_>) = pages.partition(|(_, page)| page.version.is_some());
         let storage = self.claim_storage(website, session)?;
         batch.delete(&storage, &erased, &mut outcomes)?;
+        let current = self.stored_pages(&storage).replaceable(kind, current)?;
         let mut is_overtaken =
             || -> Result<bool> { Ok(queue != Queue::Recalls && self.is_recall_due(&mut session.retries)?) };
-        batch.upload(&storage, &kept, &mut outcomes, &mut is_overtaken)?;
+        batch.upload(&storage, &current, &mut outcomes, &mut is_overtaken)?;
         // If a whole batch of parcels fails, thousands more would follow.
         let is_general = outcomes.len() == FILES_PER_STEP && outcomes.values().all(Option::is_some);
         let general_error = outcomes.values().flatten().next().filter(|_| is_general).cloned();

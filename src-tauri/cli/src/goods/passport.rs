@@ -90,10 +90,14 @@ pub(crate) fn run(context: &CliContext, command: &PassportCommand) -> Result<u8>
                 site.urls.extend(later.urls);
                 site.files = site.files.saturating_add(later.files);
                 site.needs_error_page |= later.needs_error_page;
+                if let Some(kept) = later.kept {
+                    site.kept.get_or_insert_default().extend(kept);
+                }
             }
             for url in site.other_sites.iter().flatten() {
                 context.eprint("passport.other-site", &[("url", url.as_str())]);
             }
+            website::warn_of_lost_recalls(context, &client)?;
             print_output(&site, *json, |site| {
                 print_site(context, site, &out.display().to_string())
             })

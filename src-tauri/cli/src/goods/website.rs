@@ -4,9 +4,11 @@ use crate::client::Client;
 use crate::output::{errln, outln};
 use crate::{CliContext, print_output};
 use app::{ErrorCode, Result};
+use base::convert::in_language;
 use clap::{Args, Subcommand};
 use goods::passport::online::types::{PageState, WebsitePage, WebsiteStatus};
 use goods::passport::storage::types::StorageTest;
+use goods::passport::types::LostRecall;
 use serde_json::json;
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
@@ -102,10 +104,10 @@ pub(crate) fn run(context: &CliContext, command: &WebsiteCommand) -> Result<u8> 
             context.print("terminal.website-disconnected", &[]);
             Ok(0)
         }
-        WebsiteCommand::Sync(args) => report(context, &sync(&client, args)?, args.json),
+        WebsiteCommand::Sync(args) => report(context, &client, &sync(&client, args)?, args.json),
         WebsiteCommand::Status { json } => {
             let status: WebsiteStatus = client.call_as(json!({ "call": "website-status" }))?;
-            report(context, &status, *json)
+            report(context, &client, &status, *json)
         }
         WebsiteCommand::Check { subjects, json } => check(context, &client, subjects, *json),
     }
@@ -172,8 +174,25 @@ fn sync(client: &Client, args: &SyncArgs) -> Result<WebsiteStatus> {
     Ok(status)
 }
 
+/// Names the recalls that keep pages from being replaced.
+pub(crate) fn warn_of_lost_recalls(context: &CliContext, client: &Client) -> Result<()> {
+    for recall in client.call_as::<Vec<LostRecall>>(json!({ "call": "website-lost-recalls" }))? {
+        let reason = recall
+            .terms
+            .as_ref()
+            .map(|terms| in_language(&terms.reason, context.language));
+        let values = [
+            ("numbers", &*recall.numbers.join(", ")),
+            ("since", &recall.since),
+            ("reason", reason.unwrap_or("–")),
+        ];
+        context.eprint("terminal.website-lost-recall", &values);
+    }
+    Ok(())
+}
+
 /// Prints the status and returns its exit code.
-fn report(context: &CliContext, status: &WebsiteStatus, as_json: bool) -> Result<u8> {
+fn report(context: &CliContext, client: &Client, status: &WebsiteStatus, as_json: bool) -> Result<u8> {
     print_output(status, as_json, |status| match status.base_url {
         Some(_) => {
             let names = ["base_url", "online", "waiting", "recalls_waiting"];
@@ -185,7 +204,11 @@ fn report(context: &CliContext, status: &WebsiteStatus, as_json: bool) -> Result
         let about = status.error_subject.as_deref().unwrap_or("sealroad");
         errln!("{about}: {}", error.message(context.language));
     }
-    let is_current = status.base_url.is_some() && status.waiting == 0 && status.error.is_none();
+    warn_of_lost_recalls(context, client)?;
+    let is_current = status.base_url.is_some()
+        && status.waiting == 0
+        && status.error.is_none()
+        && status.kept.or(status.searching).is_none();
     Ok(u8::from(!is_current))
 }
 

@@ -27,7 +27,9 @@ pub(crate) struct PagesArgs {
 pub(super) fn pages(context: &CliContext, args: &PagesArgs) -> Result<u8> {
     let out = absolute_path(Some(args.out.as_path()))?;
     let call = json!({ "call": "parcels-pages", "out": out, "base_url": args.base_url, "all": args.all });
-    let site: ParcelSite = Client::open_unlocked(context)?.call_as(call)?;
+    let client = Client::open_unlocked(context)?;
+    let site: ParcelSite = client.call_as(call)?;
+    crate::goods::website::warn_of_lost_recalls(context, &client)?;
     let products = Vec::from_iter(site.gaps.products.iter().map(|(_, number)| number.clone()));
     for (key, names) in [
         ("parcel-page.no-responsible", &products),

@@ -10,6 +10,7 @@ import { ErrorBanner } from "../errors/CallStatus";
 import { saveFiles, useIsSaved } from "../files/saving";
 import { useLocale } from "../format/format";
 import { ChinesePassportNames } from "../papers/ChineseNames";
+import { KeptPages } from "./LostRecalls";
 import { PageStatus, usePages } from "./PageStatus";
 import { useWebsite } from "./useWebsite";
 
@@ -57,6 +58,7 @@ function PublishFields({ subject, status }: { subject: string; status: PassportS
           <strong>{t(site.archive ? "passport.upload-zip" : "passport.upload-folder", target)}</strong>
         </Paragraph>
       )}
+      {made && <KeptPages site={made} />}
       {site?.other_sites?.map((url) => (
         <Warning key={url}>{t("passport.other-site", { url })}</Warning>
       ))}

@@ -11,9 +11,7 @@ import { Dialog } from "../inputs/controls";
 import { subjectUrl } from "../navigation/route";
 import { useSession } from "../session/session";
 import { WhenUnlocked } from "../session/Unlock";
-
-/** The errors that last until a person decides to overwrite the website. */
-const CONFLICTS = ["website.newer", "website.other-ledger"];
+import { LostRecalls } from "./LostRecalls";
 
 function OtherUploader({ signingKey }: { signingKey: string | null }) {
   const { t } = useLocale();
@@ -39,7 +37,7 @@ function Failure({ website }: { website: WebsiteStatus }) {
             <SecondaryButton loading={sync.isPending} onClick={() => sync.mutate({ call: "website-sync" })}>
               {t("common.again")}
             </SecondaryButton>
-            {CONFLICTS.includes(website.error?.code ?? "") && (
+            {website.error?.code === "website.other-ledger" && (
               <SecondaryButton onClick={() => setAsking(true)}>{t("website.ui.overwrite")}</SecondaryButton>
             )}
           </ButtonRow>
@@ -70,7 +68,7 @@ export function UploadObstacles({ website }: { website: WebsiteStatus }) {
 
 export function Uploads({ website }: { website: WebsiteStatus }) {
   const { t, f } = useLocale();
-  const { online, waiting, recalls_waiting: recalls, files_left: files } = website;
+  const { online, waiting, recalls_waiting: recalls, files_left: files, searching, kept } = website;
   return (
     <div className="sr-stack" data-testid="website-uploads">
       <Paragraph role="status">
@@ -78,12 +76,14 @@ export function Uploads({ website }: { website: WebsiteStatus }) {
           {joinParts(
             f.pair(t("website.ui.online"), f.number(online)),
             waiting > 0 ? f.pair(t("website.ui.waiting"), f.number(waiting)) : t("website.ui.nothing-waits"),
+            searching !== undefined && f.pair(t("website.ui.searching"), f.number(searching)),
             files > 0 && f.pair(t("website.ui.files-left"), f.number(files)),
           )}
         </strong>
       </Paragraph>
       {waiting > 0 && <Progress value={(online / (online + waiting)) * 100} aria-label={t("website.ui.online")} />}
       {recalls > 0 && <Warning>{t("home.entries.website-recall", { count: recalls })}</Warning>}
+      {kept !== undefined && <LostRecalls />}
       <UploadObstacles website={website} />
     </div>
   );

@@ -223,6 +223,12 @@ impl Address {
         Ok(all)
     }
 
+    /// The file of the page in each of those directories.
+    pub(crate) fn page_paths(&self, workspace: &Workspace) -> Result<Vec<String>> {
+        let directories = self.all_directories(workspace)?.into_iter();
+        Ok(directories.map(|directory| format!("{directory}/index.html")).collect())
+    }
+
     /// What follows the base URL and a slash. A serial number is `/21/SERIAL` where GS1 and file systems allow it, and
     /// otherwise the query `?s=SERIAL` of the lot's page.
     pub fn path(&self, serial: Option<&str>) -> String {

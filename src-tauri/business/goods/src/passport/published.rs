@@ -1,8 +1,8 @@
 //! Remembers which passports this computer has written to a static site, and tells when they are out of date.
 
-use super::online::{passports, website};
+use super::online::{passports, search, website};
 use super::types::{PassportChange, PublishedPassport};
-use super::{journey, left_behind, moved, own_product};
+use super::{journey, left_behind, lost_recalls, moved, own_product};
 use crate::history;
 use crate::labels::address::Address;
 use crate::supply_chain::lot_identity::{is_void, void_predecessors};
@@ -50,7 +50,7 @@ pub(super) struct Entry {
     /// Every directory that it has had, since labels with those addresses may exist.
     pub(super) directories: BTreeSet<String>,
     time: Time,
-    /// 0 if the page holds evidence of an old ledger.
+    /// 0 if the page holds evidence of an old ledger, or of blocks that a restore has lost.
     pub(super) height: u64,
     /// Of the goods, their inputs and their items.
     pub(super) recalls: BTreeSet<String>,
@@ -108,11 +108,9 @@ impl Entry {
             return Ok(None);
         };
         let mut entry = Self::new(workspace, &Address::of(workspace, goods)?, "")?;
-        entry.height = if file.head.network == workspace.node.network() {
-            file.head.height
-        } else {
-            0
-        };
+        let is_of_this_chain =
+            file.head.network == workspace.node.network() && !lost_recalls::is_lost(workspace, &file.head)?;
+        entry.height = if is_of_this_chain { file.head.height } else { 0 };
         // The recalls of withheld inputs have no records here, and can only be counted.
         let stated = facts.notices.iter().filter(|notice| notice.kind == NoticeKind::Recall);
         if stated.count() < recalls::collect_recalls(workspace, std::slice::from_ref(goods))?.len() {
@@ -271,8 +269,10 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         return Ok(());
     }
     passports::derive(derivation)?;
+    search::derive(derivation)?;
     if let Some(change) = change_of(derivation.pending, subject)?
         && moved::answering_alliance(workspace, subject)?.is_none()
+        && !lost_recalls::is_kept(workspace, subject)?
     {
         let code = match change {
             PassportChange::Recall => "passport-recall",

@@ -1,6 +1,7 @@
 //! Publishes passports as a static site: a page for each product or lot, and small files for its units.
 
 use super::did_web::did_document;
+use super::folder_pages::{self, PageGuard};
 use super::online::uploads::PageKind;
 use super::online::{passports, website};
 use super::page::{PageData, public_evidence, render};
@@ -49,6 +50,9 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     let folder = out.map(|out| resolve_destination(workspace, Some(out)).map_err(|error| error.at("out")));
     let mut files = SiteFiles::new(folder.transpose()?, workspace.clock.now());
     await_records(workspace, &[])?;
+    if let Some(folder) = files.folder() {
+        folder_pages::adopt(workspace, folder, &base_url)?;
+    }
     let wanted = wanted_goods(workspace, request, &base_url)?;
     if labels::address::base_url(workspace)?.is_none() && !wanted.is_empty() {
         let change = labels::address::base_url_change(workspace, &base_url)?;
@@ -57,10 +61,16 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     let mut pages = Vec::new();
     let mut urls = Vec::new();
     let mut needs_error_page = false;
+    let mut guard = PageGuard::new(workspace, &base_url)?;
+    let mut kept = Vec::new();
     for goods in wanted {
         settle(workspace, &goods)?;
         let address = Address::of(workspace, &goods)?;
         check_case(workspace, &address, &base_url)?;
+        if !guard.allows_passport(&files, &address)? {
+            kept.push(address.printed);
+            continue;
+        }
         let entry = Entry::new(workspace, &address, &base_url)?;
         urls.push(address.url(&base_url, None));
         pages.push((goods, entry));
@@ -84,6 +94,8 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
         files: saturating_u32(count as u64),
         needs_error_page,
         other_sites: (!other_sites.is_empty()).then_some(other_sites),
+        kept: (!kept.is_empty()).then_some(kept),
+        is_unchecked: guard.is_unchecked.then_some(true),
         archive,
     })
 }

@@ -9,7 +9,7 @@ use ledger::Time;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::io::{Cursor, Write as _};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
@@ -87,6 +87,24 @@ impl SiteFiles {
             paths: BTreeSet::new(),
             modified: zip::DateTime::default(),
         }
+    }
+
+    /// `None` if it is an archive, or for the storage.
+    pub fn folder(&self) -> Option<&Path> {
+        match &self.target {
+            Target::Folder(folder) => Some(folder),
+            Target::Archive(_) | Target::Storage(_) => None,
+        }
+    }
+
+    /// What the folder holds at a path; `None` if nothing, or if this is no folder.
+    pub(super) fn existing(&self, path: &str) -> Result<Option<Vec<u8>>> {
+        let file = self
+            .folder()
+            .map(|folder| folder.join(path))
+            .filter(|file| file.is_file());
+        let read = |file: PathBuf| std::fs::read(&file).map_err(|error| UserError::file(&file, &error).at("out"));
+        file.map(read).transpose()
     }
 
     /// Adds a file, unless it was added before. `path` is relative and made of safe names.

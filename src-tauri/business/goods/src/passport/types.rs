@@ -1,5 +1,6 @@
 //! Request and reply types of product passports.
 
+use crate::supply_chain::recalls::recall_types::RecallTerms;
 use base::replies::GeneratedFile;
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::LocalText;
@@ -128,7 +129,30 @@ pub struct PassportSite {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub other_sites: Option<Vec<String>>,
+    /// The numbers of the goods whose pages were not written, because they show a recall that the ledger lacks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub kept: Option<Vec<String>>,
+    /// Present if the website did not answer when it was asked for such recalls after a restore.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_unchecked: Option<bool>,
     /// The archive, if no folder was given.
     #[serde(skip_deserializing)]
     pub archive: Option<GeneratedFile>,
+}
+
+/// A recall that a published page shows and the ledger lacks. The page stays until it is entered again.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct LostRecall {
+    /// The id of its record; null if it concerns an input of the goods, which their page does not name.
+    pub record: Option<String>,
+    /// When it was signed.
+    pub since: String,
+    /// The products, lots and items to recall.
+    pub about: Vec<String>,
+    /// Their numbers.
+    pub numbers: Vec<String>,
+    /// What it says; null if it concerns an input. It is recognised by its reason.
+    pub terms: Option<RecallTerms>,
 }

@@ -73,7 +73,7 @@ fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
         && let Some(change) = written.change(workspace, subject)?
     {
         derivation.relate(OUTDATED_LOT, "any");
-        if change == PassportChange::Recall {
+        if change == PassportChange::Recall && !goods::passport::lost_recalls::is_kept(workspace, subject)? {
             derivation.relate(OUTDATED_LOT, "recall");
         }
     }

@@ -4,6 +4,7 @@ use super::site::LotVersion;
 use super::{DIRECTORY, SCRIPT, content, is_token, path, site};
 use base::error::Result;
 use goods::passport::copy::CopyVersion;
+use goods::passport::lost_recalls;
 use goods::passport::online::queue::Queue;
 use goods::passport::online::types::PageState;
 use goods::passport::online::uploads::{Page, PageKind};
@@ -147,13 +148,13 @@ pub(super) fn derive_order(derivation: &Derivation<'_>) -> Result<()> {
     let order = derived_order(derivation)?;
     let wanted = wanted_path(derivation.workspace, order.as_ref())?;
     if uploaded.is_some() && uploaded != wanted {
-        PageKind::Parcel.enqueue(derivation, Some(Queue::Deletions));
+        PageKind::Parcel.enqueue(derivation, Some(Queue::Deletions))?;
     } else if let Some(order) = order
         && wanted.is_some()
         && (order.shipment.is_some() || uploaded.is_some())
     {
         let state = state_without_lots(derivation.pending, Some(&website), &order)?;
-        PageKind::Parcel.enqueue(derivation, Queue::of(state, || Ok(false))?);
+        PageKind::Parcel.enqueue(derivation, Queue::of(state, || Ok(false))?)?;
     }
     Ok(())
 }
@@ -165,7 +166,7 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     {
         let state = lot_state(workspace, Some(&website), subject)?;
         let is_recalled = || content::notices(workspace, subject).map(|notices| !notices.is_empty());
-        PageKind::ParcelLot.enqueue(derivation, Queue::of(state, is_recalled)?);
+        PageKind::ParcelLot.enqueue(derivation, Queue::of(state, is_recalled)?)?;
     } else if !is_written(workspace, subject)? {
         return Ok(());
     }
@@ -194,6 +195,11 @@ pub fn page(pending: &PendingView<'_>, website: &Website, subject: &Subject) -> 
         version: Some(version),
         erasable_path: wanted,
     })
+}
+
+/// The file at which the website may hold what the pages of a lot's parcels share.
+pub fn lot_path(lot: &Subject) -> String {
+    site::part_path(&content::part_name(lot))
 }
 
 /// What the pages of a lot's parcels share, as of now.
@@ -251,8 +257,9 @@ pub fn check_written_lot(workspace: &Workspace, base_url: &str, public: &PublicS
 }
 
 fn check_lot(workspace: &Workspace, base_url: &str, public: &PublicSite, lot: &Subject) -> Result<()> {
-    let script = public.read(&site::part_path(&content::part_name(lot)), &|| false)?;
-    save_lot_check(workspace, base_url, lot, &site::parse_part(&script.unwrap_or_default()))
+    let script = public.read(&lot_path(lot), &|| false)?.unwrap_or_default();
+    lost_recalls::note(workspace, lot, &script)?;
+    save_lot_check(workspace, base_url, lot, &site::parse_part(&script))
 }
 
 fn save_lot_check(workspace: &Workspace, base_url: &str, lot: &Subject, part: &Value) -> Result<()> {

@@ -2,24 +2,28 @@
 
 use super::derive::{OUTDATED_LOT, OUTDATED_PAGE};
 use super::gaps::GapFinder;
-use super::online::DATA_ID;
+use super::online::{DATA_ID, lot_path};
 use super::types::{ParcelSite, ParcelSiteStatus};
 use super::{DIRECTORY, SCRIPT, content, is_token, path};
 use base::convert::saturating_u32;
-use base::error::Result;
+use base::error::{Result, UserError};
 use goods::labels::address::{base_url, require_base_url};
 use goods::passport::copy::{CopyVersion, PassportCopy};
+use goods::passport::folder_pages::PageGuard;
+use goods::passport::lost_recalls;
 use goods::passport::online::uploads::PageKind;
 use goods::passport::online::website;
 use goods::passport::site::add_did_document;
 use goods::passport::site_files::{FileRole, SiteFiles};
 use goods::passport::types::PassportChange;
-use ledger::{Hash, Subject};
+use goods::supply_chain::lot_identity::carton_number;
+use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 use trade::consumers;
 use trade::consumers::types::ConsumerOrder;
+use workspace::backup::list_folder;
 use workspace::destination::resolve_destination;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -29,6 +33,8 @@ const SITE: &str = "parcel-site";
 /// That for what was written there: by order a hash, by lot its version, and the parts of all shops.
 pub(super) const WRITTEN: &str = "parcel-pages";
 const SHOPS: &str = "shops";
+/// The key of the restore after which the parts were last read.
+const READ_AFTER_RESTORE: &str = "restored";
 
 #[derive(PartialEq, Serialize, Deserialize)]
 pub(super) struct Target {
@@ -93,6 +99,10 @@ impl LotVersion {
             passport,
             notices: Some(Hash::of(notices.to_string().as_bytes())),
         }
+    }
+
+    fn outdated(workspace: &Workspace, lot: &Subject) -> Result<Self> {
+        Ok(Self::new(CopyVersion::settle(workspace, lot)?, &Value::Null))
     }
 
     pub(super) fn change(&self, workspace: &Workspace, lot: &Subject) -> Result<Option<PassportChange>> {
@@ -216,6 +226,27 @@ fn begin(workspace: &Workspace, wanted: &Target, all: bool) -> Result<SiteFiles>
     Ok(files)
 }
 
+/// The lots whose parts in the folder are from blocks that a restore has lost. They are read once after each restore.
+fn forgotten_lots(workspace: &Workspace, files: &SiteFiles) -> Result<Vec<Subject>> {
+    let Some(folder) = files.folder().map(|folder| folder.join(DIRECTORY)) else {
+        return Ok(Vec::new());
+    };
+    let restored = workspace.local_store.restored_at()?;
+    if workspace.local_store.get_as::<Time>(WRITTEN, READ_AFTER_RESTORE)? == restored {
+        return Ok(Vec::new());
+    }
+    let mut lots = Vec::new();
+    for (name, _) in list_folder(&folder)?
+        .into_iter()
+        .filter(|(name, _)| name.ends_with(".js"))
+    {
+        let path = folder.join(name);
+        let script = std::fs::read(&path).map_err(|error| UserError::file(&path, &error))?;
+        lots.extend(lost_recalls::goods_of_lost_file(workspace, &script)?);
+    }
+    Ok(lots)
+}
+
 /// Writes the pages that are missing or out of date, or `all`, into a folder or else an archive.
 pub(super) fn write(workspace: &Workspace, out: Option<&str>, all: bool) -> Result<ParcelSite> {
     let folder = out.map(str::trim).filter(|out| !out.is_empty()).map(str::to_owned);
@@ -225,6 +256,7 @@ pub(super) fn write(workspace: &Workspace, out: Option<&str>, all: bool) -> Resu
     };
     let mut files = begin(workspace, &wanted, all)?;
     let mut lots = BTreeSet::from_iter(OUTDATED_LOT.subjects(workspace, "any")?);
+    lots.extend(forgotten_lots(workspace, &files)?);
     let outdated = OUTDATED_PAGE.subjects(workspace, "any")?;
     let pending = PendingView::new(workspace);
     let mut gaps = GapFinder::default();
@@ -239,12 +271,22 @@ pub(super) fn write(workspace: &Workspace, out: Option<&str>, all: bool) -> Resu
         gaps.add(&order);
     }
     let pages = saturating_u32(written.len() as u64);
+    let mut guard = PageGuard::new(workspace, &wanted.base_url)?;
+    let mut kept = Vec::new();
     for lot in &lots {
-        let version = add_lot(workspace, &mut files, lot)?;
-        written.push((lot.to_string(), json!(version)));
+        if guard.allows(&files, lot, &[lot_path(lot)])? {
+            let version = add_lot(workspace, &mut files, lot)?;
+            written.push((lot.to_string(), json!(version)));
+        } else {
+            // It counts as out of date, so it follows once its recall is entered again.
+            written.push((lot.to_string(), json!(LotVersion::outdated(workspace, lot)?)));
+            kept.push(carton_number(&pending, lot)?);
+        }
     }
     let shops = add_shops(workspace, &mut files)?;
     written.push((SHOPS.to_owned(), shops.into()));
+    let restored = workspace.local_store.restored_at()?;
+    written.extend(restored.map(|time| (READ_AFTER_RESTORE.to_owned(), json!(time))));
     let gaps = gaps.finish(workspace)?;
     let (_, archive) = files.finish("parcel-pages.zip")?;
     PageKind::Parcel.forget_checks(workspace, written.iter().map(|(key, _)| key.clone()))?;
@@ -252,7 +294,9 @@ pub(super) fn write(workspace: &Workspace, out: Option<&str>, all: bool) -> Resu
     Ok(ParcelSite {
         base_url: wanted.base_url,
         pages,
-        lots: saturating_u32(lots.len() as u64),
+        lots: saturating_u32((lots.len() - kept.len()) as u64),
+        kept: (!kept.is_empty()).then_some(kept),
+        is_unchecked: guard.is_unchecked.then_some(true),
         gaps,
         archive,
     })

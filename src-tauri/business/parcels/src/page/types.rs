@@ -83,6 +83,14 @@ pub struct ParcelSite {
     pub lots: u32,
     /// What these pages cannot show.
     pub gaps: ParcelPageGaps,
+    /// The numbers of the lots whose parts were not written, because they show a recall that the ledger lacks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub kept: Option<Vec<String>>,
+    /// Present if the website did not answer when it was asked for such recalls after a restore.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_unchecked: Option<bool>,
     /// The archive, if no folder was given.
     #[serde(skip_deserializing)]
     pub archive: Option<GeneratedFile>,

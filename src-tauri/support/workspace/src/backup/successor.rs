@@ -32,10 +32,15 @@ pub(super) fn is_only_validator(workspace: &Workspace) -> Result<bool> {
     Ok(!workspace.node.is_light()? && workspace.node.validators_of(u64::MAX)?.validators().len() == 1)
 }
 
+/// When a person last said that the firm goes on with this computer, in milliseconds.
+pub fn took_over(workspace: &Workspace) -> Result<Option<i64>> {
+    preference(&workspace.local_store, NAMESPACE, TOOK_OVER_KEY)
+}
+
 /// The time of an announced takeover that is later than our own. It is stored, since the successor may be off next time.
 fn later_takeover(workspace: &Workspace) -> Result<Option<i64>> {
     let store = &workspace.local_store;
-    let own: Option<i64> = preference(store, NAMESPACE, TOOK_OVER_KEY)?;
+    let own = took_over(workspace)?;
     let stored: Option<i64> = preference(store, NAMESPACE, ANNOUNCED_KEY)?;
     let latest = workspace
         .network()
@@ -67,8 +72,7 @@ pub fn note_addresses(workspace: &Workspace, addresses: &[Address]) -> Result<()
 /// Tells the former computer of our takeover, in case it is running again, and stores what we were told ourselves.
 pub(super) fn announce(workspace: &Workspace) -> Result<()> {
     let is_replaced = later_takeover(workspace)?.is_some();
-    let took_over: Option<i64> = preference(&workspace.local_store, NAMESPACE, TOOK_OVER_KEY)?;
-    if let Some((network, time)) = workspace.network().zip(took_over)
+    if let Some((network, time)) = workspace.network().zip(took_over(workspace)?)
         && !is_replaced
         && is_only_validator(workspace)?
     {

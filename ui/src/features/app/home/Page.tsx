@@ -14,6 +14,7 @@ import { Figures } from "./Figures";
 import { SynchronisedFolderNotice } from "./SynchronisedFolder";
 import { PAGE_ENTRIES, TaskList } from "./Tasks";
 import { KeyNotices } from "../../../shared/backup/KeyNotices";
+import { LostRecalls } from "../../../shared/website/LostRecalls";
 import { BackupNotice, ColleagueOffer, FirstSteps, LossesNotice, RecentWork, UsualTasks } from "./Work";
 import "./home.css";
 
@@ -43,6 +44,7 @@ export function HomePage() {
         {!session.locked && <ImportButton id="home-import" />}
       </PageHead>
       <QueryStatus query={home} />
+      <LostRecalls />
       <LossesNotice />
       <KeyNotices />
       <SynchronisedFolderNotice />

@@ -13,6 +13,7 @@ import { Dialog } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
 import { setQueryParameter, useRoute } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { KeptPages } from "../../../shared/website/LostRecalls";
 import { CheckUpload } from "../../../shared/website/CheckUpload";
 import { Uploads } from "../../../shared/website/Uploads";
 import { useWebsite, WEBSITE_URL } from "../../../shared/website/useWebsite";
@@ -60,6 +61,7 @@ function StaticFields({ baseUrl, folder }: { baseUrl: string; folder: string | n
           </strong>
         </Paragraph>
       )}
+      {site && <KeptPages site={site} />}
       {site && <Gaps gaps={site.gaps} onSaved={write} />}
       <ButtonRow>
         <Button onClick={write} loading={isPending} variant={site && "default"} data-testid="parcel-pages-write">

@@ -2,6 +2,7 @@
 
 pub mod passports;
 pub mod queue;
+pub mod search;
 pub mod types;
 pub mod uploads;
 pub mod website;
@@ -16,6 +17,8 @@ use workspace::firm_data::{EVERYONE, Shared};
 pub const SHARED_NAMESPACES: &[Shared] = &[
     Shared::new(website::NAMESPACE, EVERYONE).entered_as("base_url"),
     Shared::new(passports::CHOSEN, "supply-chain"),
+    Shared::new(search::SEARCHED, "supply-chain"),
+    Shared::new(super::lost_recalls::NAMESPACE, "supply-chain"),
     Shared::new(uploads::PASSPORTS, "supply-chain"),
     Shared::new(uploads::PARCELS, PRICES_SCOPE),
 ];

@@ -9,7 +9,7 @@ use crate::passport::published::{self, Entry};
 use crate::passport::site_files::{SiteFiles, embedded_data};
 use crate::passport::storage::public_site::PublicSite;
 use crate::passport::types::PassportChange;
-use crate::passport::{journey, left_behind, moved, our_goods, page_goods, settle, site};
+use crate::passport::{journey, left_behind, lost_recalls, moved, our_goods, page_goods, settle, site};
 use crate::serials::query::is_labelled;
 use crate::supply_chain::lot_identity::{is_void, void_predecessors};
 use base::error::Result;
@@ -108,7 +108,7 @@ pub(in crate::passport) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         && is_wanted(derivation.pending, subject)?
     {
         let state = uploaded_state(workspace, &website, subject)?;
-        KIND.enqueue(derivation, Queue::of(state, || is_recalled(workspace, subject))?);
+        KIND.enqueue(derivation, Queue::of(state, || is_recalled(workspace, subject))?)?;
     } else if !published::is_published(workspace, subject)? && !is_labelled(workspace, subject)? {
         return Ok(());
     }
@@ -117,6 +117,11 @@ pub(in crate::passport) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     } else {
         KIND.relate_origins(derivation)
     }
+}
+
+/// The files at which the storage may hold the passport of goods.
+pub fn paths(workspace: &Workspace, goods: &Subject) -> Result<Vec<String>> {
+    Address::of(workspace, goods)?.page_paths(workspace)
 }
 
 /// The passport of goods as of now.
@@ -171,6 +176,7 @@ pub fn check(workspace: &Workspace, base_url: &str, site: &PublicSite, goods: &S
     }
     let path = format!("{}/index.html", Address::of(workspace, &goods)?.directory());
     let html = site.read(&path, &|| false)?.unwrap_or_default();
+    lost_recalls::note(workspace, &goods, &html)?;
     let shown = Entry::shown_by(workspace, &goods, &embedded_data(&html, "passport-data"))?;
     KIND.save_check(workspace, &goods, base_url, shown.map(|entry| json!(entry)))
 }

@@ -1,9 +1,10 @@
 //! Lists in the read model which pages wait for an upload, and which goods each page shows.
 
+use super::search::Search;
 use super::types::{PageState, WebsiteStatus};
 use super::uploads::PageKind;
 use super::website;
-use crate::passport::page_goods;
+use crate::passport::{lost_recalls, page_goods};
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -14,6 +15,8 @@ use workspace::read_model::{Derivation, Role};
 
 /// The target of the pages that are current.
 const ONLINE: &str = "state online";
+/// That of the pages that show a recall which the ledger lacks.
+const KEPT: &str = "state kept";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Queue {
@@ -49,9 +52,16 @@ impl PageKind {
         }
     }
 
-    /// Lists the page of the derived subject in a queue, or else as online.
-    pub fn enqueue(self, derivation: &Derivation<'_>, queue: Option<Queue>) {
-        derivation.relate(self.role(), queue.map_or(ONLINE, Queue::target));
+    /// Lists the page of the derived subject in a queue, or else as online. A page with a lost recall is neither.
+    pub fn enqueue(self, derivation: &Derivation<'_>, queue: Option<Queue>) -> Result<()> {
+        let is_kept = self != Self::Parcel && lost_recalls::is_kept(derivation.workspace, derivation.subject)?;
+        let target = if is_kept {
+            KEPT
+        } else {
+            queue.map_or(ONLINE, Queue::target)
+        };
+        derivation.relate(self.role(), target);
+        Ok(())
     }
 
     /// The first pages of a queue, the most recently changed first.
@@ -101,11 +111,18 @@ pub fn status(workspace: &Workspace) -> Result<WebsiteStatus> {
         files_left: workspace.extension::<FilesLeft>().0.load(Ordering::Relaxed),
         ..WebsiteStatus::default()
     };
+    // Searches before the pages, which join their queues when they are found.
+    for search in [Search::Others, Search::Recalled] {
+        let (_, count) = search.waiting(workspace, 1)?;
+        status.searching = Some(status.searching.unwrap_or_default() + count).filter(|count| *count > 0);
+    }
     // Parcels before their lots, which join the queue when a parcel is uploaded.
     for kind in [PageKind::Parcel, PageKind::ParcelLot, PageKind::Passport] {
         for (target, count) in kind.role().targets(workspace, "state ")? {
             if target == ONLINE {
                 status.online += count;
+            } else if target == KEPT {
+                *status.kept.get_or_insert_default() += count;
             } else {
                 status.waiting += count;
             }

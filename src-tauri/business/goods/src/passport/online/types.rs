@@ -46,6 +46,14 @@ pub struct WebsiteStatus {
     pub waiting: u32,
     /// Those of them that lack a recall or its end.
     pub recalls_waiting: u32,
+    /// Pages that stay as they are, because they show a recall that the ledger lacks; absent if none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub kept: Option<u32>,
+    /// Goods whose pages are yet to be looked for, after a recall or a restore; absent if none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub searching: Option<u32>,
     /// The files that remain of the pages which this computer is uploading now.
     pub files_left: u32,
     /// Why an upload has failed. It is tried again.

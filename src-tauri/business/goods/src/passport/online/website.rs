@@ -7,6 +7,7 @@ use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use systems::shared::entitlement::PRICES_SCOPE;
+use workspace::backup::successor;
 use workspace::device::may_read;
 use workspace::open_ledger::Workspace;
 
@@ -94,6 +95,16 @@ pub fn choose(workspace: &Workspace, base_url: &str, location: &str) -> Result<(
     };
     workspace.local_store.put(NAMESPACE, CONNECTED, &json!(website))?;
     set_failure(workspace, None)
+}
+
+/// Begins a new term once a person has gone on with this computer after a restore. The computer that it replaces has
+/// the same id, and stops when the storage names that term.
+pub fn follow_takeover(workspace: &Workspace, website: &mut Website) -> Result<()> {
+    if let Some(time) = successor::took_over(workspace)?.filter(|time| *time > website.term) {
+        website.term = time;
+        workspace.local_store.put(NAMESPACE, CONNECTED, &json!(website))?;
+    }
+    Ok(())
 }
 
 /// Makes all pages wait for another upload.

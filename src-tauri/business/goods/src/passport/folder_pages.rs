@@ -1,0 +1,158 @@
+//! Reads the pages that a site's folder holds already. After a restore this computer may not remember them, or they may
+//! be newer than its ledger.
+
+use super::lost_recalls::{self, PublishedEvidence};
+use super::published::{self, Entry};
+use super::site_files::{SiteFiles, embedded_data};
+use super::storage::public_site::PublicSite;
+use crate::labels::address::{Address, base_url};
+use base::error::{Result, UserError};
+use ledger::{Subject, Time};
+use serde_json::json;
+use std::collections::BTreeSet;
+use std::path::Path;
+use workspace::backup::{list_folder, restores};
+use workspace::context::is_guarded;
+use workspace::open_ledger::Workspace;
+
+/// The local store's namespace of the restore after which all pages of a folder were last read, by folder.
+const READ: &str = "passport-folder-read";
+/// The directories of units, which hold no passport.
+const UNIT_DIRECTORIES: [&str; 3] = ["21", "lists", "items"];
+
+/// The directories with a page, below one of the site.
+fn add_page_directories(folder: &Path, directory: &str, found: &mut Vec<String>) -> Result<()> {
+    // A lot may have such a name.
+    let holds_lots = directory.ends_with("/10");
+    for (name, data) in list_folder(&folder.join(directory))? {
+        if name == "index.html" {
+            found.push(directory.to_owned());
+        } else if data.is_dir() && (holds_lots || !UNIT_DIRECTORIES.contains(&name.as_str())) {
+            add_page_directories(folder, &format!("{directory}/{name}"), found)?;
+        }
+    }
+    Ok(())
+}
+
+/// Notes the lost recalls in the files of the items of a page.
+fn read_items(workspace: &Workspace, goods: &Subject, directory: &Path) -> Result<()> {
+    let items = directory.join("items");
+    if items.is_dir() {
+        for (name, _) in list_folder(&items)? {
+            let path = items.join(name);
+            let content = std::fs::read(&path).map_err(|error| UserError::file(&path, &error))?;
+            lost_recalls::note(workspace, goods, &content)?;
+        }
+    }
+    Ok(())
+}
+
+/// Remembers a page of goods that the ledger has, so that it follows their recalls.
+fn adopt_page(workspace: &Workspace, directory: &Path, base_url: &str) -> Result<()> {
+    let path = directory.join("index.html");
+    let content = std::fs::read(&path).map_err(|error| UserError::file(&path, &error))?;
+    let Some(shown) = PublishedEvidence::read(workspace, &content) else {
+        return Ok(());
+    };
+    let goods = &shown.file.statement.about;
+    if goods.owner() != Some(workspace.party()) || workspace.confirmed_state(goods)?.is_none() {
+        return Ok(());
+    }
+    lost_recalls::note(workspace, goods, &content)?;
+    read_items(workspace, goods, directory)?;
+    let is_lost = lost_recalls::is_lost(workspace, &shown.file.head)?;
+    let known = published::entry(workspace, goods)?;
+    let data = embedded_data(&content, "passport-data");
+    // An entry for another site must not be hidden.
+    if known.is_none_or(|known| is_lost && known.base_url == base_url)
+        && data["base_url"] == base_url
+        && let Some(mut entry) = Entry::shown_by(workspace, goods, &data)?
+    {
+        base_url.clone_into(&mut entry.base_url);
+        workspace
+            .local_store
+            .put(published::ENTRIES, goods.as_str(), &json!(entry))?;
+    }
+    Ok(())
+}
+
+/// Reads the pages that this computer does not remember, and once after each restore all of them.
+pub(super) fn adopt(workspace: &Workspace, folder: &Path, base_url: &str) -> Result<()> {
+    let key = folder.display().to_string();
+    let restored = workspace.local_store.restored_at()?;
+    let is_read = workspace.local_store.get_as::<Time>(READ, &key)? == restored;
+    let entries = published::all(workspace)?.into_iter().filter(|_| is_read);
+    let remembered = BTreeSet::from_iter(entries.flat_map(|(_, entry)| entry.directories));
+    let mut directories = Vec::new();
+    for top in ["01", "l", "p"].into_iter().filter(|top| folder.join(top).is_dir()) {
+        add_page_directories(folder, top, &mut directories)?;
+    }
+    for directory in directories.iter().filter(|directory| !remembered.contains(*directory)) {
+        adopt_page(workspace, &folder.join(directory), base_url)?;
+    }
+    match restored.filter(|_| !is_read) {
+        Some(restored) => Ok(workspace.local_store.put(READ, &key, &json!(restored))?),
+        None => Ok(()),
+    }
+}
+
+/// After a restore, reads the folder that was written last, so that its recalls are named before anybody publishes.
+pub fn adopt_after_restore(workspace: &Workspace) -> Result<()> {
+    let restored = workspace.local_store.restored_at()?;
+    if let (Some(folder), Some(base_url)) = (published::last_folder(workspace)?, base_url(workspace)?)
+        && workspace.local_store.get_as::<Time>(READ, &folder)? != restored
+        && Path::new(&folder).is_dir()
+    {
+        adopt(workspace, Path::new(&folder), &base_url)?;
+    }
+    Ok(())
+}
+
+/// Reads each page before it is replaced.
+pub struct PageGuard<'a> {
+    workspace: &'a Workspace,
+    /// For pages that the folder lacks: it may have been lost with the former computer, or they go into an archive.
+    public: Option<PublicSite>,
+    /// Whether that site did not answer.
+    pub is_unchecked: bool,
+}
+
+impl<'a> PageGuard<'a> {
+    /// Only the window asks the web, and only on a ledger that has lost blocks.
+    pub fn new(workspace: &'a Workspace, base_url: &str) -> Result<Self> {
+        let asks_web = is_guarded() && !restores::lost_periods(workspace)?.is_empty();
+        let public = asks_web.then(|| PublicSite::new(workspace, base_url).ok());
+        Ok(Self {
+            workspace,
+            is_unchecked: matches!(public, Some(None)),
+            public: public.flatten(),
+        })
+    }
+
+    /// Whether these files of goods may be replaced.
+    pub fn allows(&mut self, files: &SiteFiles, goods: &Subject, paths: &[String]) -> Result<bool> {
+        for path in paths {
+            if let Some(content) = files.existing(path)?.or_else(|| self.read_public(path)) {
+                lost_recalls::note(self.workspace, goods, &content)?;
+            }
+        }
+        Ok(!lost_recalls::is_kept(self.workspace, goods)?)
+    }
+
+    /// Like [`Self::allows`], for the passport of goods at all its addresses.
+    pub(super) fn allows_passport(&mut self, files: &SiteFiles, address: &Address) -> Result<bool> {
+        if let Some(folder) = files.folder() {
+            read_items(self.workspace, &address.goods, &folder.join(address.directory()))?;
+        }
+        self.allows(files, &address.goods, &address.page_paths(self.workspace)?)
+    }
+
+    /// After one failure it asks no more, so that an unreachable site costs one wait.
+    fn read_public(&mut self, path: &str) -> Option<Vec<u8>> {
+        let read = self.public.as_ref()?.read(path, &|| false);
+        if read.is_err() {
+            (self.public, self.is_unchecked) = (None, true);
+        }
+        read.ok().flatten()
+    }
+}

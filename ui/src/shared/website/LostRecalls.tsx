@@ -1,0 +1,53 @@
+// Names the recalls that the website shows and the ledger lacks, and offers each for entering again.
+
+import { Button } from "@mantine/core";
+import type { LostRecall, PassportSite } from "../../api/generated";
+import { useCall } from "../../api/hooks";
+import { Banner, Paragraph, Warning } from "../../components/Blocks";
+import { ErrorBanner } from "../errors/CallStatus";
+import { openPrefilled } from "../form/open";
+import { useLocale } from "../format/format";
+import { WhenUnlocked } from "../session/Unlock";
+
+function LostRecallBanner({ recall }: { recall: LostRecall }) {
+  const { t, f } = useLocale();
+  const { about, numbers, since, terms } = recall;
+  return (
+    <Banner tone="refused" title={t("website.ui.lost-recall", { numbers: f.list(numbers) })} id="lost-recall">
+      <Paragraph>{terms ? f.local(terms.reason) : t("website.ui.lost-recall-input")}</Paragraph>
+      <Paragraph>{t("website.ui.lost-recall-why", { since: f.time(since) })}</Paragraph>
+      <WhenUnlocked>
+        <Button
+          size="xs"
+          onClick={() => openPrefilled("supply-chain.recalled", { about, ...terms })}
+          data-testid="lost-recall-enter"
+        >
+          {t("website.ui.lost-recall-enter")}
+        </Button>
+      </WhenUnlocked>
+    </Banner>
+  );
+}
+
+export function LostRecalls() {
+  const { data = [], error } = useCall({ call: "website-lost-recalls" }, { fresh: true });
+  return (
+    <>
+      <ErrorBanner error={error} />
+      {data.map((recall) => (
+        <LostRecallBanner key={recall.record ?? `${recall.about} ${recall.since}`} recall={recall} />
+      ))}
+    </>
+  );
+}
+
+/** What was left out of files for a manual upload, or could not be checked. */
+export function KeptPages({ site }: { site: Pick<PassportSite, "kept" | "is_unchecked"> }) {
+  const { t, f } = useLocale();
+  return (
+    <>
+      {site.kept && <Warning>{t("website.ui.kept", { numbers: f.list(site.kept) })}</Warning>}
+      {site.is_unchecked && <Warning>{t("website.ui.unchecked")}</Warning>}
+    </>
+  );
+}
