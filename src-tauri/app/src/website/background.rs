@@ -1,13 +1,13 @@
 //! The thread that uploads whenever something has changed.
 
-use super::retries::{MAX_RECALL_PAUSE, next_pause};
+use super::retries::MAX_RECALL_PAUSE;
 use super::uploader::{Step, Uploader, adopt_manual_pages};
 use base::background::BackgroundTask;
 use base::error::Result;
 use base::logging::warn_on_error;
 use goods::passport::folder_pages;
 use goods::passport::online::website;
-use goods::passport::storage::connection;
+use goods::passport::storage::{connection, next_pause};
 use node::JournalPosition;
 use std::sync::mpsc::{RecvTimeoutError, TryRecvError};
 use std::sync::{Arc, Weak};

@@ -5,6 +5,7 @@ use base::error::{Result, UserError};
 use goods::passport::online::queue::Queue;
 use goods::passport::online::uploads::PageKind;
 use goods::passport::online::website::Failure;
+use goods::passport::storage::next_pause;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
@@ -14,11 +15,6 @@ use workspace::open_ledger::Workspace;
 pub(super) const MAX_RECALL_PAUSE: Duration = Duration::from_secs(15);
 /// That for a page without a recall.
 const MAX_PAUSE: Duration = Duration::from_secs(600);
-
-/// The pause that follows `last`: one second at first, then twice as long.
-pub(super) fn next_pause(last: Duration, longest: Duration) -> Duration {
-    (last * 2).clamp(Duration::from_secs(1), longest)
-}
 
 struct Retry {
     error: UserError,

@@ -12,5 +12,12 @@ pub mod types;
 
 pub use errors::s3_code;
 
+use std::time::Duration;
+
 /// Maximum size of a file that is read back.
 const MAX_FILE_BYTES: usize = 64 * 1024 * 1024;
+
+/// The pause before a request is tried again that follows `last`: one second at first, then twice as long.
+pub fn next_pause(last: Duration, longest: Duration) -> Duration {
+    (last * 2).clamp(Duration::from_secs(1), longest)
+}

@@ -2,12 +2,31 @@
 
 use super::client::Storage;
 use super::keys::Lookup;
+use super::next_pause;
 use super::types::StorageTest;
 use base::error::{ErrorCode, Result};
 use node::transport::{WebResponse, WebUrl};
+use std::time::Duration;
 
 /// The root element of a bucket's listing.
 const LISTING: &str = "<ListBucketResult";
+/// The last pause of a step that is tried again: it fails after 1, 2 and 4 seconds.
+const LAST_PAUSE: Duration = Duration::from_secs(4);
+
+/// Tries a step again as the uploader would, while the host is busy or its cache has not expired. Sound hosts allow one
+/// write a second for a key, or cache every file for a second.
+fn with_retries<T>(step: impl Fn() -> Result<T>) -> Result<T> {
+    let mut pause = Duration::ZERO;
+    loop {
+        let outcome = step();
+        let may_pass = |code: &String| *code == ErrorCode::StorageBusy || *code == ErrorCode::StorageCached;
+        if pause == LAST_PAUSE || !outcome.as_ref().is_err_and(|error| may_pass(&error.code)) {
+            return outcome;
+        }
+        pause = next_pause(pause, LAST_PAUSE);
+        std::thread::sleep(pause);
+    }
+}
 
 fn never() -> bool {
     false
@@ -49,7 +68,7 @@ pub(super) fn run(storage: &mut Storage) -> Result<StorageTest> {
     for lookup in [Lookup::IndexDocument, Lookup::ExactKey] {
         storage.lookup = lookup;
         if try_page(storage)? {
-            let unknown = storage.site.visit(&TestPage::new()?.directory(), &never)?;
+            let unknown = with_retries(|| storage.site.visit(&TestPage::new()?.directory(), &never))?;
             return Ok(StorageTest {
                 url: storage.site.base_url.clone(),
                 has_error_page: contains(&unknown, "passport-data"),
@@ -62,13 +81,20 @@ pub(super) fn run(storage: &mut Storage) -> Result<StorageTest> {
 /// Whether labels would open. The page is deleted even if a check fails.
 fn try_page(storage: &Storage) -> Result<bool> {
     let page = TestPage::new()?;
-    let written = storage.put(&page.path(), &page.content(1), &never);
-    let checked = written.and_then(|()| check(storage, &page));
-    let deleted = storage.delete(&page.path(), &never);
+    let written = with_retries(|| storage.put(&page.path(), &page.content(1), &never));
+    let checked = written
+        .and_then(|()| with_retries(|| opens(storage, &page)))
+        .and_then(|opens| {
+            if opens {
+                require_replaceable(storage, &page)?;
+            }
+            Ok(opens)
+        });
+    let deleted = with_retries(|| storage.delete(&page.path(), &never));
     checked.and_then(|opens| deleted.map(|()| opens))
 }
 
-fn check(storage: &Storage, page: &TestPage) -> Result<bool> {
+fn opens(storage: &Storage, page: &TestPage) -> Result<bool> {
     let site = &storage.site;
     let file = site.visit(&page.path(), &never)?;
     if file.status != 200 || file.body != page.content(1).as_bytes() {
@@ -90,11 +116,17 @@ fn check(storage: &Storage, page: &TestPage) -> Result<bool> {
             return Ok(false);
         }
     }
-    storage.put(&page.path(), &page.content(2), &never)?;
-    if !site.shows(&page.path(), &page.content(2), &never)? {
-        return Err(ErrorCode::StorageCached.at("base_url"));
-    }
     Ok(true)
+}
+
+fn require_replaceable(storage: &Storage, page: &TestPage) -> Result<()> {
+    with_retries(|| storage.put(&page.path(), &page.content(2), &never))?;
+    with_retries(|| {
+        let is_shown = storage.site.shows(&page.path(), &page.content(2), &never)?;
+        is_shown
+            .then_some(())
+            .ok_or_else(|| ErrorCode::StorageCached.at("base_url"))
+    })
 }
 
 /// A list would give away the address of every parcel. A CDN may offer one at any level above the page.
