@@ -84,7 +84,9 @@ export function ValidatorLossBanner({ loss }: { loss: ValidatorLoss }) {
     <Banner tone="refused" title={t("restored.validator")} id="validator-loss">
       <Paragraph>{t("restored.validator-why")}</Paragraph>
       <Paragraph>
-        {loss.since ? t("restored.validator-lost", { ...counts, since: f.time(loss.since) }) : t("restored.validator-none")}
+        {loss.since
+          ? t("restored.validator-lost", { ...counts, since: f.time(loss.since) })
+          : t("restored.validator-none")}
       </Paragraph>
       <Paragraph>{t("restored.validator-rejoin")}</Paragraph>
       <InvitationDrop />

@@ -32,7 +32,7 @@ pub(crate) struct ImportArgs {
     /// For evidence: our partner that a new sender is; defaults to the one of its name, or a new one.
     #[arg(long, value_name = "PARTNER")]
     partner: Option<String>,
-    /// For evidence: replace the sender that was confirmed for the partner.
+    /// For evidence: replace the sender that was confirmed for the partner, or a document that the file is in conflict with.
     #[arg(long)]
     replace_sender: bool,
     /// For evidence: the number of the shipment that we have entered for the sender's, or "new"; defaults to the likeliest.

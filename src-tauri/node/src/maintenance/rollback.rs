@@ -10,7 +10,7 @@ use crate::folder_format::FolderFormat;
 use crate::fs;
 use crate::membership::{INVITATION_FILE, VALIDATOR_FILE};
 use crate::snapshot::{DATABASES, OTHER_DATA, Snapshot, sync_folder};
-use crate::store::{VOTES_FILE, VoteStore, local_store};
+use crate::store::{VOTES_FILE, VoteStore};
 use ledger::Hash;
 use serde::Serialize;
 use std::path::{Path, PathBuf};

@@ -1,6 +1,5 @@
 //! Key-value store for local data that is not on the ledger: drafts, settings, column mappings and import history.
 
-use crate::clock::{Clock as _, SystemClock};
 use crate::error::{NodeError, Result};
 use crate::failpoint::SaveCountdown;
 use crate::folder::DataFolder;

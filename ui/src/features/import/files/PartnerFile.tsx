@@ -73,7 +73,11 @@ function Choices({ report, choices, onChange }: ChoicesProps) {
       {report.conflict && (
         <Banner tone="refused" title={errorMessage(t, report.conflict)}>
           <Checkbox
-            label={t(DOCUMENT_CONFLICTS.includes(report.conflict.code) ? "partner-file.replace-document" : "partner-file.accept")}
+            label={t(
+              DOCUMENT_CONFLICTS.includes(report.conflict.code)
+                ? "partner-file.replace-document"
+                : "partner-file.accept",
+            )}
             checked={choices.replace === true}
             onChange={() => onChange({ ...choices, replace: !choices.replace })}
           />
