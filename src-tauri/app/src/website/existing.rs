@@ -91,11 +91,7 @@ impl StoredPages<'_> {
             }
         }
         self.read(&places, |place, content| {
-            if !lost_recalls::is_page(content) {
-                return Ok(());
-            }
-            let is_lost = lost_recalls::goods_of_lost_file(workspace, content)?.is_some();
-            search::adopt(workspace, website, place.kind, place.goods, is_lost)
+            search::adopt(workspace, website, place.kind, place.goods, content)
         })?;
         search::finish(workspace, searched)
     }

@@ -60,11 +60,13 @@ fn adopt_page(workspace: &Workspace, directory: &Path, base_url: &str) -> Result
     }
     lost_recalls::note(workspace, goods, &content)?;
     read_items(workspace, goods, directory)?;
-    let is_lost = lost_recalls::is_lost(workspace, &shown.file.head)?;
     let known = published::entry(workspace, goods)?;
+    let remembered = |_: &Subject| Ok(known.as_ref().map(|entry| json!(entry)));
+    let is_other = lost_recalls::goods_of_other_version(workspace, &content, remembered)?.is_some();
     let data = embedded_data(&content, "passport-data");
     // An entry for another site must not be hidden.
-    if known.is_none_or(|known| is_lost && known.base_url == base_url)
+    if is_other
+        && known.is_none_or(|known| known.base_url == base_url)
         && data["base_url"] == base_url
         && let Some(mut entry) = Entry::shown_by(workspace, goods, &data)?
     {

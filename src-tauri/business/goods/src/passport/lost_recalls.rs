@@ -74,15 +74,23 @@ pub(super) fn is_lost(workspace: &Workspace, head: &Header) -> Result<bool> {
     Ok(ours.is_none_or(|block| block.header.id() != head.id()))
 }
 
-/// The goods that a file of the site shows, if it is from a lost block and the ledger has them. What the ledger
-/// remembers of that file then does not hold.
-pub fn goods_of_lost_file(workspace: &Workspace, content: &[u8]) -> Result<Option<Subject>> {
-    let Some(shown) = PublishedEvidence::read(workspace, content) else {
+/// The goods that a file of the site shows, if the ledger has them and the file is not the one that it remembers: from
+/// a lost block, or older than the `remembered` version. Both happen after a restore.
+pub fn goods_of_other_version(
+    workspace: &Workspace,
+    content: &[u8],
+    remembered: impl FnOnce(&Subject) -> Result<Option<Value>>,
+) -> Result<Option<Subject>> {
+    let Some(PublishedEvidence { file, .. }) = PublishedEvidence::read(workspace, content) else {
         return Ok(None);
     };
-    let goods = shown.file.statement.about;
-    let is_known = workspace.confirmed_state(&goods)?.is_some();
-    Ok((is_known && is_lost(workspace, &shown.file.head)?).then_some(goods))
+    let goods = file.statement.about;
+    if workspace.confirmed_state(&goods)?.is_none() {
+        return Ok(None);
+    }
+    let height = remembered(&goods)?.and_then(|version| version["height"].as_u64());
+    let is_other = height.is_none_or(|height| file.head.height < height) || is_lost(workspace, &file.head)?;
+    Ok(is_other.then_some(goods))
 }
 
 /// Whether a file of the site holds evidence from Sealroad, of any ledger, and so is not the firm's own.

@@ -226,7 +226,7 @@ fn begin(workspace: &Workspace, wanted: &Target, all: bool) -> Result<SiteFiles>
     Ok(files)
 }
 
-/// The lots whose parts in the folder are from blocks that a restore has lost. They are read once after each restore.
+/// The lots whose parts in the folder are not those that this computer remembers. They are read once after each restore.
 fn forgotten_lots(workspace: &Workspace, files: &SiteFiles) -> Result<Vec<Subject>> {
     let Some(folder) = files.folder().map(|folder| folder.join(DIRECTORY)) else {
         return Ok(Vec::new());
@@ -242,7 +242,8 @@ fn forgotten_lots(workspace: &Workspace, files: &SiteFiles) -> Result<Vec<Subjec
     {
         let path = folder.join(name);
         let script = std::fs::read(&path).map_err(|error| UserError::file(&path, &error))?;
-        lots.extend(lost_recalls::goods_of_lost_file(workspace, &script)?);
+        let remembered = |lot: &Subject| Ok(workspace.local_store.get(WRITTEN, lot.as_str())?);
+        lots.extend(lost_recalls::goods_of_other_version(workspace, &script, remembered)?);
     }
     Ok(lots)
 }

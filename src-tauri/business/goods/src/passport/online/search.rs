@@ -4,7 +4,7 @@
 
 use super::uploads::PageKind;
 use super::website::{self, Website};
-use crate::passport::{moved, published};
+use crate::passport::{lost_recalls, moved, published};
 use crate::supply_chain::lot_identity::is_void;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Hash, Subject, Time};
@@ -79,8 +79,12 @@ pub fn finish(workspace: &Workspace, searched: Vec<(Subject, Value)>) -> Result<
 }
 
 /// Makes a page that was found wait for an upload, unless it is the one that the ledger remembers.
-pub fn adopt(workspace: &Workspace, website: &Website, kind: PageKind, goods: &Subject, is_lost: bool) -> Result<()> {
-    if is_lost || kind.upload(workspace, goods)?.is_none() {
+pub fn adopt(workspace: &Workspace, website: &Website, kind: PageKind, goods: &Subject, content: &[u8]) -> Result<()> {
+    let is_due = match kind.upload(workspace, goods)? {
+        Some(known) => lost_recalls::goods_of_other_version(workspace, content, |_| Ok(known.version))?.is_some(),
+        None => lost_recalls::is_page(content),
+    };
+    if is_due {
         let intent = kind.intent(workspace, website, goods)?;
         kind.save(workspace, &[(goods.clone(), intent)])?;
     }
