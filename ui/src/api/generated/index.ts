@@ -2092,7 +2092,11 @@ backup?: string,
 /**
  * Treat the values and documents that no backup holds as erased.
  */
-give_up?: boolean, }
+give_up?: boolean, 
+/**
+ * Opens encrypted backups if the ledger is too damaged to be unlocked.
+ */
+passphrase?: string, }
 | { "call": "confirm-votes-lost", }
 | { "call": "confirm-clock", }
 | { "call": "record-again-today", }
@@ -2342,7 +2346,7 @@ limit: number, }
  */
 all?: boolean, 
 /**
- * Upload all pages even if the website has newer ones, or those of another ledger.
+ * Upload all pages even if the website has those of another ledger. A page with a lost recall still stays.
  */
 overwrite?: boolean, }
 | { "call": "website-publish", 
@@ -2360,6 +2364,7 @@ subjects: Array<string>, }
  * Products, lots, items or consumers' orders. By default all that were written here and are not yet online.
  */
 subjects?: Array<string>, }
+| { "call": "website-lost-recalls", }
 | { "call": "website-recall", 
 /**
  * The id or number of one of our recalls.
@@ -2442,6 +2447,11 @@ place: string,
  */
 to: string | null, }
 | { "call": "daily-backup", }
+| { "call": "former-keys-open", 
+/**
+ * The passphrase from before the recovery.
+ */
+passphrase: string, }
 | { "call": "keep-main-computer", }
 | { "call": "set-daily-backup", 
 /**
@@ -3964,6 +3974,12 @@ day?: string,
  * None: learn it from the last number again.
  */
 setting?: SeriesSetting, }
+| { "call": "last-numbers", }
+| { "call": "last-numbers-confirm", 
+/**
+ * A series that is left out has given none since the backup.
+ */
+numbers: Array<LastNumber>, }
 | { "call": "parcels-list", 
 /**
  * Which orders.
@@ -8706,7 +8722,15 @@ synchronised?: boolean,
 /**
  * Present if a backup in the folder shows that another computer has replaced this one.
  */
-replaced?: boolean, };
+replaced?: boolean, 
+/**
+ * Present if the recovery kit has got a key that no backup holds yet.
+ */
+is_due?: boolean, 
+/**
+ * How many files only the passphrase from before a recovery opens; absent if none.
+ */
+closed_files?: number, };
 
 export type DataElement = { 
 /**
@@ -11546,7 +11570,11 @@ root: string,
 /**
  * The faults found.
  */
-faults: Array<Fault>, };
+faults: Array<Fault>, 
+/**
+ * What cannot be opened, here or with the recovery kit alone. That is no damage, so it leaves `clean` as it is.
+ */
+warnings?: Array<UserError>, };
 
 export type FurtherParcel = { order: string, number: string, stage: ParcelStage, follows: ParcelFollows, };
 
@@ -14046,6 +14074,26 @@ destination?: string,
  */
 rates: { [key in string]: Bps }, };
 
+export type LastNumber = { 
+/**
+ * Which documents.
+ */
+series: SeriesKind, 
+/**
+ * As it is on the document.
+ */
+number: string, };
+
+export type LastNumbers = { 
+/**
+ * The time of the backup's newest entry.
+ */
+since: string, 
+/**
+ * Those with one running counter.
+ */
+series: Array<SeriesProgress>, };
+
 export type Lateness = { 
 /**
  * The agreed date, or else the earliest ETA of what is still awaited.
@@ -14944,6 +14992,28 @@ kind: LossKind,
  * A file name; of values, their record's number or kind, its day, and the fields.
  */
 name: string, };
+
+export type LostRecall = { 
+/**
+ * The id of its record; null if it concerns an input of the goods, which their page does not name.
+ */
+record: string | null, 
+/**
+ * When it was signed.
+ */
+since: string, 
+/**
+ * The products, lots and items to recall.
+ */
+about: Array<string>, 
+/**
+ * Their numbers.
+ */
+numbers: Array<string>, 
+/**
+ * What it says; null if it concerns an input. It is recognised by its reason.
+ */
+terms: RecallTerms | null, };
 
 export type LotDetails = { 
 /**
@@ -16024,6 +16094,10 @@ is_imported?: boolean,
  * This computer's next number. An ellipsis stands for the number of a credited invoice.
  */
 next: string, 
+/**
+ * Set if that number may have been sent before a restore; see `last-numbers`.
+ */
+may_be_used?: boolean, 
 /**
  * The counter in that number.
  */
@@ -18734,6 +18808,14 @@ lots: number,
  */
 gaps: ParcelPageGaps, 
 /**
+ * The numbers of the lots whose parts were not written, because they show a recall that the ledger lacks.
+ */
+kept?: Array<string>, 
+/**
+ * Present if the website did not answer when it was asked for such recalls after a restore.
+ */
+is_unchecked?: boolean, 
+/**
  * The archive, if no folder was given.
  */
 archive: GeneratedFile | null, };
@@ -18931,7 +19013,7 @@ pinned: boolean,
  */
 partner: string | null, 
 /**
- * What contradicts an earlier confirmation.
+ * What contradicts an earlier confirmation, or a document that the sender has sent before.
  */
 conflict: UserError | null, 
 /**
@@ -19160,6 +19242,14 @@ needs_error_page: boolean,
  * Other base URLs under which pages still lack a recall or its end.
  */
 other_sites?: Array<string>, 
+/**
+ * The numbers of the goods whose pages were not written, because they show a recall that the ledger lacks.
+ */
+kept?: Array<string>, 
+/**
+ * Present if the website did not answer when it was asked for such recalls after a restore.
+ */
+is_unchecked?: boolean, 
 /**
  * The archive, if no folder was given.
  */
@@ -21743,6 +21833,10 @@ left: Array<Fault>,
  */
 given: number, 
 /**
+ * Number of blocks taken from backups; absent if none.
+ */
+from_backups?: number, 
+/**
  * Whether the light node was reset, to fetch its subjects again.
  */
 begun_again: boolean, 
@@ -21871,6 +21965,7 @@ export type Replies = {
 "website-publish": Array<WebsitePage>,
 "website-pages": Array<WebsitePage>,
 "website-check": Array<WebsitePage>,
+"website-lost-recalls": Array<LostRecall>,
 "website-recall": RecallPages,
 "sign": SignResult,
 "sign-again": SignedAgain,
@@ -21881,6 +21976,7 @@ export type Replies = {
 "documents": DocumentsPage,
 "document-save": GeneratedFile,
 "daily-backup": DailyBackup,
+"former-keys-open": number,
 "keep-main-computer": DailyBackup,
 "set-daily-backup": DailyBackup,
 "saved-views": Array<SavedView>,
@@ -22060,6 +22156,8 @@ export type Replies = {
 "price-list-save": SignResult,
 "number-series": NumberSeries,
 "number-series-save": NumberSeries,
+"last-numbers": LastNumbers | null,
+"last-numbers-confirm": Done,
 "parcels-list": ParcelRows,
 "parcels-select": Array<string>,
 "parcels-export": GeneratedFile,
@@ -22360,7 +22458,11 @@ export type RestoreNotice = {
 /**
  * One for each colleague's computer that has finished.
  */
-returns: Array<ReturnedWork>, };
+returns: Array<ReturnedWork>, 
+/**
+ * If other firms are on the ledger: the time from which their entries are missing.
+ */
+others_since?: string, };
 
 export type Restored = { 
 /**
@@ -22393,6 +22495,10 @@ export type RestoredBackup = {
  * What the backup lacked.
  */
 losses: Losses, 
+/**
+ * What cannot be opened, here or with the recovery kit alone.
+ */
+warnings?: Array<UserError>, 
 /**
  * `first-run`, `locked`, `ready`. A locked folder answers calls that read, unless `protection` conceals it.
  */
@@ -22530,7 +22636,19 @@ synchronised_folder?: string,
 /**
  * Present after the firm's main computer was restored from a backup, until the user closes it.
  */
-restore_notice?: RestoreNotice, };
+restore_notice?: RestoreNotice, 
+/**
+ * After a restore, until `last-numbers-confirm`: the time of the backup's newest entry.
+ */
+restored_from?: string, 
+/**
+ * True while a main computer answers that a later one has replaced. Nothing is exchanged with it.
+ */
+main_replaced?: boolean, 
+/**
+ * Present while another firm's sole validator lacks blocks that it has certified; `trust` rejoins it.
+ */
+validator_loss?: ValidatorLoss, };
 
 export type ReturnAnswered = { 
 /**
@@ -23908,6 +24026,20 @@ lot: string,
  */
 series: SerialSeries, };
 
+export type SeriesProgress = { 
+/**
+ * Which documents.
+ */
+series: SeriesKind, 
+/**
+ * Its last number; null if the period has none.
+ */
+last: string | null, 
+/**
+ * The number that would follow.
+ */
+next: string, };
+
 export type SeriesSetting = { 
 /**
  * Text with one counter such as `{####}`, and any of `{YYYY}`, `{YY}`, `{MM}`, `{DD}` and `{INVOICE}`.
@@ -24128,7 +24260,19 @@ synchronised_folder?: string,
 /**
  * Present after the firm's main computer was restored from a backup, until the user closes it.
  */
-restore_notice?: RestoreNotice, };
+restore_notice?: RestoreNotice, 
+/**
+ * After a restore, until `last-numbers-confirm`: the time of the backup's newest entry.
+ */
+restored_from?: string, 
+/**
+ * True while a main computer answers that a later one has replaced. Nothing is exchanged with it.
+ */
+main_replaced?: boolean, 
+/**
+ * Present while another firm's sole validator lacks blocks that it has certified; `trust` rejoins it.
+ */
+validator_loss?: ValidatorLoss, };
 
 export type SetOff = { 
 /**
@@ -26935,6 +27079,20 @@ reached: boolean,
  */
 offences: Array<OffenceView>, };
 
+export type ValidatorLoss = { 
+/**
+ * When the first was signed; null if there is none.
+ */
+since: string | null, 
+/**
+ * Those of our firm, which are sent again after rejoining.
+ */
+own_records: number, 
+/**
+ * Those of other firms.
+ */
+other_records: number, };
+
 export type ValidatorView = { 
 /**
  * did:key of its vote key.
@@ -27363,6 +27521,14 @@ waiting: number,
  */
 recalls_waiting: number, 
 /**
+ * Pages that stay as they are, because they show a recall that the ledger lacks; absent if none.
+ */
+kept?: number, 
+/**
+ * Goods whose pages are yet to be looked for, after a recall or a restore; absent if none.
+ */
+searching?: number, 
+/**
  * The files that remain of the pages which this computer is uploading now.
  */
 files_left: number, 
@@ -27465,6 +27631,10 @@ losses: Losses,
  * The file with the passphrase of its keys, which is in no backup.
  */
 passphrase_file: string | null, 
+/**
+ * What could not be opened after restoring it, and what would open that.
+ */
+warnings?: Array<UserError>, 
 /**
  * Proposed name.
  */
