@@ -21,6 +21,8 @@ pub enum Host {
     Downloads,
     /// It keeps serving what it has served first.
     Caches,
+    /// It is busy for the second write, and serves each replaced file once more.
+    Sluggish,
     /// Its clock is years from ours.
     OtherTime,
     /// It refuses signed requests with this code.
@@ -64,7 +66,14 @@ impl Bucket {
                 "Date: Sat, 01 Jan 2000 00:00:00 GMT\r\n",
                 &error_document("AccessDenied"),
             ),
+            (Host::Sluggish, "PUT") if self.writes.len() == 1 => {
+                self.writes.push("refused".to_owned());
+                reply(429, "", "")
+            }
             (_, "PUT" | "DELETE") => {
+                if let Some(replaced) = self.files.get(key).filter(|_| self.host == Host::Sluggish) {
+                    self.cache.insert(key.to_owned(), replaced.clone());
+                }
                 self.writes.push(format!("{method} {key}"));
                 match method {
                     "PUT" => self.files.insert(key.to_owned(), body),
@@ -90,6 +99,10 @@ impl Bucket {
             (Host::Private, _) | (_, None) => reply(403, "", &error_document("AccessDenied")),
             (Host::Downloads, Some(content)) => reply(200, "Content-Disposition: attachment\r\n", &content),
             (Host::Caches, Some(content)) => reply(200, "", self.cache.entry(key.to_owned()).or_insert(content)),
+            (Host::Sluggish, Some(content)) => {
+                let cached = self.cache.remove(&format!("{key}index.html"));
+                reply(200, "", &cached.unwrap_or(content))
+            }
             (_, Some(content)) => reply(200, "", &content),
         }
     }

@@ -51,7 +51,7 @@ fn protected_firm(folder: &TestFolder) -> App {
     app
 }
 
-pub(super) fn new_kit(app: &App, folder: &TestFolder) -> String {
+pub(crate) fn new_kit(app: &App, folder: &TestFolder) -> String {
     let kit = call_ok(app, json!({ "call": "kit-make", "to": folder.0, "language": "en" }));
     let words = recovery_phrase(&std::fs::read_to_string(kit["file"]["path"].as_str().unwrap()).unwrap());
     call_ok(app, json!({ "call": "kit-try", "words": words }));

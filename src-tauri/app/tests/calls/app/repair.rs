@@ -1,5 +1,6 @@
 //! Tests repair from the UI, which closes the ledger, repairs it and reopens it.
 
+use crate::testing::network::{Machine, PASSPHRASE};
 use crate::testing::{
     TestFolder, app_with_firm, call_error_code, call_ok, offline_invitation, product_payload, test_profile,
 };
@@ -77,6 +78,71 @@ fn unopenable_ledger_is_repaired_only_in_an_alliance() {
         (&json!(false), &json!("repair.no-genesis"))
     );
     assert_eq!(call_error_code(&app, json!({ "call": "session" })), "node.damaged");
+}
+
+fn define(app: &App, number: &str) {
+    crate::testing::sign(app, product_payload(number));
+}
+
+/// Overwrites the stored records from this number on, of one block.
+fn damage_block(folder: &TestFolder, first_record: u32) {
+    let ledger = Connection::open(folder.0.join("ledger.db")).unwrap();
+    let sql = "UPDATE bodies SET body = zeroblob(length(body)) WHERE first = ?1";
+    assert_eq!(ledger.execute(sql, [first_record]).unwrap(), 1);
+}
+
+#[test]
+fn old_damage_is_mended_from_a_backup_and_newer_work_stays() {
+    for is_protected in [false, true] {
+        let folder = TestFolder::new();
+        let app = app_with_firm(&folder);
+        if is_protected {
+            call_ok(&app, json!({ "call": "protect" }));
+        }
+        define(&app, "OLD");
+        call_ok(&app, json!({ "call": "backup" }));
+        define(&app, "NEWER");
+        let root = call_ok(&app, json!({ "call": "fsck" }))["root"].take();
+        drop(app);
+        damage_block(&folder, 1);
+        let ledger = Connection::open(folder.0.join("ledger.db")).unwrap();
+        ledger
+            .execute_batch("UPDATE meta SET value = x'00' WHERE key = 'genesis'")
+            .unwrap();
+        drop(ledger);
+
+        let app = open_for_repair(&folder);
+        if is_protected {
+            assert_eq!(call_ok(&app, json!({ "call": "repair" }))["clean"], false);
+        }
+        let done = call_ok(&app, json!({ "call": "repair", "passphrase": PASSPHRASE }));
+        assert_eq!(
+            (&done["clean"], &done["from_backups"]),
+            (&json!(true), &json!(1)),
+            "{done}"
+        );
+        call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+        assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["root"], root);
+        define(&app, "AFTERWARDS");
+    }
+}
+
+#[test]
+fn a_backup_of_another_branch_gives_no_block() {
+    let folder = TestFolder::new();
+    let former = Machine::new(app_with_firm(&folder), folder);
+    let common = former.call(json!({ "call": "backup" }));
+    define(former.app(), "LOST");
+    let other_branch = former.call(json!({ "call": "backup" }));
+    let mut firm = Machine::restored(&common);
+    firm.go_on();
+    define(firm.app(), "KEPT");
+    firm.stop();
+    damage_block(&firm.folder, 1);
+
+    let app = open_for_repair(&firm.folder);
+    let done = call_ok(&app, json!({ "call": "repair", "backup": other_branch["path"] }));
+    assert_eq!(done["unmended"]["code"], "repair.nobody-else", "{done}");
 }
 
 /// Windows replaces and deletes no open database, so a leaked handle would break repair and promotion there.

@@ -75,26 +75,6 @@ fn wait_for_report(computer: &Machine) {
     });
 }
 
-fn restore(backup: &Value) -> Machine {
-    let folder = TestFolder::new();
-    let app = folder.open();
-    call_ok(
-        &app,
-        json!({ "call": "restore", "folder": backup["path"], "passphrase": PASSPHRASE }),
-    );
-    Machine::new(app, folder)
-}
-
-fn go_on(main: &Machine) {
-    main.wait_until(&json!({ "call": "session" }), "the question", |session| {
-        session["halted"] == "halt.votes-missing"
-    });
-    ask(main, "confirm-votes-lost");
-    main.wait_until(&json!({ "call": "session" }), "the answer", |session| {
-        session["halted"].is_null()
-    });
-}
-
 #[track_caller]
 fn assert_in_step(main: &Machine, colleague: &Machine) {
     for computer in [colleague, main] {
@@ -134,14 +114,14 @@ fn locked_colleague_returns_records_private_values_and_documents() {
     ask(&colleague, "protect");
     ask(&colleague, "lock");
 
-    let main = restore(&backup);
+    let main = Machine::restored(&backup);
     wait_until("the colleague's work is first in line", || {
         main.app().workspace().unwrap().node.metrics().mempool_len > 0
     });
     // The second has the revision that follows the colleague's.
     amend(&main, "carrier", json!("COSCO"));
     amend(&main, "conveyance", json!("Aries"));
-    go_on(&main);
+    main.go_on();
     main.wait_until(&open(&main, "S1"), "all three edits", |page| {
         let details = &page["amendment"]["body"]["details"];
         details["reference"] == "before the loss" && details["carrier"] == "COSCO" && details["conveyance"] == "Aries"
@@ -177,8 +157,8 @@ fn colleague_who_is_newer_than_the_backup_returns_after_the_main_computer_has_wo
     let height = ask(&dead, "session")["height"].as_u64().unwrap();
     dead.stop();
 
-    let main = restore(&backup);
-    go_on(&main);
+    let main = Machine::restored(&backup);
+    main.go_on();
     amend(&main, "cargo", json!({ "description": "Lamps", "packages": 7 }));
     for number in 0..height {
         crate::testing::sign(main.app(), product_payload(&format!("P{number}")));
@@ -305,8 +285,8 @@ fn kit_takes_over_after_a_colleague_has_returned_the_old_keys_work() {
 fn a_computer_that_was_replaced_with_the_passphrase_signs_nothing_in_the_window() {
     let drive = TestFolder::new();
     let former = main_computer();
-    let successor = restore(&ask(&former, "backup"));
-    go_on(&successor);
+    let successor = Machine::restored(&ask(&former, "backup"));
+    successor.go_on();
     let choose = json!({ "call": "set-daily-backup", "folder": drive.0 });
     successor.call(choose.clone());
     assert_eq!(former.call(choose)["replaced"], true);
@@ -328,8 +308,8 @@ fn a_replaced_computer_is_told_by_its_successor_without_a_common_backup_folder()
     let mut former = main_computer();
     invite(&former, "Li Na");
     former.wait_until_sent();
-    let mut successor = restore(&ask(&former, "backup"));
-    go_on(&successor);
+    let mut successor = Machine::restored(&ask(&former, "backup"));
+    successor.go_on();
     former.wait_until(&json!({ "call": "daily-backup" }), "the notice", |status| {
         status["replaced"] == true
     });
@@ -341,6 +321,37 @@ fn a_replaced_computer_is_told_by_its_successor_without_a_common_backup_folder()
     let sign = json!({ "call": "sign", "review": review["review"], "draft": null, "guarded": true });
     assert_eq!(former.app().call(sign).unwrap_err()["code"], "backup-successor");
     assert_eq!(ask(&former, "keep-main-computer")["replaced"], Value::Null);
+}
+
+#[test]
+fn a_colleague_does_not_go_back_to_a_replaced_main_computer() {
+    let mut former = main_computer();
+    let colleague = add_colleague(&former, "Li Na");
+    let backup = ask(&former, "backup");
+    former.stop();
+    let mut successor = Machine::restored(&backup);
+    successor.go_on();
+    ship(&successor, "S2");
+    wait_for_shipment(&colleague, "S2");
+    successor.stop();
+
+    // It comes back at the same address, and knows nothing of its successor.
+    former.start();
+    let session = json!({ "call": "session" });
+    colleague.wait_until(&session, "the refusal", |session| session["main_replaced"] == true);
+    ship(&colleague, "S3");
+    wait_for_shipment(&colleague, "S2");
+    former.stop();
+    successor.start();
+    wait_for_shipment(&successor, "S3");
+    colleague.wait_until(&session, "its end", |session| session["main_replaced"].is_null());
+
+    // A person may still choose the former one.
+    successor.stop();
+    former.start();
+    assert!(former.app().call(open(&former, "S3")).is_err());
+    ask(&former, "keep-main-computer");
+    wait_for_shipment(&former, "S3");
 }
 
 #[test]

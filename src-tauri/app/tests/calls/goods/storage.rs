@@ -95,3 +95,15 @@ fn a_label_opens_on_each_kind_of_host_and_the_secret_stays_sealed() {
     assert!(call_ok(&app, json!({ "call": "storage-disconnect" }))["setting"].is_null());
     assert_eq!(call_error_code(&app, connect), "storage.no-secret");
 }
+
+#[test]
+fn a_host_that_is_briefly_busy_or_stale_passes_the_test() {
+    let store = MockStore::start();
+    store.set_host(Host::Sluggish);
+    let folder = TestFolder::new();
+    let mut test = store.connect_call();
+    test["call"] = json!("storage-test");
+    call_ok(&app_with_firm(&folder), test);
+    assert!(store.take_writes().contains(&"refused".to_owned()));
+    assert!(store.keys().is_empty());
+}

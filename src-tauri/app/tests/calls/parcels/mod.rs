@@ -13,6 +13,7 @@ mod orders;
 mod page;
 mod papers;
 mod refunds;
+mod restored_website;
 mod search;
 mod status_checks;
 mod tracking;

@@ -7,7 +7,7 @@ use super::two_desks::desks;
 use crate::testing::call_error_code;
 use crate::testing::network::Machine;
 use base::convert::decode_base64;
-use ledger::{Hash, Subject};
+use ledger::Subject;
 use serde_json::{Value, json};
 use std::io::{Cursor, read_to_string};
 use test_support::mock_store::{Host, MockStore};
@@ -74,7 +74,7 @@ fn only_changes_are_uploaded_with_recalls_first_and_only_our_files_are_deleted()
 }
 
 #[test]
-fn newer_website_is_kept_and_a_page_counts_only_once_read_back() {
+fn website_of_another_uploader_is_kept_and_a_page_counts_only_once_read_back() {
     let firm = ShopFixture::new();
     let store = MockStore::start();
     firm.call(store.connect_call());
@@ -82,8 +82,6 @@ fn newer_website_is_kept_and_a_page_counts_only_once_read_back() {
     let ours: Value = serde_json::from_str(&store.file(MARKER).unwrap()).unwrap();
     store.take_writes();
     for (member, value, code) in [
-        ("height", json!(1_000_000), "website.newer"),
-        ("records_root", json!(Hash::of(b"lost records")), "website.newer"),
         ("term", json!(i64::MAX), "website.not-uploader"),
         ("firm", json!("urn:sealroad:other"), "website.other-ledger"),
     ] {

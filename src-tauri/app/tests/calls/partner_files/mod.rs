@@ -13,6 +13,7 @@ mod own_payments;
 mod part_shipments;
 mod purchases;
 mod recalls;
+mod restores;
 mod same_lot;
 mod stock_places;
 mod trade;

@@ -33,6 +33,28 @@ impl Machine {
         }
     }
 
+    /// A new computer with this backup, unlocked. Nobody has said yet that the firm goes on with it.
+    pub fn restored(backup: &Value) -> Self {
+        let folder = TestFolder::new();
+        let app = folder.open();
+        call_ok(
+            &app,
+            json!({ "call": "restore", "folder": backup["path"], "passphrase": PASSPHRASE }),
+        );
+        Self::new(app, folder)
+    }
+
+    /// Goes on with a restored computer.
+    pub fn go_on(&self) {
+        self.wait_until(&json!({ "call": "session" }), "the question", |session| {
+            session["halted"] == "halt.votes-missing"
+        });
+        self.call(json!({ "call": "confirm-votes-lost" }));
+        self.wait_until(&json!({ "call": "session" }), "the answer", |session| {
+            session["halted"].is_null()
+        });
+    }
+
     /// Invites a colleague with every right to a firm on its own ledger, and sets up that computer.
     pub fn add_colleague(&self, name: &str) -> Self {
         let folder = TestFolder::new();

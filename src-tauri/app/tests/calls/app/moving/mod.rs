@@ -55,14 +55,14 @@ pub(super) fn read_note(firm: &Machine, text: &str) -> Value {
 }
 
 #[track_caller]
-pub(super) fn wait_for(firm: &Machine, stage: &str) -> Value {
+pub(crate) fn wait_for(firm: &Machine, stage: &str) -> Value {
     firm.wait_until(&json!({ "call": "move-status" }), stage, |status| {
         assert_eq!(status["obstacle"], Value::Null);
         status["stage"] == stage
     })
 }
 
-pub(super) fn start(firm: &Machine, network: &TestNetwork) -> Value {
+pub(crate) fn start(firm: &Machine, network: &TestNetwork) -> Value {
     let invitation = network.validators[0].call(json!({ "call": "invite" }))["file"]["content"].take();
     firm.call(json!({ "call": "move-start", "invitation": invitation }))
 }

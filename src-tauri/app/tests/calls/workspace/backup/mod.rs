@@ -1,3 +1,4 @@
 //! Tests `workspace::backup`.
 
 mod daily;
+mod escrow;
