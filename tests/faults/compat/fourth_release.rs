@@ -3,8 +3,10 @@
 use super::interface::{assert_calls_repeat, assert_commands_repeat, assert_flags_remain};
 use super::third_release::assert_same;
 use super::upgrade::{force_rebuild, rule_set_history};
-use super::{assert_runs, confirm_clock, extract, open_workspace, read_json, read_text, run_json};
-use serde_json::json;
+use super::{PASSPHRASE, assert_runs, confirm_clock, extract, open_workspace, read_json, read_text, run, run_json};
+use app::App;
+use serde_json::{Value, json};
+use std::path::Path;
 use systems::RuleSet;
 use test_support::TempFolder;
 use test_support::mock_store::MockStore;
@@ -99,6 +101,139 @@ fn first_day_kit_opens_the_encrypted_backup() {
     let restore = json!({ "call": "restore", "folder": scratch.join("kit-protected-backup"), "words": words });
     app.call(restore).unwrap();
     assert_same(&scratch, &app, "kit-protected", "notes", "/notes/0/text");
+}
+
+fn call(app: &App, request: Value) -> Value {
+    app.call(request.clone())
+        .unwrap_or_else(|error| panic!("{request}: {error}"))
+}
+
+/// Goes on with a new computer and the words alone, as the window does. Returns the reply of the restore too.
+fn recover_with_words(scratch: &TempFolder, firm: &str, backup: &Value) -> (App, Value) {
+    let data = Some(scratch.join(&format!("{firm}-new")));
+    let app = App::open(app::Options { data }).unwrap();
+    let words = read_text(scratch, &format!("{firm}-words.txt"));
+    let restored = call(&app, json!({ "call": "restore", "folder": backup, "words": words }));
+    let recover = json!({ "call": "recover", "words": words, "reason": "lost", "passphrase": "a new passphrase" });
+    call(&app, recover.clone());
+    for name in ["confirm-votes-lost", "confirm-clock"] {
+        call(&app, json!({ "call": name }));
+    }
+    let review = call(&app, recover);
+    call(
+        &app,
+        json!({ "call": "sign", "review": review["review"], "draft": null }),
+    );
+    (app, restored)
+}
+
+fn read_report(scratch: &TempFolder, app: &App) -> Result<String, Value> {
+    let line = call(app, json!({ "call": "documents" }))["documents"][1].take();
+    let save =
+        json!({ "call": "document-save", "record": line["record"], "place": line["place"], "to": scratch.path() });
+    let saved = app.call(save)?;
+    Ok(std::fs::read_to_string(saved["path"].as_str().unwrap()).unwrap())
+}
+
+/// Recalls the serialised lot and publishes it. Returns whether the site has the list of its serial numbers.
+fn publish_recall(app: &App, site: &Path) -> bool {
+    let lot = call(app, json!({ "call": "passport", "subject": "K1" }));
+    assert!(lot["product"].is_string());
+    let party = call(app, json!({ "call": "session" }))["party"].take();
+    let scope = json!({ "subjects": [format!("lot:{}:K1", party.as_str().unwrap())] });
+    let terms =
+        json!({ "hazard": "serious", "reason": { "en": "It may catch fire" }, "instruction": { "en": "Unplug it" } });
+    let recall = call(app, json!({ "call": "recall-review", "scope": scope, "terms": terms }));
+    call(
+        app,
+        json!({ "call": "sign", "review": recall["review"]["review"], "draft": null }),
+    );
+    let base_url = "https://lamps.example";
+    let written = call(
+        app,
+        json!({ "call": "passport-publish", "subject": "K1", "base_url": base_url, "out": site }),
+    );
+    let address = written["urls"][0].as_str().unwrap().strip_prefix(base_url).unwrap();
+    let directory = site.join(address.trim_matches('/'));
+    assert!(
+        std::fs::read_to_string(directory.join("index.html"))
+            .unwrap()
+            .contains("It may catch fire")
+    );
+    directory.join("lists").exists()
+}
+
+#[test]
+fn after_the_update_the_first_day_kit_restores_files_and_serials() {
+    let scratch = extract(ARCHIVE, "fourth-mended");
+    for firm in ["kit", "kit-protected"] {
+        let before = run_json(&scratch, &format!("fsck --json --data {firm}"));
+        assert_eq!(before["warnings"][0]["code"], "backup-kit-incomplete");
+        let updated = open_workspace(&scratch, firm);
+        assert_eq!(call(&updated, json!({ "call": "daily-backup" }))["is_due"], true);
+        let backup = call(&updated, json!({ "call": "backup" }));
+        assert_eq!(backup["warnings"], Value::Null);
+        drop(updated);
+
+        let (app, restored) = recover_with_words(&scratch, firm, &backup["path"]);
+        assert_eq!(restored["warnings"], Value::Null);
+        assert_eq!(read_report(&scratch, &app).unwrap(), "test report");
+        assert!(publish_recall(&app, &scratch.join(&format!("{firm}-site"))));
+    }
+}
+
+#[test]
+fn an_older_backup_says_what_the_kit_leaves_closed_and_the_former_passphrase_opens_it() {
+    let scratch = extract(ARCHIVE, "fourth-closed");
+    for firm in ["kit", "kit-protected"] {
+        let (app, restored) = recover_with_words(&scratch, firm, &json!(scratch.join(&format!("{firm}-backup"))));
+        assert_eq!(restored["warnings"][0]["code"], "backup-kit-incomplete");
+        let warning = call(&app, json!({ "call": "fsck" }))["warnings"][0].take();
+        assert_eq!(
+            [&warning["code"], &warning["values"]["total"]],
+            ["backup-former-keys", "2"]
+        );
+        assert_eq!(read_report(&scratch, &app).unwrap_err()["code"], "documents.former-key");
+        assert!(!publish_recall(&app, &scratch.join(&format!("{firm}-site"))));
+
+        let open = |passphrase: &str| app.call(json!({ "call": "former-keys-open", "passphrase": passphrase }));
+        assert_eq!(open("a wrong guess").unwrap_err()["code"], "backup-former-passphrase");
+        assert_eq!(open(PASSPHRASE).unwrap(), 2);
+        assert_eq!(read_report(&scratch, &app).unwrap(), "test report");
+        assert_eq!(
+            call(&app, json!({ "call": "daily-backup" }))["closed_files"],
+            Value::Null
+        );
+    }
+}
+
+#[test]
+fn a_recall_that_the_release_has_published_outlasts_a_restore() {
+    let scratch = extract(ARCHIVE, "fourth-restored-website");
+    let store = serve_website(&scratch);
+    let recalled = || {
+        Vec::from_iter(
+            store
+                .keys()
+                .into_iter()
+                .filter(|key| store.file(key).unwrap().contains("recall.example")),
+        )
+    };
+    let before = recalled();
+    assert_runs(&scratch, "restore website-backup --nothing-later --data restored");
+    confirm_clock(&scratch, "restored");
+    let output = run(&scratch, "passport sync --overwrite --data restored");
+    let warnings = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(1), "{output:?}");
+    assert!(
+        warnings.contains("shows a recall of") && warnings.contains("sealroad last-numbers"),
+        "{warnings}"
+    );
+    assert!(!before.is_empty() && recalled() == before);
+
+    assert_eq!(run(&scratch, "last-numbers --data restored").status.code(), Some(1));
+    assert_runs(&scratch, "last-numbers --sent invoice=RE-100 --confirm --data restored");
+    assert_runs(&scratch, "last-numbers --data restored");
 }
 
 #[test]
