@@ -17,6 +17,7 @@ mod goods;
 mod office;
 mod owing;
 mod readdressing;
+mod restoring;
 mod split_orders;
 mod steps;
 mod story;

@@ -257,19 +257,25 @@ impl Office {
         if self.other.is_none() {
             let backup = self.call(json!({ "call": "backup" }))?;
             later(self)?;
-            let folder = TempFolder::new("model");
-            self.app = Some(open(&folder));
-            self.call(json!({ "call": "restore", "folder": backup["path"] }))?;
-            (self.app, self.folder) = (self.app.take().map(unlock), folder);
-            if self.alliance.is_none() {
-                self.call(json!({ "call": "confirm-votes-lost" }))?;
-            }
+            self.restore_from(&backup["path"])?;
+        }
+        Ok(())
+    }
+
+    /// Goes on with a new computer and the passphrase.
+    pub fn restore_from(&mut self, backup: &Value) -> Outcome {
+        let folder = TempFolder::new("model");
+        self.app = Some(open(&folder));
+        self.call(json!({ "call": "restore", "folder": backup, "passphrase": PASSPHRASE }))?;
+        self.folder = folder;
+        if self.alliance.is_none() {
+            self.call(json!({ "call": "confirm-votes-lost" }))?;
         }
         Ok(())
     }
 
     /// Registers a recovery kit and returns its words.
-    fn new_kit(&self) -> Outcome<String> {
+    pub fn new_kit(&self) -> Outcome<String> {
         let kit = self.call(json!({ "call": "kit-make", "to": self.folder.path(), "language": "en" }))?;
         let page = std::fs::read_to_string(kit["file"]["path"].as_str().unwrap()).unwrap();
         let entries = page.split("<li>").filter_map(|rest| rest.split('<').next());
@@ -285,9 +291,14 @@ impl Office {
     pub fn take_over(&mut self) -> Outcome {
         let words = self.new_kit()?;
         let backup = self.call(json!({ "call": "backup" }))?;
+        self.take_over_from(&backup["path"], &words)
+    }
+
+    /// Goes on with a new computer and the words of the kit alone.
+    pub fn take_over_from(&mut self, backup: &Value, words: &str) -> Outcome {
         let folder = TempFolder::new("model");
         self.app = Some(open(&folder));
-        self.call(json!({ "call": "restore", "folder": backup["path"], "words": words }))?;
+        self.call(json!({ "call": "restore", "folder": backup, "words": words }))?;
         self.folder = folder;
         self.call(json!({ "call": "recover", "words": words, "reason": "lost", "passphrase": PASSPHRASE }))?;
         self.call(json!({ "call": "confirm-votes-lost" }))?;
