@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 use std::time::Instant;
 use workspace::call::{Context, Handler, Handlers, Host, call_name};
-use workspace::context::guarding;
+use workspace::context::{Strictness, with_strictness};
 use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
 use workspace::records::submit::reporting_stored_records;
@@ -149,9 +149,13 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
     }
     let started = Instant::now();
     let in_count = take_flag(&mut request, "in_count")?;
-    let is_guarded = take_flag(&mut request, "guarded")? == Some(true);
+    let strictness = match (take_flag(&mut request, "strict")?, take_flag(&mut request, "guarded")?) {
+        (Some(true), _) => Strictness::Strict,
+        (_, Some(true)) => Strictness::Guarded,
+        _ => Strictness::Lenient,
+    };
     crate::renumbered_lots::resolve(app, &mut request)?;
-    let call = || guarding(is_guarded, || handler(app, request));
+    let call = || with_strictness(strictness, || handler(app, request));
     let reply = reporting_stored_records(|| late_entry::answering(in_count, call));
     let elapsed = started.elapsed();
     match &reply {

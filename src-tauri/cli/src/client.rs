@@ -9,6 +9,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::io::{IsTerminal as _, Write as _};
 use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 /// A ledger created from the CLI stores its passphrase in this file, readable only by its owner, like a server's host
@@ -20,6 +21,17 @@ const MIN_PASSPHRASE_CHARS: usize = 8;
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Environment variable with the passphrase.
 const PASSPHRASE_ENV: &str = "SEALROAD_PASSPHRASE";
+
+/// `--strict-mode`, which holds for every call of the process.
+static IS_STRICT: AtomicBool = AtomicBool::new(false);
+
+pub(super) fn set_strict(is_strict: bool) {
+    IS_STRICT.store(is_strict, Ordering::Relaxed);
+}
+
+pub(super) fn is_strict() -> bool {
+    IS_STRICT.load(Ordering::Relaxed)
+}
 
 /// Makes API calls, locally or to a running instance.
 pub(super) enum Client {
@@ -73,6 +85,9 @@ impl Client {
 
     /// Makes one call.
     pub(super) fn call(&self, mut request: Value) -> Result<Value> {
+        if is_strict() {
+            request["strict"] = json!(true);
+        }
         let reply = match self {
             Self::Local(app) => app.call(request),
             Self::Remote { url, token, passphrase } => {

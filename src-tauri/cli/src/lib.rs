@@ -49,6 +49,9 @@ struct Arguments {
     /// Log level: off, error, warn, info, debug or trace; defaults to SEALROAD_LOG.
     #[arg(long, global = true, value_name = "LEVEL")]
     log_level: Option<LevelFilter>,
+    /// Assume nothing: make every check that the window makes, and stop where it would ask.
+    #[arg(long, global = true)]
+    strict_mode: bool,
     #[command(subcommand)]
     command: Command,
 }
@@ -364,6 +367,7 @@ fn parse_and_execute() -> ExitCode {
     if let Some(language) = chosen {
         language.set_override();
     }
+    client::set_strict(arguments.strict_mode);
     let language = chosen.unwrap_or_else(Language::from_environment);
     let context = CliContext {
         language,

@@ -21,7 +21,7 @@ export interface SavedFile {
 
 /** A connection to the core: Tauri IPC, or HTTP to `sealroad serve`. */
 export interface Transport {
-  send(request: G.Call & { guarded?: boolean }): Promise<unknown>;
+  send(request: G.Call & { strict?: boolean }): Promise<unknown>;
   listen(listener: (event: CoreEvent) => void): () => void;
   /** Saves base64 content in the download folder. Only the window can. */
   save?(name: string, content: string): Promise<SavedFile>;
@@ -35,17 +35,17 @@ export function isTauri(): boolean {
   return typeof window !== "undefined" && "__TAURI_INTERNALS__" in window;
 }
 
-/** Under rule set 3 the core asks for consent on every way to correct only if the caller opts in. */
-const guarded = (core: Transport): Transport => ({
+/** The window asks for every check. Scripts may do without those that are newer than they are. */
+const strict = (core: Transport): Transport => ({
   ...core,
-  send: (request) => core.send({ ...request, guarded: true }),
+  send: (request) => core.send({ ...request, strict: true }),
 });
 
 function getTransport(): Promise<Transport> {
   // Load the Tauri transport lazily, so that a browser never fetches it.
   transport ??= isTauri()
-    ? import("./tauri").then((m) => guarded(m.tauriTransport))
-    : Promise.resolve(guarded(httpTransport()));
+    ? import("./tauri").then((m) => strict(m.tauriTransport))
+    : Promise.resolve(strict(httpTransport()));
   return transport;
 }
 

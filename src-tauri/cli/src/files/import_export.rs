@@ -109,6 +109,10 @@ pub(crate) fn parse_answer(text: &str) -> Result<(String, String), &'static str>
 }
 
 impl ImportArgs {
+    fn holds_on_questions(&self) -> bool {
+        self.strict || crate::client::is_strict()
+    }
+
     fn options(&self) -> ImportOptions {
         let formats = [("numbers", &self.decimal), ("dates", &self.date_order)];
         let formats = formats.into_iter().flat_map(|(all, values)| {
@@ -252,7 +256,7 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
     import_questions::check_answers(&preview["report"])?;
     let open_formats = import_questions::open_formats(context, &preview);
     let has_open = list_field(&preview["report"], "questions").any(|question| question["answer"].is_null());
-    let is_held = import.strict && (has_open || !open_formats.is_empty());
+    let is_held = import.holds_on_questions() && (has_open || !open_formats.is_empty());
     let mut report = if import.dry_run || is_held {
         preview["report"].take()
     } else {
@@ -307,7 +311,7 @@ fn import_evidence(context: &CliContext, client: &Client, import: &ImportArgs, n
     });
     let mut request = json!({ "call": "partner-file-preview", "file": encode_base64(bytes), "choices": choices });
     let mut report: PartnerFileReport = client.call_as(request.clone())?;
-    let is_held = import.strict && !report.warnings.is_empty();
+    let is_held = import.holds_on_questions() && !report.warnings.is_empty();
     if !import.dry_run && !is_held {
         (request["call"], request["name"]) = (json!("partner-file-import"), json!(name));
         report = client.call_as(request)?;

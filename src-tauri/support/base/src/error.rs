@@ -350,6 +350,7 @@ error_codes! {
     ImportEmpty = "import.empty",
     ImportEncoding = "import.encoding",
     ImportFailed = "import.failed",
+    ImportFormatOpen = "import.format-open",
     ImportFieldTwice = "import.field-twice",
     VersionSuperseded = "version-superseded",
     ImportUndoBusy = "import.undo-busy",

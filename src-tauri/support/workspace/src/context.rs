@@ -15,8 +15,8 @@ use std::sync::Arc;
 /// Each field has its own cell, because code that holds one may call code that uses another.
 #[derive(Default)]
 pub(crate) struct CallContext {
-    /// Whether the caller has asked for the checks that scripts may do without; see [`guarding`].
-    is_guarded: Cell<bool>,
+    /// The checks that the caller has asked for; see [`with_strictness`].
+    strictness: Cell<Strictness>,
     /// `late_entry`: the later stock counts to ask the caller about, or the caller's answer.
     pub count_question: RefCell<Option<Question>>,
     /// `submit`: how many records this thread has had stored.
@@ -37,29 +37,59 @@ thread_local! {
     pub(crate) static CONTEXT: CallContext = CallContext::default();
 }
 
-/// Runs a call with or without the checks that the window asks for with `guarded`.
-pub fn guarding<T>(is_guarded: bool, call: impl FnOnce() -> T) -> T {
-    struct Restore(bool);
+/// Which of the checks that could stop a released script a caller has asked for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Strictness {
+    /// None. What must be assumed is signed, with a warning.
+    #[default]
+    Lenient,
+    /// Those of the member `guarded`, which gets no new ones.
+    Guarded,
+    /// All, as in the window. What would have to be assumed is asked.
+    Strict,
+}
+
+/// Runs a call with these checks.
+pub fn with_strictness<T>(strictness: Strictness, call: impl FnOnce() -> T) -> T {
+    struct Restore(Strictness);
     impl Drop for Restore {
         fn drop(&mut self) {
-            CONTEXT.with(|context| context.is_guarded.set(self.0));
+            CONTEXT.with(|context| context.strictness.set(self.0));
         }
     }
-    let _restore = Restore(CONTEXT.with(|context| context.is_guarded.replace(is_guarded)));
+    let _restore = Restore(CONTEXT.with(|context| context.strictness.replace(strictness)));
     call()
 }
 
-/// Whether the running call has asked for those checks.
+/// That of the running call.
 #[must_use]
-pub fn is_guarded() -> bool {
-    CONTEXT.with(|context| context.is_guarded.get())
+pub fn strictness() -> Strictness {
+    CONTEXT.with(|context| context.strictness.get())
 }
 
-/// Wraps work that another thread does for this call. That thread inherits the guard. Its other fields start empty,
+/// Whether the running call has asked for the checks of `guarded`, or for all.
+#[must_use]
+pub fn is_guarded() -> bool {
+    strictness() >= Strictness::Guarded
+}
+
+/// Whether the running call has asked for all checks. Every new check that can stop a script depends on this.
+#[must_use]
+pub fn is_strict() -> bool {
+    strictness() == Strictness::Strict
+}
+
+/// Whether a check applies that a released member asks for singly.
+#[must_use]
+pub fn is_opted_in(member: Option<bool>) -> bool {
+    member == Some(true) || is_strict()
+}
+
+/// Wraps work that another thread does for this call. That thread inherits the strictness. Its other fields start empty,
 /// since they collect the results of one thread's work.
 pub fn hand_over<T>(work: impl FnOnce() -> T + Send) -> impl FnOnce() -> T + Send {
-    let is_guarded = is_guarded();
-    move || guarding(is_guarded, work)
+    let strictness = strictness();
+    move || with_strictness(strictness, work)
 }
 
 /// Whether another thread would read differently: a derivation records only the reads of its own thread, and only that
@@ -74,11 +104,11 @@ mod tests {
     use crate::signing::late_entry;
 
     #[test]
-    fn a_worker_inherits_the_guard_but_has_no_caller_to_ask() {
-        for is_asked_for in [false, true] {
-            let start = || Ok(std::thread::spawn(hand_over(|| (is_guarded(), late_entry::can_ask()))));
-            let worker = guarding(is_asked_for, || late_entry::answering(None, start)).unwrap();
-            assert_eq!(worker.join().unwrap(), (is_asked_for, false));
+    fn a_worker_inherits_the_strictness_but_has_no_caller_to_ask() {
+        for asked_for in [Strictness::Lenient, Strictness::Guarded, Strictness::Strict] {
+            let start = || Ok(std::thread::spawn(hand_over(|| (strictness(), late_entry::can_ask()))));
+            let worker = with_strictness(asked_for, || late_entry::answering(None, start)).unwrap();
+            assert_eq!(worker.join().unwrap(), (asked_for, false));
             assert!(!is_guarded());
         }
     }

@@ -65,6 +65,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use systems::Payload;
 use types::{CorrectedCell, ImportOptions, ImportPreview, ImportProgress, RowProblem};
+use workspace::context::{Strictness, strictness, with_strictness};
 use workspace::local::import_history::{IMPORTED_NAMESPACE, MAPPINGS_NAMESPACE, SOURCES_NAMESPACE};
 use workspace::local::settings::language;
 use workspace::open_ledger::Workspace;
@@ -159,6 +160,7 @@ pub(crate) fn preview(
         return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
     }
     questions::check(&options)?;
+    options.apply_strictness();
     let mapping = mapping.map(table::normalize_mapping);
     shops::layout::answer_with_mapping(kind, mapping.as_ref(), &mut options);
     let choices = ReadOptions {
@@ -199,6 +201,7 @@ pub(crate) fn preview(
     let reported = uncorrected.as_ref().unwrap_or(&plan);
     let mut preview = build_preview(&file, reported);
     preview.last_defaults = last_defaults::load(&workspace.local_store, &file)?;
+    file.options.has_open_formats = preview.questions.iter().any(|question| question.chosen.is_none());
     let job = ImportJob::new(file, language, reported.ready_count());
     *job.plan.lock() = basis.map(|basis| (basis, plan));
     (preview.import, preview.values) = (job::add(workspace, job)?, values);
@@ -557,7 +560,12 @@ pub(crate) fn start(
         return Err(ErrorCode::ImportNoSuchField.at("mended").with("value", &cell.field));
     }
     crate::undo::require_idle(workspace)?;
-    run::start(workspace, &job, import, mapping, corrections)?;
+    let options = job.file().options;
+    let strictness = options.strictness.max(strictness());
+    if strictness == Strictness::Strict && options.has_open_formats {
+        return Err(ErrorCode::ImportFormatOpen.at("import"));
+    }
+    with_strictness(strictness, || run::start(workspace, &job, import, mapping, corrections))?;
     Ok(job.progress())
 }
 

@@ -10,6 +10,7 @@ use shipping::tracking::types::StatusReport;
 use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
+use workspace::context::{Strictness, strictness};
 
 /// A cell that the user corrected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -70,6 +71,27 @@ pub struct ImportOptions {
     /// List each code of a problem for this many rows, and none while the import runs; the other rows are counted.
     /// None: list all.
     pub max_problems: Option<u32>,
+    /// That of the preview's call, which the import keeps.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub strictness: Strictness,
+    /// The preview has a question for which a default stands in.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub has_open_formats: bool,
+}
+
+impl ImportOptions {
+    /// Takes the strictness of the running call. A strict one stands for each check that an option asks for singly.
+    pub(super) fn apply_strictness(&mut self) {
+        self.strictness = strictness();
+        if self.strictness == Strictness::Strict {
+            self.ask_columns = Some(true);
+            self.ask_stock = Some(true);
+            self.confirmed_only = Some(true);
+            self.eta_only = Some(true);
+        }
+    }
 }
 
 /// A column that can be read in more than one way, or a field such as `mode` or `currency` that rows leave out.

@@ -58,7 +58,7 @@ pub fn read_lines(
         products: Products::new(products, articles),
         workspace,
         is_price_list: source.price_list == Some(true),
-        asks_columns: source.ask_columns == Some(true),
+        asks_columns: workspace::context::is_opted_in(source.ask_columns),
         chosen: source.columns.as_deref(),
     };
     let too_large = |field: &str, mib: usize| ErrorCode::SalesBlockLarge.at(field).with("most", mib);

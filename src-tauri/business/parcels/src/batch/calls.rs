@@ -10,6 +10,7 @@ use base::error::Result;
 use ledger::Subject;
 use trade::consumers::{self, types::ShopLine};
 use workspace::calls;
+use workspace::context::is_opted_in;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 
@@ -35,9 +36,9 @@ calls!(
     ) -> Result<ShippedParcels> {
         let options = ShipOptions {
             make_lots: make_lots == Some(true),
-            deduct_unknown: deduct_unknown == Some(true),
-            ask_refunds: ask_refunds == Some(true),
-            skip_doubtful: skip_doubtful == Some(true),
+            deduct_unknown: is_opted_in(deduct_unknown),
+            ask_refunds: is_opted_in(ask_refunds),
+            skip_doubtful: is_opted_in(skip_doubtful),
         };
         super::ship::preview(workspace, &orders, options)
     }
@@ -63,9 +64,9 @@ calls!(
     ) -> Result<ShippedParcels> {
         let options = ShipOptions {
             make_lots: make_lots == Some(true),
-            deduct_unknown: deduct_unknown == Some(true),
-            ask_refunds: ask_refunds == Some(true),
-            skip_doubtful: skip_doubtful == Some(true),
+            deduct_unknown: is_opted_in(deduct_unknown),
+            ask_refunds: is_opted_in(ask_refunds),
+            skip_doubtful: is_opted_in(skip_doubtful),
         };
         super::ship::ship_with(workspace, &orders, options)
     }
@@ -171,6 +172,6 @@ calls!(
         #[ts(optional)]
         links: Option<bool>,
     ) -> Result<ShopConfirmations> {
-        super::confirmation::write(workspace, &orders, carrier.as_deref(), ask_key == Some(true), links)
+        super::confirmation::write(workspace, &orders, carrier.as_deref(), is_opted_in(ask_key), links)
     }
 );

@@ -4,6 +4,7 @@ use super::types::{PackingDraft, PackingInput, PackingList, PackingPreview, Pack
 use base::convert::parse_subject;
 use base::error::Result;
 use workspace::calls;
+use workspace::context::is_opted_in;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::{Correcting, SignResult};
 
@@ -45,7 +46,7 @@ calls!(
         #[ts(optional)]
         skip_doubtful: Option<bool>,
     ) -> Result<PackingReview> {
-        super::review(workspace, &input, corrects.as_ref(), skip_doubtful != Some(true))
+        super::review(workspace, &input, corrects.as_ref(), !is_opted_in(skip_doubtful))
     }
 
     /// The packing list of a shipment.

@@ -224,8 +224,6 @@ describe("import preview", () => {
     const { user, transport, button } = await open(false);
     expect(requestsOf(transport, "import-preview")[0]?.options).toMatchObject({
       language: "en",
-      eta_only: true,
-      ask_stock: true,
     });
     expect(screen.getByTestId("import-partners")).toHaveTextContent(/Shop \(Germany\) · Maker$/);
     expect(screen.getByTestId("import-new")).toHaveTextContent("18,500.5 kg");

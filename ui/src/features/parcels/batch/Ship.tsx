@@ -70,7 +70,7 @@ export function Ship({ orders }: { orders: string[] }) {
   const { t } = useLocale();
   const [makeLots, setMakeLots] = useState(false);
   const ship = useRefreshingMutation<"parcels-ship">();
-  const request = { orders, make_lots: makeLots, deduct_unknown: true, ask_refunds: true, skip_doubtful: true };
+  const request = { orders, make_lots: makeLots };
   const preview = useCall(
     { call: "parcels-ship-preview", ...request },
     { enabled: ship.isIdle || ship.isError, fresh: true, keepPrevious: true },

@@ -38,7 +38,7 @@ it("ships without making lots, and keeps a refused scan in sight while the next 
   await click("batch-sign");
   const field = await screen.findByTestId("batch-scan");
   expect(requestsOf(core, "parcels-ship")).toEqual([
-    { call: "parcels-ship", orders, make_lots: false, deduct_unknown: true, ask_refunds: true, skip_doubtful: true },
+    { call: "parcels-ship", orders, make_lots: false },
   ]);
   for (const value of ["LUMA-1", "LUMA-1", "YT260001", "LUMA-2", "YT260002"]) {
     fireEvent.change(field, { target: { value } });

@@ -229,7 +229,7 @@ function ShipForm(props: ShipFormProps) {
     await state.submit(async () => {
       try {
         if (unread.length === 0)
-          setShown({ input, reviewed: await call({ call: "packing-review", input, corrects, skip_doubtful: true }) });
+          setShown({ input, reviewed: await call({ call: "packing-review", input, corrects }) });
         return [];
       } catch (problem) {
         return [locate(asUserError(problem))];

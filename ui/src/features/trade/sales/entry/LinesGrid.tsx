@@ -114,7 +114,7 @@ function useBlockReader({ layout, seller, context: { customer }, onChange }: Lin
     try {
       const read = await call({
         call: "order-lines",
-        source: { ...source, seller, customer: customer?.who, ask_columns: true, price_list: layout === "price-list" },
+        source: { ...source, seller, customer: customer?.who, price_list: layout === "price-list" },
       });
       const rows = read.lines.map((line) => pastedRow(line, (product) => f.local(product.name)));
       const shown = rows.map((row) => ({
