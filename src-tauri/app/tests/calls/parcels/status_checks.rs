@@ -57,7 +57,7 @@ fn known_words_give_the_status_of_the_whole_text() {
             "parcel-status:delivery changed to a parcel shop"
         ]
     );
-    assert_eq!(report["questions"][1]["suggestion"], "other");
+    assert_eq!(report["questions"][1]["suggestion"], "needs-attention");
 }
 
 #[test]

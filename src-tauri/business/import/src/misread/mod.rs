@@ -15,7 +15,6 @@ use base::error::Result;
 use base::i18n::translate;
 use ledger::Subject;
 use parcels::tracking::misread::{self as parcel, PARCEL_READING};
-use parcels::tracking::status_name;
 use serde_json::json;
 use shipping::tracking::origin::{ChangedReadings, SHIPMENT_READING, UsedReading};
 use shipping::tracking::{misread as freight, times};
@@ -141,8 +140,8 @@ fn parcel_statuses(workspace: &Workspace, subject: &Subject, changed: &ChangedRe
         container: None,
         at: times::at_place(event.at, &destination),
         text: event.text,
-        signed: status_name(event.signed),
-        meant: status_name(event.meant),
+        signed: event.signed,
+        meant: event.meant,
     });
     Ok(statuses.collect())
 }

@@ -26,6 +26,10 @@ pub struct ParcelEventLine {
     pub reported: ParcelStatus,
     /// What it means after the events before it; none if it changes nothing.
     pub status: Option<ParcelStatus>,
+    /// Set on a notice of trouble, which Home counts until a status follows.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub needs_attention: Option<bool>,
     /// Empty once erased, as is the text.
     pub place: String,
     pub text: String,
@@ -44,6 +48,7 @@ pub(super) fn lines(workspace: &Workspace, order: &Subject) -> Result<Vec<Parcel
             zone: times::at_place(entry.at, &country).zone,
             reported: entry.status,
             status,
+            needs_attention: entry.needs_attention.then_some(true),
             place,
             text,
             by_hand: entry.by_hand,
@@ -92,6 +97,7 @@ fn entry(at: Time, status: ParcelStatus, revision: u32) -> Entry {
     Entry {
         at,
         status,
+        needs_attention: false,
         country: None,
         by_hand: true,
         revision,

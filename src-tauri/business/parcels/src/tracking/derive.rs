@@ -96,6 +96,11 @@ fn concern(
     };
     let is_older = |time: ledger::Time, days: i64| derivation.is_past(time.plus_millis(days * DAY_MILLIS));
     let is_open = !order.paid_sale().is_called_off() && !order.is_replaced() && !is_refunded_part(order);
+    let has_turned = events.last().is_some_and(|last| last.status > Delivered);
+    let trouble = history.open_trouble().filter(|at| !is_older(*at, REMINDER_DAYS));
+    if trouble.is_some() && is_open && !has_turned && order.stage != ParcelStage::Returned {
+        return Some("exception");
+    }
     let Some(last) = events.last() else {
         let shipped = order
             .shipped_at

@@ -2,6 +2,7 @@
 //! colleague's import of the same file changes the result.
 
 use base::error::{ErrorCode, Result};
+use formats::status_words::parcels::ATTENTION;
 use ledger::{Hash, Time};
 use serde::{Deserialize, Serialize};
 use shipping::tracking::origin::UsedReading;
@@ -18,6 +19,9 @@ use workspace::records::private::read_private_field;
 pub(super) struct Entry {
     pub(super) at: Time,
     pub(super) status: ParcelStatus,
+    /// A notice of trouble. It is no status of its own, which earlier releases could not read.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(super) needs_attention: bool,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(super) country: Option<String>,
     #[serde(default, skip_serializing_if = "is_default")]
@@ -33,6 +37,21 @@ pub(super) struct Entry {
     /// The record that holds it; none until it is signed.
     #[serde(skip)]
     pub(super) record: Option<Hash>,
+}
+
+impl Entry {
+    pub(super) fn is_mere_notice(&self) -> bool {
+        self.status == ParcelStatus::Notice && !self.needs_attention
+    }
+
+    /// Its name in message keys.
+    pub(super) fn name(&self) -> String {
+        if self.needs_attention {
+            ATTENTION.to_owned()
+        } else {
+            super::status_name(self.status)
+        }
+    }
 }
 
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
@@ -82,13 +101,13 @@ impl History {
         Ok(history)
     }
 
-    /// Returns whether it was unknown, or a later revision.
+    /// Returns whether it was unknown, or a later revision. Of two notices of one minute, that of trouble counts.
     pub(super) fn insert(&mut self, entry: Entry) -> bool {
         let key = (entry.at, entry.status);
         let is_new = self
             .entries
             .get(&key)
-            .is_none_or(|known| known.revision < entry.revision);
+            .is_none_or(|known| (known.revision, known.needs_attention) < (entry.revision, entry.needs_attention));
         if is_new {
             self.entries.insert(key, entry);
         }
@@ -140,6 +159,13 @@ impl History {
             all.push((entry, meaning));
         }
         all
+    }
+
+    /// The time of the last notice of trouble, unless a status has followed it.
+    pub(super) fn open_trouble(&self) -> Option<Time> {
+        let last = self.standing().filter(|entry| entry.needs_attention).last()?;
+        let is_later = |entry: &Entry| entry.status != ParcelStatus::Notice && entry.at > last.at;
+        (!self.standing().any(is_later)).then_some(last.at)
     }
 
     pub(super) fn events(&self) -> Vec<ParcelEvent> {

@@ -27,6 +27,8 @@ pub struct ParcelReport {
     pub row: u32,
     pub order: Subject,
     pub status: ParcelStatus,
+    /// It is a notice of trouble.
+    pub needs_attention: bool,
     /// With an offset, or local, or a day.
     pub time: String,
     /// That of its place, if known.
@@ -45,6 +47,7 @@ impl ParcelReport {
         Entry {
             at,
             status: self.status,
+            needs_attention: self.needs_attention,
             country: self.country.clone(),
             by_hand: false,
             revision: history.reported_revision((at, self.status)),
@@ -99,10 +102,10 @@ fn drop_repeats(history: &mut History) {
     let newest = history.standing().last().map(|entry| (entry.at, entry.status));
     history
         .entries
-        .retain(|key, entry| entry.status != ParcelStatus::Notice || entry.record.is_some() || Some(*key) == newest);
+        .retain(|key, entry| !entry.is_mere_notice() || entry.record.is_some() || Some(*key) == newest);
     let all = Vec::from_iter(history.standing());
     let mut repeats = Vec::new();
-    for run in all.chunk_by(|a, b| a.status == b.status) {
+    for run in all.chunk_by(|a, b| a.status == b.status && a.needs_attention == b.needs_attention) {
         let is_final = matches!(
             run[0].status,
             ParcelStatus::Delivered | ParcelStatus::Returned | ParcelStatus::Lost
@@ -131,10 +134,11 @@ impl ParcelIntake {
         let mut added = Vec::new();
         for report in reports {
             let status = report.status;
+            let is_mere_notice = status == ParcelStatus::Notice && !report.needs_attention;
             match resolve(run.workspace, order, &report.time, report.country.as_deref()) {
                 // Its time may be that of a forecast.
-                Ok(at) if status == ParcelStatus::Notice && at > run.workspace.clock.now() => {}
-                Err(_) if status == ParcelStatus::Notice => {}
+                Ok(at) if is_mere_notice && at > run.workspace.clock.now() => {}
+                Err(_) if is_mere_notice => {}
                 Ok(at) => {
                     let entry = report.entry(at, history);
                     added.extend(history.insert(entry).then_some((report.row, (at, status))));

@@ -4,7 +4,7 @@ use super::by_hand;
 use super::history::{Entry, History};
 use base::error::Result;
 use formats::status_words::Qualifier;
-use formats::status_words::parcels::OTHER;
+use formats::status_words::parcels::{ATTENTION, OTHER};
 use ledger::{Subject, Time};
 use shipping::tracking::origin::ChangedReadings;
 use trade::consumers::types::{ConsumerOrder, ParcelProblem, ParcelStatus};
@@ -20,14 +20,15 @@ pub struct MisreadEvent {
     pub at: Time,
     /// Empty once erased.
     pub text: String,
-    pub signed: ParcelStatus,
-    pub meant: ParcelStatus,
+    /// Both by their names in message keys.
+    pub signed: String,
+    pub meant: String,
 }
 
 /// The status that a meaning names.
 pub fn status_of(meaning: &str) -> Option<ParcelStatus> {
     match meaning {
-        OTHER => Some(ParcelStatus::Notice),
+        OTHER | ATTENTION => Some(ParcelStatus::Notice),
         _ => base::json::from_value(meaning.into()).ok(),
     }
 }
@@ -53,6 +54,7 @@ fn replacements(history: &History, changed: &ChangedReadings) -> Vec<(Entry, Ent
         let is_denied = used.qualifiers.iter().any(|qualifier| denies(*qualifier, status));
         let right = Entry {
             status: if is_denied { ParcelStatus::Notice } else { status },
+            needs_attention: meaning == ATTENTION,
             reading: Some(used.with_meaning(meaning)),
             record: None,
             ..wrong.clone()
@@ -66,9 +68,9 @@ pub fn list(pending: &PendingView<'_>, order: &ConsumerOrder, changed: &ChangedR
     let found = replacements(&History::read(pending, order, true)?, changed);
     let event = |(wrong, right): (Entry, Entry)| MisreadEvent {
         at: wrong.at,
+        signed: wrong.name(),
+        meant: right.name(),
         text: wrong.wording.1,
-        signed: wrong.status,
-        meant: right.status,
     };
     Ok(found.into_iter().map(event).collect())
 }

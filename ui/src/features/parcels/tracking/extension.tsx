@@ -86,6 +86,11 @@ function SelectionActions(props: SelectionProps) {
   );
 }
 
+function eventLabel({ status, needs_attention }: ParcelEventLine): string {
+  if (needs_attention) return "parcels.status.needs-attention";
+  return status ? `parcels.status.${status}` : "parcel-tracking.late";
+}
+
 function RemoveEvent({ order, line, onClose }: { order: string; line: ParcelEventLine; onClose(): void }) {
   const { t } = useLocale();
   const remove = useRefreshingMutation<"parcel-remove-event">();
@@ -132,7 +137,7 @@ function OrderSection({ order }: { order: string }) {
             {lines.map((line) => (
               <tr key={line.at + line.reported}>
                 <td>{f.when({ time: line.at, zone: line.zone })}</td>
-                <td>{t(line.status ? `parcels.status.${line.status}` : "parcel-tracking.late")}</td>
+                <td>{t(eventLabel(line))}</td>
                 <td>
                   {line.by_hand ? t("parcel-tracking.by-hand") : line.text}
                   <Subline>{line.place}</Subline>

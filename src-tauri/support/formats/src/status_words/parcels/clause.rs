@@ -205,6 +205,11 @@ impl<'a> Clause<'a> {
             // Otherwise it may be the driver who takes it back.
             return self.has(CONSIGNEE).then(|| self.handover())?;
         }
+        // `Soon available`, unlike `ready to be collected`.
+        let is_ahead = |pair: &[Token]| pair[0].has(PENDING) && pair[1].has(AVAILABLE | READY);
+        if self.tokens.windows(2).any(is_ahead) {
+            return Some(Information);
+        }
         let is_waiting = self.has(AVAILABLE) || (self.has(PICK_UP) && self.has(READY | PENDING) && !self.has(DELIVER));
         if is_waiting {
             let is_for_recipient = self.has(POINT | PICK_UP | GERMAN) && !self.after(BY).has(HANDLER);

@@ -16,8 +16,10 @@ use std::sync::LazyLock;
 
 /// A text that tells no status.
 pub const OTHER: &str = "other";
+/// A text that tells no status either, but of trouble.
+pub const ATTENTION: &str = "needs-attention";
 /// All meanings. Of two that agree, the later counts.
-pub const MEANINGS: [&str; 14] = [
+pub const MEANINGS: [&str; 15] = [
     OTHER,
     "announced",
     "in-transit",
@@ -28,6 +30,7 @@ pub const MEANINGS: [&str; 14] = [
     "attempt-failed",
     "at-pickup-point",
     "damaged",
+    ATTENTION,
     "delivered",
     "returning",
     "returned",

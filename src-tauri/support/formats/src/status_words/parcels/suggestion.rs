@@ -1,7 +1,7 @@
 //! Suggests an answer for an unclear text from the words that are known. Only a person can accept it. Several are
 //! accepted at once, so none is made where the journey may have ended or turned back.
 
-use super::OTHER;
+use super::{ATTENTION, OTHER};
 use crate::status_words::lexer::{Token, senses_of};
 use crate::status_words::senses::*;
 
@@ -9,6 +9,7 @@ const HANDOVER: Senses = DELIVER | RECEIVE | HAND | PICK_UP | STORED;
 const CARRIAGE: Senses = DEPART | ARRIVE | LOAD | DISCHARGE | TRANSLOAD | TRANSIT | ONWARD;
 const DENIAL: Senses = NOT | FAIL | ABSENT;
 const AHEAD: Senses = PENDING | ESTIMATE | CONDITION | CHANGE | CANCEL | DELAY;
+const ADVERSE: Senses = DENIAL | CHANGE | CANCEL | DELAY | HOLD | MISSING;
 
 fn may_be_final(whole: Senses) -> bool {
     let is_in_network =
@@ -32,12 +33,13 @@ pub(super) fn of(tokens: &[Token]) -> Option<&'static str> {
         () if whole.has(CUSTOMS) && whole.has(FREEING | DONE | DEPART) && is_real => "in-transit",
         () if whole.has(CUSTOMS) && whole.has(HOLD | INSPECT | FAIL | MISSING) => "held-by-customs",
         () if whole.has(CUSTOMS) && !whole.has(TOPIC | FROM) => "in-customs",
-        () if whole.has(POINT) && whole.has(AVAILABLE | ARRIVE) && !whole.has(NOT | ESTIMATE) => "at-pickup-point",
+        () if whole.has(POINT) && whole.has(AVAILABLE | ARRIVE) && is_real => "at-pickup-point",
         () if has_failed && !whole.has(YET | PICK_UP | SHIPPER) => "attempt-failed",
-        () if !is_real => OTHER,
+        () if whole.has(ADVERSE) => ATTENTION,
+        () if !is_real => return None,
         () if whole.has(ROUND) => "out-for-delivery",
         () if whole.has(ANNOUNCE) => "announced",
-        () if whole.has(TOPIC | HOLD) => OTHER,
+        () if whole.has(TOPIC) => OTHER,
         () if whole.has(LAST_MILE) => "with-last-mile",
         () if whole.has(CARRIAGE | RECEIVE | HAND | SITE) => "in-transit",
         // The unknown word may be the event.

@@ -73,7 +73,11 @@ fn an_answer_is_suggested_unless_the_journey_may_have_ended() {
     for (text, suggestion) in [
         ("Arrived at the automated facility", Some("in-transit")),
         ("Zustellung fehlgeschlagen, bissiger Hund", Some("attempt-failed")),
-        ("Delivery changed to a parcel shop", Some("other")),
+        ("Delivery changed to a parcel shop", Some("needs-attention")),
+        (
+            "Handover to the airline failed because of a battery",
+            Some("needs-attention"),
+        ),
         ("Delivered to depot", None),
         ("Abholung aus dem Paketshop", None),
         ("退回网点", None),
