@@ -1,5 +1,6 @@
 //! Finds the columns without a field that may change an amount, a status or an identity, by their headers, their cells
-//! and the arithmetic of their rows. The words are in `assets/import/columns.tsv`.
+//! and the arithmetic of their rows, and the others that hold figures or states. The words are in
+//! `assets/import/columns.tsv`.
 
 use crate::columns::Columns;
 use crate::columns::keywords::{self, Rule};
@@ -9,11 +10,28 @@ use crate::spelling::{spelling_key, tokenize};
 use crate::table::{Mapping, Row, Symbol, Table};
 use crate::values::DecimalMark;
 use crate::{currencies, totals, vocabulary};
+use base::i18n::{self, Language};
 use std::collections::BTreeSet;
 use systems::shared::goods::Unit;
 
 /// From so many columns, a sheet that has only our own headers is our export.
 const MIN_EXPORT_COLUMNS: usize = 10;
+/// The columns that an export has only at times.
+const OCCASIONAL_HEADERS: [&str; 3] = ["columns.outstanding", "columns.uninvoiced", "states.unreadable"];
+/// A column with more different texts, or with longer ones, holds names or remarks and not states.
+const MAX_STATES: usize = 12;
+const MAX_STATE_BYTES: usize = 40;
+
+/// Why an unread column may matter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Evidence {
+    /// Its header or its cells say so.
+    Words,
+    /// Its values fit the other figures of their rows, which may be chance.
+    Values,
+    /// It merely holds numbers, dates or a few different words.
+    Form,
+}
 
 /// An unread column that may matter.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +41,7 @@ pub struct Suspect {
     pub rows: Vec<u32>,
     /// It marks those rows as cancelled, estimated or the like.
     pub marks_rows: bool,
+    pub evidence: Evidence,
 }
 
 fn is_of_kind(kind: &str, row: &Row, column: usize) -> bool {
@@ -95,10 +114,15 @@ pub fn suspects(kind: SheetKind, table: &Table, mapping: &Mapping) -> Vec<Suspec
     let columns = Columns::new(kind, table, mapping);
     let by_values = |column: usize| {
         let rows = columns.conflicts(column);
-        (!rows.is_empty()).then_some(Suspect {
+        (!rows.is_empty()).then(|| Suspect {
             column,
             rows,
             marks_rows: false,
+            evidence: if columns.says_settled(column) {
+                Evidence::Words
+            } else {
+                Evidence::Values
+            },
         })
     };
     let unread = columns
@@ -108,6 +132,34 @@ pub fn suspects(kind: SheetKind, table: &Table, mapping: &Mapping) -> Vec<Suspec
     unread
         .filter_map(|column| sheet.judge(column).or_else(|| by_values(column)))
         .collect()
+}
+
+/// The wanted unread columns that hold numbers, dates or a few different words, whatever they are called.
+pub fn informative(
+    kind: SheetKind,
+    table: &Table,
+    mapping: &Mapping,
+    is_wanted: impl Fn(usize) -> bool,
+) -> Vec<Suspect> {
+    if is_own_export(&table.headers) {
+        return Vec::new();
+    }
+    let columns = Columns::new(kind, table, mapping);
+    let describe = |column: usize| {
+        let cells = table.rows.iter().map(|(row, cells)| (*row, cells.text(column)));
+        let filled = cells.filter(|(_, text)| !vocabulary::is_placeholder(text) || keywords::is_yes(text));
+        let (rows, texts): (Vec<u32>, BTreeSet<&str>) = filled.unzip();
+        let is_figure = columns.holds_dates(column) || columns.numbers(column).is_some();
+        let is_state = texts.len() <= MAX_STATES && texts.iter().all(|text| text.len() <= MAX_STATE_BYTES);
+        (!rows.is_empty() && (is_figure || is_state)).then_some(Suspect {
+            column,
+            rows,
+            marks_rows: !is_figure,
+            evidence: Evidence::Form,
+        })
+    };
+    let wanted = columns.unread().into_iter().filter(|column| is_wanted(*column));
+    wanted.filter_map(describe).collect()
 }
 
 /// The rows that may be marked in a column: all with a word that is not known to mean that they are in order. Unless
@@ -126,8 +178,15 @@ pub fn possible_marks(kind: SheetKind, table: &Table, column: usize, marks_rows:
     if !marks_rows && !is_result() {
         return Vec::new();
     }
-    let is_sound =
-        |row: &Row| sheet.is_neutral(row, column) || has_passed(row) || sheet.is_word("sound", row.text(column));
+    // Under an unknown header, `no` may be the mark as well as `yes`.
+    let is_open_flag =
+        !names("state") && !names("tentative") && table.rows.iter().any(|(_, row)| keywords::is_yes(row.text(column)));
+    let is_sound = |row: &Row| {
+        if sheet.is_word("no", row.text(column)) {
+            return !is_open_flag;
+        }
+        sheet.is_neutral(row, column) || has_passed(row) || sheet.is_word("sound", row.text(column))
+    };
     let rows = table
         .rows
         .iter()
@@ -138,7 +197,10 @@ pub fn possible_marks(kind: SheetKind, table: &Table, column: usize, marks_rows:
 fn is_own_export(headers: &[String]) -> bool {
     let ours = vocabulary::split_lines(include_str!("../../../../assets/import/exports.tsv"));
     let ours: BTreeSet<&str> = ours.flat_map(|cells| cells.into_iter().skip(2)).collect();
-    headers.len() >= MIN_EXPORT_COLUMNS && headers.iter().all(|header| ours.contains(header.as_str()))
+    let occasional = [Language::En, Language::Zh, Language::De]
+        .map(|language| OCCASIONAL_HEADERS.map(|key| i18n::translate(language, key, &[])));
+    let is_ours = |header: &String| ours.contains(header.as_str()) || occasional.as_flattened().contains(header);
+    headers.len() >= MIN_EXPORT_COLUMNS && headers.iter().all(is_ours)
 }
 
 impl Sheet<'_> {
@@ -196,6 +258,7 @@ impl Sheet<'_> {
                 column,
                 rows,
                 marks_rows,
+                evidence: Evidence::Words,
             })
         };
         // `Volume discount` and `Order status` are not harmless for their first words.
@@ -265,7 +328,7 @@ impl Sheet<'_> {
 
     /// `Cancelled`, `已作废`, `cancelled by buyer`, but not `not cancelled`.
     fn is_state(&self, text: &str) -> bool {
-        if text.len() > 40 || text.contains(char::is_numeric) {
+        if text.len() > MAX_STATE_BYTES || text.contains(char::is_numeric) {
             return false;
         }
         let tokens = tokenize(text);
@@ -369,7 +432,7 @@ mod tests {
     }
 
     #[test]
-    fn only_columns_that_may_matter_are_doubted() {
+    fn only_columns_that_may_matter_get_a_question_of_their_own() {
         let orders = [
             "Order No,Customer,SKU,Qty,Unit price",
             "O-1,Weber,A,20,8.5",

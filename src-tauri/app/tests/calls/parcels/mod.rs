@@ -2,6 +2,7 @@
 
 mod after_sale;
 mod alliance;
+mod attention;
 mod batch;
 mod booking;
 mod declare;

@@ -1,7 +1,7 @@
 //! Words the questions of a pass for its report, and remembers their answers in the local store.
 
 use super::changes::existing::field_label;
-use super::pass::{COLUMN, Pass};
+use super::pass::{COLUMN, HEADER_SEPARATOR, OTHER_COLUMNS, Pass};
 use super::readings::store::{self, StoredReading, StoredReadings};
 use super::readings::types::{FileReading, ReadingTotal};
 use super::tally::{self, Outcomes};
@@ -12,7 +12,7 @@ use base::error::{ErrorCode, Result};
 use base::i18n::{self, Language};
 use base::sort::IndirectSort;
 use formats::answers::{Answers, Asked, StoredAnswer, normalize, question_id};
-use formats::table;
+use formats::table::{self, Table};
 use node::LocalStore;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -115,10 +115,28 @@ pub(super) fn choice_label(topic: &str, choice: &str, language: Language) -> Str
     }
 }
 
+/// These headers, each with some of its cells.
+fn with_samples(headers: &str, table: &Table) -> String {
+    let sampled = |header: &str| {
+        let Some(column) = table.headers.iter().position(|known| known == header) else {
+            return header.to_owned();
+        };
+        let mut seen = BTreeSet::new();
+        let texts = table.rows.iter().map(|(_, cells)| cells.text(column));
+        let samples = texts.filter(|text| !text.is_empty() && seen.insert(*text));
+        format!("{header} ({})", Vec::from_iter(samples.take(EXAMPLES)).join(", "))
+    };
+    Vec::from_iter(headers.split(HEADER_SEPARATOR).map(sampled)).join(HEADER_SEPARATOR)
+}
+
 fn describe(asked: Asked, file: &ImportFile, all_rows: u32, language: Language) -> ValueQuestion {
     let fallback = i18n::catalog(language).get(&format!("import.open.{}", asked.topic));
     let first_rows: Vec<u32> = asked.rows.iter().copied().take(EXAMPLES).collect();
-    let mut text = wording(asked.topic, &asked.value, &asked.column, language);
+    let named = match (asked.topic, &file.content) {
+        (OTHER_COLUMNS, ImportContent::Sheet(_, table)) => with_samples(&asked.column, table),
+        _ => asked.column.clone(),
+    };
+    let mut text = wording(asked.topic, &asked.value, &named, language);
     if let (COLUMN, ImportContent::Sheet(_, table)) = (asked.topic, &file.content)
         && let Some(column) = table.headers.iter().position(|header| *header == asked.column)
     {

@@ -8,7 +8,7 @@ use formats::columns::{self, Columns, KnownValues};
 use formats::fields::SheetKind;
 use formats::spelling::spelling_key;
 use formats::table::{Mapping, Table};
-use formats::unread_columns::{self, Suspect};
+use formats::unread_columns::{self, Evidence, Suspect};
 use node::RowQuery;
 use workspace::open_ledger::Workspace;
 
@@ -62,6 +62,7 @@ pub(super) fn standalone_mapping(sheet: SheetKind, table: &Table) -> Mapping {
     let mut mapping = sheet.guess_table_mapping(table);
     columns::propose(sheet, table, &mut mapping, &KnownValues::default(), &|_| false);
     unread_columns::suspects(sheet, table, &mapping);
+    unread_columns::informative(sheet, table, &mapping, |_| true);
     mapping
 }
 
@@ -83,6 +84,7 @@ pub(super) fn suspects(file: &mut ImportFile, sheet: SheetKind, table: &Table) -
                 column,
                 rows: filled.map(|(row, _)| *row).collect(),
                 marks_rows: false,
+                evidence: Evidence::Words,
             });
         }
     }

@@ -8,7 +8,7 @@ use super::packing::totals::SignedFigures;
 use super::partners::completion::{self, Completion};
 use super::partners::matching::PartnerDirectory;
 use super::products::creation::NEW_PRODUCT;
-use super::products::similar::{SIMILAR_PRODUCT, topic_and_choices};
+use super::products::similar::{PRODUCT_ASSUMED, SIMILAR_PRODUCT, assumed_product, topic_and_choices};
 use super::rows::{Remark, RowParser};
 use super::shipments::streets;
 use super::types::{ImportNote, ImportQuestion, ImportReport};
@@ -200,6 +200,10 @@ impl<'a> Context<'a> {
             .numbered_by
             .as_ref()
             .map_or_else(|| text.clone(), |customer| format!("{text} ({customer})"));
+        if let Some((product, value)) = assumed_product(&found, &text, (topic, &asked), self.file) {
+            row.warn(field, &value, PRODUCT_ASSUMED);
+            return Some(ProductAnswer::Product(product.clone()));
+        }
         let answer = row.ask_for_text(field, topic, &asked, &offered, |answer| {
             if answer == NEW_PRODUCT && row.sheet == SheetKind::Packing {
                 return Some(ProductAnswer::Choice(NEW_PRODUCT));

@@ -69,7 +69,7 @@ use workspace::context::{Strictness, strictness, with_strictness};
 use workspace::local::import_history::{IMPORTED_NAMESPACE, MAPPINGS_NAMESPACE, SOURCES_NAMESPACE};
 use workspace::local::settings::language;
 use workspace::open_ledger::Workspace;
-use workspace::query::folder_age::predates_revisions;
+use workspace::query::folder_age::{may_be_early_script, predates_revisions};
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::SourceFile;
 use workspace::query::views;
@@ -161,6 +161,7 @@ pub(crate) fn preview(
     }
     questions::check(&options)?;
     options.apply_strictness();
+    options.is_early_script = may_be_early_script(workspace)?;
     let mapping = mapping.map(table::normalize_mapping);
     shops::layout::answer_with_mapping(kind, mapping.as_ref(), &mut options);
     let choices = ReadOptions {

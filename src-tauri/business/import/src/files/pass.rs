@@ -3,7 +3,8 @@
 
 use super::invoices::bare_totals;
 use super::lots::stock_column;
-use super::readings::columns::{hold_unconfirmed, without_ignored};
+use super::notes::import_note;
+use super::readings::columns::{hold_unconfirmed, layout_of, without_ignored};
 use super::types::{CorrectedCell, ImportNote};
 use super::{ImportContent, ImportFile, column_values, totals};
 use base::error::Result;
@@ -11,12 +12,18 @@ use base::i18n::Language;
 use formats::answers::{Question, question_id};
 use formats::fields::SheetKind;
 use formats::table::{self, Mapping, Table};
-use formats::unread_columns::{self, Suspect};
+use formats::unread_columns::{self, Evidence, Suspect};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use workspace::context::Strictness;
 
 /// The topic of an unread column. Its choices are these two and the fields.
 pub(super) const COLUMN: &str = "column";
+/// The topic of the one question about all other unread columns of a layout.
+pub(super) const OTHER_COLUMNS: &str = "other-columns";
+/// Between the headers that this question names.
+pub(super) const HEADER_SEPARATOR: &str = " · ";
+const EACH: &str = "each";
 const IGNORE: &str = "ignore";
 const SKIP: &str = "skip";
 /// What only the first row of an order or packing list may state.
@@ -69,38 +76,17 @@ fn read_and_ask<T>(
         return Ok((read(file)?, Vec::new()));
     };
     bare_totals::restore_lines(file, &mut table);
-    let mut open = Vec::new();
     let mut removed = struck_rows(file, &table);
     let mut suspects = Vec::new();
+    let mut others = Vec::new();
     // The reader of statuses judges its other columns itself, since they may be milestones.
     if file.asks_about_columns && sheet != SheetKind::Events {
         suspects = column_values::suspects(file, sheet, &table);
         ask_about_marks(file, sheet, &table, &mut suspects, &mut removed);
+        others = other_columns(file, sheet, &table, &suspects);
+        suspects.extend_from_slice(&others);
     }
-    for mut suspect in suspects {
-        suspect
-            .rows
-            .retain(|row| !file.hides(&table, *row) && !removed.contains_key(row));
-        let header = &table.headers[suspect.column];
-        if !file
-            .answers
-            .has_answer(&question_id(COLUMN, &column_value(sheet, header)))
-        {
-            open.push(suspect);
-            continue;
-        }
-        match ask_about_column(file, sheet, &table, &suspect).as_deref() {
-            None | Some(IGNORE) => {}
-            Some(SKIP) => {
-                file.answers.mark_read(header);
-                removed.extend(suspect.rows.iter().map(|row| (*row, "marked")));
-            }
-            Some(field) => {
-                file.mapping.columns.retain(|_, mapped| mapped != field);
-                file.mapping.columns.insert(header.clone(), field.to_owned());
-            }
-        }
-    }
+    let mut open = apply_answers(file, sheet, &table, suspects, &mut removed);
     let stock_note = stock_column::settle(file, sheet, &table, &mut removed, language);
     open.retain(|suspect| !file.mapping.columns.contains_key(&table.headers[suspect.column]));
     removed
@@ -112,23 +98,139 @@ fn read_and_ask<T>(
     file.content = ImportContent::Sheet(sheet, without_rows(file, sheet, &table, &removed));
     let mut outcome = read(file)?;
     let holds = file.answers.hold_count();
-    let left_out = file.answers.left_out();
-    for mut suspect in open
-        .into_iter()
-        .filter(|suspect| !file.answers.is_read(&table.headers[suspect.column]))
-    {
-        suspect
-            .rows
-            .retain(|row| left_out.get(row).is_none_or(|reason| *reason == "part"));
-        ask_about_column(file, sheet, &table, &suspect);
-    }
+    let ignored_notes = ask_about_open(file, sheet, &table, open, &others, language);
     let mut notes = totals::check(file, sheet, &table, corrections, language);
+    notes.extend(ignored_notes);
     notes.extend(stock_note);
     if file.answers.hold_count() > holds {
         drop(outcome);
         outcome = read(file)?;
     }
     Ok((outcome, notes))
+}
+
+fn is_answered(file: &ImportFile, sheet: SheetKind, header: &str) -> bool {
+    file.answers
+        .has_answer(&question_id(COLUMN, &column_value(sheet, header)))
+}
+
+/// The unread columns against which nothing is known. A script gets them only listed, until somebody has answered.
+fn other_columns(file: &ImportFile, sheet: SheetKind, table: &Table, suspects: &[Suspect]) -> Vec<Suspect> {
+    let id = question_id(OTHER_COLUMNS, &layout_of(file, &table.headers));
+    if file.options.strictness != Strictness::Strict && !file.answers.has_answer(&id) {
+        return Vec::new();
+    }
+    let is_other = |column: usize| suspects.iter().all(|suspect| suspect.column != column);
+    unread_columns::informative(sheet, table, &file.mapping, is_other)
+}
+
+/// Changes the mapping and the removed rows by the answers about these columns. Returns those without an answer.
+fn apply_answers(
+    file: &mut ImportFile,
+    sheet: SheetKind,
+    table: &Table,
+    suspects: Vec<Suspect>,
+    removed: &mut BTreeMap<u32, &'static str>,
+) -> Vec<Suspect> {
+    let mut open = Vec::new();
+    for mut suspect in suspects {
+        suspect
+            .rows
+            .retain(|row| !file.hides(table, *row) && !removed.contains_key(row));
+        let header = &table.headers[suspect.column];
+        if !is_answered(file, sheet, header) {
+            open.push(suspect);
+            continue;
+        }
+        match ask_about_column(file, sheet, table, &suspect).as_deref() {
+            None | Some(IGNORE) => {}
+            Some(SKIP) => {
+                file.answers.mark_read(header);
+                // Otherwise no word is known as a mark, and each has had its own question.
+                if suspect.evidence != Evidence::Form {
+                    removed.extend(suspect.rows.iter().map(|row| (*row, "marked")));
+                }
+            }
+            Some(field) => {
+                file.mapping.columns.retain(|_, mapped| mapped != field);
+                file.mapping.columns.insert(header.clone(), field.to_owned());
+            }
+        }
+    }
+    open
+}
+
+/// Asks about the columns that no reader has taken: singly about the suspicious ones, and once about all `others`.
+/// Returns a note for each that is ignored in place of its question.
+fn ask_about_open(
+    file: &ImportFile,
+    sheet: SheetKind,
+    table: &Table,
+    open: Vec<Suspect>,
+    others: &[Suspect],
+    language: Language,
+) -> Vec<ImportNote> {
+    let left_out = file.answers.left_out();
+    let asked = file.answers.asked();
+    let mut notes = Vec::new();
+    let mut unexplained = Vec::new();
+    for mut suspect in open {
+        let header = &table.headers[suspect.column];
+        suspect
+            .rows
+            .retain(|row| left_out.get(row).is_none_or(|reason| *reason == "part"));
+        if suspect.rows.is_empty() || file.answers.is_read(header) {
+            continue;
+        }
+        match suspect.evidence {
+            Evidence::Form if asked.iter().any(|asked| asked.column == *header) => {}
+            Evidence::Form => unexplained.push(suspect),
+            Evidence::Values if file.options.is_early_script => {
+                notes.push(import_note("import.column-ignored", header, language));
+            }
+            Evidence::Words | Evidence::Values => {
+                ask_about_column(file, sheet, table, &suspect);
+            }
+        }
+    }
+    if ask_about_others(file, sheet, table, &unexplained, others).as_deref() == Some(EACH) {
+        for suspect in &unexplained {
+            ask_about_column(file, sheet, table, suspect);
+        }
+    }
+    notes
+}
+
+/// The answer holds for the set of headers. All rows wait for it, since an empty cell may mean something too.
+fn ask_about_others(
+    file: &ImportFile,
+    sheet: SheetKind,
+    table: &Table,
+    unexplained: &[Suspect],
+    others: &[Suspect],
+) -> Option<String> {
+    let layout = layout_of(file, &table.headers);
+    let is_due = file.options.strictness == Strictness::Strict && !unexplained.is_empty();
+    if !is_due && !file.answers.is_given(&question_id(OTHER_COLUMNS, &layout)) {
+        return None;
+    }
+    let is_named = |other: &&Suspect| {
+        unexplained.iter().any(|open| open.column == other.column)
+            || is_answered(file, sheet, &table.headers[other.column])
+    };
+    let named = others.iter().filter(is_named);
+    let headers = Vec::from_iter(named.map(|other| table.headers[other.column].as_str()));
+    if headers.is_empty() {
+        return None;
+    }
+    file.answers.require(Question {
+        topic: OTHER_COLUMNS,
+        value: &layout,
+        column: &headers.join(HEADER_SEPARATOR),
+        choices: &[IGNORE, EACH],
+        is_remembered: true,
+        ..Question::default()
+    })
 }
 
 /// A header may mean something else in another kind of sheet.

@@ -75,6 +75,10 @@ pub struct ImportOptions {
     #[serde(skip)]
     #[ts(skip)]
     pub strictness: Strictness,
+    /// The caller may be a script from before release 0.3.0, whose rows get a warning in place of the newer questions.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub is_early_script: bool,
     /// The preview has a question for which a default stands in.
     #[serde(skip)]
     #[ts(skip)]

@@ -15,6 +15,14 @@ impl Columns<'_> {
             .or_else(|| self.marked_as_paid(column))
     }
 
+    /// Whether the header or the cells of a column say in words that invoices are paid or credited.
+    pub(crate) fn says_settled(&self, column: usize) -> bool {
+        self.kind.has_invoices()
+            && (self.is_named(column, "payment")
+                || self.rows().any(|row| self.is_word("paid", self.text(row, column)))
+                || self.marked_as_credits(column).is_some())
+    }
+
     /// Beside amounts in two currencies, the column of currencies that is read may be that of the books.
     fn in_other_currency(&self, column: usize) -> Option<Vec<usize>> {
         if !self.has_any(&["foreign_amount", "foreign_balance"])

@@ -162,7 +162,7 @@ impl<'a> Columns<'a> {
         self.sample(column).filter(fits).count() * 2 > self.sample(column).count()
     }
 
-    fn holds_dates(&self, column: usize) -> bool {
+    pub(crate) fn holds_dates(&self, column: usize) -> bool {
         self.holds_mostly(column, |cell| written_date(cell).is_some())
     }
 

@@ -1,18 +1,29 @@
-//! Tells the folders for which scripts of release 0.1.0 may have been written.
+//! Tells the folders for which scripts of an earlier release may have been written.
 
 use crate::open_ledger::Workspace;
 use base::error::Result;
 use ledger::Subject;
 use systems::RuleSet;
 
-/// Whether the firm began under a rule set of that release. The ledger tells, since an update overwrites `format.json`.
+/// The rule set under which the firm began. The ledger tells, since an update overwrites `format.json`.
+fn first_rule_set(workspace: &Workspace) -> Result<RuleSet> {
+    Ok(
+        if let Some(former) = node::first_rule_set_before_move(&workspace.path)? {
+            former
+        } else if let Some(registration) = workspace.node.creation(&Subject::party(&workspace.party()))? {
+            workspace.node.rule_set_at(registration.height)?
+        } else {
+            workspace.node.rule_status().current
+        },
+    )
+}
+
+/// Whether the firm began with release 0.1.0.
 pub fn predates_revisions(workspace: &Workspace) -> Result<bool> {
-    let rules = if let Some(former) = node::first_rule_set_before_move(&workspace.path)? {
-        former
-    } else if let Some(registration) = workspace.node.creation(&Subject::party(&workspace.party()))? {
-        workspace.node.rule_set_at(registration.height)?
-    } else {
-        workspace.node.rule_status().current
-    };
-    Ok(rules < RuleSet::Three)
+    Ok(first_rule_set(workspace)? < RuleSet::Three)
+}
+
+/// Whether the caller may be a script from before release 0.3.0: it is not strict, and the firm began that early.
+pub fn may_be_early_script(workspace: &Workspace) -> Result<bool> {
+    Ok(!crate::context::is_strict() && first_rule_set(workspace)? < RuleSet::Four)
 }

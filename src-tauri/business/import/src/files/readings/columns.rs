@@ -25,7 +25,7 @@ pub(super) struct ColumnReading {
     pub(super) is_confirmed: bool,
 }
 
-pub(super) fn layout_of(file: &ImportFile, headers: &[String]) -> String {
+pub(in crate::files) fn layout_of(file: &ImportFile, headers: &[String]) -> String {
     let kind = if file.shop.is_some() { SHOP } else { file.content.name() };
     store::layout_id(kind, headers)
 }

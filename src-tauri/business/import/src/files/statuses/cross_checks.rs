@@ -109,14 +109,23 @@ fn deliver_collected(reports: &mut [ParcelReport], rows: &BTreeSet<u32>) {
     }
 }
 
-/// Notes in the reports which events the user calls wrong. Returns the rows that wait, with their order's number.
-/// An answer changes a history, so that is checked again until no conflict is left or one stays open.
+/// The rows that contradict a history, each with its order's number.
+#[derive(Default)]
+pub(super) struct ConflictingRows {
+    pub(super) waiting: BTreeMap<u32, (String, Remark)>,
+    /// Taken as they are, since an early script cannot answer.
+    pub(super) taken: BTreeMap<u32, String>,
+}
+
+/// Notes in the reports which events the user calls wrong. An answer changes a history, so that is checked again until
+/// no conflict is left or one stays open.
 pub(super) fn check_histories(
     workspace: &Workspace,
     answers: &Answers,
     reports: &mut [ParcelReport],
-) -> Result<BTreeMap<u32, (String, Remark)>> {
-    let mut waiting = BTreeMap::new();
+    is_early_script: bool,
+) -> Result<ConflictingRows> {
+    let mut rows = ConflictingRows::default();
     let mut resolutions = BTreeMap::<Subject, Resolution>::new();
     let mut unchecked: BTreeSet<Subject> = reports.iter().map(|report| report.order.clone()).collect();
     let mut round = 0;
@@ -130,12 +139,18 @@ pub(super) fn check_histories(
             let question = question_about(conflict.kind, &value);
             let mut resolution = resolutions.remove(&conflict.order).unwrap_or_default();
             resolution.rows.extend(&conflict.rows);
+            let number = number_of(&conflict.order);
             let mut answer = None;
             for row in &conflict.rows {
-                answer = answers.ask(Question {
-                    row: Some(*row),
-                    ..question
-                });
+                answer = if is_early_script && !answers.has_answer(&question_id(question.topic, question.value)) {
+                    rows.taken.insert(*row, number.clone());
+                    Some("both".to_owned())
+                } else {
+                    answers.ask(Question {
+                        row: Some(*row),
+                        ..question
+                    })
+                };
             }
             match answer.as_deref() {
                 Some("earlier") => resolution.overruled.extend(conflict.later),
@@ -147,14 +162,10 @@ pub(super) fn check_histories(
                 Some(_) => resolution.accepted.extend(conflict.earlier),
                 // The answered rows wait too, so that each question keeps its number in the next import.
                 None => {
-                    let number = number_of(&conflict.order);
                     let remark = Remark::open_question("event", question.topic, question.value, "");
-                    waiting.extend(
-                        resolution
-                            .rows
-                            .iter()
-                            .map(|row| (*row, (number.clone(), remark.clone()))),
-                    );
+                    let held = resolution.rows.iter();
+                    rows.waiting
+                        .extend(held.map(|row| (*row, (number.clone(), remark.clone()))));
                     continue;
                 }
             }
@@ -166,5 +177,5 @@ pub(super) fn check_histories(
     for report in reports {
         report.overruled = resolutions.remove(&report.order).unwrap_or_default().overruled;
     }
-    Ok(waiting)
+    Ok(rows)
 }

@@ -18,10 +18,12 @@ use formats::vocabulary::is_placeholder;
 use ledger::Subject;
 use parcels::batch::number_sheet::{self, LAST_MILE, ORDER, TRACKING, WAYBILL};
 use parcels::tracking::misread::{denies, status_of};
-use std::collections::HashMap;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
 use trade::consumers::types::{ConsumerOrder, ParcelStatus};
 use trade::consumers::{self, tracking_key};
+use workspace::context::Strictness;
+use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments;
 
@@ -29,6 +31,8 @@ use workspace::query::shipments;
 #[derive(Clone)]
 pub(in crate::files) enum ParcelRow {
     Status(Subject, ParcelStatus),
+    /// It tells no status, but somebody should look at it.
+    Adverse(Subject),
     /// It tells no status, or the user leaves it out.
     Idle,
     /// Its words have to be asked about.
@@ -128,6 +132,8 @@ pub(in crate::files) struct ParcelRows<'a> {
     /// The columns of codes and words.
     pub(in crate::files) statuses: Vec<usize>,
     matches: HashMap<Numbers, Match>,
+    /// The orders without a tracking number to which the sheet gives several.
+    with_several_numbers: BTreeSet<Subject>,
     texts: ParcelTexts<'a>,
 }
 
@@ -167,6 +173,7 @@ impl<'a> ParcelRows<'a> {
                 is_header_of(header, "event") || is_header_of(header, "code")
             }),
             matches: HashMap::new(),
+            with_several_numbers: BTreeSet::new(),
             texts: ParcelTexts::new(answers, source.header("event")),
         };
         let pending = PendingView::new(workspace);
@@ -180,6 +187,7 @@ impl<'a> ParcelRows<'a> {
         }
         rows.match_by_other_rows();
         rows.note_towns();
+        rows.note_several_numbers();
         let has = |is_meant: fn(&Match) -> bool| rows.matches.values().any(is_meant);
         // The numbers may not have been entered yet, and such rows are no decisions about freight.
         let is_of_carrier = |number: &String| ["YT", "4PX", "LP0"].iter().any(|start| number.starts_with(start));
@@ -224,6 +232,24 @@ impl<'a> ParcelRows<'a> {
             {
                 let cells = self.cells(row, &self.statuses);
                 self.texts.note_town(cells, &consumer.town);
+            }
+        }
+    }
+
+    /// They may be several boxes, of which one is delivered while another is held. A script only gets a warning.
+    fn note_several_numbers(&mut self) {
+        if self.source.options.strictness != Strictness::Strict {
+            return;
+        }
+        let mut first = BTreeMap::new();
+        for row in &self.source.table.rows {
+            if let Some(numbers) = self.numbers_of(row)
+                && let Some(Match::Parcel(order)) = self.matches.get(&numbers)
+                && let Some((order, [own, _])) = self.new_numbers(row, order)
+                && !own.is_empty()
+                && *first.entry(order.clone()).or_insert_with(|| tracking_key(&own)) != tracking_key(&own)
+            {
+                self.with_several_numbers.insert(order);
             }
         }
     }
@@ -313,13 +339,6 @@ impl<'a> ParcelRows<'a> {
             ..Draft::default()
         };
         draft.numbers[1] = Cell::from_text(&number);
-        let renumbered = Question {
-            topic: "parcel-number",
-            value: "rows",
-            row: Some(row.0),
-            choices: &["same", "skip"],
-            ..Question::default()
-        };
         let field = if numbers[0].is_empty() {
             "reference"
         } else {
@@ -328,6 +347,10 @@ impl<'a> ParcelRows<'a> {
         let parcel = match self.matches.get(&numbers)?.clone() {
             Match::Freight => return None,
             Match::None(reason) => ParcelRow::Refused(Remark::new(field, &number, reason)),
+            Match::Parcel(order) if self.with_several_numbers.contains(&order.order) => {
+                let question = ("parcel-boxes", number_of(&order.order));
+                self.status_if_same(row, &order, question, field, &mut draft)
+            }
             Match::Parcel(order) => self.status(row, &order, &mut draft),
             Match::Renumbered(order)
                 if order.numbers.last_mile_tracking.is_none()
@@ -336,16 +359,37 @@ impl<'a> ParcelRows<'a> {
             {
                 self.status(row, &order, &mut draft)
             }
-            Match::Renumbered(order) => match self.answers.require(renumbered).as_deref() {
-                Some("same") => self.status(row, &order, &mut draft),
-                Some(_) => ParcelRow::Idle,
-                None => ParcelRow::Refused(Remark::open_question(field, renumbered.topic, "rows", "")),
-            },
+            Match::Renumbered(order) => {
+                self.status_if_same(row, &order, ("parcel-number", "rows".to_owned()), field, &mut draft)
+            }
         };
         Some(Draft {
             parcel: Some(parcel),
             ..draft
         })
+    }
+
+    /// The status of a row, if the user says that it is about the order's parcel.
+    fn status_if_same(
+        &mut self,
+        row: &(u32, Row),
+        order: &ConsumerOrder,
+        (topic, value): (&'static str, String),
+        field: &str,
+        draft: &mut Draft,
+    ) -> ParcelRow {
+        let answer = self.answers.require(Question {
+            topic,
+            value: &value,
+            row: Some(row.0),
+            choices: &["same", "skip"],
+            ..Question::default()
+        });
+        match answer.as_deref() {
+            Some("same") => self.status(row, order, draft),
+            Some(_) => ParcelRow::Idle,
+            None => ParcelRow::Refused(Remark::open_question(field, topic, &value, "")),
+        }
     }
 
     fn status(&mut self, row: &(u32, Row), order: &ConsumerOrder, draft: &mut Draft) -> ParcelRow {
@@ -374,6 +418,9 @@ impl<'a> ParcelRows<'a> {
         match self.texts.decide(&texts) {
             RowMeaning::Known(meaning, reading) => {
                 draft.reading = reading;
+                if meaning == words::ATTENTION {
+                    return ParcelRow::Adverse(order.order.clone());
+                }
                 status_of(meaning).map_or(ParcelRow::Idle, |status| ParcelRow::Status(order.order.clone(), status))
             }
             RowMeaning::Idle => ParcelRow::Idle,

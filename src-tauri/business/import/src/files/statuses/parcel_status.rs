@@ -1,6 +1,6 @@
 //! Hands the parcels' rows of a status sheet to `parcels::tracking`, and reports on them.
 
-use super::cross_checks::check_histories;
+use super::cross_checks::{ConflictingRows, check_histories};
 use super::parcel_rows::ParcelRow;
 use super::rows::Draft;
 use crate::files::notes::import_note;
@@ -33,6 +33,8 @@ pub struct SheetParcels {
     idle: Vec<u32>,
     /// Each with its row and number.
     refused: Vec<(u32, String, Remark)>,
+    /// Rows that are taken although they contradict their parcel's history, with their order's number.
+    contradicting: BTreeMap<u32, String>,
     /// By order: its number and an open question.
     unclear: BTreeMap<Subject, (String, Remark)>,
     numbers: Reported,
@@ -58,6 +60,7 @@ impl SheetParcels {
         }
         let (order, status) = match parcel.clone() {
             ParcelRow::Status(order, status) => (order, status),
+            ParcelRow::Adverse(order) => (order, ParcelStatus::Notice),
             ParcelRow::Unclear(order, remark) => {
                 self.unclear.insert(order, (number.clone(), remark.clone()));
                 return self.refused.push((row, number, remark));
@@ -65,6 +68,7 @@ impl SheetParcels {
             ParcelRow::Idle => return self.idle.push(row),
             ParcelRow::Refused(remark) => return self.refused.push((row, number, remark)),
         };
+        let needs_attention = matches!(parcel, ParcelRow::Adverse(_));
         // The last mile lies in the country of destination, whatever else bears the name of its village.
         let is_far = !place.is_empty() && !(ParcelStatus::WithLastMile..=ParcelStatus::Delivered).contains(&status);
         let found = is_far.then(|| parser.conventions.place(&place, false).0);
@@ -77,7 +81,7 @@ impl SheetParcels {
                 self.unclear.insert(order, (number.clone(), remark.clone()));
                 self.refused.push((row, number, remark));
             }
-            Some(_) if status == ParcelStatus::Notice => self.idle.push(row),
+            Some(_) if status == ParcelStatus::Notice && !needs_attention => self.idle.push(row),
             Some(remark) if remark.code == "import.not-a-date" => self.refused.push((
                 row,
                 number,
@@ -91,6 +95,7 @@ impl SheetParcels {
                 row,
                 order,
                 status,
+                needs_attention,
                 time,
                 country,
                 place,
@@ -115,8 +120,15 @@ impl SheetParcels {
     }
 
     /// Rows that contradict their parcel's history wait for an answer.
-    pub(super) fn hold_conflicts(&mut self, workspace: &Workspace, answers: &Answers) -> Result<()> {
-        let waiting = check_histories(workspace, answers, &mut self.reports)?;
+    pub(super) fn hold_conflicts(
+        &mut self,
+        workspace: &Workspace,
+        answers: &Answers,
+        is_early_script: bool,
+    ) -> Result<()> {
+        let ConflictingRows { waiting, taken } =
+            check_histories(workspace, answers, &mut self.reports, is_early_script)?;
+        self.contradicting = taken;
         self.reports.retain(|report| !waiting.contains_key(&report.row));
         for (row, (number, remark)) in waiting {
             self.refused.push((row, number, remark));
@@ -171,6 +183,10 @@ impl SheetParcels {
                 .iter()
                 .map(|(row, number, remark)| row_problem(*row, number, remark, language)),
         );
+        for (row, number) in &self.contradicting {
+            let remark = Remark::new("event", number, "import.parcel-contradicts");
+            report.doubtful.push(row_problem(*row, number, &remark, language));
+        }
         let problem = |code: &str, row, id, reason| RowProblem {
             row,
             id,

@@ -55,6 +55,8 @@ pub fn read_file(
     let options = ImportOptions {
         hidden_rows: Some(true),
         confirmed_only: Some(confirmed_only),
+        strictness: workspace::context::strictness(),
+        is_early_script: workspace::query::folder_age::may_be_early_script(workspace)?,
         ..ImportOptions::default()
     };
     let mut file = parse_file(
