@@ -1,6 +1,7 @@
 //! Answers what a shipment brings for our purchases, whether a member has packed it, a file has advised it or we have
 //! typed its receipt.
 
+use super::advised_packing::{AdvisedMass, AdvisedPacking};
 use super::delivery::Delivery;
 use super::draft::has_receipt;
 use super::entry::{all_lines, line_of};
@@ -59,6 +60,7 @@ struct FileLinks {
 struct FileLink {
     theirs: Option<Subject>,
     lots: Vec<Subject>,
+    packing: AdvisedPacking,
     /// The partner's other shipments that came as this one.
     further: Vec<Self>,
 }
@@ -91,6 +93,28 @@ pub fn advised_lots(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Sub
     let mut seen = BTreeSet::new();
     lots.retain(|lot| seen.insert(lot.clone()));
     Ok(lots)
+}
+
+/// The packing that partners' files have advised for a shipment, by our lots.
+pub fn advised_packing(workspace: &Workspace, shipment: &Subject) -> Result<AdvisedPacking> {
+    let links: FileLinks = details::read(workspace, shipment)?.unwrap_or_default();
+    let mut masses = Vec::new();
+    let mut kinds = BTreeSet::new();
+    for (partner, first) in &links.by {
+        for link in std::iter::once(first).chain(&first.further) {
+            let Some(theirs) = link.theirs.as_ref().filter(|_| !link.lots.is_empty()) else {
+                continue;
+            };
+            kinds.insert(link.packing.kind.clone());
+            for mass in &link.packing.masses {
+                let (_, mut deliveries) = Deliveries::read(workspace, &parse_subject(partner)?, &mass.lot)?;
+                let ours = deliveries.0.remove(theirs.as_str());
+                masses.extend(ours.map(|lot| AdvisedMass { lot, ..mass.clone() }));
+            }
+        }
+    }
+    let kind = kinds.pop_first().flatten().filter(|_| kinds.is_empty());
+    Ok(AdvisedPacking { kind, masses })
 }
 
 /// What the supplier states of a shipment, before it is divided among purchases.
