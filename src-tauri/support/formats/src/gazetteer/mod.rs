@@ -79,6 +79,14 @@ impl GazetteerEntry {
         Some(self.code).filter(|code| code.len() == 5)
     }
 
+    /// Whether it lies in Northern Ireland, where the EU's VAT rules hold for goods.
+    pub fn is_in_northern_ireland(&self) -> bool {
+        // UN/LOCODE has both the districts of 2015 and the former ones.
+        const DISTRICTS: &str = "ABC AND ANN ANT ARD ARM BFS BLA BLY BNB CCG CGV CKF CKT CLR CSR DGN DOW DRS DRY FER \
+            FMO LBC LMV LRN LSB MEA MFT MUL MYL NDN NMD NTA NYM OMH STB";
+        self.country() == "GB" && DISTRICTS.split(' ').any(|district| district == self.region)
+    }
+
     /// Whether it is one of the curated trade places.
     pub(crate) fn is_trade_place(&self) -> bool {
         places::trade_place(self.code).is_some()

@@ -32,7 +32,7 @@ function VatGaps({ vat, draft, set, saveDraft }: VatProps & { vat: VatDraft }) {
       {label}
     </SecondaryButton>
   );
-  const gaps = vat.gaps.filter(({ code }) => code !== "departure");
+  const gaps = vat.gaps.filter(({ code }) => code !== "departure" && code !== "vat-treatment");
   return gaps.map(({ code, subject }) => (
     <Banner
       key={code}
@@ -66,10 +66,15 @@ export function VatFields(part: VatProps) {
   if (!vat || !supply) return null;
   const name = (treatment: VatTreatment) => t(`billing.vat.treatment.${treatment}`);
   const note = typed.vat_note ?? supply.note ?? "";
+  const treatment = typed.vat_treatment ?? (supply.is_unknown ? "" : supply.treatment);
+  const choices = TREATMENTS.map((value) => ({ value, label: name(value) }));
+  const country = f.country(vat.destination);
   const basis = [
-    t(`billing.vat.case.${supply.case}`, { country: f.country(vat.destination) }),
+    supply.route && supply.case !== "mixed"
+      ? t("billing.vat.asked", { country })
+      : t(`billing.vat.case.${supply.case}`, { country }),
     vat.is_remembered && t("billing.vat.remembered"),
-    supply.treatment !== vat.proposed && t("billing.vat.usually", { treatment: name(vat.proposed) }),
+    !supply.route && supply.treatment !== vat.proposed && t("billing.vat.usually", { treatment: name(vat.proposed) }),
   ];
   const reason = basis.filter(Boolean).join(" ");
   const days = f.list(vat.days.map((day) => f.date(day)));
@@ -78,8 +83,9 @@ export function VatFields(part: VatProps) {
       <div className="sr-bill-fields">
         <NativeSelect
           label={t("billing.vat.label")}
-          data={TREATMENTS.map((value) => ({ value, label: name(value) }))}
-          value={typed.vat_treatment ?? supply.treatment}
+          data={treatment ? choices : [{ value: "", label: t("billing.vat.choose") }, ...choices]}
+          value={treatment}
+          error={problems.some(({ field }) => field === "vat_treatment") && t("errors.billing.vat-needed")}
           onChange={(event) => set(choice(event.currentTarget.value as VatTreatment))}
           data-testid="field-vat_treatment"
         />
@@ -90,7 +96,7 @@ export function VatFields(part: VatProps) {
           value={typed.supply_day ?? (vat.days.length === 1 ? dayText(vat.days[0] ?? null) : "")}
           hint={supply.day ? undefined : t("billing.vat.supply-day-hint", { days })}
         />
-        {(supply.treatment !== "taxed" || note) && (
+        {((treatment && supply.treatment !== "taxed") || note) && (
           <TextField {...{ problems, set }} name="vat_note" label={t("billing.vat.note")} value={note} />
         )}
       </div>

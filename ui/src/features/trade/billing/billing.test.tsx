@@ -177,6 +177,29 @@ describe("invoice form", () => {
     expect(requestsOf(transport, "billing-review")[0]?.input).toMatchObject(input);
   });
 
+  it("preselects no VAT treatment for goods that start abroad", async () => {
+    const supply = { treatment: "outside-scope", case: "abroad", is_entered: false, route: "CN>DE" } as const;
+    const asked: BillingDraft = {
+      ...draft(),
+      billed: { ...BILLED, supply: { ...supply, is_unknown: true } },
+      vat: {
+        destination: "DE",
+        proposed: "outside-scope",
+        is_remembered: false,
+        rate: 1_900,
+        days: ["2026-11-02"],
+        gaps: [{ code: "vat-treatment", subject: M.ORDER }],
+        e_invoice: null,
+      },
+    };
+    renderPage(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
+      "billing-draft": () => asked,
+      "bank-accounts": () => [],
+    });
+    expect(await screen.findByTestId("field-vat_treatment")).toHaveValue("");
+    expect(screen.getByTestId("vat-basis")).toHaveTextContent("remembered for this customer and route");
+  });
+
   it("bills a service with VAT to a customer without an order", async () => {
     const user = userEvent.setup();
     const about = `partner:${ME}:K1`;

@@ -179,6 +179,88 @@ fn the_treatment_follows_the_goods_and_is_remembered_for_the_same_case() {
     }
 }
 
+fn sell_under(export: &Export, number: &str, customer: &str, incoterm: &str, at: Value) -> String {
+    let mut input = sale(export, number, customer, 100, None);
+    (input["delivery"]["incoterm"], input["delivery"]["place"]) = (json!(incoterm), at);
+    export.sign(json!({ "call": "order-review", "input": input }));
+    export.firm.subject("order", number)
+}
+
+/// Whether the window asks for the treatment, in which case it adds no VAT.
+fn is_asked(export: &Export, about: &str) -> bool {
+    let input = json!({ "about": about, "propose_vat": true, "due": "2099-01-01" });
+    let draft = export
+        .firm
+        .call(json!({ "call": "billing-draft", "input": input, "strict": true }));
+    let is_asked = draft["problems"].to_string().contains("billing.vat-needed");
+    assert!(!is_asked || draft["total"] == 100_200);
+    is_asked
+}
+
+#[test]
+fn goods_that_start_abroad_are_asked_about_once_for_a_customer_and_route() {
+    let export = seller();
+    let ningbo = || place("Ningbo", "CNNBO");
+    let first = sell_under(&export, "A", "DE", "FOB", ningbo());
+    let others = [
+        sell_under(&export, "B", "FR", "FOB", ningbo()),
+        sell_under(&export, "C", "DE", "CIF", place("Hamburg", "DEHAM")),
+        sell_under(&export, "D", "DE", "FCA", place("Rotterdam", "NLRTM")),
+    ];
+    assert!(is_asked(&export, &first));
+
+    // A script gets its invoice, which claims nothing and teaches nothing.
+    let invoice = bill(&export, "R1", json!({ "about": first, "propose_vat": true }));
+    assert_eq!(gaps(&export, &invoice), json!(["vat-treatment"]));
+    let unstated = export.reprint("invoice", &invoice, None)["text"].to_string();
+    assert!(!unstated.contains("19%") && !unstated.contains("scope"), "{unstated}");
+    let second = sell_under(&export, "E", "DE", "FOB", ningbo());
+    assert!(is_asked(&export, &second));
+
+    let invoice = bill(
+        &export,
+        "R2",
+        json!({ "about": second, "vat_treatment": "outside-scope" }),
+    );
+    assert_eq!(gaps(&export, &invoice), json!([]));
+    let third = sell_under(&export, "F", "DE", "FOB", ningbo());
+    assert!(!is_asked(&export, &third));
+    assert_eq!(proposed(&export, &third), json!(["outside-scope", 100_200]));
+    for order in others {
+        assert!(is_asked(&export, &order), "{order}");
+    }
+}
+
+#[test]
+fn a_northern_irish_number_counts_only_for_goods_that_go_there() {
+    let export = seller();
+    let named = json!({ "number": "XI", "profile": profile("Lagan Ltd", "GB", Some("XI980780684")) });
+    export.firm.sign("parties.partner-named.1", named, json!({}));
+    for (town, code, treatment) in [
+        ("Felixstowe", "GBFXT", "export"),
+        ("Belfast", "GBBEL", "intra-community"),
+    ] {
+        let order = sell_under(&export, code, "XI", "DAP", place(town, code));
+        assert!(!is_asked(&export, &order));
+        assert_eq!(proposed(&export, &order), json!([treatment, 100_200]));
+    }
+    assert!(is_asked(&export, &sell(&export, "COLLECTED", "XI", 100, None)));
+}
+
+#[test]
+fn a_name_that_is_only_chinese_is_a_gap_of_order_and_invoice() {
+    let export = seller();
+    let product = export.firm.subject("product", "P");
+    export.edit(&product, |product| product["name"] = json!({ "zh": "台灯" }));
+    let order = sell(&export, "A", "FR", 100, None);
+    let invoice = bill(&export, "R", json!({ "about": order }));
+    for subject in [&order, &invoice] {
+        assert_eq!(gaps(&export, subject), json!(["product-name"]));
+    }
+    export.edit(&product, |product| product["name"]["en"] = json!("Desk lamp"));
+    assert_eq!(gaps(&export, &invoice), json!([]));
+}
+
 #[test]
 fn a_domestic_invoice_names_the_duty_to_send_an_e_invoice() {
     let export = seller();

@@ -1,4 +1,5 @@
 //! Gives an EU seller's invoice its VAT treatment: as entered, as it was, as last entered for the customer, or as proposed.
+//! Where nothing can be proposed, it is asked for.
 
 use super::Request;
 use super::basis::Basis;
@@ -10,13 +11,16 @@ use crate::billing::vat::types::{Supply, VatCase, VatDraft, VatTreatment};
 use crate::billing::{check_text, day_or_today, vat};
 use crate::papers::consignment::letterhead;
 use crate::pricing::{Calculation, Vat};
-use base::error::Result;
+use base::error::{ErrorCode, Result};
 use formats::countries::find_in_text;
-use formats::gazetteer::{is_same_place, known_country};
-use formats::incoterms::names_origin;
+use formats::gazetteer::{is_same_place, known_country, main_code};
+use formats::incoterms::{is_by_sea, names_origin};
 use print::letterhead::Letterhead;
-use systems::shared::goods::PartyRef;
+use std::collections::BTreeSet;
+use systems::shared::goods::{PartyRef, Place};
 use systems::shared::money::Bps;
+use systems::shared::order_terms::Incoterm;
+use workspace::context::is_strict;
 use workspace::query::{days, names, shipments};
 use workspace::reads::if_here;
 
@@ -56,6 +60,21 @@ struct Facts {
     routes: Vec<Route>,
 }
 
+#[derive(Clone)]
+struct Destination {
+    country: String,
+    code: Option<String>,
+}
+
+impl Destination {
+    fn at(place: &Place) -> Option<Self> {
+        Some(Self {
+            country: known_country(place)?,
+            code: main_code(place).map(str::to_owned),
+        })
+    }
+}
+
 impl Facts {
     /// `None` for a seller outside the EU.
     fn read(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef) -> Result<Option<Self>> {
@@ -77,62 +96,88 @@ impl Facts {
         if let Some(shipment) = request.orderless.as_ref().filter(|_| orders.is_empty()) {
             let legs = &shipment.view.legs;
             let from = legs.first().and_then(|leg| known_country(&leg.from));
-            facts.add_route(from, legs.last().and_then(|leg| known_country(&leg.to)));
+            let route = facts.route(from, legs.last().and_then(|leg| Destination::at(&leg.to)));
+            facts.routes.push(route);
         } else if orders.is_empty() && request.input.lines.as_ref().map_or(kept_lines, Vec::len) > 0 {
-            facts.add_route(None, None);
+            let route = facts.route(None, None);
+            facts.routes.push(route);
         }
         Ok(Some(facts))
     }
 
-    fn add_route(&mut self, from: Option<String>, to: Option<String>) {
-        self.routes.push(Route {
-            from: from.unwrap_or_else(|| self.seller.country.clone()),
-            to: to.unwrap_or_else(|| self.buyer.country.clone()),
-        });
+    /// Unless more is stated, goods go from the seller to the customer.
+    fn route(&self, from: Option<String>, to: Option<Destination>) -> Route {
+        Route {
+            from: from.or_else(|| Some(self.seller.country.clone())),
+            to_code: to.as_ref().and_then(|to| to.code.clone()),
+            to: to.map_or_else(|| self.buyer.country.clone(), |to| to.country),
+            is_duty_paid: false,
+        }
     }
 
-    /// Goods go where their shipment ends, or else to the delivery address, the Incoterm's destination or the customer.
+    /// Goods start where their shipment does, or else at the Incoterm's place of handover. They go where their shipment
+    /// ends, or else to the delivery address, the Incoterm's destination or the customer.
     fn add_routes(&mut self, request: &Request<'_>, basis: &Basis) -> Result<()> {
         let delivery = basis.book.view.delivery.as_ref();
         let handover = delivery.filter(|terms| names_origin(terms.incoterm));
+        let carried = delivery.filter(|_| handover.is_none());
+        let named = carried.and_then(|terms| Destination::at(&terms.place));
         let addressed = basis.terms.ship_to.as_ref().and_then(|to| find_in_text(&to.address));
         let agreed = addressed
-            .map(str::to_owned)
-            .or_else(|| known_country(&delivery.filter(|_| handover.is_none())?.place));
+            .filter(|country| named.as_ref().is_none_or(|named| named.country != *country))
+            .map(|country| Destination {
+                country: country.to_owned(),
+                code: None,
+            })
+            .or(named);
         // What a customer at home takes out of the EU itself is not our export (Article 146(1)(b)).
         let is_collected_at_home = handover.is_some() && self.buyer.country == self.seller.country;
-        let counts = |country: &String| !is_collected_at_home || is_in_vat_area(country);
+        let mut all_legs = Vec::new();
         for shipment in &basis.shipments {
             let view = if_here(shipments::shipment_view(&request.pending, shipment))?;
-            let legs = view.map(|view| view.legs).unwrap_or_default();
+            all_legs.push(view.map(|view| view.legs).unwrap_or_default());
+        }
+        if all_legs.is_empty() {
+            all_legs.push(Vec::new());
+        }
+        for legs in all_legs {
             // The buyer's carrier takes the goods on from the place of handover.
             let last = legs
                 .last()
                 .filter(|leg| handover.is_none_or(|terms| !is_same_place(&terms.place, &leg.to)));
-            let to = last.and_then(|leg| known_country(&leg.to)).or_else(|| agreed.clone());
-            let from = legs.first().and_then(|leg| known_country(&leg.from));
+            let to = last.and_then(|leg| Destination::at(&leg.to)).or_else(|| agreed.clone());
+            let shipped_from = legs.first().and_then(|leg| known_country(&leg.from));
+            let from = shipped_from.or_else(|| known_country(&handover?.place));
             let starts_outside = from.as_deref().is_some_and(|from| !is_in_vat_area(from));
-            self.add_route(from, to.filter(|to| starts_outside || counts(to)));
-        }
-        if basis.shipments.is_empty() {
-            self.add_route(None, agreed.filter(counts));
+            let is_start_stated = from.is_some();
+            let to = to.filter(|to| starts_outside || !is_collected_at_home || is_in_vat_area(&to.country));
+            let mut route = self.route(from, to);
+            route.is_duty_paid = carried.is_some_and(|terms| terms.incoterm == Incoterm::DDP);
+            // Goods that a vessel brings to a port of the EU seldom come from the seller.
+            if !is_start_stated && carried.is_some_and(|terms| is_by_sea(terms.incoterm)) && is_in_vat_area(&route.to) {
+                route.from = None;
+            }
+            self.routes.push(route);
         }
         Ok(())
     }
 
-    fn case(&self) -> VatCase {
+    /// The case, with the routes to ask about if it gives no proposal.
+    fn case(&self) -> (VatCase, Option<String>) {
         let first = VatCase::of(&self.seller, &self.buyer, self.routes.first());
         let is_same = |route: &Route| VatCase::of(&self.seller, &self.buyer, Some(route)) == first;
-        if self.routes.iter().all(is_same) {
-            first
-        } else {
-            VatCase::Mixed
+        let keys: BTreeSet<String> = self.routes.iter().map(Route::key).collect();
+        let routes = Some(Vec::from_iter(keys).join(", "));
+        match first {
+            _ if !self.routes.iter().all(is_same) => (VatCase::Mixed, routes),
+            Some(case) => (case, None),
+            None => (VatCase::Abroad, routes),
         }
     }
 
     /// An invoice that may not add VAT awaits the customer's number, and prints its exemption once that is known.
-    fn proposal(&self, may_add_vat: bool) -> VatTreatment {
-        match self.case() {
+    fn proposal(&self, case: VatCase, may_add_vat: bool) -> VatTreatment {
+        match case {
             VatCase::NoVatNumber if !may_add_vat && self.routes.is_empty() => VatTreatment::ReverseCharge,
             VatCase::NoVatNumber if !may_add_vat => VatTreatment::IntraCommunity,
             case => case.treatment(),
@@ -168,6 +213,27 @@ fn entered_or(entered: Option<&str>, kept: Option<String>, field: &str) -> Resul
     Ok(entered.or(kept).filter(|text| !text.is_empty()))
 }
 
+/// What was entered for this case: on the replaced invoice, or else on the customer's last one.
+fn earlier_choice(
+    request: &Request<'_>,
+    buyer: &PartyRef,
+    case: VatCase,
+    route: Option<&str>,
+) -> Result<Option<Choice>> {
+    let Some(replaced) = request.replaced else {
+        return last_choice(request.workspace, buyer, case, route);
+    };
+    let former = replaced.billed.as_ref().and_then(|billed| billed.supply.as_ref());
+    // Earlier versions have stored no route.
+    let holds =
+        |was: &&Supply| was.is_entered && was.case == case && was.route.as_deref().is_none_or(|was| Some(was) == route);
+    Ok(former.filter(holds).map(|was| Choice {
+        treatment: was.treatment,
+        note: was.note.clone(),
+        rate: None,
+    }))
+}
+
 impl Taxation {
     /// `None` if the invoice states no treatment.
     pub(super) fn decide(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef) -> Result<Option<Self>> {
@@ -176,7 +242,7 @@ impl Taxation {
         let facts = Facts::read(request, orders, buyer)?.filter(|_| !is_opening);
         vat::check_input(input, facts.is_some())?;
         let Some(facts) = facts else { return Ok(None) };
-        let case = facts.case();
+        let (case, route) = facts.case();
         let replaced = request.replaced.and_then(|replaced| replaced.billed.as_ref());
         let former = replaced.and_then(|billed| billed.supply.as_ref());
         let day = entered_or(
@@ -185,27 +251,18 @@ impl Taxation {
             "supply_day",
         )?;
         let day = day.map(|day| days::parse_day(&day, "supply_day")).transpose()?;
-        let known = if request.replaced.is_some() {
-            former
-                .filter(|was| was.is_entered && was.case == case)
-                .map(|was| Choice {
-                    treatment: was.treatment,
-                    note: was.note.clone(),
-                    rate: None,
-                })
-        } else {
-            last_choice(request.workspace, buyer, case)?
-        };
+        let known = earlier_choice(request, buyer, case, route.as_deref())?;
         let charged = charged_vat(request, orders);
         // A replacement keeps its amounts until the user asks otherwise.
         let is_open = input.propose_vat == Some(true) && (request.carried_over().is_none() || charged.is_some());
         let may_add_vat = input.vat.is_none() && (is_open || input.vat_treatment.is_some());
         let usual = known.as_ref().map(|known| known.treatment);
-        let treatment = input
+        let chosen = input
             .vat_treatment
             .or_else(|| charged.map(|_| VatTreatment::Taxed))
-            .or_else(|| usual.filter(|usual| may_add_vat || *usual != VatTreatment::Taxed))
-            .unwrap_or_else(|| facts.proposal(may_add_vat));
+            .or_else(|| usual.filter(|usual| may_add_vat || route.is_some() || *usual != VatTreatment::Taxed));
+        let is_unknown = chosen.is_none() && route.is_some();
+        let treatment = chosen.unwrap_or_else(|| facts.proposal(case, may_add_vat));
         let known = known.filter(|known| known.treatment == treatment);
         let dated = input.day.as_deref().or_else(|| Some(replaced?.day.as_str()));
         let rated_on = day.unwrap_or(day_or_today(request.workspace, dated)?).to_string();
@@ -217,7 +274,7 @@ impl Taxation {
         let included = stated.is_some_and(|vat| vat.included);
         let change = match rate {
             _ if treatment != VatTreatment::Taxed => charged.map_or(RateChange::Keep, |_| RateChange::Remove),
-            Some(rate) if may_add_vat => RateChange::Fill(Vat { rate, included }),
+            Some(rate) if may_add_vat && !is_unknown => RateChange::Fill(Vat { rate, included }),
             _ => RateChange::Keep,
         };
         let is_typed = input.vat_treatment.is_some() || input.vat_note.is_some() || input.vat.and(charged).is_some();
@@ -229,7 +286,9 @@ impl Taxation {
             supply: Supply {
                 treatment,
                 case,
-                is_entered: is_typed || known.is_some(),
+                is_entered: !is_unknown && (is_typed || known.is_some()),
+                route,
+                is_unknown: is_unknown.then_some(true),
                 note: entered_or(
                     input.vat_note.as_deref(),
                     known.and_then(|known| known.note),
@@ -249,6 +308,11 @@ impl Taxation {
             routes,
         } = &self.facts;
         let proposed = self.supply.case.treatment();
+        // A replacement that another correction brings about has no form in which to answer.
+        let can_answer = request.replaced.is_none() || request.input.propose_vat == Some(true);
+        if self.supply.is_unknown.is_some() && can_answer && is_strict() {
+            draft.problems.push(ErrorCode::BillingVatNeeded.at("vat_treatment"));
+        }
         draft.billed.supply = Some(self.supply);
         let views = Vec::from_iter(orders.iter().map(|basis| &basis.book.view));
         let days = vat::supply_days(&request.pending, &draft.billed, &views)?;

@@ -1,14 +1,28 @@
 //! Proposes a VAT treatment from countries and VAT numbers.
 
 use super::types::{VatCase, VatTreatment};
+use formats::gazetteer::GazetteerEntry;
 use formats::tax_numbers::{is_eu_member, vat_state};
 use print::letterhead::Letterhead;
 use systems::parties::records::IdentifierScheme;
 
 /// The countries between which goods move.
 pub(crate) struct Route {
-    pub from: String,
+    /// `None` if the goods may start anywhere.
+    pub from: Option<String>,
     pub to: String,
+    /// The UN/LOCODE of the destination.
+    pub to_code: Option<String>,
+    /// Under DDP the seller imports, which moves the place of supply (Article 32).
+    pub is_duty_paid: bool,
+}
+
+impl Route {
+    /// What an answer is remembered for, such as `CN>DE`.
+    pub(crate) fn key(&self) -> String {
+        let importer = if self.is_duty_paid { " DDP" } else { "" };
+        format!("{}>{}{importer}", self.from.as_deref().unwrap_or("?"), self.to)
+    }
 }
 
 pub(crate) fn is_in_vat_area(country: &str) -> bool {
@@ -28,18 +42,23 @@ pub(super) fn has_foreign_number(seller: &Letterhead, buyer: &Letterhead) -> boo
 }
 
 impl VatCase {
-    /// The case of goods on a route or, without one, of a service.
-    pub(crate) fn of(seller: &Letterhead, buyer: &Letterhead, route: Option<&Route>) -> Self {
+    /// The case of goods on a route or, without one, of a service. `None` if countries and numbers do not decide it.
+    pub(crate) fn of(seller: &Letterhead, buyer: &Letterhead, route: Option<&Route>) -> Option<Self> {
         let home = vat_state(&seller.country);
-        let from = route.map_or(home, |route| vat_state(&route.from));
         let to = vat_state(route.map_or(&buyer.country, |route| &route.to));
         let has_goods = route.is_some();
-        let is_northern_irish = has_goods && to == "GB" && registrations(buyer).any(|state| state == "XI");
-        if to == home {
+        let mut stays_in_eu = is_eu_member(to);
+        if let Some(route) = route {
+            if vat_state(route.from.as_deref()?) != home {
+                return None;
+            }
+            if to == "GB" && registrations(buyer).any(|state| state == "XI") {
+                stays_in_eu = GazetteerEntry::from_code(route.to_code.as_deref()?)?.is_in_northern_ireland();
+            }
+        }
+        Some(if to == home {
             Self::Domestic
-        } else if from == to || !is_eu_member(from) {
-            Self::Abroad
-        } else if !is_eu_member(to) && !is_northern_irish {
+        } else if !stays_in_eu {
             if has_goods { Self::Export } else { Self::Abroad }
         } else if !has_foreign_number(seller, buyer) {
             Self::NoVatNumber
@@ -47,7 +66,7 @@ impl VatCase {
             Self::GoodsInEu
         } else {
             Self::ServiceInEu
-        }
+        })
     }
 
     pub(crate) const fn treatment(self) -> VatTreatment {

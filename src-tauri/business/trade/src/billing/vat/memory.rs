@@ -1,4 +1,4 @@
-//! Remembers for each customer and case the treatment that was last entered. The invoices themselves are the memory, so
+//! Remembers for each customer, case and route the treatment that was last entered. The invoices themselves are the memory, so
 //! all computers share it, and a corrected invoice corrects it.
 
 use super::types::{VatCase, VatTreatment};
@@ -24,8 +24,8 @@ pub(crate) struct Choice {
     pub rate: Option<Bps>,
 }
 
-fn target(buyer: &str, case: VatCase) -> String {
-    format!("{buyer}\n{}", json!(case))
+fn target(buyer: &str, case: VatCase, route: Option<&str>) -> String {
+    format!("{buyer}\n{}{}", json!(case), route.unwrap_or_default())
 }
 
 pub(crate) fn remember(derivation: &Derivation<'_>, sheet: &InvoiceSheet) {
@@ -43,16 +43,29 @@ pub(crate) fn remember(derivation: &Derivation<'_>, sheet: &InvoiceSheet) {
     };
     derivation.relate_ranked(
         VAT_ENTERED,
-        &target(names::subject_of(&sheet.buyer).as_str(), supply.case),
+        &target(
+            names::subject_of(&sheet.buyer).as_str(),
+            supply.case,
+            supply.route.as_deref(),
+        ),
         -sheet.made.parse().map_or(0, Time::millis),
         Some(json!(choice).to_string()),
     );
 }
 
-pub(crate) fn last_choice(workspace: &Workspace, buyer: &PartyRef, case: VatCase) -> Result<Option<Choice>> {
+pub(crate) fn last_choice(
+    workspace: &Workspace,
+    buyer: &PartyRef,
+    case: VatCase,
+    route: Option<&str>,
+) -> Result<Option<Choice>> {
     let mut found = Vec::new();
     for alias in parties::aliases(workspace, buyer)? {
-        found.extend(VAT_ENTERED.page(workspace, &target(alias.as_str(), case), 0, 1)?.rows);
+        found.extend(
+            VAT_ENTERED
+                .page(workspace, &target(alias.as_str(), case, route), 0, 1)?
+                .rows,
+        );
     }
     let last = found.into_iter().min_by_key(|related| related.rank);
     let data = last.and_then(|related| related.data);

@@ -118,7 +118,7 @@ pub(crate) fn gaps(
     let [seller, buyer] = firms;
     let [us, customer] = sides.each_ref().map(names::subject_of);
     let mut checks = vec![(Gap::OwnVatNumber, us.as_str(), registrations(seller).next().is_none())];
-    if let Some(supply) = &billed.supply {
+    if let Some(supply) = billed.supply.as_ref().filter(|supply| supply.is_unknown.is_none()) {
         let treatment = supply.treatment;
         let has_unrated_part = billed.parts().iter().any(|part| {
             let calculation = &part.calculation;

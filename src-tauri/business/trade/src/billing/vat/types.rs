@@ -38,7 +38,7 @@ pub enum VatCase {
     NoVatNumber,
     /// Goods leave the EU.
     Export,
-    /// Goods never touch the seller's country, or a service is for a customer outside the EU.
+    /// Goods start abroad or take another route that decides nothing, or a service is for a customer outside the EU.
     Abroad,
     /// Its orders or shipments are different cases.
     Mixed,
@@ -54,6 +54,12 @@ pub struct Supply {
     pub case: VatCase,
     /// The treatment or the rate was entered, so the customer's next invoice of this case starts from it.
     pub is_entered: bool,
+    /// The route, such as `CN>DE`, if it gives no proposal. An entered treatment is remembered for it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub route: Option<String>,
+    /// Nobody has chosen the treatment for that route: `treatment` only stands in, and is not printed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_unknown: Option<bool>,
     /// A text that is printed with the treatment, such as the reason for an exemption.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,

@@ -4,6 +4,7 @@ use super::order::{OrderHistory, of_order, terms_of_all};
 use super::{goods, letterhead, shipment};
 use crate::billing::query::invoice::{AMOUNT_FIELD, BILLED_FIELD, CREDITED_FIELD};
 use crate::billing::types::{Billed, CreditNote, InvoiceSheet};
+use crate::billing::vat::types::VatTreatment;
 use crate::billing::vat::{self, SupplyDays};
 use crate::packing;
 use crate::papers::render::consignment::{Charges, Consignment, PrintedSupply};
@@ -125,7 +126,8 @@ fn printed_supply(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Result<O
         return Ok(None);
     };
     Ok(Some(PrintedSupply {
-        treatment: supply.treatment,
+        // Without a rate this one prints nothing.
+        treatment: supply.is_unknown.map_or(supply.treatment, |_| VatTreatment::Taxed),
         note: supply.note.clone(),
         days: Vec::from_iter(supply_days(pending, invoice)?.days),
     }))
