@@ -27,7 +27,7 @@ function gapUrl({ code, subject }: PaperGap): string {
   if (code === "invoice") return formPageUrl("marketplace.invoiced", subject);
   if (code === "transport-document") return edit("logistics.shipment-amended");
   if (code === "tariff" || code === "product-name") return edit("supply-chain.product-amended");
-  if (code === "weights" || code === "origin") return formPageUrl("logistics.packed", subject);
+  if (code === "weights" || code === "marks" || code === "origin") return formPageUrl("logistics.packed", subject);
   if (code.startsWith("buyer-") && subject.startsWith("partner:")) return edit("parties.partner-amended");
   return subjectUrl(subject);
 }

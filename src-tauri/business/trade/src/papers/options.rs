@@ -2,7 +2,7 @@
 
 use super::build::{is_ours, order_kinds, require_known, shipment_kinds, type_of};
 use super::consignment::order::OrderHistory;
-use super::render::consignment::Consignment;
+use super::render::consignment::{Consignment, TradeLine};
 use super::types::{PaperChoice, PaperGap, PaperGapCode as Gap, PaperOptions, PdfKind};
 use super::{consignment, issued, language, letterhead};
 use crate::billing::types::InvoiceSheet;
@@ -17,9 +17,10 @@ use systems::shared::goods::{LocalText, PartyRef};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
 use workspace::records::private::printed_note;
 
-/// The choices of a subject with its terms, and the gaps that only its type has.
+/// The choices of a subject with its terms and printed lines, and the gaps that only its type has.
 type Found = (Vec<PaperChoice>, Consignment, Vec<PaperGap>);
 
 fn choice(paper: PdfKind, number: Option<&String>) -> PaperChoice {
@@ -41,6 +42,11 @@ fn is_only_chinese(name: &LocalText) -> bool {
     let printed = in_language(name, Language::En);
     let is_translated = name.en.is_some() || name.de.is_some();
     printed.contains(is_han) && !(is_translated && printed.contains(|one: char| one.is_ascii_alphabetic()))
+}
+
+/// The present name counts, since the next revision prints it.
+fn lacks_latin_name(line: &TradeLine) -> bool {
+    is_only_chinese(line.present_name.as_ref().unwrap_or(&line.name))
 }
 
 /// Adds what our invoice, or those of a shipment, lack for VAT. Returns the notice if one must be an e-invoice.
@@ -120,7 +126,7 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
             if vat::case::is_in_vat_area(&trade.seller.country) {
                 e_invoice = add_vat_gaps(&pending, &subject, &mut gaps)?;
             }
-            if let Some(line) = trade.lines.iter().find(|line| is_only_chinese(&line.name)) {
+            if let Some(line) = trade.lines.iter().find(|line| lacks_latin_name(line)) {
                 gaps.extend(gaps_at(&line.product, [(Gap::ProductName, true)]));
             }
         }
@@ -157,7 +163,7 @@ fn of_order(pending: &PendingView<'_>, subject: &Subject) -> Result<Found> {
         kinds.contains(&PdfKind::ProForma) && billing::query::bank_of_order(pending.workspace, subject)?.is_none();
     Ok((
         kinds.into_iter().map(|kind| choice(kind, None)).collect(),
-        consignment::terms_of(pending, &order.sheet(pending)?, None)?,
+        consignment::of_order(pending, &order, None)?,
         gaps_at(subject, [(Gap::Bank, lacks_bank)]),
     ))
 }
@@ -165,9 +171,13 @@ fn of_order(pending: &PendingView<'_>, subject: &Subject) -> Result<Found> {
 fn of_invoice(pending: &PendingView<'_>, subject: &Subject, sheet: &InvoiceSheet) -> Result<Found> {
     let notes = sheet.credit_notes.iter();
     let notes = notes.map(|note| choice(PdfKind::CreditNote, Some(&note.number)));
+    let mut trade = consignment::terms_of_invoice(pending, sheet)?;
+    if let Some(printed) = if_here(consignment::of_invoice(pending, sheet))? {
+        trade.lines = printed.lines;
+    }
     Ok((
         std::iter::once(choice(PdfKind::Invoice, None)).chain(notes).collect(),
-        consignment::terms_of_invoice(pending, sheet)?,
+        trade,
         gaps_at(
             subject,
             [(
@@ -201,6 +211,7 @@ fn of_shipment(workspace: &Workspace, subject: &Subject) -> Result<Found> {
             trade.transport.iter().any(|one| one.document.is_none()),
         ),
         (Gap::Weights, totals.net_grams.is_none() || totals.gross_grams.is_none()),
+        (Gap::Marks, trade.packing.marks.is_none()),
         (Gap::Origin, trade.origins().is_empty()),
     ];
     let mut gaps = gaps_at(subject, checks.into_iter().filter(|_| has_goods));

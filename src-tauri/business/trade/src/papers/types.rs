@@ -173,11 +173,13 @@ pub enum PaperGapCode {
     TransportDocument,
     /// A net or gross mass is unknown.
     Weights,
+    /// No shipping marks are entered, so documents state that there are none.
+    Marks,
     /// A product has no HS code; the subject is the first such product.
     Tariff,
     /// A lot has no country of origin, so there are no documents on origin.
     Origin,
-    /// An EU seller's invoice states neither VAT treatment nor date of supply.
+    /// An EU seller's invoice states no VAT treatment.
     VatTreatment,
     /// It is taxed, but charges no VAT on some or all of its orders.
     VatRate,

@@ -9,7 +9,6 @@ pub mod values;
 
 pub(super) use invoice::{of_credit_note, of_invoice, supply_days, terms_of_invoice};
 pub(crate) use order::of_order;
-pub(super) use order::terms_of;
 pub use shipment::of_shipment;
 
 use super::render::consignment::Consignment;

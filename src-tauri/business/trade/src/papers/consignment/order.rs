@@ -149,7 +149,7 @@ impl OrderHistory {
 }
 
 /// The parties and terms of an order, without goods or amounts.
-pub(crate) fn terms_of(pending: &PendingView<'_>, sheet: &OrderSheet, issued: Option<Time>) -> Result<Consignment> {
+fn terms_of(pending: &PendingView<'_>, sheet: &OrderSheet, issued: Option<Time>) -> Result<Consignment> {
     let view = &sheet.view;
     let contract = view.contract.as_deref().map(parse_subject).transpose()?;
     Ok(Consignment {
