@@ -2,7 +2,7 @@
 
 use super::derive::{ANYBODY, SHIPPED_TO};
 use super::open_rows::open_rows;
-use super::query::details::{PackingDetails, read_packing};
+use super::query::details::{InheritedMarks, PackingDetails, read_packing};
 use super::query::{build_list, current_containers, orders_of};
 use super::target::{Existing, Target};
 use super::types::{PackingDraft, PackingInput, PackingRow, Pallets};
@@ -25,6 +25,7 @@ use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::if_here;
+use workspace::records::details::read as read_details;
 
 /// Shipments that are searched for one to continue from.
 const RECENT_SHIPMENTS: u32 = 10;
@@ -183,13 +184,15 @@ fn replace_word(text: &str, old: &str, new: &str) -> String {
     replaced + &text[done..]
 }
 
+fn marked_place(place: &Place) -> String {
+    let known = place.locode.as_deref().and_then(systems::shared::places::trade_place);
+    known.map_or(place.name.as_str(), |known| known.names[0]).to_uppercase()
+}
+
 /// Marks in the order of UN/ECE Recommendation 15: buyer, reference, destination, package number.
 fn standard_marks(consignee: &LocalText, reference: Option<&String>, to: Option<&Place>) -> String {
     let buyer = Some(any_language(consignee).to_uppercase());
-    let destination = to.map(|place| {
-        let known = place.locode.as_deref().and_then(systems::shared::places::trade_place);
-        known.map_or(place.name.as_str(), |known| known.names[0]).to_uppercase()
-    });
+    let destination = to.map(marked_place);
     let lines = [buyer, reference.cloned(), destination, Some("C/NO. 1-UP".to_owned())];
     lines.into_iter().flatten().collect::<Vec<_>>().join("\n")
 }
@@ -226,11 +229,20 @@ fn continue_from_last(
     let Some(mut marks) = details.marks_text() else {
         return Ok(());
     };
+    let earlier = orders_of(workspace, shipment)?;
+    let inherited: Option<InheritedMarks> = if_here(read_details(workspace, shipment))?.flatten();
+    // Nothing says which words of such marks name another customer or order.
+    if (order.is_none() && !earlier.is_empty()) || inherited.is_some_and(|inherited| inherited.0 == details.marks) {
+        return Ok(());
+    }
+    if let Some((last, to)) = view.legs.last().zip(draft.to.as_ref()) {
+        marks = replace_word(&marks, &marked_place(&last.to), &marked_place(to));
+    }
     if let (Some(first), Some(last)) = (details.cartons.first(), details.cartons.last()) {
         marks = replace_word(&marks, &format!("{}-{}", first.from, last.to), "1-UP");
     }
     if order.is_some() {
-        marks = with_references(workspace, marks, &orders_of(workspace, shipment)?, &references)?;
+        marks = with_references(workspace, marks, &earlier, &references)?;
     }
     draft.input.marks = Some(marks);
     Ok(())

@@ -5,6 +5,7 @@
 use super::changes::{self, Planned};
 use super::checks::Packing;
 use super::matching::{Matched, match_cartons};
+use super::query::details::{InheritedMarks, read_packing};
 use super::target::{Former, Target};
 use super::types::PackingInput;
 use crate::billing::query::invoices_of_shipment;
@@ -52,6 +53,7 @@ pub(super) fn review(
     let existing = target.existing.take().ok_or(ErrorCode::PackingUnchanged)?;
     let known = [&existing.packings[..], &[existing.plan]].concat();
     let chosen = known.iter().find(|id| id.to_string() == corrects.record.trim());
+    let former_marks = read_packing(workspace, &target.subject, &existing.view)?.marks;
     let mut correction = Correction::begin(corrects.reason.as_deref())?;
     (correction.target, correction.is_replaced) = (Some(*chosen.ok_or(ErrorCode::SharedVoidAgain)?), true);
     let mut input = input.clone();
@@ -79,6 +81,10 @@ pub(super) fn review(
         planned
             .changes
             .push(details::change(workspace, &planned.shipment, &serials)?);
+    }
+    if target.is_moved && !former_marks.is_empty() {
+        let inherited = details::change(workspace, &planned.shipment, &InheritedMarks(former_marks))?;
+        planned.changes.push(inherited);
     }
     correction.add(workspace, std::mem::take(&mut planned.changes))?;
     Ok((planned, correction.review(workspace)?))

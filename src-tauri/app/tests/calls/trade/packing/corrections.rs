@@ -379,3 +379,20 @@ fn a_departed_shipment_follows_the_corrected_customer_of_its_order() {
     assert_eq!(factory.unshipped("SO-1"), 0);
     assert_eq!(review["made"], json!([]));
 }
+
+#[test]
+fn the_marks_of_goods_that_went_to_another_order_are_not_continued() {
+    let factory = Factory::new(1);
+    factory.lot("L", "P1", 100, 1);
+    let mut first = factory.order("SO-1", &[100]);
+    first["marks"] = json!("HANSA\nSO-1\nC/NO. 1-UP");
+    factory.ship_as("S", first);
+    factory.sail();
+    factory.order("SO-2", &[100]);
+    let moved = factory.repack(|input| input["orders"] = json!([factory.own("order", "SO-2")]));
+    assert_eq!(moved["list"]["marks"], "HANSA\nSO-1\nC/NO. 1-UP");
+    assert_eq!(
+        factory.order("SO-3", &[50])["marks"],
+        "TEST FIRM\nSO-3\nHAMBURG\nC/NO. 1-UP"
+    );
+}

@@ -59,7 +59,11 @@ pub(in crate::files) fn read(
         route(context, group, &draft)
     };
     let input = &mut draft.input;
+    let proposed_marks = input.marks.clone().filter(|_| !is_planned);
     fill_in(group, rows, input);
+    if let Some(marks) = proposed_marks.filter(|marks| input.marks.as_ref() == Some(marks)) {
+        context.state_default("marks", &marks.replace('\n', " / "));
+    }
     let list = match packing::preview(workspace, input) {
         Ok(preview) => preview.list,
         Err(error) => return Ok(Some(Document::refused(error))),

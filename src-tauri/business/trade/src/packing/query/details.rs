@@ -77,6 +77,16 @@ impl Details for PackingDetails {
     const IS_SHARED: bool = true;
 }
 
+/// The marks that a shipment's cartons had for another customer or order, which no further shipment continues.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct InheritedMarks(pub Vec<String>);
+
+impl Details for InheritedMarks {
+    const NAME: &'static str = "inherited_marks";
+    const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Latest;
+}
+
 impl Details for UsualPacking {
     const NAME: &'static str = "usual_packing";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
