@@ -175,6 +175,9 @@ pub struct Shipment {
     /// For a forwarder, which gets no lots: the gravest recall of the cargo.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recalled: Option<Hazard>,
+    /// The kind of its packages, if they are all of one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub package_kind: Option<String>,
 }
 
 /// What the sender has counted of a shipment.
@@ -237,6 +240,12 @@ pub struct Lot {
     /// Its expiry date.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expires: Option<String>,
+    /// Its share of its product's net mass in the packing list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub net_grams: Option<i64>,
+    /// The same for the gross mass, without pallets.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub gross_grams: Option<i64>,
 }
 
 impl Lot {

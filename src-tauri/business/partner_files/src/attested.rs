@@ -282,6 +282,7 @@ impl Reader<'_> {
             receipt: None,
             order_threads: BTreeSet::new(),
             recalled: None,
+            package_kind: None,
             reference: plan.as_ref().and_then(|plan| plan.reference.clone()),
             orders: plan
                 .iter()
@@ -305,6 +306,8 @@ impl Reader<'_> {
         for content in &shipment.contents {
             let lot = self.lot_of(&content.goods)?;
             let delivered = Lot {
+                net_grams: None,
+                gross_grams: None,
                 id: lot.subject.clone(),
                 shipment: shipment.subject.clone(),
                 product: lot.product.as_ref().unwrap_or(&lot.subject).clone(),

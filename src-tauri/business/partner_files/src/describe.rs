@@ -25,7 +25,8 @@ use systems::supply_chain::records::Hazard;
 use systems::view::Stage;
 use systems::{Payload, State};
 use trade::packing::query::packing_list;
-use trade::pricing::Pricing;
+use trade::packing::types::PackedLine;
+use trade::pricing::{Pricing, apportion};
 use trade::sales::query::order_sheet;
 use trade::sales::types::{OrderSheet, OrderTerms};
 use workspace::open_ledger::Workspace;
@@ -345,6 +346,7 @@ impl<'a> Outgoing<'a> {
             repeated: Vec::new(),
             receipt: None,
             recalled: None,
+            package_kind: None,
             reference: None,
             orders: Vec::new(),
             order_threads: BTreeSet::new(),
@@ -354,12 +356,23 @@ impl<'a> Outgoing<'a> {
             let mut plan = version.details;
             let pending = PendingView::new(self.workspace);
             let packages = shipments::shipment_view(&pending, subject)?.packages;
-            let lots = lots(&pending, subject, &plan, &packages)?;
+            let mut lots = lots(&pending, subject, &plan, &packages)?;
+            let list = if_here(packing_list(self.workspace, subject))?;
+            for line in list.iter().flat_map(|list| &list.lines) {
+                share_masses(line, &mut lots);
+            }
+            let kind = packages
+                .first()
+                .map(|first| &first.kind)
+                .filter(|_| plan.cargo.is_none());
+            shipment.package_kind = kind
+                .filter(|kind| packages.iter().all(|one| one.kind == **kind))
+                .cloned();
             let products = self.products(lots.iter().map(|lot| &lot.product).collect())?;
             let packed = Cargo {
                 description: advice::cargo_description(&products),
                 packages: packages.iter().map(Package::count).sum(),
-                gross_grams: if_here(packing_list(self.workspace, subject))?.and_then(|list| list.totals.gross_grams),
+                gross_grams: list.and_then(|list| list.totals.gross_grams),
             };
             add_cargo(&mut plan, packed);
             self.name_orders(&mut shipment, plan.orders.as_deref().unwrap_or_default(), &sides)?;
@@ -382,6 +395,18 @@ impl<'a> Outgoing<'a> {
         self.link(subject, shipment.plan.clone())?;
         (self.advice.shipment, self.advice.head.sides) = (Some(shipment), Some(sides));
         Ok(())
+    }
+}
+
+/// Divides the masses of a packed product among its lots, by quantity.
+fn share_masses(line: &PackedLine, lots: &mut [Lot]) {
+    let own = Vec::from_iter(lots.iter_mut().filter(|lot| lot.product == line.product));
+    let quantities = Vec::from_iter(own.iter().map(|lot| lot.quantity.millionths_in(line.quantity.unit)));
+    let [net, gross] = [line.totals.net_grams, line.totals.gross_grams]
+        .map(|grams| grams.map(|grams| apportion(grams, &quantities)).unwrap_or_default());
+    for (at, lot) in own.into_iter().enumerate() {
+        lot.net_grams = net.get(at).copied();
+        lot.gross_grams = gross.get(at).copied();
     }
 }
 
@@ -419,6 +444,8 @@ fn lots(
             place: leg.from.clone(),
             serials: Vec::new(),
             omitted_serials: None,
+            net_grams: None,
+            gross_grams: None,
         };
         advice::add_lot(&mut lots, lot);
     }

@@ -16,6 +16,7 @@ use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::Hazard;
 use trade::payables::bookings::Booking;
 use trade::payables::types::StatedInvoice;
+use trade::purchases::advised_packing::AdvisedPacking;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
 use workspace::reads::if_here;
@@ -41,6 +42,9 @@ pub(super) struct Link {
     pub events: Vec<StatusEvent>,
     /// The partner's lots in a shipment.
     pub lots: Vec<Subject>,
+    /// Their packing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub packing: Option<AdvisedPacking>,
     /// Those that it named only after our receipt.
     #[serde(skip_serializing_if = "LateLots::is_empty")]
     pub late: LateLots,

@@ -1,6 +1,6 @@
 //! Enters the sender's shipment as our own, and follows its plan and its statuses.
 
-use super::advice::{PLAN_FIELDS, Shipment, Side};
+use super::advice::{Lot, PLAN_FIELDS, Shipment, Side};
 use super::describe::next_version;
 use super::file::unreadable;
 use super::intake::{Intake, entry};
@@ -23,6 +23,7 @@ use systems::parties::records::Role;
 use systems::shared::goods::PartyRef;
 use systems::view::Stage;
 use systems::{Payload, State};
+use trade::purchases::advised_packing::{AdvisedMass, AdvisedPacking};
 use workspace::query::pending::PendingView;
 use workspace::query::{names, shipments};
 use workspace::records::details;
@@ -318,6 +319,22 @@ pub(super) fn take(
     follow(intake, shipment, others, Some((ours.clone(), link)))
 }
 
+/// `None` if the file says nothing of the packing.
+fn packing_of(shipment: &Shipment, lots: &[Lot]) -> Option<AdvisedPacking> {
+    let weighed = lots.iter().filter(|lot| lot.net_grams.or(lot.gross_grams).is_some());
+    let masses = weighed.map(|lot| AdvisedMass {
+        lot: lot.id.clone(),
+        quantity: lot.quantity.clone(),
+        net_grams: lot.net_grams,
+        gross_grams: lot.gross_grams,
+    });
+    let packing = AdvisedPacking {
+        kind: shipment.package_kind.clone(),
+        masses: masses.collect(),
+    };
+    (packing != AdvisedPacking::default()).then_some(packing)
+}
+
 /// Applies the file to our `known` shipment, or to a new one.
 fn follow(
     intake: &mut Intake<'_>,
@@ -352,6 +369,7 @@ fn follow(
     }
     if !intake.file.is_plain {
         link.order_threads.clone_from(&shipment.order_threads);
+        link.packing = packing_of(shipment, &intake.file.advice.lots);
         has_news |= std::mem::replace(&mut link.recalled, shipment.recalled) != shipment.recalled;
     }
     let outcome = if outcome == Outcome::Same && (has_news || intake.report.events > 0 || !intake.events[0].is_empty())

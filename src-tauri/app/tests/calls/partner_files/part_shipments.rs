@@ -66,6 +66,36 @@ fn the_only_line_has_the_gross_mass_of_the_shipment() {
 }
 
 #[test]
+fn a_file_gives_the_kind_of_packages_and_the_masses_of_each_line() {
+    let seller = firm("Yongkang Pans", "CN");
+    let buyer = firm("Rhein Import", "DE");
+    let customer = partner(&seller, "B", "Rhein Import", "DE");
+    let shipment = plan(&seller, "S-1", &customer, None);
+    let package = |(number, gross): (&str, i64)| {
+        let defined = json!({ "number": number, "name": { "en": number }, "unit": "H87", "net_grams": 500 });
+        seller.sign("supply-chain.product-defined.1", defined, json!({}));
+        make(&seller, number, &seller.subject("product", number), 100);
+        let content = json!({ "subject": seller.subject("lot", number), "quantity": pieces(100) });
+        json!({ "mark": number, "kind": "CT", "contents": [content], "gross_grams": gross })
+    };
+    let packages = [("PAN", 56_000), ("POT", 61_000)].map(package);
+    event(
+        &seller,
+        "logistics.packed.1",
+        json!({ "shipment": shipment, "packages": packages }),
+    );
+    let taken = take(&buyer, &send(&seller, &json!(shipment), &customer));
+    let mut entries = taken["entries"].as_array().unwrap().iter();
+    let ours = entries.find(|entry| entry["kind"] == "shipment").unwrap();
+    let draft = buyer.call(request(&ours["id"]));
+    let lines = draft["body"]["declaration"]["lines"].as_array().unwrap().iter();
+    let mut masses = Vec::from_iter(lines.map(|line| [line["net_grams"].as_i64(), line["gross_grams"].as_i64()]));
+    masses.sort_unstable();
+    assert_eq!(masses, [[Some(50_000), Some(56_000)], [Some(50_000), Some(61_000)]]);
+    assert_eq!(draft["private"]["import_form"]["packaging"], "CT");
+}
+
+#[test]
 fn a_file_gives_each_shipment_its_own_goods() {
     let deal = Deal::new();
     let first = take(&deal.buyer, &deal.dispatch("S-1", &[("YA", 400), ("YB", 300)]));

@@ -15,6 +15,7 @@ use systems::view::{OrderView, ProductView};
 use systems::{Payload, State};
 use trade::packing::types::PackedLine;
 use trade::papers::consignment::carried::left_for;
+use trade::purchases::advised_packing::AdvisedMass;
 use trade::purchases::expected::{SentGoods, arrived_goods, goods_of};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -232,6 +233,23 @@ pub(super) fn lines_from_delivery(pending: &PendingView<'_>, shipment: &Subject)
         pending,
         if_here(goods_of(pending.workspace, shipment))?.unwrap_or_default(),
     )
+}
+
+/// Gives lines the masses that they lack, if a supplier's file states them for the line's whole quantity.
+pub(super) fn add_advised_masses(lines: &mut [Goods], advised: &[AdvisedMass]) {
+    let by_lot: BTreeMap<&Subject, &AdvisedMass> = advised.iter().map(|mass| (&mass.lot, mass)).collect();
+    for line in lines {
+        let own = Vec::from_iter(line.lots.iter().filter_map(|lot| by_lot.get(lot)));
+        let unit = line.quantity.unit;
+        let total = |part: &dyn Fn(&AdvisedMass) -> Option<i64>| {
+            own.iter()
+                .try_fold(0_i64, |sum, mass| sum.checked_add(part(mass).filter(|part| *part > 0)?))
+        };
+        if total(&|mass| Some(mass.quantity.millionths_in(unit))) == line.quantity.millionths() {
+            line.net = line.net.or(total(&|mass| mass.net_grams));
+            line.gross = line.gross.or(total(&|mass| mass.gross_grams));
+        }
+    }
 }
 
 /// Builds the lines of what has arrived, rejected goods included; none before our receipt.

@@ -31,6 +31,7 @@ use systems::view::OrderView;
 use trade::papers::consignment::values::{self, GoodsValues};
 use trade::papers::render::consignment::{Quantities, are_same_goods};
 use trade::pricing::{Calculation, FeeKind, ProductValue};
+use trade::purchases::expected::advised_packing;
 use trade::sales::query::{TERMS_FIELD, calculation_of};
 use trade::sales::types::OrderTerms;
 use trade::{billing, packing};
@@ -153,10 +154,13 @@ impl Cargo {
             waybill.gross = gross.or(waybill.gross);
             goods::add_packed_masses(&mut goods, &list.lines);
         }
-        documents.waybill = Some(waybill);
         if shipment.packages.is_empty() {
             goods = goods::lines_from_delivery(pending, &subject)?;
+            let advised = if_here(advised_packing(workspace, &subject))?.unwrap_or_default();
+            goods::add_advised_masses(&mut goods, &advised.masses);
+            waybill.package_kind = advised.kind;
         }
+        documents.waybill = Some(waybill);
         documents.packed = goods.iter().map(packed_line).collect();
         let mut assumed = Vec::new();
         if goods.is_empty() {
