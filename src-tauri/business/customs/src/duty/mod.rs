@@ -80,6 +80,9 @@ pub struct Charge {
     /// At which rate, where it is a share.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rate: Option<Bps>,
+    /// It is calculated from the rates of the goods' tariff codes, which can be entered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub by_tariff: Option<bool>,
     /// Paid with the purchase, not at the border.
     pub at_sale: bool,
     /// The id of the rule in the rule packs.
@@ -168,6 +171,7 @@ impl Charge {
             amount,
             count: None,
             rate: None,
+            by_tariff: None,
             at_sale: false,
             rule: rule.id.clone(),
             source: rule.source.clone(),
@@ -231,6 +235,7 @@ fn duty_charges(consignment: &Consignment, goods: i64, day: Day, packs: &Packs) 
         let counted = matches!(duty.reckoning, DutyCalculation::PerItem(_)).then_some(count);
         Charge {
             count: counted,
+            by_tariff: matches!(duty.reckoning, DutyCalculation::ByTariff).then_some(true),
             ..Charge::from_rule(&duty.rule, &duty.name, amount)
         }
     };

@@ -13,7 +13,6 @@ import { EU_COUNTRIES, translateCitation } from "./names";
 
 /** Procedure codes for paying VAT: at purchase, to the carrier, or at the border. */
 const VAT_PROCEDURES = ["F48", "F49", "F53"];
-const TARIFF_RULE = "eu-tariff";
 
 const euros = (amount: number) => ({ amount, currency: "EUR" });
 
@@ -61,7 +60,7 @@ function LandingInputs(props: LandedCostProps & { set(choices: LandedCostOptions
   const { choices, set, documents } = props;
   const declared = documents?.declaration;
   const countries = EU_COUNTRIES.map((code) => ({ value: code, label: f.country(code) }));
-  const needsRate = props.cost?.charges.some((charge) => charge.rule === TARIFF_RULE);
+  const needsRate = props.cost?.charges.some((charge) => charge.by_tariff);
   const codes = needsRate ? [...new Set(declared?.lines.flatMap((line) => line.tariff ?? []))] : [];
   return (
     <div className="sr-landed-choices">
@@ -143,7 +142,7 @@ function CostTable({
           <td>{f.money(euros(cost.freight))}</td>
         </tr>
         {cost.charges.map((charge) => (
-          <ChargeRow key={charge.rule} charge={charge} hasRateField={hasRateField && charge.rule === TARIFF_RULE} />
+          <ChargeRow key={charge.rule} charge={charge} hasRateField={hasRateField && !!charge.by_tariff} />
         ))}
       </tbody>
       <tfoot>
@@ -163,7 +162,7 @@ function Omissions({ cost }: { cost: LandedCost }) {
   const fees = (cost.unconfirmed ?? []).map((fee) => `${f.local(fee.what)} (${f.money(euros(fee.amount ?? 0))})`);
   const lacking = f.text([
     unknown.length > 0 && t("filings.lacks", { what: f.list(unknown) }),
-    cost.charges.some((charge) => charge.rule === TARIFF_RULE && charge.amount === null) && t("filings.lacks-vat"),
+    cost.charges.some((charge) => charge.by_tariff && charge.amount === null) && t("filings.lacks-vat"),
     fees.length > 0 && t("filings.lacks-fees", { what: f.list(fees) }),
   ]);
   return (

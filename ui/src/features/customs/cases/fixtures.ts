@@ -155,6 +155,7 @@ export const customsCase = (findings = [GROSS_MASS_FINDING, VAGUE_DESCRIPTION_FI
           what: inAllLanguages("Duty by the tariff"),
           amount: null,
           at_sale: false,
+          by_tariff: true,
           rule: "eu-tariff",
           source: "Regulation (EEC) No 2658/87",
           read: "2026-12-20",
