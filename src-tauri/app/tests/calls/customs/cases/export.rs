@@ -535,6 +535,11 @@ fn an_unpacked_part_shipment_declares_its_own_quantities() {
     input["boxes"]["packages"] = json!("40");
     input["boxes"]["package-kind"] = json!("纸箱");
     input["boxes"]["gross"] = json!("540");
+    assert!(
+        firm.draft(&shipment, &input)
+            .to_string()
+            .contains("declaration.origin-assumed")
+    );
     input["goods"][firm.product(0)]["origin"] = json!("CN");
     firm.declare(&shipment, &input);
     let amendment = firm.draft(&shipment, &json!({}));
