@@ -4,6 +4,7 @@
 mod cartons;
 mod commercial;
 mod issued;
+mod omissions;
 mod render;
 mod vat;
 
