@@ -4,6 +4,7 @@ use crate::chain::execute::Candidate;
 use crate::error::{NodeError, Result};
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::node::Node;
+use crate::store::clock_settings::{CLOCK_CHECK_KEYS, CONFIRMED_KEY, ENABLED_KEY, SHARED_KEY};
 use crate::store::{BlockRow, Store, StoredRecord};
 use ledger::{DAY_MILLIS, Genesis, Time};
 use parking_lot::Mutex;
@@ -21,20 +22,6 @@ const SHORTEST_GAP_MILLIS: i64 = 3 * DAY_MILLIS;
 const ALWAYS_ASK_BEHIND_MILLIS: i64 = 7 * DAY_MILLIS;
 /// From this lead over the clock on, the newest block lies in the future.
 const AHEAD_MILLIS: i64 = 60_000;
-
-/// In `meta`: present if a jump stops signing.
-const ENABLED_KEY: &str = "clock-check";
-/// Likewise once the ledger is shared. Release 0.2 did not check then, and its scripts must keep working.
-const SHARED_KEY: &str = "clock-check-shared";
-/// The keys that switch the check on.
-pub const CLOCK_CHECK_KEYS: [&str; 2] = [ENABLED_KEY, SHARED_KEY];
-/// In `meta`: the height and the time at which the user last confirmed the clock.
-const CONFIRMED_KEY: &str = "clock-confirmed";
-
-/// Whether a key of `meta` is one of these. Damage to their values only makes the node ask again.
-pub fn is_clock_setting(key: &str) -> bool {
-    key == CONFIRMED_KEY || CLOCK_CHECK_KEYS.contains(&key)
-}
 
 /// An implausible reading of the clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! Storage specific to light nodes: the trusted state, the followed subjects and the positions of single records.
 
+use super::clock_settings::is_clock_setting;
 use super::{BlockRow, LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
-use crate::runtime::clock_check::is_clock_setting;
 use ledger::light::{Certified, Fork};
 use ledger::{CommitCertificate, Hash, Header, Party, Subject, Time, Trusted, merkle};
 use rusqlite::{OptionalExtension, params};

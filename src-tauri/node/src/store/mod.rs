@@ -7,6 +7,7 @@ pub mod blob_store;
 mod blocks;
 mod bloom;
 pub mod chunks;
+pub(crate) mod clock_settings;
 mod exchange;
 mod hash_index;
 mod history;

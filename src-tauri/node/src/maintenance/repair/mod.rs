@@ -24,7 +24,7 @@ use crate::light::{HighWaterMark, LightClient, RestoredChain};
 use crate::maintenance::fsck::{FsckFault, FsckReport};
 use crate::membership::Invitation;
 use crate::runtime::Driver;
-use crate::runtime::clock_check::CLOCK_CHECK_KEYS;
+use crate::store::clock_settings::CLOCK_CHECK_KEYS;
 use crate::store::{LEDGER_FILE, Store, VOTES_FILE, VoteStore};
 use ledger::{Genesis, Hash, Party, PublicKey, Record, SecretKey};
 use rebuild::rebuild_ledger;
