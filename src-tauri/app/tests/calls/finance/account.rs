@@ -371,6 +371,7 @@ fn statement_and_sales_cover_opening_invoices_and_merged_partners() {
         currency: "USD".to_owned(),
         total: 40_000,
         paid: 0,
+        paid_on: None,
         note: None,
     };
     sign_changes(&workspace, opening.changes(&workspace.party()).unwrap()).unwrap();

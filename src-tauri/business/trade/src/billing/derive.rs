@@ -248,7 +248,11 @@ impl Sale<'_> {
             derivation.relate_ranked(IN_CREDIT, buyer, -balance.open, Some(currency.to_owned()));
         }
         if balance.paid_on.is_some() {
-            derivation.relate_ranked(PAID_BY, buyer, balance.days_late.into(), None);
+            // An imported payment whose day is unknown bears that of its invoice.
+            let is_opening = sheet.billed.as_ref().is_some_and(|billed| billed.opening);
+            if !is_opening || sheet.payments.iter().any(|line| line.transfer.day != sheet.day) {
+                derivation.relate_ranked(PAID_BY, buyer, balance.days_late.into(), None);
+            }
         } else if balance.days_late > 0 {
             derivation.relate_ranked(OVERDUE_FROM, buyer, sheet.late_after.num_days_from_ce().into(), None);
             if sheet.is_incomplete.is_none() {

@@ -25,8 +25,10 @@ pub struct OpeningInvoice {
     pub currency: String,
     /// Negative for a credit note that is still owed to the customer.
     pub total: i64,
-    /// What was paid before, which may exceed the total. Its day is unknown, so it takes the invoice's.
+    /// What was paid before, which may exceed the total.
     pub paid: i64,
+    /// A payment of unknown day is booked on the invoice's, and says nothing about punctuality.
+    pub paid_on: Option<NaiveDate>,
     /// A note that the customer may read.
     pub note: Option<String>,
 }
@@ -74,15 +76,16 @@ impl OpeningInvoice {
         };
         let mut changes = vec![(Payload::Invoiced(record), fields)];
         if self.paid > 0 || self.total < 0 {
+            let day = self.paid_on.map_or(self.day, |paid_on| paid_on.max(self.day));
             let confirmed = PaymentConfirmed {
                 invoice,
                 payment: None,
                 whole: self.paid >= self.total,
-                at: days::start_of(self.day)?,
+                at: days::start_of(day)?,
             };
             let mut fields = amount_field(self.paid, &self.currency);
             let transfer = BankTransfer {
-                day: billed.day,
+                day: day.to_string(),
                 ..BankTransfer::default()
             };
             fields.insert(TRANSFER_FIELD.to_owned(), json!(transfer));

@@ -29,6 +29,7 @@ fn import_invoice(clerk: &Machine) {
         currency: "EUR".to_owned(),
         total: 70_000,
         paid: 20_000,
+        paid_on: None,
         note: None,
     };
     let sign = || sign_changes(&workspace, invoice.changes(&workspace.party())?);

@@ -327,6 +327,7 @@ fn invoices_without_an_order_are_issued_printed_and_corrected() {
         currency: "EUR".to_owned(),
         total: 70_000,
         paid: 20_000,
+        paid_on: None,
         note: None,
     };
     let workspace = firm.app().workspace().unwrap();

@@ -4,6 +4,7 @@ use crate::files::context::Context;
 use crate::files::groups::RowGroup;
 use crate::files::rows::RowParser;
 use crate::files::values::money;
+use chrono::NaiveDate;
 use formats::answers::Question;
 use formats::columns::keywords::{is_word, is_yes};
 use formats::fields::TaxBasis;
@@ -39,6 +40,8 @@ pub(super) struct Amounts {
     /// Of a credit note, only what is still open.
     pub(super) total: i64,
     pub(super) paid: i64,
+    /// The last day on which some of it was paid, if the list says.
+    pub(super) paid_on: Option<NaiveDate>,
     /// For each row, whether it says that nothing of it is open.
     pub(super) settled_rows: Vec<bool>,
     /// For each row, what its own cells leave open. Tax and payments in other rows are not in it.
@@ -157,7 +160,7 @@ fn is_marked_paid(context: &Context<'_>, row: &mut RowParser<'_>) -> bool {
     }
 }
 
-/// Beside figures of what is paid or open, a day of payment may be that of a part, and is not read.
+/// Beside figures of what is paid or open, a day of payment may be that of a part, and settles nothing.
 fn settlements(context: &Context<'_>, group: &mut RowGroup<'_>, has_figures: bool) -> Vec<Settlement> {
     let lists_payments = context.header("paid").is_some()
         || context.header("balance").is_none()
@@ -246,6 +249,11 @@ pub(super) fn read(
     if let Some(overpaid) = sums.as_overpaid().filter(|_| !is_credit && confirms_overpayment(group)) {
         sums = overpaid;
     }
+    let days = group
+        .rows
+        .iter_mut()
+        .filter_map(|row| row.attempt(|row| row.parse_day("paid_on")));
+    let paid_on = days.filter(|day| *day <= context.today).max();
     let is_settled = |row: usize| {
         states[row] == Settlement::Paid
             || balances[row] == Some(0)
@@ -256,6 +264,7 @@ pub(super) fn read(
         Ok((total, paid)) => Some(Amounts {
             total,
             paid,
+            paid_on,
             settled_rows: (0..states.len()).map(is_settled).collect(),
             open_rows: (0..states.len()).map(open_of).collect(),
         }),

@@ -83,6 +83,7 @@ pub(super) fn entries(
             currency: whole.currency.clone(),
             total,
             paid: 0,
+            paid_on: None,
             instalments: Instalments::default(),
         });
     }

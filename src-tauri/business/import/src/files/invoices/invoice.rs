@@ -15,7 +15,7 @@ use crate::files::partners::document_firms::FirmCells;
 use crate::files::rows::RowParser;
 use crate::files::values::money;
 use base::error::Result;
-use chrono::NaiveDate;
+use chrono::{Days, NaiveDate};
 use formats::cell_value::{ImportValue, money_value};
 use formats::columns::keywords::{self, AccountSide};
 use formats::spelling::spelling_key;
@@ -28,6 +28,7 @@ use trade::billing::query::read_invoice;
 use trade::billing::types::InvoiceSheet;
 use trade::sales;
 use trade::sales::payment_terms::PaymentTerms;
+use trade::sales::types::{CustomerTerms, PaymentTrigger};
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::records::private::INTERNAL_NOTE;
@@ -49,6 +50,7 @@ pub(in crate::files) struct InvoiceRow {
     /// Negative for a credit note.
     pub(in crate::files) total: i64,
     pub(in crate::files) paid: i64,
+    pub(in crate::files) paid_on: Option<NaiveDate>,
     pub(super) instalments: Instalments,
 }
 
@@ -254,11 +256,12 @@ pub(in crate::files) fn read_figures(
         None => sales::query::customer_terms(context.workspace, &firm.who)?,
         Some(_) => None,
     };
+    let usual = usual.unwrap_or_default();
     let fields = amounts::currency_fields(group);
-    let currency = order::choose_currency(context, group, fields, firm, known_currency, &usual.unwrap_or_default());
+    let currency = order::choose_currency(context, group, fields, firm, known_currency, &usual);
     let row = group.first();
     let number = row.require("number").and_then(|_| row.parse_code("number"));
-    let dates = read_dates(context, row);
+    let dates = read_dates(context, row, &usual);
     let amounts = amounts::read(context, group, &currency, is_credit);
     let Some(((number, (day, due)), amounts)) = number.zip(dates).zip(amounts) else {
         return Ok(None);
@@ -272,11 +275,16 @@ pub(in crate::files) fn read_figures(
         currency,
         total: amounts.total,
         paid: amounts.paid,
+        paid_on: amounts.paid_on.filter(|_| amounts.paid > 0),
         instalments,
     }))
 }
 
-fn read_dates(context: &mut Context<'_>, row: &mut RowParser<'_>) -> Option<(NaiveDate, NaiveDate)> {
+fn read_dates(
+    context: &mut Context<'_>,
+    row: &mut RowParser<'_>,
+    usual: &CustomerTerms,
+) -> Option<(NaiveDate, NaiveDate)> {
     let due = row.parse_day("due_date");
     let text = row.require("date")?;
     let (day, _) = row.parse_written_day("date")?;
@@ -293,9 +301,26 @@ fn read_dates(context: &mut Context<'_>, row: &mut RowParser<'_>) -> Option<(Nai
             };
             return Some((day, row.parse_or_ask("payment_terms", "invoice-terms", &text, due_day)?));
         }
-        context.note("import.due-assumed", row.text("number").unwrap_or_default());
+        let number = row.text("number").unwrap_or_default();
+        if let Some(due) = usual_due_day(usual, day) {
+            context.note("import.due-as-usual", number);
+            return Some((day, due));
+        }
+        context.note("import.due-assumed", number);
     }
     Some((day, due.unwrap_or(day)))
+}
+
+/// The day on which an invoice is due by the partner's terms, unless they count from a departure.
+fn usual_due_day(usual: &CustomerTerms, invoiced: NaiveDate) -> Option<NaiveDate> {
+    let Some(schedule) = &usual.schedule else {
+        return PaymentTerms::parse(usual.payment_text.as_deref()?)?.due_day(invoiced);
+    };
+    let mut days = 0;
+    for part in schedule.iter().filter(|part| !part.due.is_advance()) {
+        days = days.max((part.due == PaymentTrigger::Net).then_some(part.days)?);
+    }
+    invoiced.checked_add_days(Days::new(days.into()))
 }
 
 fn money_text(amount: i64, currency: &str) -> String {
@@ -355,6 +380,7 @@ impl InvoiceRow {
             ("currency", Some(ImportValue::Text(self.currency.clone()))),
             ("amount", money(self.total)),
             ("paid", money(self.paid)),
+            ("paid_on", self.paid_on.map(|day| ImportValue::Day(day.to_string()))),
             ("balance", money(self.total - self.paid)),
         ])
     }
@@ -363,6 +389,9 @@ impl InvoiceRow {
 fn new_document(context: &mut Context<'_>, row: &mut RowParser<'_>, read: InvoiceRow, customer: Firm) -> Document {
     let values = read.values(OtherSide::Customer, &customer);
     let remarks = row.text("remarks");
+    if read.paid > 0 && read.paid_on.is_none() {
+        context.note("import.payment-undated", read.number.clone());
+    }
     let entries = instalments::entries(context, row, read, true).into_iter();
     let invoices = Vec::from_iter(entries.map(|entry| OpeningInvoice {
         number: entry.number,
@@ -372,6 +401,7 @@ fn new_document(context: &mut Context<'_>, row: &mut RowParser<'_>, read: Invoic
         currency: entry.currency,
         total: entry.total,
         paid: entry.paid,
+        paid_on: entry.paid_on,
         note: None,
     }));
     Document {

@@ -74,6 +74,12 @@ pub(super) fn deduct(group: &mut RowGroup<'_>) {
             row.negative
                 .extend(["amount", "paid", "balance", "foreign_amount", "foreign_balance"]);
         }
+        if row.cell("paid").is_some()
+            && row.cell("paid_on").is_none()
+            && let Some(day) = row.attempt(|row| row.parse_day("date"))
+        {
+            row.replace_cell("paid_on", Some(&day.to_string()));
+        }
         for field in ["date", "due_date", "document_type", "debit_credit"] {
             row.replace_cell(field, None);
         }

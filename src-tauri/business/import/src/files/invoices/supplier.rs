@@ -228,9 +228,10 @@ fn entry(
         total,
         deposit: purchase.map(|_| deposit),
     };
+    let paid_on = read.paid_on.map_or(read.day, |day| day.max(read.day));
     Ok((
         input,
-        (read.paid > deposit).then(|| (read.day.to_string(), read.paid - deposit)),
+        (read.paid > deposit).then(|| (paid_on.to_string(), read.paid - deposit)),
     ))
 }
 

@@ -12,6 +12,7 @@ use membership::parties::new_partner::new_partner;
 use systems::parties::records::{PartnerNamed, Role};
 use systems::parties::sealed::is_sealed_partner;
 use systems::shared::goods::PartyRef;
+use workspace::query::{names, views};
 
 /// What a document says of a firm beside its name.
 pub(in crate::files) struct FirmCells<'a> {
@@ -97,7 +98,7 @@ impl Context<'_> {
             Some(address) => self.firms.at_address(self.workspace, fitting, address)?,
             None => (fitting, Likeness::Possible),
         };
-        let found = self.firms.likeliest(&fitting, &cells.country);
+        let found = self.in_role(self.firms.likeliest(&fitting, &cells.country), cells.role)?;
         let who = match &found[..] {
             [] => {
                 if !named.is_empty() && cells.stored.is_none() {
@@ -127,6 +128,20 @@ impl Context<'_> {
         }
         self.claim_number(who, &name, number, seat);
         self.completed_firm(who, cells, seat)
+    }
+
+    /// Of several namesakes, such as one firm's accounts as customer and as supplier, those that have this role, if any.
+    fn in_role(&self, namesakes: Vec<PartyRef>, role: Role) -> Result<Vec<PartyRef>> {
+        let mut fitting = Vec::new();
+        for who in namesakes.iter().filter(|_| namesakes.len() > 1) {
+            let view = views::party_view(self.workspace, &names::subject_of(who))?;
+            // A supplier may be a manufacturer or an exporter.
+            let fits = |own: &Role| *own == role || (role == Role::Manufacturer && *own == Role::Exporter);
+            if view.is_none_or(|view| view.profile.roles.iter().any(fits)) {
+                fitting.push(who.clone());
+            }
+        }
+        Ok(if fitting.is_empty() { namesakes } else { fitting })
     }
 
     /// Whether what a row states of this firm can be stored with it.
