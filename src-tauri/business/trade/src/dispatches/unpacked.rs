@@ -68,7 +68,8 @@ fn stands(sheet: &InvoiceSheet) -> bool {
 
 /// The invoiced millionths by product. None if an invoice states no lines, since that may cover the whole order.
 fn invoiced(book: &OrderBook) -> Option<BTreeMap<String, i64>> {
-    let mut sums = BTreeMap::<String, i64>::new();
+    let before = book.opening.lines.iter().map(|line| line.product.to_string());
+    let mut sums = BTreeMap::from_iter(before.map(|product| (product.clone(), book.opening.invoiced(&product))));
     for sheet in book.invoices.iter().filter(|sheet| stands(sheet)) {
         for (product, amount) in sheet.billed.as_ref()?.part_of(book.subject.as_str())?.goods() {
             let sum = sums.entry(product).or_default();
@@ -152,7 +153,7 @@ fn derive_departed(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> 
     for (position, (line, agreed)) in (0_i64..).zip(packed.iter().zip(&view.lines)) {
         let unit = line.ordered.unit;
         let sent = match &billed {
-            _ if is_counted => agreed.received.millionths_in(unit),
+            _ if is_counted => agreed.received.millionths_in(unit) + book.opening.delivered(&agreed.product),
             Some(sums) => sums.get(line.product.as_str()).copied().unwrap_or_default(),
             None => line.ordered.millionths_in(unit),
         };
@@ -186,9 +187,28 @@ fn days_of(derivation: &Derivation<'_>, book: &OrderBook, is_all_sent: bool) -> 
     Ok(days)
 }
 
+/// The goods that were delivered before their order was imported. Their ranks follow those of its lines.
+fn derive_opening(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
+    for (position, line) in (0_i64..).skip(book.view.lines.len()).zip(&book.opening.lines) {
+        let sale = UnpackedSale {
+            subject: book.subject.clone(),
+            holder: book.view.buyer.clone(),
+            days: Vec::from_iter(line.day.clone()),
+            quantity: line.delivered.clone(),
+        };
+        relate(derivation, &line.product, position, &sale)?;
+    }
+    Ok(())
+}
+
 pub(crate) fn derive_order(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
     let view = &book.view;
-    let is_all_sent = (view.closed && view.shipments.is_empty()) || has_cargo(derivation.pending, view)?;
+    if !view.void {
+        derive_opening(derivation, book)?;
+    }
+    // Of an order with a past, closing says only that the rest is given up.
+    let is_closed_as_sent = view.closed && view.shipments.is_empty() && book.opening.lines.is_empty();
+    let is_all_sent = is_closed_as_sent || has_cargo(derivation.pending, view)?;
     // The rest of an open order that is being shipped here is only invoiced in advance.
     let is_sold_by_invoice = !book.invoices.is_empty() && (view.closed || view.shipments.is_empty());
     if view.void || !(is_all_sent || is_sold_by_invoice) {

@@ -1,6 +1,7 @@
 //! A purchase with what the ledger has counted of each of its shipments, by product.
 
 use super::entry::{Entry, Line, total};
+use crate::sales::opening::OpeningQuantities;
 use crate::sales::order::load_order;
 use crate::sales::outstanding::Outstanding;
 use base::convert::parse_subject;
@@ -68,7 +69,7 @@ pub(super) struct Article {
     pub ordered: i64,
     /// Over all shipments.
     pub counted: Amounts,
-    /// With the receipts that the order has not counted yet.
+    /// With the receipts that the order has not counted yet, and what came before it was imported.
     pub found: Amounts,
 }
 
@@ -154,6 +155,7 @@ impl Purchase {
                 uncounted.insert(shipment.clone(), entry.lines);
             }
         }
+        let opening = OpeningQuantities::of(workspace, &view)?;
         let mut articles = Vec::new();
         for line in &view.lines {
             let product = parse_subject(&line.product)?;
@@ -167,6 +169,7 @@ impl Purchase {
                 counted,
                 found: counted,
             };
+            article.found.received += opening.delivered(&line.product);
             for lines in uncounted.values() {
                 article.found = article.found.plus(total(lines, &article));
             }

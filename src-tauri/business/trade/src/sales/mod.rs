@@ -9,6 +9,7 @@ pub mod deadline;
 pub(crate) mod derive;
 pub mod facts;
 mod met;
+pub mod opening;
 pub mod order;
 pub mod outstanding;
 pub(crate) mod overland;
@@ -25,6 +26,7 @@ use workspace::records::details::Declaration;
 
 /// The types of sealed details that are declared here.
 pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<opening::OpeningQuantities>(),
     Declaration::of::<types::CustomerTerms>(),
     Declaration::of::<types::PriceLists>(),
 ];

@@ -131,7 +131,7 @@ pub(super) const PARTNER_FIELDS: &[Field] = &[
 
 /// The fields of a lot row.
 pub(super) const LOT_FIELDS: &[Field] = &[
-    required("number", Code),
+    optional("number", Code),
     required("product", Code),
     optional("name", Text),
     required("quantity", Number),
@@ -195,6 +195,10 @@ pub(super) const ORDER_FIELDS: &[Field] = &[
     optional("cartons", Number),
     optional("per_carton", Number),
     optional("customer_article", Code),
+    optional("delivered_quantity", Number),
+    optional("open_quantity", Number),
+    optional("invoiced_quantity", Number),
+    optional("shipped_on", Date),
 ];
 
 /// The fields of a row of a packing list. Whether `net` and `gross` are those of one carton or of the row is not stated.

@@ -218,6 +218,11 @@ impl SheetKind {
         if best == Self::Orders && invoices.has_lines_of_invoices(headers) {
             return invoices;
         }
+        let has = |sheet: Self, field: &str| sheet.guess_mapping(headers).columns.values().any(|own| own == field);
+        let is_stock_list = has(Self::Lots, "product") && has(Self::Lots, "quantity") && !has(Self::Orders, "number");
+        if is_stock_list && !best.has_required_fields(headers) {
+            return Self::Lots;
+        }
         best
     }
 
@@ -312,6 +317,8 @@ fn has_required_fields(sheet: SheetKind, mapping: &Mapping) -> bool {
         SheetKind::Invoices | SheetKind::SupplierInvoices => {
             has_any(&["number"]) && has_any(&["date", "due_date"]) && has_any(&["amount", "balance", "foreign_amount"])
         }
+        // Without a number it may be a list of products.
+        SheetKind::Lots => ["number", "product", "quantity"].iter().all(|field| has_any(&[*field])),
         SheetKind::Packing => {
             has_any(&["product"]) && has_any(&["carton_numbers", "carton_from", "cartons", "per_carton"])
         }

@@ -5,6 +5,7 @@ pub(crate) mod customer_articles;
 pub(crate) mod figures;
 pub(super) mod lines;
 pub(super) mod order;
+mod past;
 mod pricing;
 mod selling_unit;
 pub(super) mod sides;

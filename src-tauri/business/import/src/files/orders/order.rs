@@ -2,6 +2,7 @@
 
 use super::customer_articles;
 use super::lines::{Line, change_value};
+use super::past::{self, Past};
 use super::pricing::{MONEY_FIELDS, OrderRows};
 use super::sides::OtherSide;
 use super::status::Status;
@@ -22,8 +23,8 @@ use formats::{places, zones};
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use systems::marketplace::records::Delivery;
-use systems::shared::goods::Place;
+use systems::marketplace::records::{Change, Delivery};
+use systems::shared::goods::{PartyRef, Place};
 use systems::shared::order_terms::Incoterm;
 use trade::pricing::{FeeKind, Pricing};
 use trade::sales;
@@ -31,7 +32,9 @@ use trade::sales::order::order_changes;
 use trade::sales::types::{
     CustomerTerms, OrderInput, OrderLineInput, OrderPurpose, OrderSheet, OrderTerms, PriceLists,
 };
+use workspace::open_ledger::Workspace;
 use workspace::query::{days, names, views};
+use workspace::records::compose::PrivateValues;
 use workspace::records::details;
 
 /// Time from today to the delivery of an order that states no date.
@@ -52,7 +55,11 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
     };
     let (status, left_out) = Status::read(group);
     if status == Status::Order {
-        if stored.is_none() && super::status::skips_finished(context, group, &left_out) {
+        if stored.is_none() && past::is_skipped(context, group, &left_out) {
+            group
+                .rows
+                .iter()
+                .for_each(|row| row.answers.leave_out(row.line, "finished"));
             return Ok(None);
         }
         for row in &left_out {
@@ -152,7 +159,9 @@ fn read_order(
         .chain(group.rows.iter().map(|row| row.line))
         .filter(|row| left_out.insert(*row))
         .collect();
+    let past = Past::read(context, group, &read.rows, matches!(firm.who, PartyRef::Partner(_)));
     let order = NewOrder {
+        past,
         number,
         side,
         firm,
@@ -210,6 +219,7 @@ struct NewOrder {
     /// The rows of the sheet that it takes.
     rows: Vec<u32>,
     read: OrderRows,
+    past: Past,
     /// The terms in the sheet; without a currency if it has no prices.
     stated: CustomerTerms,
     /// The customer's terms.
@@ -227,7 +237,10 @@ impl NewOrder {
         let pricing = self.read.pricing(&currency);
         let money = |amount: i64| (amount > 0).then(|| cell_value::money_value(amount, &currency));
         let ordered = group.stating("ordered").parse_day("ordered");
-        let (delivery, due) = self.delivery(context, group)?;
+        if self.stated.currency.is_some() {
+            self.past.ask_about_invoices(group.first());
+        }
+        let (delivery, due) = self.delivery(context, group, ordered)?;
         if self.stated.payment_text.is_none() && (self.usual.schedule.is_some() || self.usual.payment_text.is_some()) {
             self.stated.payment_text.clone_from(&self.usual.payment_text);
             self.stated.schedule.clone_from(&self.usual.schedule);
@@ -255,6 +268,9 @@ impl NewOrder {
         ]);
         head.extend(field_values::collect(terms::entries(&self.stated, context.language)));
         let mut values: Vec<_> = self.rows.iter().map(|row| self.read.values(*row, &currency)).collect();
+        for (row, values) in self.rows.iter().zip(&mut values) {
+            values.extend(field_values::collect(self.past.values(*row)));
+        }
         values.iter_mut().take(1).for_each(|first| first.append(&mut head));
         let terms = OrderTerms {
             reference,
@@ -262,12 +278,28 @@ impl NewOrder {
             ..OrderTerms::default()
         };
         let input = self.input(context, group, pricing, delivery, terms);
+        // The rules refuse a number that makes no subject.
+        let subject = Subject::owned("order", &context.workspace.party(), &self.number).ok();
+        let closing = subject.clone().filter(|_| self.past.is_finished());
+        let (closing, consent) = closing
+            .map(|order| stored::agreed_change(order, Change::Close {}))
+            .unzip();
+        let opening = subject.zip(self.past.quantities());
+        let build = move |workspace: &Workspace| {
+            let mut changes = order_changes(workspace, input.clone())?;
+            if let Some((order, opening)) = &opening {
+                changes.push(details::change(workspace, order, opening)?);
+            }
+            changes.extend(closing.clone().map(|proposal| (proposal, PrivateValues::new())));
+            Ok(changes)
+        };
         Ok(Document {
             values,
             rows: self.rows,
             partner: self.firm.new,
             completion: self.firm.completion,
-            build: Some(Box::new(move |workspace| order_changes(workspace, input.clone()))),
+            build: Some(Box::new(build)),
+            follow_up: consent,
             ..Document::default()
         })
     }
@@ -355,7 +387,12 @@ impl NewOrder {
     }
 
     /// The terms of delivery, and its day: the latest of the rows.
-    fn delivery(&mut self, context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<(Delivery, NaiveDate)> {
+    fn delivery(
+        &mut self,
+        context: &mut Context<'_>,
+        group: &mut RowGroup<'_>,
+        ordered: Option<NaiveDate>,
+    ) -> Result<(Delivery, NaiveDate)> {
         let incoterm = match (self.stated.incoterm, self.usual.incoterm) {
             (Some(incoterm), _) => incoterm,
             (None, Some(incoterm)) => {
@@ -386,7 +423,12 @@ impl NewOrder {
             context.note("import.latest-date", self.number.clone());
         }
         let day = days.pop().unwrap_or_else(|| {
-            let day = context.today + DEFAULT_LEAD_TIME;
+            // The record demands a day, which for a finished order is no deadline.
+            let day = if self.past.is_finished() {
+                self.past.last_day().or(ordered).unwrap_or(context.today)
+            } else {
+                context.today + DEFAULT_LEAD_TIME
+            };
             context.state_default("due", &day.to_string());
             day
         });

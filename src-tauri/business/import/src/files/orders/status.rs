@@ -1,11 +1,10 @@
 //! Reads the status of an order, a line or an invoice as a whole phrase.
 
-use crate::files::context::Context;
 use crate::files::groups::RowGroup;
 use crate::files::rows::RowParser;
 use crate::files::values::money::is_among;
 use base::i18n::{self, Language};
-use formats::answers::{Question, question_id};
+use formats::answers::Question;
 use formats::spelling::{is_han, spelling_key, tokenize};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -41,6 +40,7 @@ const PROGRESS: &str = "processing processed process progress production produce
 const FINISHED: &str = "shipped dispatched delivered fulfilled complete completed done finished closed versandt versendet \
     geliefert ausgeliefert zugestellt erledigt abgeschlossen 发货 出货 出库 出运 交付 交货 签收 完成";
 const WHOLLY: &str = "fully completely and invoiced billed paid komplett vollstandig und berechnet bezahlt 全部";
+const PARTLY: &str = "partly partially part partial teilweise teilgeliefert 部分";
 const DEGREES: &str = "not yet to be and for in being ready awaiting pending past partly partially part fully completely nicht noch \
     zu und teilweise komplett vollstandig 未 待 等待 中 部分 全部";
 const FILLERS: &str = "order line item sales by the customer buyer position vom durch kunde kunden 已 订单 客户 行";
@@ -80,7 +80,7 @@ fn consists_of(text: &str, lists: &[&str]) -> bool {
     has_first
 }
 
-fn is_finished(text: &str) -> bool {
+pub(super) fn is_finished(text: &str) -> bool {
     let key = spelling_key(text);
     consists_of(text, &[FINISHED, WHOLLY, FILLERS])
         || LABELS
@@ -88,33 +88,9 @@ fn is_finished(text: &str) -> bool {
             .any(|(label, state)| *label == key && is_among("delivered orderclosed orderreceived", state))
 }
 
-/// A new order would be open and late although its status says that it is done. The window asks; a script gets a note.
-pub(super) fn skips_finished(context: &mut Context<'_>, group: &mut RowGroup<'_>, left_out: &BTreeSet<u32>) -> bool {
-    let standing = group.rows.iter().filter(|row| !left_out.contains(&row.line));
-    // A row that repeats the head but not its status may be an open line.
-    let has_head = |row: &RowParser<'_>| row.cell("customer").is_some() || row.cell("supplier").is_some();
-    let texts =
-        Vec::from_iter(standing.filter_map(|row| row.given_text("status").or_else(|| has_head(row).then(String::new))));
-    if texts.is_empty() || !texts.iter().all(|text| !text.is_empty() && is_finished(text)) {
-        return false;
-    }
-    let topic = "finished-orders";
-    let may_ask =
-        context.file.options.ask_columns == Some(true) || context.file.answers.has_answer(&question_id(topic, "all"));
-    if may_ask
-        && group
-            .first()
-            .ask("status", topic, "all", &["skip", "import"])
-            .as_deref()
-            == Some("skip")
-    {
-        for row in &group.rows {
-            row.answers.leave_out(row.line, "finished");
-        }
-        return true;
-    }
-    context.note("import.finished-orders", group.id.clone());
-    false
+/// Whether a status says that some goods have left, and others not.
+pub(super) fn is_partly_finished(text: &str) -> bool {
+    consists_of(text, &[PARTLY, FINISHED, FILLERS])
 }
 
 /// Whether free text says that something was cancelled, and not that it may or must not be.

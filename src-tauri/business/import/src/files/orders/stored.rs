@@ -223,9 +223,19 @@ fn cancellation(order: Subject, stage: OrderStage) -> Document {
             ..Document::default()
         };
     }
+    let (proposal, consent) = agreed_change(order, Change::Cancel {});
+    Document {
+        build: Some(signing(proposal)),
+        follow_up: Some(consent),
+        ..Document::default()
+    }
+}
+
+/// Our proposal of a change, and the consent that is signed after it for a partner without a key.
+pub(super) fn agreed_change(order: Subject, change: Change) -> (Payload, Build) {
     let proposal = Payload::ChangeOffered(ChangeOffered {
         order: order.clone(),
-        change: Change::Cancel {},
+        change: change.clone(),
         parts: None,
     });
     let consent: Build = Box::new(move |workspace: &Workspace| {
@@ -241,14 +251,10 @@ fn cancellation(order: Subject, stage: OrderStage) -> Document {
         let answer = ChangeAnswered {
             order: order.clone(),
             offer: offer.ok_or_else(gone)?,
-            agreed: Some(Change::Cancel {}),
+            agreed: Some(change.clone()),
             parts: None,
         };
         Ok(vec![(Payload::ChangeAnswered(answer), PrivateValues::new())])
     });
-    Document {
-        build: Some(signing(proposal)),
-        follow_up: Some(consent),
-        ..Document::default()
-    }
+    (proposal, consent)
 }

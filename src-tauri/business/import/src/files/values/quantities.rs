@@ -217,6 +217,22 @@ impl RowParser<'_> {
         None
     }
 
+    /// Like [`Self::parse_quantity`], in millionths of the unit, for a figure that may be zero or negative.
+    pub(in crate::files) fn parse_balance(&mut self, field: &'static str, unit: Unit) -> Option<i64> {
+        let text = self.text(field)?;
+        let size = text.trim_start_matches(['-', '−']).trim_start();
+        let digits = values::split_unit(size).0;
+        if digits.contains('0') && digits.chars().all(|c| "0., ".contains(c)) {
+            return Some(0);
+        }
+        if !size.is_empty() {
+            size.clone_into(&mut self.cells.get_mut(field)?.text);
+        }
+        let amount = self.parse_quantity(field, unit).map(|size| size.millionths_in(unit));
+        text.clone_into(&mut self.cells.get_mut(field)?.text);
+        amount.map(|amount| if size == text { amount } else { -amount })
+    }
+
     /// A weight in micrograms, and whether its unit is metric. The unit is that of the cell, else of the row and the
     /// header, else of the field.
     pub(in crate::files) fn parse_mass(&mut self, field: &'static str) -> Option<(i128, bool)> {

@@ -124,7 +124,10 @@ impl Basis {
                     .map_or(i64::MAX, |left| quantity_of(left, &shipped.product));
                 let ordered = millionths(&line.ordered);
                 let delivered = match is_counted {
-                    true => millionths(&line.received) - millionths(&line.rejected),
+                    true => {
+                        millionths(&line.received) - millionths(&line.rejected)
+                            + self.book.opening.delivered(&line.product)
+                    }
                     false if self.has_ended() => millionths(&shipped.shipped),
                     false => ordered.max(millionths(&shipped.shipped)),
                 };

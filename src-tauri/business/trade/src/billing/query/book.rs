@@ -5,13 +5,17 @@ use super::invoice::{AnnotatedPayments, annotated_payments, build_sheet};
 use super::return_shipments::GoodsBack;
 use super::view_and_records;
 use crate::billing::types::{BilledPart, InvoiceSheet};
-use crate::pricing::Calculation;
+use crate::pricing::{Calculation, Part};
+use crate::sales::opening::OpeningQuantities;
+use crate::sales::query::order_calculation;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
+use systems::marketplace::view::OrderLineView;
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
 use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
@@ -27,6 +31,28 @@ pub struct OrderBook {
     pub(crate) back: Option<GoodsBack>,
     /// What final credit notes have taken back.
     pub(super) forgone: Vec<BilledPart>,
+    pub(crate) opening: OpeningQuantities,
+    /// What was invoiced before the order was imported, at its prices.
+    pub(super) invoiced_before: Option<BilledPart>,
+}
+
+fn invoiced_before(workspace: &Workspace, view: &OrderView, opening: &OpeningQuantities) -> Result<Option<BilledPart>> {
+    if opening.lines.iter().all(|line| line.invoiced.value == 0) {
+        return Ok(None);
+    }
+    let Some(whole) = order_calculation(workspace, view)? else {
+        return Ok(None);
+    };
+    let is_whole = |line: &OrderLineView| Some(opening.invoiced(&line.product)) >= line.ordered.millionths();
+    let calculation = whole.part(Part {
+        quantities: &whole.spread(|product| opening.invoiced(product.as_str()), &[]),
+        is_last: view.closed || view.lines.iter().all(is_whole),
+        ..Part::default()
+    })?;
+    Ok(Some(BilledPart {
+        calculation,
+        ..BilledPart::default()
+    }))
 }
 
 impl OrderBook {
@@ -48,7 +74,10 @@ impl OrderBook {
             .invoices
             .iter()
             .map(|invoice| build_sheet(pending, invoice, records));
+        let opening = OpeningQuantities::of(pending.workspace, &view)?;
         let mut book = Self {
+            invoiced_before: invoiced_before(pending.workspace, &view, &opening)?,
+            opening,
             subject: order.clone(),
             invoices: invoices.collect::<Result<_>>()?,
             back: GoodsBack::find(pending, &view)?,
@@ -80,10 +109,15 @@ impl OrderBook {
         self.invoices_of(shipment.as_str()).next().is_some()
     }
 
-    /// All that no further invoice is to bill: [`Self::parts`], and what is credited finally.
+    /// All that no further invoice is to bill: [`Self::parts`], what is credited finally, and what was invoiced before.
     pub(crate) fn settled_parts(&self) -> Vec<(i64, BilledPart)> {
         let mut parts = self.parts();
-        parts.extend(self.forgone.iter().map(|part| (1, part.clone())));
+        parts.extend(
+            self.forgone
+                .iter()
+                .chain(&self.invoiced_before)
+                .map(|part| (1, part.clone())),
+        );
         parts
     }
 

@@ -99,7 +99,7 @@ pub(crate) fn final_rest(workspace: &Workspace, book: &OrderBook, whole: &Calcul
     };
     for ((line, packed), stays) in view.lines.iter().zip(&shipped.lines).zip(staying) {
         let delivered = if is_counted {
-            millionths(&line.received) - millionths(&line.rejected)
+            millionths(&line.received) - millionths(&line.rejected) + book.opening.delivered(&line.product)
         } else {
             millionths(&packed.shipped) - stays
         };
@@ -207,6 +207,7 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     let deposit_agreed = sum_of(|due| due == PaymentTrigger::Deposit);
     let deposit_received = received + contract_deposits(pending, &book.view, total)?;
     let invoiced: i64 = book.invoices.iter().map(|sheet| invoiced_by(sheet, order)).sum();
+    let invoiced = invoiced + book.invoiced_before.as_ref().map_or(0, BilledPart::total);
     let forgone = forgone_value(book);
     let agreed = || calculation_of(&book.view, &prices, &terms);
     let total = if !parts.is_empty() && has_other_prices(book, &agreed()?, &parts) {

@@ -3,6 +3,7 @@
 use super::catalogue::plus;
 use super::shares::Shares;
 use crate::packing::types::{Shipped, ShippedLine, ShippedPart};
+use crate::sales::opening::OpeningQuantities;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
@@ -29,11 +30,12 @@ pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shi
         let quantities = shares.of(order, &shipment)?;
         shipments.push(ShippedPart { shipment, quantities });
     }
+    let opening = OpeningQuantities::of(workspace, order)?;
     let mut lines = Vec::with_capacity(order.lines.len());
     for (at, line) in order.lines.iter().enumerate() {
         let unit = line.ordered.unit;
-        let mut shipped = Quantity::from_millionths(0, unit);
-        let mut gone = line.received.clone();
+        let mut shipped = Quantity::from_millionths(opening.delivered(&line.product), unit);
+        let mut gone = plus(&line.received, &shipped);
         for (part, tracked) in shipments.iter().zip(&order.shipments) {
             shipped = plus(&shipped, &part.quantities[at]);
             if !tracked.counted {

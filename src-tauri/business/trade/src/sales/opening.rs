@@ -1,0 +1,66 @@
+//! What of an order was delivered and invoiced before it was entered here.
+//!
+//! Those goods had left before the opening stock was counted, so they move no stock. Their invoices, if they are
+//! imported too, stand without an order.
+
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::{PartyRef, Quantity};
+use systems::view::OrderView;
+use workspace::open_ledger::Workspace;
+use workspace::records::details::{self, Details, Merge};
+
+/// The past of one product of an order.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct OpeningLine {
+    pub product: Subject,
+    pub delivered: Quantity,
+    pub invoiced: Quantity,
+    /// The last day on which some of it was shipped, if that is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub day: Option<String>,
+}
+
+/// The opening quantities of an order with a partner outside the network.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct OpeningQuantities {
+    pub lines: Vec<OpeningLine>,
+}
+
+impl Details for OpeningQuantities {
+    const NAME: &'static str = "opening_quantities";
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+    const MERGE: Merge = Merge::Latest;
+}
+
+impl OpeningQuantities {
+    /// Empty for most orders.
+    pub(crate) fn of(workspace: &Workspace, order: &OrderView) -> Result<Self> {
+        if matches!((&order.buyer, &order.seller), (PartyRef::Party(_), PartyRef::Party(_))) {
+            return Ok(Self::default());
+        }
+        Ok(details::read(workspace, &parse_subject(&order.subject)?)?.unwrap_or_default())
+    }
+
+    pub(crate) fn line(&self, product: &str) -> Option<&OpeningLine> {
+        self.lines.iter().find(|line| line.product.as_str() == product)
+    }
+
+    /// In millionths of the product's unit.
+    pub(crate) fn delivered(&self, product: &str) -> i64 {
+        self.line(product)
+            .and_then(|line| line.delivered.millionths())
+            .unwrap_or(0)
+    }
+
+    /// In millionths of the product's unit.
+    pub(crate) fn invoiced(&self, product: &str) -> i64 {
+        self.line(product)
+            .and_then(|line| line.invoiced.millionths())
+            .unwrap_or(0)
+    }
+}
