@@ -5,6 +5,7 @@ use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
 use goods::supply_chain::inventory::stock::{ReceivedStock, deduct_withheld, first_received};
 use goods::supply_chain::lots::expiry;
+use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::{Hash, Subject};
 use membership::grants;
 use membership::grants::types::GrantLine;
@@ -62,6 +63,10 @@ pub struct Detail {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub expires: Option<String>,
+    /// Of a lot whose day or place is that of a count, and not of its making.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub stocktaking: Option<Stocktaking>,
     /// Its type-specific view.
     pub view: View,
     /// Its records, oldest first.
@@ -149,6 +154,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         reported_place: position.map(|position| position.place),
         received: first_received(workspace, &subject)?,
         expires: expiry::of(&pending, &subject)?.map(|day| day.to_string()),
+        stocktaking: Stocktaking::of(&pending, &subject)?.if_any(),
         bought_in: contents::bought_in(workspace, &subject)?,
         supplier_numbers: contents::supplier_numbers(workspace, &view)?,
         copies: partner_files::links::copies(workspace, &subject)?,
@@ -227,6 +233,7 @@ fn page_timeline(
 fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail> {
     let received = first_received(workspace, &goods.subject)?;
     let expires = expiry::of(&PendingView::new(workspace), &goods.subject)?.map(|day| day.to_string());
+    let stocktaking = Stocktaking::of(&PendingView::new(workspace), &goods.subject)?.if_any();
     let row = names::row(workspace, &goods.subject)?;
     let inherited_recalls = disclosed::recalls(&goods);
     let mentioned = serde_json::json!([goods, goods.subject.owner(), row.shipment]);
@@ -246,6 +253,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail
         actions: actions.into_iter().map(action_reply).collect(),
         owed: Vec::new(),
         expires,
+        stocktaking,
         reported_place: None,
         copies: Vec::new(),
         bought_in: Vec::new(),

@@ -49,7 +49,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     partner-mail-answer review-purchase-receipt review-goods-receipt review-goods-receipt-void goods-receipt-keep-stock \
     bulk-sign sign-again edit-conflict-seen edit-conflict-take firm-data-replaced-seen number-letter-use \
     confirm-clock record-again-today set-clock-check set-folder-access review-lot-correction review-stock-entry \
-    review-count-settlement review-processing \
+    review-count-settlement review-lot-origins review-processing \
     move-preview move-start move-status move-cancel move-bring-all \
     booking-templates booking-template-read booking-template-save booking-template-remove parcels-print-saved \
     shop-save parcel-edit parcel-refund-assign parcels-mark \

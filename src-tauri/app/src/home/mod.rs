@@ -85,6 +85,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         supply_chain::home::add_entries(workspace, home),
         supply_chain::late_entries::overturned::add_home_entries(workspace, home),
         supply_chain::lots::expiry::add_home_entries(workspace, home),
+        supply_chain::lots::origin_conflicts::add_home_entry(workspace, home),
         published::add_home_entries(workspace, home),
         parcels::page::derive::add_home_entry(workspace, home),
         parcels::page::reminders::add_home_entries(workspace, home),

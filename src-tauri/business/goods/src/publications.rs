@@ -1,5 +1,6 @@
 //! Publications: typed values that the owner of a product or lot makes part of all its evidence (protocol section 34).
 
+use crate::history;
 use base::error::Result;
 use ledger::Subject;
 use serde::Serialize;
@@ -85,4 +86,17 @@ pub fn read<T: Publication>(workspace: &Workspace, about: &Subject) -> Result<BT
         .iter()
         .filter_map(|(topic, value)| parse(topic, value))
         .collect())
+}
+
+/// The one value of a lot. Unlike [`read`], this does not go through all packings of the lot again.
+pub(crate) fn of_lot<T: Publication>(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<T>> {
+    if pending.workspace.node.disclosed_goods(lot)?.is_some() {
+        return Ok(read::<T>(pending.workspace, lot)?.remove(""));
+    }
+    let records = history::standing(pending, lot, &[KindId::Published])?;
+    let newest = records.into_iter().rev().find_map(|decoded| match decoded.payload {
+        Payload::Published(published) if published.topic == T::TOPIC => Some(published.value),
+        _ => None,
+    });
+    Ok(newest.and_then(|value| T::deserialize(value).ok()))
 }

@@ -238,6 +238,7 @@ function renderRowCell(name: RowColumn, row: ListRow, f: Formats, narrow: boolea
       return <time title={row[name] ?? undefined}>{f.time(row[name])}</time>;
     case "date":
       if (row.type === "shipment") return <Departure {...row.trade} />;
+      if (row.trade?.stocktaking) return null;
       return <time title={row.trade?.date}>{f.date(row.trade?.date)}</time>;
     case "amount":
     case "balance": {

@@ -69,7 +69,7 @@ export function enclosureWarnings(review: Review) {
 export function lotWarnings(review: Review) {
   const effects = review.records.flatMap((record) => record.consequences);
   return effects.filter(({ code }) =>
-    /^consequence\.stock-(expired|suspected|recalled|cargo|items|younger)/.test(code),
+    /^consequence\.stock-(expired|suspected|recalled|cargo|items|younger|origin)/.test(code),
   );
 }
 

@@ -5,6 +5,7 @@ import type { Disclosure } from "../disclosure";
 import { numberOf, ownerOf, type SubjectLabel, typeOf } from "./evidence-index";
 import type { JourneyEvent } from "./journey";
 import { cartonNumber } from "./lot-number";
+import { asStated, stocktakingOf } from "./stocktaking";
 import type { EvidenceSummary, LotSummary, RecallSummary, ShipmentSummary } from "./summary";
 import type { LocalText, Material, Place, Quantity } from "./values";
 import { asCountry, asList, asLocalText, asMoment, asQuantity, asText, valueAt } from "./values";
@@ -85,7 +86,8 @@ function eventOf(what: string, stated: Json, by: LocalText | null, place: Place 
 
 function describeLot(facts: Facts, lot: string, quantity: Quantity | null): LotSummary {
   const goods = facts.goods(lot);
-  const [made = null] = eventOf("made", goods, facts.firm(ownerOf(lot)), asAttestedPlace(goods, "locode"));
+  const [event] = eventOf("made", goods, facts.firm(ownerOf(lot)), asAttestedPlace(goods, "locode"));
+  const made = event ? asStated(event, stocktakingOf(asList(valueAt(goods, "publications")))) : null;
   return { label: facts.label(lot), made, origin: asCountry(valueAt(goods, "origin")), quantity };
 }
 

@@ -3,6 +3,7 @@
 import type { Json } from "../canonical";
 import type { LedgerRecord } from "../record";
 import { type EvidenceIndex, kindOf, type SubjectLabel, typeOf } from "./evidence-index";
+import { asStated, stocktakingOf } from "./stocktaking";
 import { asMoment, asPlace, asText, type LocalText, type Moment, type Place, valueAt } from "./values";
 import { atPlace } from "./zones";
 
@@ -61,7 +62,7 @@ export function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: str
   const place =
     index.correctedMember(record, subject, "place") ??
     valueAt(index.record(valueAt(record.body, "offer"))?.body, "place");
-  return {
+  const event: JourneyEvent = {
     what: eventLabelKey(spec, record, index.state(subject, "packages")),
     goods: index.label(subject),
     by: isAuthor ? author : index.companyName(actor),
@@ -72,6 +73,9 @@ export function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: str
     note: asText(valueAt(record.body, "note") ?? valueAt(record.body, "remark")),
     corrected: corrections.length > 0,
   };
+  if (kindOf(record) !== "supply-chain.lot-made") return event;
+  const published = index.records(subject).filter((one) => kindOf(one).endsWith(".published"));
+  return asStated(event, stocktakingOf(published.map((one) => one.body)));
 }
 
 function eventLabelKey({ what, variant }: EventSpec, { body }: LedgerRecord, packed: Json): string {

@@ -119,7 +119,7 @@ function lotRows(
   return [
     ["maker", twoLines(companyName(i18n, made?.by ?? null), unconfirmed)],
     ["place", placeText(i18n, made?.place ?? null)],
-    ["day", made && dayText(i18n, made.at)],
+    ["day", made?.what === "made" ? dayText(i18n, made.at) : null],
     ["origin", origin && countryName(i18n, origin)],
     inputs === null && description !== null
       ? ["made-of", description]
@@ -150,7 +150,7 @@ function lotsView(i18n: Translator, lots: readonly LotSummary[], isContent: bool
     const source = joinParts(
       localText(i18n, made?.by ?? null),
       where,
-      isContent && made ? dayText(i18n, made.at) : null,
+      isContent && made?.what === "made" ? dayText(i18n, made.at) : null,
     );
     return twoLines(joinParts(labelText(i18n, label), isContent ? quantityText(i18n, quantity) : null), source);
   });

@@ -112,8 +112,8 @@ function pictureView({ translator, goods, data }: View): HTMLElement | null {
 
 function summaryFacts(view: View): readonly (readonly [string, string | null])[] {
   const { translator, goods } = view;
-  const locode = textAt(goods.lot, "locode");
-  const at = asMoment(valueAt(goods.lot, "at"));
+  const locode = goods.making.locode;
+  const at = asMoment(goods.making.at);
   const origin = textAt(goods.lot, "origin");
   const country = locode?.slice(0, 2) ?? null;
   const town = locode && placeName(view, locode);

@@ -6,6 +6,7 @@ import { type Report, verifyEvidence } from "../evidence";
 import type { Evidence } from "../evidence-parser";
 import { ownerOf, typeOf } from "../page/evidence-index";
 import { cartonNumber, formerNumbers } from "../page/lot-number";
+import { stocktakingOf } from "../page/stocktaking";
 import { asList, asLocalText, asText, type LocalText, valueAt } from "../page/values";
 import type { PageData } from "./data";
 
@@ -65,6 +66,12 @@ export class VerifiedGoods {
 
   get name(): LocalText | null {
     return asLocalText(valueAt(this.lot ?? this.product, "name"));
+  }
+
+  /** When and where the lot was made, as far as its owner has stated that. */
+  get making(): { readonly at: Json; readonly locode: string | null } {
+    const { day, place } = stocktakingOf(listAt(this.lot, "publications"));
+    return { at: day ? null : valueAt(this.lot, "at"), locode: place ? null : textAt(this.lot, "locode") };
   }
 
   get isVoid(): boolean {

@@ -1,7 +1,7 @@
 // Renders where goods were made and the routes that their owner has published, as a map of dots and as lists.
 
 import { element } from "../page/dom";
-import { asList, asMoment, valueAt } from "../page/values";
+import { asList, asMoment } from "../page/values";
 import { listAt, textAt } from "./goods";
 import landGrid from "./land.txt?raw";
 import { card, paragraph, placeName, svg, type View } from "./parts";
@@ -107,8 +107,8 @@ export function journeyView(view: View): HTMLElement | null {
     locode === null
       ? []
       : [{ locode, text: joined(translator.text(`stop.${what}`), day), isPlanned: what === "planned" }];
-  const at = asMoment(valueAt(goods.lot, "at"));
-  const made = stop(textAt(goods.lot, "locode"), "made", at === null ? "" : translator.day(at.time, at.offset));
+  const at = asMoment(goods.making.at);
+  const made = stop(goods.making.locode, "made", at === null ? "" : translator.day(at.time, at.offset));
   const routes = listAt(goods.published("passport-journey")[0], "routes").map((route) =>
     asList(route).flatMap((one) =>
       stop(textAt(one, "locode"), textAt(one, "what"), translator.day(textAt(one, "day"))),

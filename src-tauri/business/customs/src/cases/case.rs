@@ -14,6 +14,7 @@ use crate::trade_documents::{DeclarationDocument, TradeDocuments};
 use crate::valuation::Valuation;
 use ::goods::badges::types::Badge;
 use ::goods::labels::mentions;
+use ::goods::supply_chain::lots::stocktaking::Stocktaking;
 use ::goods::{badges, serials, trace};
 use base::convert::parse_subject;
 use base::error::Result;
@@ -432,6 +433,7 @@ pub(super) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<Ca
 
 /// Where and when a lot was made. A withheld lot has no record to show.
 fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>> {
+    let stocktaking = Stocktaking::of(&PendingView::new(workspace), lot)?.if_any();
     Ok(match views::confirmed_view(workspace, lot)? {
         Some(View::Lot(view)) => {
             goods::creating_record_id(&PendingView::new(workspace), lot)?.map(|record| CaseOrigin {
@@ -440,6 +442,7 @@ fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>
                 place: view.place,
                 at: view.at,
                 origin: view.origin,
+                stocktaking,
             })
         }
         Some(View::Disclosed(goods)) if lot.as_str().starts_with("lot:") => {
@@ -451,6 +454,7 @@ fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>
                     place,
                     at: facts.at?,
                     origin: facts.origin,
+                    stocktaking,
                 })
             })
         }

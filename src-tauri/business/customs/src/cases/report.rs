@@ -46,10 +46,10 @@ pub struct Origin {
     pub lot: String,
     /// Its maker.
     pub maker: LocalText,
-    /// Place of production.
-    pub place: Place,
-    /// The end of the day of production.
-    pub at: Time,
+    /// Place of production, if it is stated.
+    pub place: Option<Place>,
+    /// Likewise the end of the day of production.
+    pub at: Option<Time>,
     /// The production record, unless it is withheld.
     pub record: Option<Hash>,
 }
@@ -196,8 +196,12 @@ impl CustomsCase {
             vec![
                 Cell::from(f.localize(&origin.name)).with_line(Style::Muted, lot),
                 f.localize(&origin.maker).into(),
-                f.place(&origin.place).into(),
-                f.local_date(origin.at).into(),
+                origin
+                    .place
+                    .as_ref()
+                    .map_or_else(|| "—".to_owned(), |place| f.place(place))
+                    .into(),
+                origin.at.map_or_else(|| "—".to_owned(), |at| f.local_date(at)).into(),
                 Cell::new(Style::Muted, source.record_numbers(origin.record.as_slice())),
             ]
         };

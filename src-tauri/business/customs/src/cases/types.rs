@@ -269,6 +269,10 @@ pub struct CaseOrigin {
     pub at: EventTime,
     /// Country of origin, as declared by its maker.
     pub origin: Option<String>,
+    /// If the time or place is that of a count, and not of production.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub stocktaking: Option<::goods::supply_chain::lots::stocktaking::Stocktaking>,
 }
 
 /// Messages for China's customs client.

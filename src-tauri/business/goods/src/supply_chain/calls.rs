@@ -104,6 +104,15 @@ calls!(
         )
     }
 
+    /// Review settling the lots whose origin contradicts their product: `origins-differ` on Home. At most 500 records.
+    fn review_lot_origins(
+        workspace: &Workspace,
+        /// True to give the lots the origins of their products; false to keep their own.
+        product_holds: bool,
+    ) -> Result<Review> {
+        super::lots::origin_conflicts::review(workspace, product_holds)
+    }
+
     /// The stock of 20 products by lot.
     fn stock_list(
         workspace: &Workspace,

@@ -3,8 +3,8 @@
 use super::home;
 use super::inventory::stock;
 use super::late_entries::overturned;
-use super::lots::expiry;
 use super::lots::lot_records::LotRecords;
+use super::lots::{expiry, origin_conflicts};
 use crate::passport::published;
 use crate::{conformity, serials};
 use base::error::Result;
@@ -26,6 +26,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         "product" => {
             derivation.or_mark(home::derive_product(derivation))?;
             derivation.or_mark(conformity::home::derive(derivation))?;
+            derivation.or_mark(origin_conflicts::derive_product(derivation))?;
             published::derive(derivation)
         }
         "shipment" => stock::derive_shipment(derivation),
@@ -61,6 +62,7 @@ fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     };
     if let Some(lot) = lot.filter(|_| derivation.is_ours()) {
         stock::derive_lot(derivation, lot, records)?;
+        origin_conflicts::derive_lot(derivation, lot);
     }
     derivation.or_mark(super::lot_identity::derive(derivation))?;
     derivation.or_mark(serials::search::derive(derivation, lot))?;

@@ -47,6 +47,8 @@ pub const DETAILS: &[Declaration] = &[
     Declaration::of::<inbound::ArrivesIn>(),
     crate::publications::declaration::<lot_identity::numbers::LotNumber>(),
     Declaration::of::<lot_identity::supplier_lots::SupplierLots>(),
+    Declaration::of::<lots::origin::OtherOrigins>(),
+    crate::publications::declaration::<lots::stocktaking::Stocktaking>(),
     Declaration::of::<recall_cases::CaseDetails>(),
     Declaration::of::<recall_cases::ProgressDetails>(),
     Declaration::of::<recall_cases::FiledAnswer>(),
@@ -80,6 +82,7 @@ impl PageHooks for SupplyChain {
         Ok(Some(TradeFacts {
             under_way: inbound::awaited_in(pending, &lot)?.map(|_| true),
             expires: expiry::of(pending, &lot)?.map(|day| day.to_string()),
+            stocktaking: lots::stocktaking::Stocktaking::of(pending, &lot)?.day.then_some(true),
             ..derive::lot_facts(LotRecords::read(pending, &lot)?.as_ref())
         }))
     }
@@ -118,7 +121,9 @@ impl ReviewHooks for SupplyChain {
     }
 
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-        inbound::warnings(signing)
+        let mut warnings = inbound::warnings(signing)?;
+        warnings.extend(lots::origin::warnings(signing)?);
+        Ok(warnings)
     }
 
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {

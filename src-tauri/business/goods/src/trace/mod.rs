@@ -290,7 +290,8 @@ fn trace_node(workspace: &Workspace, subject: &Subject, step: i32) -> Result<Tra
     if let (Some(firm), Some(goods)) = (&mut node.firm, disclosed::view(workspace, subject)?) {
         firm.name = goods.maker;
     }
-    node.day = Some(making::made_on(time, founding.as_ref()).to_string());
+    let pending = workspace::query::pending::PendingView::new(workspace);
+    node.day = making::stated_day(&pending, subject, time, founding.as_ref())?.map(|day| day.to_string());
     let named = match &founding {
         Some(Payload::Processed(step)) => step.place.country.clone(),
         Some(Payload::SerialMade(made)) => made.place.country.clone(),

@@ -16,6 +16,7 @@ use goods::events::replay::{Named, Role};
 use goods::events::resolver::Resolver;
 use goods::events::types::EventGoodsState::{Changed, Matched, New, Skipped, Voided};
 use goods::supply_chain::lots::lot_numbers::qualified_number;
+use goods::supply_chain::lots::origin::Origin;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::codes::Gtin;
@@ -24,7 +25,6 @@ use systems::supply_chain::records::{Corrected, CorrectionReason, LotMade, Produ
 use systems::supply_chain::state::LotState;
 use systems::view::Row;
 use systems::{Payload, RuleSet};
-use trade::packing::stated::origin as product_origin;
 use workspace::open_ledger::Workspace;
 use workspace::query::views;
 use workspace::reads::Lookups;
@@ -51,8 +51,6 @@ pub(super) struct Planner<'a> {
     pub(super) chosen_lots: BTreeSet<String>,
     /// Whether a person sees the report, which says what was assumed.
     pub(super) may_assume_origin: bool,
-    /// That of our firm.
-    country: String,
     /// By GTIN or article number.
     products: BTreeMap<String, Product>,
     /// The name that events give a product with any of its lots.
@@ -71,7 +69,7 @@ impl<'a> Planner<'a> {
         choices: BTreeMap<String, String>,
         language: Language,
     ) -> Result<Self> {
-        let own = views::party_view(workspace, &Subject::party(&workspace.party()))?;
+        views::party_view(workspace, &Subject::party(&workspace.party()))?.ok_or(ErrorCode::SharedNotRegistered)?;
         let mut origins = choices.iter().filter(|(key, _)| key.starts_with("origin"));
         if let Some((key, value)) = origins.find(|(_, value)| countries::parse_exact(value).is_none()) {
             let error = ErrorCode::UnknownChoice.at(key).with("value", value);
@@ -84,7 +82,6 @@ impl<'a> Planner<'a> {
             choices,
             chosen_lots: BTreeSet::new(),
             may_assume_origin: false,
-            country: own.ok_or(ErrorCode::SharedNotRegistered)?.profile.country,
             products: BTreeMap::new(),
             names: BTreeMap::new(),
             created: BTreeMap::new(),
@@ -210,20 +207,26 @@ impl<'a> Planner<'a> {
         name.origin.as_deref().or(stated).and_then(countries::parse_exact)
     }
 
-    /// The user's origin, or else the product's, with a remark. Only of goods that events make is one assumed.
-    fn other_origin(&self, lot: &LotTotals<'_>, place: &Place, lookups: &Lookups) -> Option<(String, Option<Reason>)> {
-        let key = lot.name.product_key();
-        let chosen = key.and_then(|key| countries::parse_exact(choice(&self.choices, "origin", key)?));
-        let of_product = || {
-            let (product, _) = self.resolver.products(lot.name).first()?;
-            let origin = countries::parse_exact(&lookups.value(product_origin(&self.resolver.pending, product))?)?;
-            Some((origin, Some("mapping.origin-of-product")))
+    /// The user's origin, or else the product's, with a remark. Only of goods that events make may one be assumed.
+    fn other_origin(&self, lot: &LotTotals<'_>, place: &Place) -> Result<Option<(String, Option<Reason>)>> {
+        let Some(key) = lot.name.product_key() else {
+            return Ok(None);
         };
-        let assumed = || {
-            let country = place.country.as_ref().unwrap_or(&self.country);
-            (self.may_assume_origin && !lot.is_bought_in).then(|| (country.clone(), Some("mapping.origin-assumed")))
+        if let Some(chosen) = choice(&self.choices, "origin", key).and_then(countries::parse_exact) {
+            return Ok(Some((chosen, None)));
+        }
+        let guess = place.country.as_deref();
+        let origin = match self.resolver.products(lot.name).first() {
+            Some((product, _)) => Origin::decide(&self.resolver.pending, product, None, guess)?,
+            None => Origin::unstated(self.workspace, guess)?,
         };
-        chosen.map(|origin| (origin, None)).or_else(of_product).or_else(assumed)
+        Ok(match origin {
+            Origin::OfProduct(country) => Some((country, Some("mapping.origin-of-product"))),
+            Origin::Assumed(country) if self.may_assume_origin && !lot.is_bought_in => {
+                Some((country, Some("mapping.origin-assumed")))
+            }
+            _ => None,
+        })
     }
 
     /// A free subject for a new lot, with its number.
@@ -255,8 +258,11 @@ impl<'a> Planner<'a> {
         let place = self.place(first);
         let stated = self.stated_origin(name).map(|origin| (origin, None));
         self.plan.lines[line].option = stated.is_none().then(|| format!("origin.{key}"));
-        let (origin, remark) =
-            Lookups::run(|lookups| stated.or_else(|| self.other_origin(lot, &place, lookups)))?.unzip();
+        let (origin, remark) = match stated {
+            None => self.other_origin(lot, &place)?,
+            stated => stated,
+        }
+        .unzip();
         if origin.is_none() && lot.is_bought_in {
             return Ok(self.plan.skip(line, "mapping.no-origin"));
         }

@@ -5,7 +5,7 @@ use super::changes::existing::field_label;
 use super::orders::customer_articles::CustomerArticles;
 use super::packing::ordered::PackedForOrders;
 use super::packing::totals::SignedFigures;
-use super::partners::completion::{self, Completion};
+use super::partners::completion::Completion;
 use super::partners::matching::PartnerDirectory;
 use super::products::creation::NEW_PRODUCT;
 use super::products::similar::{PRODUCT_ASSUMED, SIMILAR_PRODUCT, assumed_product, topic_and_choices};
@@ -27,12 +27,14 @@ use ledger::Subject;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use systems::KindId;
 use systems::parties::records::{PartnerNamed, Profile};
 use systems::shared::goods::{LocalText, PartyRef, Place, Unit};
 use systems::supply_chain::records::ProductDefined;
 use trade::packing::types::UsualPacking;
 use workspace::open_ledger::Workspace;
 use workspace::query::{days, names, views};
+use workspace::signing::sign::may_sign;
 
 pub(super) use super::Product;
 
@@ -85,6 +87,8 @@ pub(super) struct Context<'a> {
     pub(super) namesakes: BTreeSet<(&'static str, String)>,
     /// The products that the file has so far given a lot of each number.
     pub(super) lots: BTreeMap<String, BTreeSet<Subject>>,
+    /// By product, the origins beside its own that the user has confirmed so far.
+    pub(super) confirmed_origins: BTreeMap<Subject, BTreeSet<String>>,
     /// By supplier and spelling key, the purchases or the supplier on which the file has so far entered an invoice.
     pub(super) supplier_invoices: BTreeMap<(Subject, String), BTreeSet<Subject>>,
     /// By purchase and currency, what the file has so far invoiced, and deducted of the deposit.
@@ -126,9 +130,10 @@ impl<'a> Context<'a> {
             is_repeated,
             profile: own.profile,
             firms,
-            may_amend_partners: completion::may_amend(workspace)?,
+            may_amend_partners: may_sign(workspace, KindId::PartnerAmended)?,
             namesakes: BTreeSet::new(),
             lots: BTreeMap::new(),
+            confirmed_origins: BTreeMap::new(),
             supplier_invoices: BTreeMap::new(),
             purchases: BTreeMap::new(),
             lot_index: None,
@@ -254,7 +259,10 @@ impl<'a> Context<'a> {
 
     /// Adds a value to the note with this code.
     pub(super) fn note(&mut self, code: &'static str, value: String) {
-        self.notes.entry(code).or_default().push(value);
+        let values = self.notes.entry(code).or_default();
+        if values.last() != Some(&value) {
+            values.push(value);
+        }
     }
 
     /// Notes that `value` stands in for a field that the sheet leaves out.

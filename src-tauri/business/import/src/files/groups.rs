@@ -128,6 +128,10 @@ pub(super) fn group_rows<'a>(
                 }
                 place
             }
+            (None, _) if sheet == SheetKind::Lots => {
+                let product = row.text("product").or_else(|| row.text("name")).unwrap_or_default();
+                *places.entry(format!("\n{product}")).or_insert(groups.len())
+            }
             (Some(id), _) => *places.entry(id.clone()).or_insert(groups.len()),
             (None, Some(previous)) if matches!(sheet, SheetKind::Orders | SheetKind::Packing) => {
                 // With a firm of its own it may as well begin another order, so neither is taken.

@@ -11,6 +11,7 @@ use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;
 use goods::supply_chain::inventory::stock_totals::has_items;
 use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::lots::origin::Origin;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Content, Packed};
@@ -20,7 +21,7 @@ use systems::{Payload, State};
 use trade::consumers::country_place;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use trade::packing::query::catalogue::Catalogue;
-use trade::packing::{Doubt, Stock, lot_record, stated};
+use trade::packing::{Doubt, Stock, lot_records};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, start_of};
 use workspace::query::names::{self, number_of};
@@ -178,15 +179,18 @@ impl Plan {
                 on_shelf.insert(product.clone(), plan.stock.held(product) - departed);
             }
             if amount > plan.stock.held(product) {
-                let origin = stated::origin(&pending, product)?.unwrap_or_else(|| plan.home.clone());
+                let origin = Origin::decide(&pending, product, None, None)?
+                    .country()
+                    .map(str::to_owned);
                 let mut shortage = plan.shortage(
                     run,
                     (product, amount),
-                    &origin,
+                    origin.as_deref(),
                     &blocked.remove(product).unwrap_or_default(),
                 );
                 shortage.lot_unknown = lot_unknown.filter(|_| held_back > 0).cloned();
-                origins.extend((options.make_lots && shortage.can_make).then(|| (product.clone(), origin)));
+                let origin = origin.filter(|_| options.make_lots && shortage.can_make);
+                origins.extend(origin.map(|origin| (product.clone(), origin)));
                 plan.report.shortages.push(shortage);
             }
         }
@@ -274,7 +278,7 @@ impl Plan {
         &self,
         run: &Run<'_>,
         (product, needed): (&Subject, i64),
-        origin: &str,
+        origin: Option<&str>,
         blocked: &BTreeSet<String>,
     ) -> ParcelShortage {
         let suspected = self.stock.suspected(product);
@@ -283,7 +287,9 @@ impl Plan {
             // A new number on the pick list would send the blocked goods out.
             _ if !suspected.is_empty() => Some("parcel-batch.short-suspected"),
             _ if !blocked.is_empty() => Some("parcel-batch.short-blocked"),
-            Some(_) if product.owner() == Some(run.workspace.party()) => None,
+            Some(_) if product.owner() == Some(run.workspace.party()) => {
+                origin.is_none().then_some("parcel-batch.short-origin")
+            }
             _ => Some("parcel-batch.short-not-ours"),
         };
         let [needed, free] = [needed, self.stock.held(product)].map(|amount| (amount / 1_000_000).to_string());
@@ -293,7 +299,7 @@ impl Plan {
             ("free", &free),
             ("lots", &formats::table::join_names(blocked.iter().cloned())),
             ("suspected", &formats::table::join_names(suspected.iter().cloned())),
-            ("origin", origin),
+            ("origin", origin.unwrap_or_default()),
         ];
         ParcelShortage {
             product: product.clone(),
@@ -352,15 +358,14 @@ impl Plan {
             .map(|(product, amount)| (product, self.quantity(product, amount)))
             .collect();
         let prefix = day_of(self.at.time).format("%y%m%d").to_string();
-        let origin = |product: &Subject| origins.get(product).cloned().unwrap_or_default();
-        for (_, lot) in self
+        let mut origin = |product: &Subject| Ok(origins.get(product).cloned().unwrap_or_default());
+        for (subject, lot) in self
             .stock
-            .cover(run.workspace, needed, (&prefix, &origin, self.at.time))?
+            .cover(run.workspace, needed, (&prefix, &mut origin, self.at.time))?
         {
-            self.new_lots.push((
-                lot_record(&lot, &country_place(&lot.origin), &self.at),
-                PrivateValues::new(),
-            ));
+            let place = country_place(&lot.origin);
+            self.new_lots
+                .extend(lot_records(run.workspace, (&subject, &lot), &place, &self.at)?);
             if let Some(shortage) = self
                 .report
                 .shortages

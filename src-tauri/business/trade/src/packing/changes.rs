@@ -8,7 +8,7 @@ use super::rows::Cartons;
 use super::stock::{Doubt, Stock, demand, unnamed};
 use super::target::{Existing, Target};
 use super::types::{LotToMake, PackingInput, PackingList};
-use super::{StockDraw, stated, usual};
+use super::{StockDraw, usual};
 use base::error::{ErrorCode, Result, UserError};
 use formats::incoterms::names_origin;
 use formats::table::join_names;
@@ -18,6 +18,8 @@ use goods::supply_chain::inventory::items::lot_with_items;
 use goods::supply_chain::inventory::stock::on_hand;
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::expiry;
+use goods::supply_chain::lots::origin::{self, Origin};
+use goods::supply_chain::lots::stocktaking::Stocktaking;
 use goods::supply_chain::products::articles::PackedAs;
 use goods::supply_chain::recalls::blocking::CarriesRecalled;
 use ledger::{Subject, Time};
@@ -26,11 +28,11 @@ use systems::logistics::records::{Package, Packed, ShipmentPlanned};
 use systems::shared::goods::{EventTime, PartyRef, Place};
 use systems::supply_chain::records::LotMade;
 use systems::{Payload, State};
+use workspace::context::is_strict;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
-use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change, Details};
 use workspace::signing::types::SigningEffect;
@@ -129,8 +131,14 @@ fn plan_record(
     ))
 }
 
-pub fn lot_record(lot: &LotToMake, place: &Place, at: &EventTime) -> Payload {
-    Payload::LotMade(LotMade {
+/// The records of a lot for goods that are packed here and now, and were not in the books.
+pub fn lot_records(
+    workspace: &Workspace,
+    (subject, lot): (&Subject, &LotToMake),
+    place: &Place,
+    at: &EventTime,
+) -> Result<Vec<Change>> {
+    let mut changes = vec![public(Payload::LotMade(LotMade {
         number: lot.number.clone(),
         product: lot.product.clone(),
         quantity: lot.quantity.clone(),
@@ -141,7 +149,12 @@ pub fn lot_record(lot: &LotToMake, place: &Place, at: &EventTime) -> Payload {
         maker: None,
         serials: None,
         brought: None,
-    })
+    }))];
+    // Released scripts find the records of a packing by their positions.
+    if is_strict() {
+        changes.extend(Stocktaking::WHOLE.change(workspace, subject)?);
+    }
+    Ok(changes)
 }
 
 /// Where and when goods are packed unless the input says: as the packing that this replaces, by the departure, or now.
@@ -312,7 +325,6 @@ fn pack(
     } else {
         at.time
     };
-    let home = names::row(workspace, &Subject::party(&workspace.party()))?.country;
     let pending = PendingView::new(workspace);
 
     let mut stock = Stock::load(workspace, &mut target.catalogue, made_by, booking_day(&at))?;
@@ -331,20 +343,20 @@ fn pack(
     stock.reserve(&pending, cartons, |product| explains_recall(target, product))?;
     planned.draws = stock_draws(&unreserved, &stock, cartons);
     planned.left_out = lots_left_out(&pending, &stock, cartons)?;
-    let new_lots = Lookups::run(|lookups| {
-        let origin = |product: &Subject| {
-            let origin = trimmed(input.origin.as_ref()).or_else(|| lookups.value(stated::origin(&pending, product)));
-            origin.or_else(|| home.clone()).unwrap_or_default()
-        };
-        stock.cover(
-            workspace,
-            demand(cartons),
-            (&number_of(&planned.shipment), &origin, at.time),
-        )
-    })?;
-    for (lot, made) in new_lots? {
+    let prefix = number_of(&planned.shipment);
+    let mut origin_of = |product: &Subject| -> Result<String> {
+        let origin = Origin::decide(&pending, product, trimmed(input.origin.as_ref()), None)?;
+        if let Origin::Assumed(country) = &origin {
+            planned.left_out.push(origin::assumption(product, country));
+        }
+        let unknown = || ErrorCode::PackingOrigin.at("origin").with("value", number_of(product));
+        origin.country().map(str::to_owned).ok_or_else(unknown)
+    };
+    for (lot, made) in stock.cover(workspace, demand(cartons), (&prefix, &mut origin_of, at.time))? {
+        planned
+            .changes
+            .extend(lot_records(workspace, (&lot, &made), &place, &at)?);
         (target.catalogue).add_goods(lot, made.product.clone(), Some(made.origin.clone()));
-        planned.changes.push(public(lot_record(&made, &place, &at)));
         planned.left_out.extend(younger_lot(&pending, &made.product, made_by)?);
         planned.made.push(made);
     }

@@ -19,7 +19,7 @@ mod target;
 pub mod types;
 pub mod usual;
 
-pub use changes::lot_record;
+pub use changes::lot_records;
 pub use derive::Packings;
 pub use draft::next_number;
 pub use stock::{Doubt, Stock, is_made_for};
@@ -28,6 +28,7 @@ use crate::dispatches;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use checks::Packing;
+use goods::supply_chain::lots::origin::ORIGIN_ASSUMED;
 use goods::supply_chain::recalls::blocking::recalled_at;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
@@ -45,6 +46,7 @@ use workspace::signing::types::Correcting;
 /// The types of sealed details that are declared here.
 pub const DETAILS: &[Declaration] = &[
     Declaration::of::<query::details::PackingDetails>(),
+    Declaration::of::<query::details::InheritedMarks>(),
     Declaration::of::<types::UsualPacking>(),
 ];
 
@@ -111,6 +113,8 @@ pub struct Unreviewed {
     pub younger: Vec<String>,
     /// Likewise of lots whose pieces are single items.
     pub with_items: Vec<String>,
+    /// The countries that its new lots get although nobody has stated them.
+    pub assumed_origins: Vec<String>,
 }
 
 /// The records for an input; none if it changes nothing. [`draft`] gives an input to start from. An error about a row
@@ -125,6 +129,8 @@ pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_doubtful: b
     };
     let younger = lots(changes::MADE_FOR_YOUNGER);
     let with_items = lots(changes::MADE_FOR_ITEMS);
+    let assumptions = planned.left_out.iter().filter(|warning| warning.code == ORIGIN_ASSUMED);
+    let assumed_origins = Vec::from_iter(assumptions.filter_map(|warning| warning.values.get("origin").cloned()));
     // No review would say that these goods may be leaving under a new number.
     for warning in planned.left_out {
         if warning.code == changes::MADE_FOR_EXPIRED {
@@ -154,6 +160,7 @@ pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_doubtful: b
         recalled: recalled_at(workspace, taken.iter(), workspace.clock.now())?,
         younger,
         with_items,
+        assumed_origins,
     })
 }
 

@@ -1,4 +1,4 @@
-//! What the import of a product states for its packing: its carton, the gross mass of one unit and the country of origin.
+//! What the import of a product states for its packing: its carton and the gross mass of one unit.
 
 use super::rows::Cartons;
 use super::types::{Dimensions, UsualPacking};
@@ -17,11 +17,6 @@ fn stated<T: DeserializeOwned>(pending: &PendingView<'_>, product: &Subject, fie
     };
     let value = private_fields(pending.workspace, &found.records)?.remove(field);
     Ok(value.and_then(|value| base::json::from_value(value).ok()))
-}
-
-/// The country in which a product is usually made.
-pub fn origin(pending: &PendingView<'_>, product: &Subject) -> Result<Option<String>> {
-    stated(pending, product, "origin")
 }
 
 /// The gross mass of one unit.

@@ -420,7 +420,7 @@ impl Stock {
         &mut self,
         workspace: &Workspace,
         demand: Vec<(&Subject, Quantity)>,
-        (shipment, origin, time): (&str, &impl Fn(&Subject) -> String, Time),
+        (shipment, origin, time): (&str, &mut impl FnMut(&Subject) -> Result<String>, Time),
     ) -> Result<Vec<(Subject, LotToMake)>> {
         let us = workspace.party();
         let prefix: String = shipment.chars().take(NUMBER_PREFIX).collect();
@@ -459,7 +459,7 @@ impl Stock {
                 number,
                 product: product.clone(),
                 quantity: Quantity::from_millionths(short, unit),
-                origin: origin(product),
+                origin: origin(product)?,
             };
             made.push((lot, to_make));
         }

@@ -164,7 +164,8 @@ pub struct PackingInput {
     pub pallets: Option<Pallets>,
     /// Shipping marks, in lines.
     pub marks: Option<String>,
-    /// Country of origin of lots that are made because stock is short; none: the product's, else the firm's.
+    /// Country of origin of lots that are made because stock is short; none: the product's. Without that a strict
+    /// call is refused, and any other gets the firm's country with a warning.
     pub origin: Option<String>,
     /// When it was packed; none: now, or when the packing that it replaces was.
     pub at: Option<EventTime>,
@@ -396,7 +397,7 @@ pub struct ShippedLine {
     pub product: Subject,
     /// Ordered.
     pub ordered: Quantity,
-    /// Packed in all shipments.
+    /// Packed in all shipments, with what was delivered before the order was imported.
     pub shipped: Quantity,
     /// Still to ship. Where the buyer has counted a shipment, the count replaces what was packed.
     pub open: Quantity,

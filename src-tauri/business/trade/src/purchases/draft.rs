@@ -7,12 +7,12 @@ use super::expected::declared_goods;
 use super::purchase::{Amounts, Article, Purchase};
 use super::types::{GoodsReceiptDraft, GoodsReceiptRow, GoodsReceiptStatus, LotSource};
 use super::{ahead, warnings};
-use crate::packing::stated;
 use base::convert::{parse_subject, short_hash};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::inventory::booking::booking_day;
 use goods::supply_chain::lots::expiry;
+use goods::supply_chain::lots::origin::Origin;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
@@ -230,20 +230,23 @@ pub(super) fn status(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<G
     })
 }
 
-/// The origin of our articles, or else the supplier's country. None if they differ.
+/// The origin that all articles have. None if they differ, or one has none.
 fn proposed_origin(workspace: &Workspace, purchase: &Purchase) -> Result<Option<String>> {
     let pending = PendingView::new(workspace);
+    let of_supplier = arrival::country_of(workspace, &purchase.view.seller)?;
     let mut origins = BTreeSet::new();
+    let mut is_assumed = false;
     for article in &purchase.articles {
-        if article.our_product.owner() == Some(workspace.party()) {
-            origins.extend(if_here(stated::origin(&pending, &article.our_product))?.flatten());
+        match if_here(Origin::decide(&pending, &article.our_product, None, None))? {
+            Some(Origin::Assumed(_)) => is_assumed = true,
+            origin => origins.extend([origin.and_then(|origin| origin.country().map(str::to_owned))]),
         }
     }
-    match origins.len() {
-        0 => arrival::country_of(workspace, &purchase.view.seller),
-        1 => Ok(origins.pop_first()),
-        _ => Ok(None),
-    }
+    Ok(match origins.len() {
+        0 => of_supplier.filter(|_| is_assumed),
+        1 => origins.pop_first().flatten(),
+        _ => None,
+    })
 }
 
 /// The proposal for a delivery without a shipment.

@@ -13,6 +13,7 @@ use goods::supply_chain::corrections::{redate_lot, restate_lot};
 use goods::supply_chain::inventory::counts::{Stock, lot_state};
 use goods::supply_chain::lot_identity::{may_hold, new_delivery, renumber};
 use goods::supply_chain::lots::expiry;
+use goods::supply_chain::lots::stocktaking::Stocktaking;
 use goods::supply_chain::receiving::receipts::{self, Receipt, ReceiptLine};
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -20,6 +21,7 @@ use systems::Payload;
 use systems::shared::goods::{EventTime, Quantity};
 use systems::shared::stock::uses;
 use systems::supply_chain::records::LotMade;
+use workspace::context::is_strict;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -115,9 +117,22 @@ impl Booking<'_> {
         if Some(made) != before.made.as_ref().or_else(|| self.delivery.arrived()) {
             redate_lot(workspace, self.plan, lot, made.clone())?;
         }
+        let mark = Stocktaking::of(&PendingView::new(workspace), lot)?;
+        if mark.if_any().is_some() && self.entry.made != before.made {
+            let day = self.entry.made.is_none();
+            self.changes.extend(Stocktaking { day, ..mark }.change(workspace, lot)?);
+        }
         let renumbering = renumber(workspace, lot, &self.carton_number(line))?;
         self.changes.extend(renumbering);
         Ok(())
+    }
+
+    /// A receipt knows where the goods were sent from, and perhaps when they were made.
+    const fn stocktaking(&self) -> Stocktaking {
+        Stocktaking {
+            day: self.entry.made.is_none(),
+            place: true,
+        }
     }
 
     fn carton_number(&self, line: &Line) -> String {
@@ -163,6 +178,9 @@ impl Booking<'_> {
         // The subject may have been that of a void lot with an expiry date.
         if expiry::of(&pending, &new.lot)? != expires {
             self.changes.push(expiry::change(&new.lot, expires));
+        }
+        if is_strict() {
+            self.changes.extend(self.stocktaking().change(workspace, &new.lot)?);
         }
         if self.supplier_numbers(line).is_empty() {
             self.changes.push(may_hold(workspace, &new.lot, BTreeSet::new())?);

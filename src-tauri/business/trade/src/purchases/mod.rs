@@ -1,5 +1,6 @@
 //! Buying: suppliers' articles, and the goods receipt, which sets our stock whichever way a supplier reports.
 
+pub mod advised_packing;
 pub mod ahead;
 pub(crate) mod arrival;
 pub mod articles;

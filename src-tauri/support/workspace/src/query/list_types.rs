@@ -117,6 +117,9 @@ pub struct TradeFacts {
     /// True for a bought-in lot whose shipment is not yet delivered.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub under_way: Option<bool>,
+    /// The date of a lot is that of a count, and not of its making.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stocktaking: Option<bool>,
     /// The expiry date of a lot.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expires: Option<String>,

@@ -42,7 +42,7 @@ const FIELDS: &[(Duty, &str)] = &[
     // Products, their labels and their pages.
     (
         Duty::Common,
-        "our_article ordered_as packed_as usual_packing export_goods",
+        "our_article ordered_as packed_as usual_packing inherited_marks export_goods",
     ),
     (
         Duty::Common,
@@ -56,7 +56,10 @@ const FIELDS: &[(Duty, &str)] = &[
         "receipt receipt_entry receipt_lines receipt_lots receipt_stock_kept",
     ),
     (Duty::Common, "arrives_in received_with carton_expiry rejected_disposal"),
-    (Duty::Common, "supplier_deliveries supplier_lots"),
+    (
+        Duty::Common,
+        "supplier_deliveries supplier_lots other_origins opening_quantities",
+    ),
     // Recalls.
     (
         Duty::Common,

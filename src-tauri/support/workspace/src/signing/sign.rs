@@ -9,11 +9,24 @@ use crate::records::subjects::parse_payload;
 use crate::records::submit::{sign_all, signed_from_receipts, submit_with_timeout, take_receipts};
 use crate::records::{parts, private};
 use base::error::{ErrorCode, Result, UserError};
-use ledger::{Record, RecordDraft};
-use systems::Payload;
+use ledger::{Kind, Record, RecordDraft, Subject};
+use systems::{KindId, Payload, State};
 
 /// Maximum documents in one review.
 const MAX_REVIEW_RECORDS: usize = 1_000;
+
+/// Whether the mandate of this computer's key covers a kind of record.
+pub fn may_sign(workspace: &Workspace, kind: KindId) -> Result<bool> {
+    let identity = workspace.identity();
+    let state = workspace.pending_state(&Subject::party(&identity.party))?;
+    let (Some(State::Party(firm)), Some(key)) = (state.as_deref(), workspace.public_key(&identity.key)) else {
+        return Ok(false);
+    };
+    let height = workspace.height() + 1;
+    let now = workspace.clock.now();
+    let kind = kind.text().parse::<Kind>();
+    Ok(kind.is_ok_and(|kind| firm.may_sign(&identity.party, &key, &kind, height, now)))
+}
 
 /// Builds the drafts, each with its salted private fields. A large document takes several.
 pub fn compose_all(

@@ -13,6 +13,7 @@ import { EditConflict } from "../../../shared/subject/EditConflict";
 import { StateChip } from "../../../shared/subject/State";
 import { CountSettlement } from "./CountSettlement";
 import { DiscardDraft } from "./DiscardDraft";
+import { LotOrigins } from "./LotOrigins";
 import { PartnerMail } from "./PartnerMail";
 import { ReplacedData } from "./ReplacedData";
 import { UrgencyChip } from "./UrgencyChip";
@@ -226,6 +227,7 @@ export function EntryItem({ entry, urgency }: { entry: HomeEntry; urgency: Urgen
       {entry.code === "edit-conflict" && <EditConflict values={entry.values} />}
       {entry.code.startsWith("partner-mail-") && <PartnerMail values={entry.values} />}
       {entry.code.startsWith("count-") && <CountSettlement entry={entry} />}
+      {entry.code === "origins-differ" && <LotOrigins />}
       {entry.code === "firm-data-replaced" && <ReplacedData values={entry.values} />}
       {entry.code === "entries-damaged" && <ResetButton settings="entries" label={t("home.discard-damaged")} />}
       {entry.code === "erasures-damaged" && <ResetButton settings="erasures" label={t("home.discard-damaged")} />}

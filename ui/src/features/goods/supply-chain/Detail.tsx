@@ -59,7 +59,7 @@ function useCurrentPlace(row: Row): string | null {
   return row.shipment && f.localPart(f.local(row.place));
 }
 
-function LotFacts({ view, detail: { row, names } }: { view: LotView; detail: Detail }) {
+function LotFacts({ view, detail: { row, names, stocktaking } }: { view: LotView; detail: Detail }) {
   const { t, f } = useLocale();
   const currentPlace = useCurrentPlace(row);
   const inputs = [...new Set(view.inputs.map((input) => input.subject))];
@@ -73,9 +73,9 @@ function LotFacts({ view, detail: { row, names } }: { view: LotView; detail: Det
         [t("goods.now"), currentPlace],
         [t("goods.went-with"), row.shipment && <SubjectLink key="s" id={row.shipment} names={names} />],
         [t("goods.from"), inputs.length > 0 && <SubjectLinks key="i" ids={inputs} names={names} />],
-        [t("goods.made-at"), view.origin && f.localPart(f.place(view.place))],
+        [t("goods.made-at"), view.origin && !stocktaking?.place && f.localPart(f.place(view.place))],
         [
-          t("goods.made-on"),
+          t(stocktaking?.day ? "stock.counted-on" : "goods.made-on"),
           <time key="t" title={view.at.time}>
             <LocalTime time={view.at} place={view.place} />
           </time>,

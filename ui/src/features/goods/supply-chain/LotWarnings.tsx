@@ -1,10 +1,12 @@
-// Warns in the form of a new lot of a doubtful origin, and that a supplier's file has already made lots of the product.
+// Proposes the origin in the form of a new lot, and warns that a supplier's file has already made lots of the product.
 
+import { useEffect, useRef } from "react";
 import type { Place } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Warning } from "../../../components/Blocks";
-import type { FormContext, FormValues } from "../../../shared/form/spec";
+import type { FormExtraProps, FormValues } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format/format";
+import { storedText } from "./packingFacts";
 
 function AwaitedStock({ values }: { values: FormValues }) {
   const { t, f } = useLocale();
@@ -16,25 +18,20 @@ function AwaitedStock({ values }: { values: FormValues }) {
   return <Warning role="status">{t("stock.awaited-already", { quantity })}</Warning>;
 }
 
-/** The form proposes our own country, which is easily left standing for goods from abroad. */
-function ForeignOrigin({ values, home }: { values: FormValues; home: string }) {
-  const { t, f } = useLocale();
-  const maker = (values.maker as string | undefined)?.replace(/^did:/, "party:did:");
-  const countries = [useSubject(maker || null).data?.row.country, (values.place as Place | undefined)?.country];
-  const abroad = countries.find((country) => country && country !== home);
-  if (!abroad || values.origin !== home) return null;
-  return (
-    <Warning role="status" data-testid="origin-differs">
-      {t("stock.origin-differs", { origin: f.country(home), country: f.country(abroad) })}
-    </Warning>
-  );
+/** Proposes the product's origin, else the country of the place of making, until the user chooses another. */
+function useProposedOrigin({ values, set }: FormExtraProps) {
+  const subject = typeof values.product === "string" && values.product.startsWith("product:") ? values.product : null;
+  const detail = useSubject(subject).data ?? null;
+  const proposal = storedText({ detail }, "origin") ?? (values.place as Place | undefined)?.country ?? undefined;
+  const proposed = useRef(values.origin ? proposal : undefined);
+  useEffect(() => {
+    if (proposal === proposed.current) return;
+    if (!values.origin || values.origin === proposed.current) set({ ...values, origin: proposal });
+    proposed.current = proposal;
+  });
 }
 
-export function LotWarnings({ values, from }: { values: FormValues; from: FormContext }) {
-  return (
-    <>
-      {from.country && <ForeignOrigin values={values} home={from.country} />}
-      <AwaitedStock values={values} />
-    </>
-  );
+export function LotWarnings(props: FormExtraProps) {
+  useProposedOrigin(props);
+  return <AwaitedStock values={props.values} />;
 }

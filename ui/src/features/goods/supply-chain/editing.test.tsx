@@ -254,8 +254,9 @@ it("starts a second edit from the first, even if that is slow to load", async ()
   await expect.poll(() => requestsOf(transport, "sign")).toHaveLength(2);
 });
 
-it("warns of our country as the origin of a lot that was made abroad", async () => {
+it("proposes the place of making as a lot's origin, and never our own country", async () => {
   const lot = { place: { name: "Duisburg", country: "DE" } };
   renderPage(READY_SESSION, `#/form/supply-chain.lot-made?said=${encodeURIComponent(JSON.stringify(lot))}`);
-  expect(await screen.findByTestId("origin-differs")).toHaveTextContent(/China.*Germany/);
+  const origin = await screen.findByTestId<HTMLInputElement>("field-origin");
+  await expect.poll(() => origin.value).toMatch(/Germany/);
 });

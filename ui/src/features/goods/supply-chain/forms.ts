@@ -12,7 +12,7 @@ import { EXPIRES_FIELD, processingReviewCall } from "./expiry";
 import { LotWarnings } from "./LotWarnings";
 import { DIFFERENCE_FIELD, lotReviewCall, MATERIALS_FIELD, withBlankRow } from "./materials";
 import { ProcessingNotes } from "./ProcessingNotes";
-import { withPackingFacts } from "./packingFacts";
+import { storedText, withPackingFacts } from "./packingFacts";
 import { serialNumberField } from "./SerialField";
 
 const PLACE_FIELD: Field = { path: "place", type: "place", site: true };
@@ -82,8 +82,8 @@ const lotForm: Form = {
     NUMBER,
     PRODUCT_WITH_UNIT,
     QUANTITY,
-    { path: "origin", type: "country" },
     PLACE_FIELD,
+    { path: "origin", type: "country" },
     AT,
     { path: "maker", type: "who", optional: true },
     EXPIRES_FIELD,
@@ -94,7 +94,8 @@ const lotForm: Form = {
     const view = from.detail?.view;
     const about = view?.type === "product" ? view : null;
     const quantity = { text: "", unit: about?.unit ?? "KGM" };
-    return withBlankRow({ product: about?.subject, quantity, origin: from.country, at: nowInput() });
+    const origin = about ? storedText(from, "origin") : undefined;
+    return withBlankRow({ product: about?.subject, quantity, origin, at: nowInput() });
   },
   deriveValues: (_from, _before, next) => withBlankRow(next),
   // They belong to other records of the same signature.

@@ -10,7 +10,7 @@ const FIELDS: Field[] = [
 ];
 
 /** The value from the newest version that has the field, with the weight in grams. */
-function storedText({ detail }: FormContext, path: string): string | undefined {
+export function storedText({ detail }: Pick<FormContext, "detail">, path: string): string | undefined {
   const versions = (detail?.timeline ?? []).filter(({ payload }) => payload.kind.startsWith("supply-chain.product-"));
   const values = versions.map((entry) => entry.private?.[path]);
   const text = values.filter((value) => typeof value === "string").at(-1);

@@ -37,9 +37,7 @@ it("ships without making lots, and keeps a refused scan in sight while the next 
   await waitFor(() => expect(screen.getByTestId("batch-sign").hasAttribute("disabled")).toBe(false));
   await click("batch-sign");
   const field = await screen.findByTestId("batch-scan");
-  expect(requestsOf(core, "parcels-ship")).toEqual([
-    { call: "parcels-ship", orders, make_lots: false },
-  ]);
+  expect(requestsOf(core, "parcels-ship")).toEqual([{ call: "parcels-ship", orders, make_lots: false }]);
   for (const value of ["LUMA-1", "LUMA-1", "YT260001", "LUMA-2", "YT260002"]) {
     fireEvent.change(field, { target: { value } });
     fireEvent.submit(field);

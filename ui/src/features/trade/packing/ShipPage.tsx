@@ -228,8 +228,7 @@ function ShipForm(props: ShipFormProps) {
     const { input, problems: unread, locate } = V.assemble(proposal.input.subject, values, find, keepsTime(proposal));
     await state.submit(async () => {
       try {
-        if (unread.length === 0)
-          setShown({ input, reviewed: await call({ call: "packing-review", input, corrects }) });
+        if (unread.length === 0) setShown({ input, reviewed: await call({ call: "packing-review", input, corrects }) });
         return [];
       } catch (problem) {
         return [locate(asUserError(problem))];

@@ -8,6 +8,7 @@ use crate::supply_chain::lot_identity::{self, NewDelivery, carton_number, new_de
 use crate::supply_chain::lots::expiry;
 use crate::supply_chain::lots::lot_records::LotRecords;
 use crate::supply_chain::lots::making::country_of;
+use crate::supply_chain::lots::stocktaking::Stocktaking;
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use ledger::{Hash, Subject};
@@ -341,6 +342,9 @@ pub(crate) fn review(
             .as_ref()
             .is_some_and(|product| Some(product) != product_of(&state))
         || details.quantity.as_ref().is_some_and(is_other);
+    let mut mark = Stocktaking::of(&PendingView::new(workspace), lot)?;
+    mark.day &= details.at.is_none();
+    mark.place &= details.place.is_none();
     let (mut correction, lot) = if is_replaced {
         replace(workspace, lot, &mut details, reason)?
     } else {
@@ -355,6 +359,7 @@ pub(crate) fn review(
     if let Some(day) = &details.expires {
         set_expiry(workspace, &mut correction, &lot, day)?;
     }
+    correction.add(workspace, Vec::from_iter(mark.change(workspace, &lot)?))?;
     if correction.added.is_empty() {
         return Err(ErrorCode::StockUnchanged.into());
     }

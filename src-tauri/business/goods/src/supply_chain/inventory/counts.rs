@@ -137,7 +137,7 @@ impl Stock {
     }
 
     /// What is usable of it and its surplus lots.
-    pub(crate) fn total(&self, workspace: &Workspace) -> Result<i64> {
+    pub fn total(&self, workspace: &Workspace) -> Result<i64> {
         let surplus = self.surplus_lots(workspace)?.into_iter().map(|(_, left)| left);
         let usable = self.holding(workspace)?.0 - withheld(&PendingView::new(workspace), self)?.total();
         Ok(surplus.fold(usable, i64::saturating_add))
@@ -290,6 +290,28 @@ impl Stock {
         entry.on_hand = entry.on_hand.filter(|_| changes.is_empty());
         entry.surplus = surplus;
         Ok((changes, entry))
+    }
+
+    /// The records that count the deliveries of one lot now; none if the books have that total. The first takes a surplus.
+    pub fn count_together(workspace: &Workspace, stocks: &[Self], counted: i64) -> Result<Vec<Change>> {
+        let mut difference = counted;
+        for stock in stocks {
+            difference -= stock.total(workspace)?;
+        }
+        let mut changes = Vec::new();
+        for stock in stocks {
+            let booked = stock.total(workspace)?;
+            let share = difference.max(-booked);
+            if share != 0 {
+                let (before, mut entry) = stock.adjustment(workspace, share, &stock.next_time(workspace)?)?;
+                entry.counted = Some(Quantity::from_millionths(booked + share, entry.change.unit));
+                entry.booked = Some(Quantity::from_millionths(booked, entry.change.unit));
+                changes.extend(before);
+                changes.push((Payload::StockAdjusted(entry), PrivateValues::new()));
+                difference -= share;
+            }
+        }
+        Ok(changes)
     }
 
     /// Adds the records of a count.

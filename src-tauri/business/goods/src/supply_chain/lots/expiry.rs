@@ -1,6 +1,5 @@
 //! The last day on which the goods of a lot may be used. It is a publication, so buyers and passports read it too.
 
-use crate::history;
 use crate::publications::{self, Publication};
 use crate::supply_chain::lot_identity::carton_number;
 use crate::supply_chain::receiving::suppliers::foreign_key;
@@ -11,7 +10,7 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::shared::annotation::Annotation;
-use systems::{KindId, Payload, State};
+use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
@@ -118,18 +117,7 @@ pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>>
 }
 
 fn published(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>> {
-    let workspace = pending.workspace;
-    let expiry = if workspace.node.disclosed_goods(lot)?.is_some() {
-        publications::read::<Expiry>(workspace, lot)?.remove("")
-    } else {
-        // Unlike `publications::read`, this does not go through all packings of the lot again.
-        let records = history::standing(pending, lot, &[KindId::Published])?;
-        let newest = records.into_iter().rev().find_map(|decoded| match decoded.payload {
-            Payload::Published(published) if published.topic == Expiry::TOPIC => Some(published.value),
-            _ => None,
-        });
-        newest.and_then(|value| Expiry::deserialize(value).ok())
-    };
+    let expiry = publications::of_lot::<Expiry>(pending, lot)?;
     Ok(expiry.and_then(|expiry| expiry.day.parse().ok()))
 }
 

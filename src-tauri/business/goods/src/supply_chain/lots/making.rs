@@ -1,10 +1,13 @@
 //! Reads by whom and on which day goods were made, from their state and the record that made them.
 
+use super::stocktaking::Stocktaking;
+use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Subject, Time};
 use node::calendar::{day_of, day_of_event};
 use systems::Payload;
 use systems::shared::goods::{EventTime, PartyRef, Place};
+use workspace::query::pending::PendingView;
 
 /// The day of an event where it happened. `time` is that of the state, which a correction may have changed.
 pub fn local_day(event: Option<&EventTime>, time: Time) -> NaiveDate {
@@ -22,6 +25,16 @@ pub fn made_on(time: Time, founding: Option<&Payload>) -> NaiveDate {
         _ => None,
     };
     local_day(event, time)
+}
+
+/// Like [`made_on`]; none if the record has only the day of a count.
+pub fn stated_day(
+    pending: &PendingView<'_>,
+    goods: &Subject,
+    time: Time,
+    founding: Option<&Payload>,
+) -> Result<Option<NaiveDate>> {
+    Ok((!Stocktaking::of(pending, goods)?.day).then(|| made_on(time, founding)))
 }
 
 /// The firm on whose behalf goods were entered, or else their owner.

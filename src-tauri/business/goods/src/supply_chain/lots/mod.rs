@@ -4,4 +4,7 @@ pub mod expiry;
 pub mod lot_numbers;
 pub mod lot_records;
 pub mod making;
+pub mod origin;
+pub mod origin_conflicts;
 pub(super) mod production;
+pub mod stocktaking;

@@ -3,6 +3,7 @@
 mod from_stock;
 
 use super::expiry;
+use super::stocktaking::Stocktaking;
 use crate::supply_chain::inventory::counts::Stock;
 use crate::supply_chain::lot_identity::entered_lot;
 use base::convert::parse_subject;
@@ -117,6 +118,11 @@ pub(crate) fn review_lot(
         batch.add("supply-chain.processed.1", body)?;
     }
     batch.changes.extend(numbering);
+    if let Ok(subject) = Subject::owned("lot", &workspace.party(), &lot.number) {
+        batch
+            .changes
+            .extend(Stocktaking::default().change(workspace, &subject)?);
+    }
     if let Some(typed) = expires {
         let subject = batch.own("lot", &lot.number)?;
         batch

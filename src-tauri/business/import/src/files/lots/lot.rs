@@ -1,8 +1,10 @@
 //! Reads a lot from its rows, of which a stock list has one for each bin.
 
+use super::origin::{self, OriginClues};
+use super::second_list::{self, Meaning};
 use crate::files::changes::existing::field_label;
 use crate::files::context::{Context, Firm, Product};
-use crate::files::documents::{Build, Document};
+use crate::files::documents::Document;
 use crate::files::field_values::{self, FieldValues};
 use crate::files::groups::RowGroup;
 use crate::files::partners::document_firms::FirmCells;
@@ -16,9 +18,11 @@ use chrono::{NaiveDate, NaiveTime};
 use formats::answers::Question;
 use formats::cell_value::{self, ImportValue};
 use formats::{dates, zones};
-use goods::supply_chain::lot_identity::LotIndex;
+use goods::supply_chain::lot_identity::{LotIndex, may_hold};
 use goods::supply_chain::lots::expiry;
 use goods::supply_chain::lots::lot_numbers::stored_number;
+use goods::supply_chain::lots::origin::confirm;
+use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
 use systems::Payload;
@@ -28,97 +32,227 @@ use systems::supply_chain::records::LotMade;
 use systems::view::LotView;
 use trade::packing::query::catalogue::plus;
 use workspace::notes::note_change;
+use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{days, names};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
-/// A new lot. One that is stored keeps its values, since its quantity may have been used.
+/// Characters of a product's number in that of its stock without a lot number, which may have 60.
+const PRODUCT_CHARS: usize = 54;
+
+/// What the rows say of a lot's making.
+struct Making {
+    day: Option<NaiveDate>,
+    place: Option<Place>,
+    origin: Option<String>,
+}
+
+/// The goods that the rows of one lot add up to.
+struct Listed {
+    /// The number on the cartons, or one that stands for none.
+    written: String,
+    product: Product,
+    quantity: Quantity,
+    /// The millionths of each row.
+    parts: Vec<i64>,
+}
+
+/// A new lot. One that is stored keeps its values, since its quantity may have been used, but a stock list may count it.
 pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
-    let row = group.first();
-    let written = row.require("number").and_then(|_| row.parse_code("number"));
-    let product = context.product(row);
-    let parts = read_quantities(context, group, product.as_ref());
-    let quantity = parts.iter().flatten().cloned().reduce(|sum, part| {
-        Quantity::from_millionths(
-            sum.millionths_in(sum.unit).saturating_add(part.millionths_in(sum.unit)),
-            sum.unit,
-        )
-    });
-    let day = read_day(context, group.stating("made"));
-    let place = group.stating("place").parse_place("place");
-    let origin = group.stating("origin").parse_country("origin");
-    let (Some(written), Some(product), Some(quantity)) = (written, product, quantity) else {
-        return Ok(None);
+    let listed = read_goods(context, group);
+    let making = Making {
+        day: read_day(context, group.stating("made")),
+        place: group.stating("place").parse_place("place"),
+        origin: group.stating("origin").parse_country("origin"),
     };
-    let number = choose_number(context, group.first(), &written, &product, &quantity)?;
-    let stored = match stored_deliveries(context, &written, &product, &quantity)? {
+    let Some(listed) = listed else { return Ok(None) };
+    let Listed {
+        written,
+        product,
+        quantity,
+        ..
+    } = &listed;
+    let number = choose_number(context, group.first(), written, product, quantity)?;
+    let deliveries = own_lots(context, written, product)?;
+    let stored = match stored_deliveries(context, &deliveries, quantity)? {
         None => stored_lot(context, &number)?,
         found => found,
     };
-    let maker = read_maker(context, group.stating("maker"), origin.as_deref(), stored.as_ref())?;
+    let maker = read_maker(
+        context,
+        group.stating("maker"),
+        making.origin.as_deref(),
+        stored.as_ref(),
+    )?;
     let best_before = read_best_before(group.stating("best_before"));
     if group.has_errors() {
         return Ok(None);
     }
-    if let Some(stored) = stored {
-        let row = group.first();
-        let differences = other_goods(context, row.line, &written, &stored, &product, &quantity)?;
-        if !differences.is_empty() {
-            context.report_differences(row, &written, differences);
-            return Ok(None);
+    let Some(stored) = stored else {
+        return new_lot(context, group, number, &listed, making, maker, best_before);
+    };
+    let row = group.first();
+    let meaning = if deliveries.is_empty() {
+        Some(Meaning::AsMade)
+    } else {
+        second_list::ask(context, row, &deliveries)?
+    };
+    let differences = match meaning {
+        None => return Ok(None),
+        Some(Meaning::AsMade) => other_goods(context, row.line, written, &stored, product, quantity)?,
+        Some(Meaning::Applied) => Vec::new(),
+        Some(meaning) => {
+            let amount = quantity.millionths_in(product.unit);
+            return second_list::count(context, &deliveries, product, amount, meaning).map(Some);
         }
-        let kept = other_values(context, &stored, day, place, origin, maker);
-        return complete_stored(context, group, &stored, kept, best_before.as_ref());
+    };
+    if !differences.is_empty() {
+        context.report_differences(row, written, differences);
+        return Ok(None);
+    }
+    let kept = other_values(context, &stored, making, maker);
+    complete_stored(context, group, &stored, kept, best_before.as_ref())
+}
+
+/// None if a row has an error.
+fn read_goods(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Option<Listed> {
+    let row = group.first();
+    let is_numbered = row.cell("number").is_some();
+    let written = row.parse_code("number");
+    let product = context.product(row);
+    let written = match &product {
+        Some(product) if !is_numbered => {
+            group.id = format!(
+                "STOCK-{}",
+                String::from_iter(product.number.chars().take(PRODUCT_CHARS))
+            );
+            Some(group.id.clone())
+        }
+        _ => written,
+    };
+    let parts = read_quantities(context, group, product.as_ref())?;
+    let (written, product) = written.zip(product)?;
+    let total = parts.iter().copied().fold(0, i64::saturating_add);
+    if total < 0 {
+        let row = group.first();
+        row.add_error("quantity", &row.text("quantity")?, "import.stock-negative");
+        return None;
+    }
+    Some(Listed {
+        written,
+        quantity: Quantity::from_millionths(total, product.unit),
+        product,
+        parts,
+    })
+}
+
+/// The record demands a day and a place. Those that the rows leave out are marked as the stocktaking's.
+fn new_lot(
+    context: &mut Context<'_>,
+    group: &mut RowGroup<'_>,
+    number: String,
+    listed: &Listed,
+    making: Making,
+    maker: Option<Firm>,
+    best_before: Option<BestBefore>,
+) -> Result<Option<Document>> {
+    let Listed {
+        written,
+        product,
+        quantity,
+        parts,
+    } = listed;
+    if quantity.value == 0 {
+        group
+            .rows
+            .iter()
+            .for_each(|row| row.answers.leave_out(row.line, "used-up"));
+        return Ok(None);
     }
     let maker = maker.filter(|maker| maker.who != PartyRef::Party(context.workspace.party()));
-    let (place, origin) = place_and_origin(context, place, origin, maker.as_ref());
-    let day = day.unwrap_or_else(|| assume_today(context));
+    let clues = OriginClues {
+        stated: making.origin,
+        made_in: making.place.as_ref().and_then(|place| place.country.as_deref()),
+        of_maker: maker
+            .as_ref()
+            .map(|maker| maker.country.as_str())
+            .filter(|country| !country.is_empty()),
+    };
+    let Some(origin) = origin::read(context, group.first(), product, clues)? else {
+        return Ok(None);
+    };
+    let stocktaking = Stocktaking {
+        day: making.day.is_none(),
+        place: making.place.is_none(),
+    };
     let values: FieldValues = field_values::collect(vec![
-        ("number", Some(ImportValue::Text(written))),
-        ("product", Some(ImportValue::Text(product.label))),
+        ("number", Some(ImportValue::Text(written.clone()))),
+        ("product", Some(ImportValue::Text(product.label.clone()))),
         ("unit", Some(ImportValue::Unit(quantity.unit))),
-        ("made", Some(ImportValue::Day(day.to_string()))),
+        ("made", making.day.map(|day| ImportValue::Day(day.to_string()))),
         ("best_before", best_before.as_ref().map(BestBefore::value)),
-        ("place", Some(ImportValue::Place(place.clone()))),
-        ("origin", Some(ImportValue::Text(origin.clone()))),
+        ("place", making.place.clone().map(ImportValue::Place)),
+        ("origin", Some(ImportValue::Text(origin.country.clone()))),
         ("maker", maker.as_ref().map(Firm::value)),
     ]);
-    let lot = LotMade {
+    let is_numbered = group.first().cell("number").is_some();
+    for (code, applies) in [
+        ("import.stocktaking", stocktaking.if_any().is_some()),
+        ("import.no-lot-number", !is_numbered),
+    ] {
+        if applies {
+            context.note(code, written.clone());
+        }
+    }
+    let place = making.place.unwrap_or_else(|| context.own_seat());
+    let record = LotMade {
         number,
-        product: product.subject,
-        quantity,
+        product: product.subject.clone(),
+        quantity: quantity.clone(),
         net_grams: None,
-        at: start_of_day(day, &place, context.workspace.clock.now()),
+        at: start_of_day(
+            making.day.unwrap_or(context.today),
+            &place,
+            context.workspace.clock.now(),
+        ),
         place,
-        origin,
+        origin: origin.country,
         maker: maker.as_ref().map(|maker| maker.who.clone()),
         serials: None,
         brought: None,
     };
+    let lot = NewLot {
+        record,
+        stocktaking,
+        best_before,
+        is_numbered,
+        confirmed_origins: origin.confirmed,
+    };
+    let label = field_label("best_before", context.language);
     Ok(Some(Document {
-        values: row_values(&values, &parts),
+        values: row_values(&values, parts, product),
         partner: maker.and_then(|maker| maker.new),
-        build: Some(build(context, lot, best_before)),
+        build: Some(Box::new(move |workspace| lot.changes(workspace, &label))),
         ..Document::default()
     }))
 }
 
-/// The lot that has this carton number: the delivery of this quantity, or else the first with the quantity of all.
-fn stored_deliveries(
-    context: &mut Context<'_>,
-    written: &str,
-    product: &Product,
-    quantity: &Quantity,
-) -> Result<Option<LotView>> {
+/// Our deliveries of a product that have this carton number.
+fn own_lots(context: &mut Context<'_>, written: &str, product: &Product) -> Result<Vec<Subject>> {
     let index = match &mut context.lot_index {
         Some(index) => index,
         closed => closed.insert(LotIndex::open(context.workspace)?),
     };
+    index.own_lots(written, Some(&product.subject))
+}
+
+/// Of the lots with one carton number: the delivery of this quantity, or else the first with the quantity of all.
+fn stored_deliveries(context: &Context<'_>, lots: &[Subject], quantity: &Quantity) -> Result<Option<LotView>> {
     let mut joined: Option<LotView> = None;
-    for lot in index.own_lots(written, Some(&product.subject))? {
-        let Some(delivery) = stored_lot(context, &names::number_of(&lot))? else {
+    for lot in lots {
+        let Some(delivery) = stored_lot(context, &names::number_of(lot))? else {
             continue;
         };
         if delivery.made.millionths_in(quantity.unit) == quantity.millionths_in(quantity.unit) {
@@ -132,27 +266,20 @@ fn stored_deliveries(
     Ok(joined)
 }
 
-fn row_values(of_lot: &FieldValues, parts: &[Option<Quantity>]) -> Vec<FieldValues> {
-    let values = |part: &Option<Quantity>| {
-        let quantity = part
-            .as_ref()
-            .map(|part| ("quantity".to_owned(), cell_value::quantity_value(part)));
-        of_lot.clone().into_iter().chain(quantity).collect()
+fn row_values(of_lot: &FieldValues, parts: &[i64], product: &Product) -> Vec<FieldValues> {
+    let values = |part: &i64| {
+        let quantity = cell_value::quantity_value(&Quantity::from_millionths(*part, product.unit));
+        of_lot
+            .clone()
+            .into_iter()
+            .chain([("quantity".to_owned(), quantity)])
+            .collect()
     };
     parts.iter().map(values).collect()
 }
 
-/// The quantity of each row. Two rows that are the same in every cell may be two bins or a row pasted twice.
-fn read_quantities(
-    context: &mut Context<'_>,
-    group: &mut RowGroup<'_>,
-    product: Option<&Product>,
-) -> Vec<Option<Quantity>> {
-    let is_empty = |row: &RowParser<'_>| {
-        row.text("quantity")
-            .is_some_and(|text| text.chars().all(|c| "0.,".contains(c)))
-    };
-    let has_goods = !group.rows.iter().all(is_empty);
+/// The millionths of each row. Two rows that are the same in every cell may be two bins or a row pasted twice.
+fn read_quantities(context: &mut Context<'_>, group: &mut RowGroup<'_>, product: Option<&Product>) -> Option<Vec<i64>> {
     let mut seen = BTreeSet::new();
     if let (ImportContent::Sheet(_, table), 2..) = (&context.file.content, group.rows.len()) {
         for row in &mut group.rows {
@@ -166,10 +293,15 @@ fn read_quantities(
         context.note("import.lot-rows-added", group.id.clone());
     }
     let read = |row: &mut RowParser<'_>| {
-        row.require("quantity").filter(|_| !(has_goods && is_empty(row)))?;
-        row.parse_quantity("quantity", product?.unit)
+        row.require("quantity")?;
+        row.parse_balance("quantity", product?.unit)
     };
-    group.rows.iter_mut().map(read).collect()
+    // Every row is read, so that each names its own error.
+    let mut parts = Vec::new();
+    for row in &mut group.rows {
+        parts.extend(read(row));
+    }
+    (parts.len() == group.rows.len()).then_some(parts)
 }
 
 fn yes_or_no<'a>(topic: &'static str, value: &'a str) -> Question<'a> {
@@ -220,11 +352,6 @@ fn read_day(context: &Context<'_>, row: &mut RowParser<'_>) -> Option<NaiveDate>
     Some(day)
 }
 
-fn assume_today(context: &mut Context<'_>) -> NaiveDate {
-    context.state_default("made", &context.today.to_string());
-    context.today
-}
-
 /// A cell with an expiry date.
 enum BestBefore {
     Day(NaiveDate),
@@ -257,24 +384,39 @@ fn read_best_before(row: &mut RowParser<'_>) -> Option<BestBefore> {
     Some(day.map_or(BestBefore::Unread(text), BestBefore::Day))
 }
 
-/// The lot with its expiry date.
-fn build(context: &Context<'_>, lot: LotMade, best_before: Option<BestBefore>) -> Build {
-    let label = field_label("best_before", context.language);
-    Box::new(move |workspace| {
-        let mut changes: Vec<Change> = vec![(Payload::LotMade(lot.clone()), PrivateValues::new())];
+/// A lot with all that is signed beside it.
+struct NewLot {
+    record: LotMade,
+    stocktaking: Stocktaking,
+    best_before: Option<BestBefore>,
+    is_numbered: bool,
+    confirmed_origins: Option<BTreeSet<String>>,
+}
+
+impl NewLot {
+    /// `label` begins the note on an expiry date that names no day.
+    fn changes(&self, workspace: &Workspace, label: &str) -> Result<Vec<Change>> {
+        let mut changes: Vec<Change> = vec![(Payload::LotMade(self.record.clone()), PrivateValues::new())];
         // The rules refuse a number that makes no subject.
-        let Ok(subject) = Subject::owned("lot", &workspace.party(), &lot.number) else {
+        let Ok(subject) = Subject::owned("lot", &workspace.party(), &self.record.number) else {
             return Ok(changes);
         };
-        match &best_before {
+        changes.extend(self.stocktaking.change(workspace, &subject)?);
+        match &self.best_before {
             Some(BestBefore::Day(day)) => changes.push(expiry::change(&subject, Some(*day))),
             Some(BestBefore::Unread(text)) => {
                 changes.push(note_change(workspace, &subject, &format!("{label}: {text}"), false)?);
             }
             None => {}
         }
+        if !self.is_numbered {
+            changes.push(may_hold(workspace, &subject, BTreeSet::new())?);
+        }
+        if let Some(countries) = &self.confirmed_origins {
+            changes.push(confirm(workspace, &self.record.product, countries)?);
+        }
         Ok(changes)
-    })
+    }
 }
 
 /// A stored lot keeps its values, but gets an expiry date if it has none.
@@ -368,9 +510,7 @@ fn other_goods(
 fn other_values(
     context: &Context<'_>,
     stored: &LotView,
-    day: Option<NaiveDate>,
-    place: Option<Place>,
-    origin: Option<String>,
+    Making { day, place, origin }: Making,
     maker: Option<Firm>,
 ) -> Vec<(&'static str, String)> {
     let mut kept = Vec::new();
@@ -392,31 +532,6 @@ fn other_values(
         kept.push(("maker", context.firms.labels(&[made_by])));
     }
     kept
-}
-
-/// What the row leaves out is taken from the maker, else from our firm.
-fn place_and_origin(
-    context: &mut Context<'_>,
-    place: Option<Place>,
-    origin: Option<String>,
-    maker: Option<&Firm>,
-) -> (Place, String) {
-    let place = place.unwrap_or_else(|| {
-        let seat = maker.and_then(|maker| context.seat_of(None, &maker.country));
-        let seat = seat.unwrap_or_else(|| context.own_seat());
-        context.state_default("place", &seat.name);
-        seat
-    });
-    let origin = origin.unwrap_or_else(|| {
-        let makers = maker.map(|maker| &maker.country).filter(|country| !country.is_empty());
-        let country = makers
-            .or(place.country.as_ref())
-            .unwrap_or(&context.profile.country)
-            .clone();
-        context.state_default("origin", &country);
-        country
-    });
-    (place, origin)
 }
 
 /// Midnight at a place, which is how an event without a time of day is stored; `now` if that is still to come there.

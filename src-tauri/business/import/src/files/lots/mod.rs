@@ -1,5 +1,7 @@
 //! Reads stock lists.
 
 pub(super) mod lot;
+mod origin;
+mod second_list;
 pub(super) mod stock_column;
 pub(super) mod stock_questions;

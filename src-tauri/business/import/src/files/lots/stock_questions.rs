@@ -167,6 +167,9 @@ pub(in crate::files) fn check_packing(
         warn_of_stock(context.workspace, row, input, &packing)?;
     }
     note_shortfalls(context, input, &packing.draws);
+    for country in &packing.assumed_origins {
+        context.state_default("origin", country);
+    }
     for lot in packing.younger {
         if ask(context, row, "younger-lot", &lot, "import.younger-lot-left") == Some(false) {
             row.add_error("", &lot, "import.younger-lot");

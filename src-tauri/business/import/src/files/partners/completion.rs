@@ -2,10 +2,10 @@
 //! it to a namesake.
 
 use base::error::Result;
-use ledger::{Kind, Subject};
+use ledger::Subject;
+use systems::Payload;
 use systems::parties::records::PartnerNamed;
 use systems::shared::amendment::Lifecycle;
-use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment::initial_amendment;
 use workspace::query::pending::PendingView;
@@ -18,19 +18,6 @@ pub(in crate::files) struct Completion {
     /// Empty if it is not stated.
     pub(in crate::files) country: String,
     pub(in crate::files) address: Option<String>,
-}
-
-/// Whether this computer may change partners. If not, its orders are imported all the same.
-pub(in crate::files) fn may_amend(workspace: &Workspace) -> Result<bool> {
-    let identity = workspace.identity();
-    let state = workspace.pending_state(&Subject::party(&identity.party))?;
-    let (Some(State::Party(firm)), Some(key)) = (state.as_deref(), workspace.public_key(&identity.key)) else {
-        return Ok(false);
-    };
-    let height = workspace.height() + 1;
-    let now = workspace.clock.now();
-    let kind = KindId::PartnerAmended.text().parse::<Kind>();
-    Ok(kind.is_ok_and(|kind| firm.may_sign(&identity.party, &key, &kind, height, now)))
 }
 
 /// Otherwise its number is part of its subject, and its address would be published.

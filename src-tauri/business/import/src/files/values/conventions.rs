@@ -118,7 +118,11 @@ impl Conventions {
                         .extend(places::holds_codes(&texts).then_some(field.name));
                 }
                 CellType::Text if field.name == "best_before" => {
-                    conventions.infer_orders(field.name, &Vec::from_iter(cells.map(|cell| dates::parse_cell(&cell?))));
+                    // The column is text, since it may hold months and words too.
+                    let days = cells.map(|cell| cell.filter(|cell| dates::parse_month_end(&cell.text).is_none()));
+                    let days = days.map(|cell| dates::parse_cell(&cell?).filter(|date| date.has_year));
+                    dates.insert(field.name, days.collect());
+                    date_columns.push((field.name, i));
                 }
                 CellType::Text | CellType::Code => {}
             }
@@ -140,18 +144,6 @@ impl Conventions {
         conventions
     }
 
-    /// The orders of a column whose dates lie years from the others, and so go by its header and its own cells alone.
-    fn infer_orders(&mut self, field: &'static str, column: &[Option<ParsedDate>]) {
-        let stated = self.header(field).and_then(|header| header.date_order);
-        for separator in BTreeSet::from_iter(column.iter().flatten().filter_map(|date| date.separator)) {
-            let orders = match stated {
-                Some(order) => vec![order],
-                None => candidate_orders(column, separator, &DatesByField::new(), self.language),
-            };
-            self.date_orders.insert((field, separator), orders);
-        }
-    }
-
     /// The header of a field's column, with the parts that the field can use.
     pub(in crate::files) fn header(&self, field: &str) -> Option<&Header> {
         self.headers.get(field)
@@ -171,7 +163,8 @@ impl Conventions {
     }
 
     fn collect_years(&mut self, table: &Table, dates: &DatesByField) {
-        for (field, column) in dates {
+        // An expiry date lies years from the others.
+        for (field, column) in dates.iter().filter(|(field, _)| **field != "best_before") {
             for ((row, _), date) in table.rows.iter().zip(column) {
                 let date = date.as_ref().filter(|date| date.has_year);
                 if let Some(day) = date.and_then(|date| self.resolve_day(field, date)) {

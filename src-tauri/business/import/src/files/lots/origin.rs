@@ -1,0 +1,79 @@
+//! Asks for the origin of a new lot where neither its row nor its product settles it.
+
+use crate::files::context::{Context, Product};
+use crate::files::rows::{Remark, RowParser};
+use base::error::Result;
+use formats::countries;
+use goods::supply_chain::lots::origin::Origin;
+use std::collections::BTreeSet;
+use workspace::context::is_strict;
+use workspace::query::pending::PendingView;
+
+const UNKNOWN: &str = "origin";
+
+pub(super) struct LotOrigin {
+    pub(super) country: String,
+    /// The origins beside its product's that the user has confirmed in this file, if this lot adds one.
+    pub(super) confirmed: Option<BTreeSet<String>>,
+}
+
+/// What a row says beside its product.
+pub(super) struct OriginClues<'a> {
+    pub(super) stated: Option<String>,
+    /// The country of the stated place of making.
+    pub(super) made_in: Option<&'a str>,
+    pub(super) of_maker: Option<&'a str>,
+}
+
+fn ask_unknown(row: &mut RowParser<'_>, product: &Product, made_in: Option<&str>) -> Option<String> {
+    let proposals = Vec::from_iter(made_in);
+    let country = row.ask_for_text("origin", UNKNOWN, &product.number, &proposals, countries::parse_cell);
+    if country.is_none() {
+        row.push_error(Remark::open_question("origin", UNKNOWN, &product.number, ""));
+    }
+    country
+}
+
+/// None while a question is open.
+pub(super) fn read(
+    context: &mut Context<'_>,
+    row: &mut RowParser<'_>,
+    product: &Product,
+    clues: OriginClues<'_>,
+) -> Result<Option<LotOrigin>> {
+    let pending = PendingView::new(context.workspace);
+    let mut confirmed = None;
+    let country = match Origin::decide(
+        &pending,
+        &product.subject,
+        clues.stated,
+        clues.of_maker.or(clues.made_in),
+    )? {
+        Origin::Stated(country) | Origin::OfProduct(country) => Some(country),
+        Origin::Assumed(country) => {
+            context.state_default("origin", &country);
+            Some(country)
+        }
+        Origin::Unknown => ask_unknown(row, product, clues.made_in),
+        Origin::Contradicted { stated, of_product } => {
+            let both = format!("{} ({stated} ≠ {of_product})", product.number);
+            if is_strict() {
+                match row
+                    .ask("origin", "origin-differs", &both, &["product", "file"])
+                    .as_deref()
+                {
+                    Some("file") => {
+                        let countries = context.confirmed_origins.entry(product.subject.clone()).or_default();
+                        confirmed = countries.insert(stated.clone()).then(|| countries.clone());
+                        Some(stated)
+                    }
+                    answer => answer.map(|_| of_product),
+                }
+            } else {
+                context.note("import.origin-differs", both);
+                Some(stated)
+            }
+        }
+    };
+    Ok(country.map(|country| LotOrigin { country, confirmed }))
+}
