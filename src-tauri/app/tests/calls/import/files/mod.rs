@@ -16,6 +16,7 @@ mod invoices;
 mod long;
 mod malformed;
 pub(crate) mod misread;
+mod moving_in;
 mod namesakes;
 mod orders;
 mod packing_lists;
