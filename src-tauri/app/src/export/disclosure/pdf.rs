@@ -82,7 +82,9 @@ impl DisclosureScan {
         for origin in &case.origins {
             self.add_firm(&origin.maker, false);
             self.add_number("lot", &origin.lot);
-            self.add_place(&origin.place);
+            if let Some(place) = &origin.place {
+                self.add_place(place);
+            }
         }
         self.prices |= case.values.is_some();
     }
