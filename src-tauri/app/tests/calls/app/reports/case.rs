@@ -157,8 +157,8 @@ pub(super) fn customs_case() -> CustomsCase {
             ),
             lot: "L-26-001".to_owned(),
             maker: seller().name,
-            place: place("吉林雪绒工厂", "CNCGC"),
-            at: parse_time("2026-10-02T08:00:00.000Z"),
+            place: Some(place("吉林雪绒工厂", "CNCGC")),
+            at: Some(parse_time("2026-10-02T08:00:00.000Z")),
             record: Some(record_id(6)),
         }],
     }

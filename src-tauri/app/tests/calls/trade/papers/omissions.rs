@@ -7,7 +7,7 @@ use crate::testing::network::Machine;
 use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, call_ok};
 use base::convert::encode_base64;
-use serde_json::{Value, json};
+use serde_json::json;
 use std::collections::BTreeMap;
 
 /// In place of the words that follow: nothing is signed until the input is given.
