@@ -23,6 +23,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     protect lock unlock-with-kit window-activity passphrase-change backups-in restore-notice-close \
     storage storage-test storage-connect storage-disconnect \
     website-status website-sync website-publish website-check website-recall \
+    website-lost-recalls website-read-recalls last-numbers last-numbers-confirm former-keys-open \
     sscc-save reset-damaged \
     credit-prove credit-prove-review credit-check \
     serials-issue serials-withdraw shipment-serials-save labels \

@@ -171,6 +171,12 @@ calls!(
         lost_recalls::all(workspace)
     }
 
+    /// Like `website-lost-recalls`, after reading the remembered passports from the website: `website-unread` on Home.
+    fn website_read_recalls(workspace: &Workspace) -> Result<Vec<LostRecall>> {
+        goods::passport::folder_pages::read_website(workspace)?;
+        lost_recalls::all(workspace)
+    }
+
     /// How many pages carry an open recall.
     fn website_recall(
         workspace: &Workspace,

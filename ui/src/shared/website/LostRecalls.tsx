@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import type { LostRecall, PassportSite } from "../../api/generated";
-import { useCall } from "../../api/hooks";
+import { useCall, useRefreshingMutation } from "../../api/hooks";
 import { Banner, Paragraph, Warning } from "../../components/Blocks";
 import { ErrorBanner } from "../errors/CallStatus";
 import { openPrefilled } from "../form/open";
@@ -38,6 +38,26 @@ export function LostRecalls() {
         <LostRecallBanner key={recall.record ?? `${recall.about} ${recall.since}`} recall={recall} />
       ))}
     </>
+  );
+}
+
+/** Asks the website, since no folder on this computer shows its pages. */
+export function ReadWebsite() {
+  const { t } = useLocale();
+  const read = useRefreshingMutation<"website-read-recalls">();
+  return (
+    <div>
+      <Button
+        size="compact-sm"
+        variant="default"
+        loading={read.isPending}
+        onClick={() => read.mutate({ call: "website-read-recalls" })}
+        data-testid="website-read-recalls"
+      >
+        {t("website.ui.read-recalls")}
+      </Button>
+      <ErrorBanner error={read.error} />
+    </div>
   );
 }
 

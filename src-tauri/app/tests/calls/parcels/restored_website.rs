@@ -144,3 +144,46 @@ fn the_window_asks_the_website_when_its_folder_was_lost_too() {
     host.insert(&path, &page);
     assert_eq!(firm.call(publish)["kept"], json!(["LAMP-1"]));
 }
+
+#[test]
+fn home_offers_to_read_a_website_whose_folder_is_lost() {
+    let former = ShopFixture::new();
+    let (host, site) = (MockStore::start(), TestFolder::new());
+    let out = site.0.join("site");
+    let publish = json!({ "call": "passport-publish", "subject": "LAMP-1", "base_url": host.base_url(), "out": out });
+    former.call(publish.clone());
+    let backup = ask(&former, "backup");
+    start_recall(&former, &former.subject("lot", "LAMP-1"));
+    let url = former.call(publish)["urls"][0].as_str().unwrap().to_owned();
+    let address = url.strip_prefix(&format!("{}/", host.base_url())).unwrap();
+    let path = format!("{}/index.html", address.trim_end_matches('/'));
+    host.insert(&path, &std::fs::read_to_string(out.join(&path)).unwrap());
+    std::fs::remove_dir_all(&out).unwrap();
+
+    let firm = restored(&former, &backup);
+    ask(&firm, "confirm-votes-lost");
+    let is_offered = || ask(&firm, "home").to_string().contains("website-unread");
+    assert!(is_offered());
+    assert_eq!(ask(&firm, "website-read-recalls")[0]["numbers"], json!(["LAMP-1"]));
+    assert!(!is_offered());
+}
+
+#[test]
+fn the_number_of_a_lost_recall_is_not_proposed_again() {
+    use goods::supply_chain::recalls::recall_cases::next_number;
+    use workspace::context::{Strictness, with_strictness};
+    let next = |firm: &ShopFixture| {
+        with_strictness(Strictness::Strict, || {
+            next_number(&firm.app.workspace().unwrap()).unwrap()
+        })
+    };
+    let former = ShopFixture::new();
+    let backup = ask(&former, "backup");
+    let lost = next(&former);
+    start_recall(&former, &former.subject("lot", "LAMP-1"));
+
+    let firm = restored(&former, &backup);
+    ask(&firm, "confirm-votes-lost");
+    firm.call(json!({ "call": "last-numbers-confirm", "numbers": [] }));
+    assert_ne!(next(&firm), lost);
+}

@@ -2,6 +2,7 @@
 //! be newer than its ledger.
 
 use super::lost_recalls::{self, PublishedEvidence};
+use super::online::website;
 use super::published::{self, Entry};
 use super::site_files::{SiteFiles, embedded_data};
 use super::storage::public_site::PublicSite;
@@ -15,7 +16,7 @@ use workspace::backup::{list_folder, restores};
 use workspace::context::is_guarded;
 use workspace::open_ledger::Workspace;
 
-/// The local store's namespace of the restore after which all pages of a folder were last read, by folder.
+/// The local store's namespace of the restore after which all pages of a folder were last read, by folder or by site.
 const READ: &str = "passport-folder-read";
 /// The directories of units, which hold no passport.
 const UNIT_DIRECTORIES: [&str; 3] = ["21", "lists", "items"];
@@ -108,6 +109,40 @@ pub fn adopt_after_restore(workspace: &Workspace) -> Result<()> {
         adopt(workspace, Path::new(&folder), &base_url)?;
     }
     Ok(())
+}
+
+/// The address of a site that is uploaded by hand, if a restore has left no folder that shows its recalls.
+pub(super) fn unread_website(workspace: &Workspace) -> Result<Option<String>> {
+    if restores::lost_periods(workspace)?.is_empty() || website::connected(workspace)?.is_some() {
+        return Ok(None);
+    }
+    let has_folder = published::last_folder(workspace)?.is_some_and(|folder| Path::new(&folder).is_dir());
+    let Some(base_url) = base_url(workspace)?.filter(|_| !has_folder) else {
+        return Ok(None);
+    };
+    let store = &workspace.local_store;
+    let is_due = store.get_as::<Time>(READ, &base_url)? != store.restored_at()? && store.count(published::ENTRIES)? > 0;
+    Ok(is_due.then_some(base_url))
+}
+
+/// Reads the passports that this computer remembers from such a site, and notes the recalls that the ledger lacks.
+pub fn read_website(workspace: &Workspace) -> Result<()> {
+    let Some(base_url) = unread_website(workspace)? else {
+        return Ok(());
+    };
+    let site = PublicSite::new(workspace, &base_url)?;
+    for (goods, entry) in published::all(workspace)? {
+        if let Some(directory) = entry.directories.first().filter(|_| entry.base_url == base_url)
+            && let Some(content) = site.read(&format!("{directory}/index.html"), &|| false)?
+        {
+            lost_recalls::note(workspace, &goods, &content)?;
+        }
+    }
+    let store = &workspace.local_store;
+    match store.restored_at()? {
+        Some(restored) => Ok(store.put(READ, &base_url, &json!(restored))?),
+        None => Ok(store.delete(READ, &base_url)?),
+    }
 }
 
 /// Reads each page before it is replaced.

@@ -285,6 +285,10 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
 
 /// Adds an entry for the pages that lack a recall or its end, and one for the others that are out of date.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    if let Some(url) = super::folder_pages::unread_website(workspace)? {
+        home.now
+            .insert(0, home_entry("website-unread", None, None, &[("url", url)]));
+    }
     let mut former = left_behind::outdated(workspace)?;
     if let Some(website) = website::connected(workspace)? {
         former.retain(|(base_url, _)| *base_url != website.base_url);

@@ -71,6 +71,18 @@ pub fn all_letters(workspace: &Workspace) -> Result<Vec<String>> {
     Ok(workspace.local_store.newest_keys(NAMESPACE, u32::MAX)?)
 }
 
+/// The letters of the latest restore that has lost a part of the time since then.
+pub fn letters_since(workspace: &Workspace, since: Time) -> Result<Option<String>> {
+    let restores = workspace.local_store.list_as::<Option<LostPeriod>>(NAMESPACE)?;
+    let lost = restores
+        .into_iter()
+        .filter_map(|(letters, period, _)| Some((period?.until, letters)));
+    Ok(lost
+        .filter(|(until, _)| *until >= since)
+        .max()
+        .map(|(_, letters)| letters))
+}
+
 /// The periods that the firm's ledger has lost, the latest last.
 pub fn lost_periods(workspace: &Workspace) -> Result<Vec<LostPeriod>> {
     let restores = workspace.local_store.list_as::<Option<LostPeriod>>(NAMESPACE)?;

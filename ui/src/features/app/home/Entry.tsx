@@ -11,6 +11,7 @@ import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
 import { noteText } from "../../../shared/shipping/findings";
 import { EditConflict } from "../../../shared/subject/EditConflict";
 import { StateChip } from "../../../shared/subject/State";
+import { ReadWebsite } from "../../../shared/website/LostRecalls";
 import { CountSettlement } from "./CountSettlement";
 import { DiscardDraft } from "./DiscardDraft";
 import { LotOrigins } from "./LotOrigins";
@@ -227,6 +228,7 @@ export function EntryItem({ entry, urgency }: { entry: HomeEntry; urgency: Urgen
       {entry.code === "edit-conflict" && <EditConflict values={entry.values} />}
       {entry.code.startsWith("partner-mail-") && <PartnerMail values={entry.values} />}
       {entry.code.startsWith("count-") && <CountSettlement entry={entry} />}
+      {entry.code === "website-unread" && <ReadWebsite />}
       {entry.code === "origins-differ" && <LotOrigins />}
       {entry.code === "firm-data-replaced" && <ReplacedData values={entry.values} />}
       {entry.code === "entries-damaged" && <ResetButton settings="entries" label={t("home.discard-damaged")} />}

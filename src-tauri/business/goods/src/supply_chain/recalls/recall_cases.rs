@@ -11,6 +11,8 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
+use workspace::backup::restores;
+use workspace::context::is_guarded;
 use workspace::open_ledger::Workspace;
 use workspace::query::{numbering, timeline};
 use workspace::records::details::{self, Change, Details, Merge};
@@ -202,7 +204,16 @@ pub fn require(workspace: &Workspace, id: &str) -> Result<Case> {
 /// `RC-YEAR-NN`, counting within the year.
 pub fn next_number(workspace: &Workspace) -> Result<String> {
     let now = workspace.clock.now().to_string();
-    let stem = numbering::own_stem(workspace, &format!("RC-{}-", now.get(..4).unwrap_or_default()))?;
+    let year = now.get(..4).unwrap_or_default();
+    let mut stem = numbering::own_stem(workspace, &format!("RC-{year}-"))?;
+    // Nobody is asked for the last recall after a restore, so the restore's letters stay for the rest of its year.
+    if let Ok(new_year) = format!("{year}-01-01T00:00:00.000Z").parse()
+        && let Some(letters) = restores::letters_since(workspace, new_year)?
+        && is_guarded()
+        && !numbering::has_letter(&stem, &letters)
+    {
+        stem = format!("{stem}{letters}-");
+    }
     let counter = |case: &Case| case.details.number.strip_prefix(&stem)?.parse::<u32>().ok();
     let last = all(workspace)?.iter().filter_map(counter).max().unwrap_or_default();
     Ok(format!("{stem}{:02}", last.saturating_add(1)))
