@@ -86,7 +86,9 @@ fn a_day_of_delivery_under_an_unknown_header_is_asked_about() {
     let done = import(&app, &strict_preview(&app, "shipments", sheet, &answers), json!([]));
     assert_accepted(&done["report"], 1);
     let shipment = call_ok(&app, json!({ "call": "open", "subject": own(&app, "shipment", "S-7") }));
-    assert_eq!(shipment["row"]["status"], "delivered", "{}", shipment["row"]);
+    let working = &shipment["row"]["transport"]["working"];
+    assert_eq!(working["code"], "delivered", "{working}");
+    assert_eq!(working["lateness"], Value::Null);
 }
 
 #[test]
