@@ -206,9 +206,9 @@ fn sign_documents(
     notify: &dyn Fn(),
 ) -> Result<bool> {
     let file = job.file();
-    // An amendment without a source file is a correction by hand.
+    // An amendment without a source file is a correction by hand, and no stock list may be added twice.
     let on_signed = |signed: SignResult| match sheet {
-        SheetKind::Partners => save_source(
+        SheetKind::Partners | SheetKind::Lots => save_source(
             workspace,
             &file,
             signed.records.iter().filter_map(|(id, _)| id.parse().ok()),

@@ -196,7 +196,8 @@ fn lots_need_three_columns_and_name_their_errors() {
     let file = "批号,货号,数量,生产日期,供应商\n0042,007,500件,2024-03-05,\nB-2,电线,12.5,,东方线缆\n";
     let report = run(&app, "lots", file, json!({}));
     assert_accepted(&report, 2);
-    assert_eq!(note_values(&report, "import.default-used").len(), 3, "{report}");
+    assert_eq!(note_values(&report, "import.default-used"), ["DE"]);
+    assert_eq!(note_values(&report, "import.stocktaking"), ["0042, B-2"]);
     let lot = call_ok(&app, json!({ "call": "open", "subject": own(&app, "lot", "0042") }))["view"].clone();
     assert_eq!(
         json!([lot["made"]["value"], lot["origin"], lot["at"]]),

@@ -293,9 +293,7 @@ fn a_strict_packing_makes_no_lot_of_unknown_origin() {
         SO-1,Auer Licht GmbH,LAMP-1,4,10,EUR,DAP Kassel\nSO-3,Auer Licht GmbH,LAMP-3,4,10,EUR,DAP Kassel\n";
     run(&app, "orders", orders, json!({}));
     let list = |order: &str, product: &str| {
-        format!(
-            "Order No,Shipment No,Item,Cartons,Qty per carton,From,To,Mode\n{order},S-{order},{product},1,4,Hamburg,Kassel,road\n"
-        )
+        format!("Order No,Shipment No,Item,Cartons,Qty per carton\n{order},S-{order},{product},1,4\n")
     };
     let refused = look(&app, "packing", &list("SO-3", "LAMP-3"), json!({}))["report"]["refused"].take();
     assert_eq!(refused[0]["code"], "packing.origin", "{refused}");
