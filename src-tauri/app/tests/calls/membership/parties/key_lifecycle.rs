@@ -259,19 +259,20 @@ fn recovery_without_vote_key_fails_without_side_effects() {
     let kit = keys_page(&app)["kit"]["key"].as_str().unwrap().to_owned();
     // First a corrupted sealed vote key, then none at all.
     let firm = app.workspace().unwrap();
-    let good = firm.local_store.get("recovery-votes", &kit).unwrap().unwrap();
-    let wrong = good.as_str().unwrap().replace(['0', '1', '2'], "3");
-    firm.local_store.put("recovery-votes", &kit, &json!(wrong)).unwrap();
+    let mut escrow = firm.local_store.get("recovery-keys", &kit).unwrap().unwrap();
+    let reversed: String = escrow["vote"]["sealed"].as_str().unwrap().chars().rev().collect();
+    escrow["vote"]["sealed"] = json!(reversed);
+    firm.local_store.put("recovery-keys", &kit, &escrow).unwrap();
     drop((firm, app));
     let app = folder.open();
     assert_eq!(call_error_code(&app, recover_call(&kit_phrase, None)), "keys.vote-lost");
-    app.local_store().delete("recovery-votes", &kit).unwrap();
+    app.local_store().delete("recovery-keys", &kit).unwrap();
     assert_eq!(call_error_code(&app, recover_call(&kit_phrase, None)), "keys.vote-lost");
     assert!(!folder.0.join("keys.sealed.lost-1").exists());
     call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
     // Checking the kit with the keys unlocked seals the vote key again.
     call_ok(&app, json!({ "call": "kit-try", "words": kit_phrase }));
-    assert!(app.local_store().get("recovery-votes", &kit).unwrap().is_some());
+    assert!(app.local_store().get("recovery-keys", &kit).unwrap().is_some());
 }
 
 #[test]

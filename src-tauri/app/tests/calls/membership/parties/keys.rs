@@ -68,7 +68,7 @@ fn the_validator_votes_with_a_key_of_its_own() {
     let anchor = String::from_utf8(anchor).unwrap();
     let data = node::DataFolder::open(&folder.0).unwrap();
     let keys = node::Keystore::open(&data, &node::KeyLock::Passphrase("correct horse".to_owned())).unwrap();
-    assert_eq!(keys.names(), ["root", "vote"]);
+    assert_eq!(keys.names(), ["reading", "root", "vote"]);
     let root = keys.get("root").unwrap().public();
     let vote = keys.get("vote").unwrap().public();
     assert_eq!(session["key"], root.to_string());

@@ -432,9 +432,14 @@ fn older_kit_gains_reading_key_when_checked_again() {
     );
     let firm = lane.carrier.workspace().unwrap();
     let key = exported["key"].as_str().unwrap();
-    let stored_reading_key = || firm.local_store.get("recovery-reading", key).unwrap();
-    assert!(stored_reading_key().is_some());
-    firm.local_store.delete("recovery-reading", key).unwrap();
+    let stored_reading_key = || {
+        firm.local_store
+            .get("recovery-keys", key)
+            .unwrap()?
+            .get("reading")
+            .cloned()
+    };
+    firm.local_store.delete("recovery-keys", key).unwrap();
     let page = std::fs::read_to_string(exported["file"]["path"].as_str().unwrap()).unwrap();
     call_ok(
         &lane.carrier,
