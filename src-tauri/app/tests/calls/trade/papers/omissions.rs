@@ -22,21 +22,24 @@ const TYPED: &[Omission] = &[
     ("/order/delivery", ASKED),
     ("/order/terms/reference", ""),
     ("/order/terms/ship_to", ""),
-    ("/order/terms/notify", ""),
+    // The trade's words for no further party.
+    ("/order/terms/notify", "as consignee same"),
     ("/order/terms/schedule", ""),
     ("/order/note", ""),
     ("/packing/legs/0/departs", ""),
-    ("/packing/conveyance", ""),
+    ("/packing/conveyance", "by sea transport"),
     ("/packing/bill_of_lading", ""),
     ("/packing/containers/0/seal", ""),
     ("/packing/containers/0/kind", ""),
-    ("/packing/marks", ""),
+    // No marks, which is also listed as a gap.
+    ("/packing/marks", "n/m"),
     ("/packing/rows/0/net_grams", ""),
     ("/packing/rows/0/gross_grams", ""),
     ("/packing/rows/0/size", ""),
     ("/invoice/vat_treatment", ASKED),
-    ("/invoice/supply_day", ""),
-    ("/invoice/due", ""),
+    // Both follow from the entered departure.
+    ("/invoice/supply_day", "2098-11-03"),
+    ("/invoice/due", "2098-11-03"),
     ("/invoice/letter_of_credit", ""),
     ("/invoice/note", ""),
 ];
@@ -196,14 +199,26 @@ fn imported(omitted: &str) -> Option<Outcome> {
         let cells = head.split(',').zip(row.split(','));
         let (head, row): (Vec<&str>, Vec<&str>) = cells.filter(|(name, _)| format!("{kind} {name}") != omitted).unzip();
         let file = encode_base64(format!("{}\n{}\n", head.join(","), row.join(",")).as_bytes());
-        let preview = export.firm.call(
-            json!({ "call": "import-preview", "name": "a.csv", "file": file, "as": kind,
-            "mapping": null, "options": { "confirm": true, "language": "en" }, "strict": true }),
-        );
+        let mut request = json!({ "call": "import-preview", "name": "a.csv", "file": file, "as": kind,
+            "mapping": null, "options": { "confirm": true, "language": "en" }, "strict": true });
+        let mut preview = export.firm.call(request.clone());
+        if kind == "packing" {
+            // The route's columns are not recognised in a packing list, so the user maps them.
+            request["mapping"] = preview["mapping"].take();
+            for name in head.iter().filter(|name| ["From", "To", "Mode"].contains(*name)) {
+                request["mapping"]["columns"][*name] = json!(name.to_lowercase());
+            }
+            preview = export.firm.call(request);
+        }
         let report = &preview["report"];
         let mut questions = preview["questions"].as_array().into_iter().flatten();
         if report["accepted"] != 1 || questions.any(|question| question["chosen"].is_null()) {
-            assert!(!omitted.is_empty(), "{preview}");
+            assert!(
+                !omitted.is_empty(),
+                "{kind}: {} {}",
+                report["refused"],
+                preview["questions"]
+            );
             return None;
         }
         let notes = report["notes"].as_array().into_iter().flatten();
