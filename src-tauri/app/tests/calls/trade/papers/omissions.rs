@@ -65,17 +65,19 @@ const IMPORTED: &[Omission] = &[
     ("packing Container No.", ""),
     ("packing Shipping marks", ""),
     ("packing From", ""),
-    ("packing To", ""),
+    // The customer's country.
+    ("packing To", "france"),
     ("packing Mode", ""),
     ("shipments Mode", ""),
     ("shipments ETD", ""),
-    ("shipments Vessel", ""),
+    ("shipments Vessel", "by sea transport"),
     ("shipments B/L", ""),
     ("shipments Pkgs", ""),
     ("shipments Gross weight", ""),
     ("invoices Invoice date", ASKED),
     ("invoices Currency", ASKED),
-    ("invoices Due date", ""),
+    // Without payment terms an invoice is due at once.
+    ("invoices Due date", "2026-03-02"),
 ];
 
 /// How often each word occurs.
