@@ -173,7 +173,7 @@ fn new_lot(
     }
     let maker = maker.filter(|maker| maker.who != PartyRef::Party(context.workspace.party()));
     let clues = OriginClues {
-        stated: making.origin,
+        stated: making.origin.clone(),
         made_in: making.place.as_ref().and_then(|place| place.country.as_deref()),
         of_maker: maker
             .as_ref()
@@ -187,24 +187,14 @@ fn new_lot(
         day: making.day.is_none(),
         place: making.place.is_none(),
     };
-    let values: FieldValues = field_values::collect(vec![
-        ("number", Some(ImportValue::Text(written.clone()))),
-        ("product", Some(ImportValue::Text(product.label.clone()))),
-        ("unit", Some(ImportValue::Unit(quantity.unit))),
-        ("made", making.day.map(|day| ImportValue::Day(day.to_string()))),
-        ("best_before", best_before.as_ref().map(BestBefore::value)),
-        ("place", making.place.clone().map(ImportValue::Place)),
-        ("origin", Some(ImportValue::Text(origin.country.clone()))),
-        ("maker", maker.as_ref().map(Firm::value)),
-    ]);
+    let mut values = lot_values(listed, &making, maker.as_ref(), best_before.as_ref());
+    values.insert("origin".to_owned(), ImportValue::Text(origin.country.clone()));
     let is_numbered = group.first().cell("number").is_some();
-    for (code, applies) in [
-        ("import.stocktaking", stocktaking.if_any().is_some()),
-        ("import.no-lot-number", !is_numbered),
-    ] {
-        if applies {
-            context.note(code, written.clone());
-        }
+    if stocktaking.if_any().is_some() {
+        context.note("import.stocktaking", written.clone());
+    }
+    if !is_numbered {
+        context.note("import.no-lot-number", written.clone());
     }
     let place = making.place.unwrap_or_else(|| context.own_seat());
     let record = LotMade {
@@ -264,6 +254,19 @@ fn stored_deliveries(context: &Context<'_>, lots: &[Subject], quantity: &Quantit
         }
     }
     Ok(joined)
+}
+
+/// What the preview shows of a new lot, which is only what its rows state.
+fn lot_values(listed: &Listed, making: &Making, maker: Option<&Firm>, best_before: Option<&BestBefore>) -> FieldValues {
+    field_values::collect(vec![
+        ("number", Some(ImportValue::Text(listed.written.clone()))),
+        ("product", Some(ImportValue::Text(listed.product.label.clone()))),
+        ("unit", Some(ImportValue::Unit(listed.quantity.unit))),
+        ("made", making.day.map(|day| ImportValue::Day(day.to_string()))),
+        ("best_before", best_before.map(BestBefore::value)),
+        ("place", making.place.clone().map(ImportValue::Place)),
+        ("maker", maker.map(Firm::value)),
+    ])
 }
 
 fn row_values(of_lot: &FieldValues, parts: &[i64], product: &Product) -> Vec<FieldValues> {

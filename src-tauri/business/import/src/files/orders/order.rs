@@ -9,7 +9,7 @@ use super::status::Status;
 use super::stored;
 use super::terms;
 use crate::files::context::{Context, Firm};
-use crate::files::documents::Document;
+use crate::files::documents::{Build, Document};
 use crate::files::field_values;
 use crate::files::groups::RowGroup;
 use crate::files::oversized_order;
@@ -278,6 +278,20 @@ impl NewOrder {
             ..OrderTerms::default()
         };
         let input = self.input(context, group, pricing, delivery, terms);
+        let (build, consent) = self.records(context, input);
+        Ok(Document {
+            values,
+            rows: self.rows,
+            partner: self.firm.new,
+            completion: self.firm.completion,
+            build: Some(build),
+            follow_up: consent,
+            ..Document::default()
+        })
+    }
+
+    /// Builds the order with its past and, if it is finished, the partner's consent to closing it.
+    fn records(&self, context: &Context<'_>, input: OrderInput) -> (Build, Option<Build>) {
         // The rules refuse a number that makes no subject.
         let subject = Subject::owned("order", &context.workspace.party(), &self.number).ok();
         let closing = subject.clone().filter(|_| self.past.is_finished());
@@ -293,15 +307,7 @@ impl NewOrder {
             changes.extend(closing.clone().map(|proposal| (proposal, PrivateValues::new())));
             Ok(changes)
         };
-        Ok(Document {
-            values,
-            rows: self.rows,
-            partner: self.firm.new,
-            completion: self.firm.completion,
-            build: Some(Box::new(build)),
-            follow_up: consent,
-            ..Document::default()
-        })
+        (Box::new(build), consent)
     }
 
     fn input(
