@@ -2365,6 +2365,7 @@ subjects: Array<string>, }
  */
 subjects?: Array<string>, }
 | { "call": "website-lost-recalls", }
+| { "call": "website-read-recalls", }
 | { "call": "website-recall", 
 /**
  * The id or number of one of our recalls.
@@ -2967,6 +2968,11 @@ received_in?: string,
  * True if the count included that paperwork; false if the books are right.
  */
 count_holds: boolean, }
+| { "call": "review-lot-origins", 
+/**
+ * True to give the lots the origins of their products; false to keep their own.
+ */
+product_holds: boolean, }
 | { "call": "stock-list", 
 /**
  * At the end of this day; without it, now.
@@ -5901,7 +5907,11 @@ at: EventTime,
 /**
  * Country of origin, as declared by its maker.
  */
-origin: string | null, };
+origin: string | null, 
+/**
+ * If the time or place is that of a count, and not of production.
+ */
+stocktaking?: Stocktaking, };
 
 export type CashReceiptDraft = { 
 /**
@@ -6440,6 +6450,10 @@ count?: number,
  * At which rate, where it is a share.
  */
 rate?: Bps, 
+/**
+ * It is calculated from the rates of the goods' tariff codes, which can be entered.
+ */
+by_tariff?: boolean, 
 /**
  * Paid with the purchase, not at the border.
  */
@@ -9257,6 +9271,10 @@ supplier_numbers?: Array<string>,
  * The expiry date of a lot.
  */
 expires?: string, 
+/**
+ * Of a lot whose day or place is that of a count, and not of its making.
+ */
+stocktaking?: Stocktaking, 
 /**
  * Its type-specific view.
  */
@@ -17437,7 +17455,8 @@ pallets?: Pallets | null,
  */
 marks?: string | null, 
 /**
- * Country of origin of lots that are made because stock is short; none: the product's, else the firm's.
+ * Country of origin of lots that are made because stock is short; none: the product's. Without that a strict
+ * call is refused, and any other gets the firm's country with a warning.
  */
 origin?: string | null, 
 /**
@@ -17902,7 +17921,7 @@ code: PaperGapCode,
  */
 subject: string, };
 
-export type PaperGapCode = "bank" | "own-address" | "own-vat-number" | "buyer-address" | "own-name" | "buyer-name" | "product-name" | "letterhead" | "invoice" | "invoice-differs" | "transport-document" | "weights" | "tariff" | "origin" | "vat-treatment" | "vat-rate" | "vat-exemption" | "vat-currency" | "buyer-vat-number" | "departure";
+export type PaperGapCode = "bank" | "own-address" | "own-vat-number" | "buyer-address" | "own-name" | "buyer-name" | "product-name" | "letterhead" | "invoice" | "invoice-differs" | "transport-document" | "weights" | "marks" | "tariff" | "origin" | "vat-treatment" | "vat-rate" | "vat-exemption" | "vat-currency" | "buyer-vat-number" | "departure";
 
 export type PaperGoods = { 
 /**
@@ -18359,6 +18378,10 @@ zone: string, reported: ParcelStatus,
  * What it means after the events before it; none if it changes nothing.
  */
 status: ParcelStatus | null, 
+/**
+ * Set on a notice of trouble, which Home counts until a status follows.
+ */
+needs_attention?: boolean, 
 /**
  * Empty once erased, as is the text.
  */
@@ -21966,6 +21989,7 @@ export type Replies = {
 "website-pages": Array<WebsitePage>,
 "website-check": Array<WebsitePage>,
 "website-lost-recalls": Array<LostRecall>,
+"website-read-recalls": Array<LostRecall>,
 "website-recall": RecallPages,
 "sign": SignResult,
 "sign-again": SignedAgain,
@@ -22039,6 +22063,7 @@ export type Replies = {
 "review-lot-correction": Review,
 "review-stock-entry": Review,
 "review-count-settlement": Review,
+"review-lot-origins": Review,
 "stock-list": StockList,
 "stock-on-hand": StockOnHand,
 "stock-movements": StockMovements,
@@ -24744,7 +24769,7 @@ product: string,
  */
 ordered: Quantity, 
 /**
- * Packed in all shipments.
+ * Packed in all shipments, with what was delivered before the order was imported.
  */
 shipped: Quantity, 
 /**
@@ -25669,6 +25694,16 @@ rejected_in?: string,
  */
 recalled?: boolean, };
 
+export type Stocktaking = { 
+/**
+ * Nobody has stated when it was made.
+ */
+day: boolean, 
+/**
+ * Nobody has stated where.
+ */
+place: boolean, };
+
 export type StopChange = { 
 /**
  * The planned stop; none: `via` is added where it makes the shortest detour.
@@ -26090,6 +26125,14 @@ case: VatCase,
  * The treatment or the rate was entered, so the customer's next invoice of this case starts from it.
  */
 is_entered: boolean, 
+/**
+ * The route, such as `CN>DE`, if it gives no proposal. An entered treatment is remembered for it.
+ */
+route?: string, 
+/**
+ * Nobody has chosen the treatment for that route: `treatment` only stands in, and is not printed.
+ */
+is_unknown?: boolean, 
 /**
  * A text that is printed with the treatment, such as the reason for an exemption.
  */
@@ -26571,6 +26614,10 @@ date?: string,
  * True for a bought-in lot whose shipment is not yet delivered.
  */
 under_way?: boolean, 
+/**
+ * The date of a lot is that of a count, and not of its making.
+ */
+stocktaking?: boolean, 
 /**
  * The expiry date of a lot.
  */
