@@ -401,6 +401,10 @@ pub struct ShippedLine {
     pub shipped: Quantity,
     /// Still to ship. Where the buyer has counted a shipment, the count replaces what was packed.
     pub open: Quantity,
+    /// Delivered before the order was imported.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub before: Option<Quantity>,
 }
 
 /// What one shipment carries of an order.

@@ -58,6 +58,13 @@ export function useViewWithReceipts(view: OrderView): OrderView {
 export const isMoving = (detail: Detail, sent: OrderView["shipments"][number]): boolean =>
   !sent.counted && detail.names[sent.subject]?.status === "under-way";
 
+/** For each line, what was delivered before the order was imported. Empty for an order without a past. */
+export function useDeliveredBefore(view: OrderView): Quantity[] {
+  const enabled = "partner" in view.buyer || "partner" in view.seller;
+  const shipped = useCall({ call: "shipped", order: view.subject }, { enabled }).data;
+  return shipped?.lines.flatMap((line) => line.before ?? []) ?? [];
+}
+
 interface QuantityColumn {
   name: string;
   quantity(line: LineView, index: number): Quantity | null;
@@ -65,7 +72,7 @@ interface QuantityColumn {
   always?: boolean;
 }
 
-function quantityColumns(detail: Detail, view: OrderView, back: Quantity[] = []): QuantityColumn[] {
+function quantityColumns(detail: Detail, view: OrderView, before: Quantity[], back: Quantity[] = []): QuantityColumn[] {
   // A buyer without a key counts nothing, so the arrival ends the transit.
   const uncounted = (isDelivered: boolean, index: number) => {
     const shipments = view.shipments.filter(
@@ -84,6 +91,7 @@ function quantityColumns(detail: Detail, view: OrderView, back: Quantity[] = [])
   };
   const all: QuantityColumn[] = [
     { name: "ordered", quantity: (line) => line.ordered, always: true },
+    { name: "before", quantity: (_, index) => before[index] ?? null },
     { name: "on-the-way", quantity: (_, index) => uncounted(false, index) },
     { name: "delivered", quantity: (_, index) => uncounted(true, index) },
     { name: "received", quantity: (line) => line.received, always: view.stage === "agreed" },
@@ -119,11 +127,12 @@ export function OrderLines({ detail, view }: { detail: Detail; view: OrderView }
   const lines = view.lines.map(({ product, ordered }) => ({ product, quantity: ordered }));
   const calculation = useCalculation(termsOf(detail, view), lines, prices);
   const nameOf = useProductName(detail, view);
+  const hasPast = useDeliveredBefore(view).length > 0;
   if (!calculation) return <ProductTable {...{ detail, view, prices }} />;
   return (
     <>
       <CalculationTable calculation={calculation} nameOf={nameOf} />
-      {view.shipments.length > 0 && <ProductTable detail={detail} view={view} />}
+      {(view.shipments.length > 0 || hasPast) && <ProductTable detail={detail} view={view} />}
     </>
   );
 }
@@ -133,7 +142,7 @@ function ProductTable({ detail, view, prices }: { detail: Detail; view: OrderVie
   const nameOf = useProductName(detail, view);
   const isQuotation = view.stage === "enquired" || view.stage === "quoted";
   const shown = useViewWithReceipts(view);
-  const columns = quantityColumns(detail, shown, useReturns(view)?.quantities);
+  const columns = quantityColumns(detail, shown, useDeliveredBefore(view), useReturns(view)?.quantities);
   const money = (amount: number) => prices && f.money({ amount, currency: prices.currency });
   const terms = termsOf(detail, view);
   const unitPrice = (line: LineView, index: number) => {

@@ -53,6 +53,7 @@ pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shi
             product: parse_subject(&line.product)?,
             ordered: line.ordered.clone(),
             shipped,
+            before: opening.line(&line.product).map(|past| past.delivered.clone()),
             open: Quantity::from_millionths(open.max(0), unit),
         });
     }
