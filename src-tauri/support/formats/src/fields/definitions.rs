@@ -141,6 +141,7 @@ pub(super) const LOT_FIELDS: &[Field] = &[
     optional("origin", Text),
     optional("maker", Text),
     optional("best_before", Text),
+    optional("unsellable", Number),
 ];
 
 /// The fields of an order line. All but those of the product, its quantity and its price belong to the whole order.

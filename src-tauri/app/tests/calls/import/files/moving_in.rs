@@ -190,6 +190,34 @@ fn a_stock_list_needs_no_lots_and_a_second_one_adds_or_replaces() {
 }
 
 #[test]
+fn a_column_of_damaged_goods_can_be_deducted() {
+    let folder = TestFolder::new();
+    let app = importer(&folder);
+    let file = "Item,Quantity,of which dented\nLAMP-1,100,20\nLAMP-2,50,\n";
+    let all = open_questions(&app, "lots", file).pop().unwrap();
+    bring(
+        &app,
+        "lots",
+        file,
+        json!({ all: "each", "column:lots/of which dented": "unsellable" }),
+    );
+    assert_eq!([stock(&app, "LAMP-1"), stock(&app, "LAMP-2")], [80, 50]);
+}
+
+#[test]
+fn an_order_older_than_the_ledgers_times_is_refused_alone() {
+    let folder = TestFolder::new();
+    let app = importer(&folder);
+    let file = "Order No,Customer,Order date,Item,Qty,Unit price,Currency,Incoterm\n\
+        SO-1,Auer Licht GmbH,1998-05-06,LAMP-1,4,10,EUR,DAP Kassel\nSO-2,Auer Licht GmbH,2025-05-06,LAMP-1,4,10,EUR,DAP Kassel\n";
+    let report = run(&app, "orders", file, json!({}));
+    assert_eq!(
+        (&report["accepted"], &report["refused"][0]["code"]),
+        (&json!(1), &json!("import.day-too-early"))
+    );
+}
+
+#[test]
 fn expiry_dates_are_read_in_the_order_of_the_other_dates() {
     let folder = TestFolder::new();
     let app = importer(&folder);
@@ -211,6 +239,7 @@ fn only_the_rest_of_an_order_is_to_ship_and_to_invoice() {
     let order = own(&app, "order", "SO-4");
     let shipped = call_ok(&app, json!({ "call": "shipped", "order": order }));
     assert_eq!(shipped["lines"][0]["open"]["value"], 70);
+    assert_eq!(shipped["lines"][0]["before"]["value"], 30);
     let billing = call_ok(&app, json!({ "call": "billing", "subject": order }));
     assert_eq!(billing["order"]["uninvoiced"], 70_000);
     let draft = call_ok(&app, json!({ "call": "billing-draft", "input": { "about": order } }));

@@ -297,7 +297,12 @@ fn read_quantities(context: &mut Context<'_>, group: &mut RowGroup<'_>, product:
     }
     let read = |row: &mut RowParser<'_>| {
         row.require("quantity")?;
-        row.parse_balance("quantity", product?.unit)
+        let unit = product?.unit;
+        let unsellable = match row.given_text("unsellable") {
+            Some(_) => row.parse_balance("unsellable", unit)?.abs(),
+            None => 0,
+        };
+        Some(row.parse_balance("quantity", unit)?.saturating_sub(unsellable))
     };
     // Every row is read, so that each names its own error.
     let mut parts = Vec::new();

@@ -19,7 +19,7 @@ use chrono::{NaiveDate, TimeDelta};
 use formats::cell_value::{self, ImportValue};
 use formats::gazetteer::days::last_moment;
 use formats::incoterms::{names_origin, parse_incoterm};
-use formats::{places, zones};
+use formats::{dates, places, zones};
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -159,6 +159,9 @@ fn read_order(
         .chain(group.rows.iter().map(|row| row.line))
         .filter(|row| left_out.insert(*row))
         .collect();
+    if refuses_early_days(group) {
+        return Ok(None);
+    }
     let past = Past::read(context, group, &read.rows, matches!(firm.who, PartyRef::Partner(_)));
     let order = NewOrder {
         past,
@@ -171,6 +174,24 @@ fn read_order(
         usual,
     };
     order.complete(context, group).map(Some)
+}
+
+/// Whether a row gets an error because the ledger's times begin with the year 2000.
+fn refuses_early_days(group: &mut RowGroup<'_>) -> bool {
+    let mut is_refused = false;
+    for row in &mut group.rows {
+        for field in ["ordered", "due"] {
+            // The day is read again later, with its remarks.
+            let written = row.cell(field).and_then(dates::parse_cell).filter(|date| date.has_year);
+            if let Some(day) = written.and_then(|date| row.conventions.resolve_day(field, &date))
+                && days::end_of(day).is_err()
+            {
+                row.add_error(field, &day.to_string(), "import.day-too-early");
+                is_refused = true;
+            }
+        }
+    }
+    is_refused
 }
 
 /// The currency of an order or invoice: as stated, as `known` from the stored one, or as usual. Empty while it is asked.
