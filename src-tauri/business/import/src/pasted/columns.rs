@@ -46,7 +46,10 @@ pub(super) fn unread(columns: &[(String, LineColumn)], rows: &[&[Cell]]) -> Vec<
     let unread = columns.iter().enumerate().filter(|(column, (header, role))| {
         let mut cells = rows.iter().filter_map(|row| row.get(*column));
         *role == Ignored
-            && SheetKind::Orders.fields_of(header).is_empty()
+            && SheetKind::Orders
+                .fields_of(header)
+                .into_iter()
+                .all(formats::fields::is_progress_quantity)
             && !(*column == 0 && is_position(rows, 0))
             && cells.any(|cell| Figure::parse(cell).is_some())
     });

@@ -70,12 +70,12 @@ fn wider_role(text: &str) -> LineColumn {
     }
 }
 
-/// Whether a header is left to [`wider_role`]. Lines have no order number, so `Nummer` is their product's.
+/// Whether a header is left to [`wider_role`]. Lines have no order number, so `Nummer` is their product's, and no past.
 fn is_unlisted(text: &str) -> bool {
     SHEET
         .fields_of(text)
         .into_iter()
-        .all(|field| matches!(field, "number" | "reference"))
+        .all(|field| matches!(field, "number" | "reference") || formats::fields::is_progress_quantity(field))
 }
 
 /// The columns that a row names. A product may have several numbers; of the rest the first counts.

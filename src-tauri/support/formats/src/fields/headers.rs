@@ -63,6 +63,10 @@ pub(super) fn guess_mapping(sheet: SheetKind, headers: &[String]) -> Mapping {
     {
         "quantity".clone_into(field);
     }
+    // Without an ordered quantity, a column such as `Open qty` may be that, which its values then propose.
+    if sheet == SheetKind::Orders && !taken.contains("quantity") && !taken.contains("cartons") {
+        mapping.columns.retain(|_, field| !super::is_progress_quantity(field));
+    }
     // Packing lists and invoices call the name of a product its description.
     if !taken.iter().any(|field| field.starts_with("name"))
         && let Some(field) = mapping.columns.values_mut().find(|field| *field == "description")

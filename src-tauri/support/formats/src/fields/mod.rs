@@ -328,3 +328,9 @@ fn has_required_fields(sheet: SheetKind, mapping: &Mapping) -> bool {
         }
     }
 }
+
+/// Whether a field of orders holds the part of the ordered quantity that is delivered, open or invoiced.
+#[must_use]
+pub fn is_progress_quantity(field: &str) -> bool {
+    matches!(field, "delivered_quantity" | "open_quantity" | "invoiced_quantity")
+}
