@@ -170,9 +170,9 @@ fn derived_answers_refuse_until_indexing_resumes() {
         for pages in 0..AMPLE_PAGES {
             let review = firm.call(json!({ "call": "review", "payloads": [product_payload("B")] }));
             ballast.leave_pages(pages.min(1));
-            let answer = firm
-                .app()
-                .call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+            // The call would first note each attempt, and so use up every page that is left.
+            let id = review["review"].as_str().unwrap();
+            let answer = workspace::signing::review::sign(&firm.app().workspace().unwrap(), id, None);
             if answer.is_ok() || session(&firm)["height"] != height {
                 break;
             }
