@@ -115,6 +115,7 @@ fn recover_with_words(scratch: &TempFolder, firm: &str, backup: &Value) -> (App,
     let words = read_text(scratch, &format!("{firm}-words.txt"));
     let restored = call(&app, json!({ "call": "restore", "folder": backup, "words": words }));
     let recover = json!({ "call": "recover", "words": words, "reason": "lost", "passphrase": "a new passphrase" });
+    call(&app, json!({ "call": "confirm-clock" }));
     call(&app, recover.clone());
     for name in ["confirm-votes-lost", "confirm-clock"] {
         call(&app, json!({ "call": name }));
