@@ -24775,7 +24775,11 @@ shipped: Quantity,
 /**
  * Still to ship. Where the buyer has counted a shipment, the count replaces what was packed.
  */
-open: Quantity, };
+open: Quantity, 
+/**
+ * Delivered before the order was imported.
+ */
+before?: Quantity, };
 
 export type ShippedParcels = { 
 /**
