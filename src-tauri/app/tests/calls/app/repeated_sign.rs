@@ -26,7 +26,8 @@ fn refusal(firm: &Machine, sign: &Value) -> UserError {
 #[test]
 fn a_repeat_names_the_records_for_a_week_and_across_restarts() {
     let mut firm = firm();
-    let (signed, never_signed) = (sign_call(&firm, &["A", "B"]), sign_call(&firm, &["C"]));
+    let signed = sign_call(&firm, &["A", "B"]);
+    let never_signed = sign_call(&firm, &["C"]);
     let result = firm.call(signed.clone());
     let ids = [0, 1].map(|position| result["records"][position][0].as_str().unwrap());
     for day in [0, 6] {

@@ -118,7 +118,8 @@ fn a_parcels_recall_stays_in_a_folder() {
 #[test]
 fn the_window_asks_the_website_when_its_folder_was_lost_too() {
     let former = ShopFixture::new();
-    let (host, site) = (MockStore::start(), TestFolder::new());
+    let host = MockStore::start();
+    let site = TestFolder::new();
     let publish =
         json!({ "call": "passport-publish", "subject": "LAMP-1", "base_url": host.base_url(), "guarded": true });
     let backup = ask(&former, "backup");
@@ -148,7 +149,8 @@ fn the_window_asks_the_website_when_its_folder_was_lost_too() {
 #[test]
 fn home_offers_to_read_a_website_whose_folder_is_lost() {
     let former = ShopFixture::new();
-    let (host, site) = (MockStore::start(), TestFolder::new());
+    let host = MockStore::start();
+    let site = TestFolder::new();
     let out = site.0.join("site");
     let publish = json!({ "call": "passport-publish", "subject": "LAMP-1", "base_url": host.base_url(), "out": out });
     former.call(publish.clone());

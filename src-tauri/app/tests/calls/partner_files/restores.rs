@@ -22,7 +22,8 @@ fn gone_on_with(backup: &Value) -> Machine {
 
 #[test]
 fn another_document_under_a_sent_number_replaces_nothing_unasked() {
-    let (former, buyer) = (firm("Mill", "CN"), firm("Shop", "DE"));
+    let former = firm("Mill", "CN");
+    let buyer = firm("Shop", "DE");
     let to = partner(&former, "K", "Shop", "DE");
     let backup = former.call(json!({ "call": "backup" }));
     let shipment = json!(plan(&former, "SH-1", &to, None));
@@ -44,7 +45,8 @@ fn another_document_under_a_sent_number_replaces_nothing_unasked() {
 
 #[test]
 fn a_file_that_forgets_what_a_lost_one_said_is_a_conflict() {
-    let (former, buyer) = (firm("Mill", "CN"), firm("Shop", "DE"));
+    let former = firm("Mill", "CN");
+    let buyer = firm("Shop", "DE");
     let to = partner(&former, "K", "Shop", "DE");
     let [changed, unchanged] = ["SH-1", "SH-2"].map(|number| json!(plan(&former, number, &to, None)));
     let backup = former.call(json!({ "call": "backup" }));

@@ -81,17 +81,17 @@ const IMPORTED: &[Omission] = &[
 ];
 
 /// How often each word occurs.
-type Words = BTreeMap<String, usize>;
+type WordCounts = BTreeMap<String, usize>;
 
 /// The words of each paper, and what the imports have proposed.
 struct Outcome {
-    papers: BTreeMap<String, Words>,
-    proposed: Words,
+    papers: BTreeMap<String, WordCounts>,
+    proposed: WordCounts,
 }
 
 /// Chinese repeats the English labels, so it is left out.
-fn words(text: &str) -> Words {
-    let mut counts = Words::new();
+fn count_words(text: &str) -> WordCounts {
+    let mut counts = WordCounts::new();
     for word in text.split(|c: char| !c.is_ascii_alphanumeric() && !"-./".contains(c)) {
         let word = word.trim_matches(['-', '.', '/']);
         if !word.is_empty() {
@@ -133,12 +133,15 @@ fn printed(export: &Export, subjects: &[(&str, &str)], proposed: &str) -> Outcom
         let kinds = kinds.map(|choice| choice["paper"].as_str().unwrap());
         for paper in kinds.filter(|paper| *paper != "invoice" || *of == "invoice") {
             let reply = export.reprint(paper, &subject, None);
-            papers.insert(format!("{paper} {number}"), words(reply["text"].as_str().unwrap()));
+            papers.insert(
+                format!("{paper} {number}"),
+                count_words(reply["text"].as_str().unwrap()),
+            );
         }
     }
     Outcome {
         papers,
-        proposed: words(proposed),
+        proposed: count_words(proposed),
     }
 }
 
