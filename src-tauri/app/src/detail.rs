@@ -3,7 +3,7 @@
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
-use goods::supply_chain::inventory::stock::{ReceivedStock, deduct_withheld, first_received};
+use goods::supply_chain::inventory::lot_rows::{ReceivedStock, deduct_withheld, first_received};
 use goods::supply_chain::lots::expiry;
 use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::{Hash, Subject};

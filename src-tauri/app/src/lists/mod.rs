@@ -16,7 +16,7 @@ use base::error::{ErrorCode, Result};
 use base::replies::GeneratedFile;
 use chrono::{Datelike as _, NaiveDate};
 use finance::lending::query::figures::mark_answered;
-use goods::supply_chain::inventory::stock;
+use goods::supply_chain::inventory::lot_rows;
 use goods::supply_chain::lot_identity;
 use goods::supply_chain::recalls::recalled_rows;
 use ledger::Time;
@@ -78,7 +78,7 @@ fn check_filter(list: &ListQuery) -> Result<()> {
 
 fn lots(pending: &PendingView<'_>, mut query: RowQuery, our_stock: bool) -> Result<RowPage> {
     lot_identity::search_cartons(&mut query);
-    let read = |query| stock::rows(pending.workspace, query, our_stock);
+    let read = |query| lot_rows::rows(pending.workspace, query, our_stock);
     let mut page = recalled_rows::page(pending.workspace, query, read)?;
     names::show_carton_numbers(pending, &mut page.rows)?;
     Ok(page)
@@ -166,7 +166,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
         Table::Filings => customs::cases::list::rows(workspace, query),
         Table::Lots => lots(pending, query, list.our_stock == Some(true)),
         Table::Products if list.our_stock == Some(true) => {
-            recalled_rows::page(workspace, query, |query| stock::rows(workspace, query, true))
+            recalled_rows::page(workspace, query, |query| lot_rows::rows(workspace, query, true))
         }
         Table::Products | Table::Items => {
             recalled_rows::page(workspace, query, |query| read_model::rows(workspace, &query))
