@@ -306,13 +306,17 @@ fn review(kind: &str, body: &Value) -> Value {
 }
 
 pub fn first_sheet(file: &Value) -> Range<Data> {
+    sheet_at(file, 0)
+}
+
+pub fn sheet_at(file: &Value, position: usize) -> Range<Data> {
     let bytes = base64::Engine::decode(
         &base64::engine::general_purpose::STANDARD,
         file["content"].as_str().unwrap(),
     );
     Xlsx::new(std::io::Cursor::new(bytes.unwrap()))
         .unwrap()
-        .worksheet_range_at(0)
+        .worksheet_range_at(position)
         .unwrap()
         .unwrap()
 }

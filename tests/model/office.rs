@@ -215,6 +215,12 @@ impl Office {
         self.app = Some(unlock(open(&self.folder)));
     }
 
+    /// Leaves the read model as an update does: the next answer finds that another version has derived it.
+    pub fn outdate_read_model(&self) {
+        let workspace = self.app.as_ref().unwrap().workspace().unwrap();
+        workspace.node.read_model().discard().unwrap();
+    }
+
     fn start_ahead(&mut self, days_ahead: u16) {
         let data = Some(self.stop());
         let ahead = NodeOptions {

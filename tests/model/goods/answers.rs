@@ -1,201 +1,228 @@
-//! Compares the product's stock, recalls and proposals to customs with the book of goods.
+//! Compares a firm's stock, lots, export and proposals to customs with its book of goods.
 
-use super::book::{ASSEMBLED, Book, Channel, Day, Place, RETAILERS, TODAY};
+use super::book::{Book, Day, Place, TODAY};
 use super::clerk::Clerk;
 use super::forms::date;
-use super::steps::Receipt;
 use crate::answers::{figures, same, whole};
-use crate::office::{Outcome, items};
+use crate::clerk::{cents, sheet_at};
+use crate::office::{Office, Outcome, items};
+use calamine::Data;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-pub fn compare(clerk: &Clerk, book: &Book) -> Outcome {
-    [TODAY, -4, -10]
-        .into_iter()
-        .try_for_each(|day| stock_list(clerk, book, day))?;
-    (0..=ASSEMBLED).try_for_each(|product| product_page(clerk, book, product))?;
-    for lot in (0..book.lots.len()).filter(|lot| book.lots[*lot].input.is_none() && book.moves_of(*lot).count() > 0) {
-        let impact = impact(clerk, lot, &clerk.listed_lot(lot, TODAY, book)?["lot"])?;
-        holders(clerk, book, lot, &impact)?;
-        recall_sums(book, lot, &impact)?;
-    }
-    Ok(())
+/// The importer or its supplier.
+pub struct Firm<'a> {
+    pub office: &'a Office,
+    pub book: &'a Book,
+    /// The number of each product, and the subject of each retailer.
+    pub products: Vec<String>,
+    pub retailers: Vec<String>,
+    /// The case of each lot that another firm has recalled.
+    pub recalls: BTreeMap<usize, Value>,
 }
 
-fn amount(quantity: &Value) -> i64 {
+pub fn amount(quantity: &Value) -> i64 {
     whole(&quantity["value"])
 }
 
 /// Replies leave out some empty lists.
-fn any_items(list: &Value) -> impl Iterator<Item = &Value> {
+pub fn any_items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().into_iter().flatten()
 }
 
-fn stock_list(clerk: &Clerk, book: &Book, day: Day) -> Outcome {
-    let list = clerk.office.call(json!({ "call": "stock-list", "day": date(day) }))?;
-    let mut shown = Vec::new();
-    for row in items(&list["products"]).flat_map(|product| items(&product["lots"])) {
-        let amounts = ["on_hand", "blocked"].map(|place| amount(&row[place]));
-        shown.push((row["number"].as_str().unwrap().to_owned(), amounts));
+/// The sums by number, without those of zero.
+fn sums(parts: impl IntoIterator<Item = (String, i64)>) -> BTreeMap<String, i64> {
+    let mut sums = BTreeMap::new();
+    for (number, pieces) in parts {
+        *sums.entry(number).or_default() += pieces;
     }
-    let mut modelled = Vec::new();
-    for lot in 0..book.lots.len() {
-        let amounts = [Place::OnHand, Place::Rejected].map(|place| book.balance(lot, place, day));
-        modelled.push((book.carton_number(lot), amounts));
+    sums.retain(|_, pieces| *pieces != 0);
+    sums
+}
+
+fn number_in(row: &Value) -> String {
+    row["number"].as_str().unwrap().to_owned()
+}
+
+impl Firm<'_> {
+    /// The stock of these days, and all else of today. With `is_updated`, each answer is the first after an update.
+    pub fn compare(&self, days: &[Day], is_updated: bool) -> Vec<Outcome> {
+        let mut outcomes = Vec::new();
+        let mut check = |answer: &dyn Fn() -> Outcome| {
+            if is_updated {
+                self.office.outdate_read_model();
+            }
+            outcomes.push(answer());
+        };
+        for day in days {
+            check(&|| self.stock_list(*day));
+        }
+        // A past day costs as much as today, so the export has one only after an update.
+        for day in days.iter().filter(|day| is_updated || **day == TODAY) {
+            check(&|| self.export(*day));
+        }
+        check(&|| self.lots_list());
+        for product in 0..self.products.len() {
+            check(&|| self.stock_page(product));
+            check(&|| self.product_list(product));
+        }
+        for lot in self.recallable_lots() {
+            check(&|| self.recall(lot));
+        }
+        outcomes
     }
-    for rows in [&mut shown, &mut modelled] {
-        rows.retain(|(_, amounts)| *amounts != [0, 0]);
-        rows.sort();
+
+    fn product(&self, product: usize) -> String {
+        self.office.numbered("product", &self.products[product])
     }
-    same(("on hand and rejected on day", day), shown, modelled)
-}
 
-fn product_page(clerk: &Clerk, book: &Book, product: usize) -> Outcome {
-    let subject = clerk.office.subject("product", product);
-    let page = clerk
-        .office
-        .call(json!({ "call": "stock-on-hand", "subject": subject }))?;
-    let on_hand = book.lots_of(product).map(|lot| book.on_hand(lot)).sum();
-    let recalled = book
-        .lots_of(product)
-        .filter(|lot| book.lots[*lot].is_recalled)
-        .map(|lot| book.on_hand(lot))
-        .sum();
-    let in_transit = book.lots_of(product).map(|lot| advised(book, lot)).sum();
-    let shown = ["totals", "recalled", "under_way"].map(|sum| amount(&page[sum][0]));
-    same(
-        ("on hand, recalled and in transit of product", product),
-        shown,
-        [on_hand, recalled, in_transit],
-    )?;
-    let in_list = figures(&clerk.office, "products", &subject)?;
-    same(
-        ("stock in the list of products", product),
-        ["stock", "recalled", "in_transit", "lot_unknown"].map(|sum| amount(&in_list[sum][0])),
-        [on_hand, recalled, in_transit, book.gone(product)],
-    )?;
-    let unknown = clerk
-        .office
-        .call(json!({ "call": "unknown-lots-total", "product": subject }))?;
-    same(("lot unknown", product), amount(&unknown), book.gone(product))
-}
-
-/// Whether the importer has been told what a delivery holds.
-fn is_advised(book: &Book, delivery: usize) -> bool {
-    let delivery = &book.deliveries[delivery];
-    !delivery.is_file_late && book.purchases[delivery.purchase].channel != Channel::Typed
-}
-
-/// What the importer knows to be on its way.
-fn advised(book: &Book, lot: usize) -> i64 {
-    let awaited = (0..book.deliveries.len()).filter(|at| is_advised(book, *at) && !book.is_received(*at));
-    let loads = awaited.flat_map(|at| &book.deliveries[at].loads);
-    loads.filter(|load| load.lot == lot).map(|load| load.pieces).sum()
-}
-
-/// The impact of the supplier's recall of a lot, or else that of recalling this subject.
-pub fn impact(clerk: &Clerk, lot: usize, subject: &Value) -> Outcome<Value> {
-    let scope = match clerk.recalls.get(&lot) {
-        Some(id) => clerk.office.call(json!({ "call": "recall-case", "id": id }))?["scope"].take(),
-        None => json!({ "subjects": [subject] }),
-    };
-    clerk.office.call(json!({ "call": "recall-impact", "scope": scope }))
-}
-
-/// A recall by the day of a receipt covers the lots that it brought.
-pub fn recall_by_day(clerk: &Clerk, book: &Book, receipt: &Receipt) -> Outcome {
-    let Some(day) = date(receipt.day) else { return Ok(()) };
-    let scope = json!({ "from": day, "to": day, "received": true });
-    let impact = clerk.office.call(json!({ "call": "recall-impact", "scope": scope }))?;
-    for line in receipt.lines.iter().filter(|line| line.accepted > 0) {
-        let number = book.carton_number(line.lot);
-        let is_covered = items(&impact["lots"]).any(|lot| lot["goods"]["number"] == number);
-        same(("recall by the day of receipt", line.lot), is_covered, true)?;
+    /// A lot's row of the stock list.
+    pub fn listed_lot(&self, lot: usize, day: Day) -> Outcome<Value> {
+        let product = self.product(self.book.lots[lot].product);
+        let list = self
+            .office
+            .call(json!({ "call": "stock-list", "subject": product, "day": date(day), "with_spent": true }))?;
+        let mut rows = items(&list["products"]).flat_map(|product| items(&product["lots"]));
+        let row = rows.find(|row| row["number"] == self.book.carton_number(lot));
+        row.cloned().ok_or(format!("lot {lot} is not in {list}"))
     }
-    Ok(())
-}
 
-fn reached_at(book: &Book, source: usize, place: Place) -> i64 {
-    book.reach(source)
-        .into_iter()
-        .map(|lot| book.balance(lot, place, TODAY))
-        .sum()
-}
-
-/// A recall lists everybody who holds the goods, and everybody who may.
-pub fn holders(clerk: &Clerk, book: &Book, source: usize, impact: &Value) -> Outcome {
-    let held = |holder: &Value| {
-        items(&holder["totals"])
-            .map(|total| amount(&total["quantity"]))
-            .sum::<i64>()
-    };
-    // Without a retailer, the shop's consumers.
-    let mut shown = BTreeMap::<Option<usize>, i64>::new();
-    for holder in items(&impact["holders"]).filter(|holder| holder["role"] == "customer") {
-        let retailer = (0..RETAILERS).find(|at| holder["id"] == clerk.office.subject("partner", *at));
-        *shown.entry(retailer).or_default() += held(holder);
+    fn stock_by_product(&self, day: Day) -> BTreeMap<String, i64> {
+        let numbers = self.products.iter().cloned().enumerate();
+        sums(numbers.map(|(product, number)| (number, self.book.stock(product, day))))
     }
-    for retailer in (0..RETAILERS).map(Some).chain([None]) {
-        let place = retailer.map_or(Place::Consumers, Place::Retailer);
+
+    /// Compares what the lots have at a place, except those that are left out.
+    fn same_lots(
+        &self,
+        (what, place, day): (&str, Place, Day),
+        shown: impl Iterator<Item = (String, i64)>,
+        is_left_out: impl Fn(usize) -> bool,
+    ) -> Outcome {
+        let book = self.book;
+        let mut shown = sums(shown);
+        let mut modelled = Vec::new();
+        for lot in 0..book.lots.len() {
+            if is_left_out(lot) {
+                shown.remove(&book.carton_number(lot));
+            } else {
+                modelled.push((book.carton_number(lot), book.balance(lot, place, day)));
+            }
+        }
+        same((what, place, day), shown, sums(modelled))
+    }
+
+    /// The product does not say since when a piece has been an item.
+    fn has_undated_items(&self, lot: usize, day: Day) -> bool {
+        day != TODAY && self.book.items_made(lot) > 0
+    }
+
+    fn stock_list(&self, day: Day) -> Outcome {
+        let list = self.office.call(json!({ "call": "stock-list", "day": date(day) }))?;
+        for (name, place) in [("on_hand", Place::OnHand), ("blocked", Place::Rejected)] {
+            let rows = items(&list["products"]).flat_map(|product| items(&product["lots"]));
+            let shown = rows.map(|row| (number_in(row), amount(&row[name])));
+            self.same_lots(("stock list", place, day), shown, |lot| {
+                self.has_undated_items(lot, day)
+            })?;
+        }
+        let shown = items(&list["products"]).map(|row| (number_in(row), amount(&row["remaining"][0])));
+        same(("stock list of day", day), sums(shown), self.stock_by_product(day))
+    }
+
+    fn export(&self, day: Day) -> Outcome {
+        let file = self
+            .office
+            .call(json!({ "call": "stock-list-export", "day": date(day), "language": "en" }))?;
+        let pieces = |cell: &Data| cents(cell).unwrap_or_default() / 100;
+        // The rows by lot add up to the figure that the sheet by product has as remaining.
+        for (sheet, column) in [(0, 3), (1, 6)] {
+            let sheet = sheet_at(&file, sheet);
+            let shown = sheet
+                .rows()
+                .skip(1)
+                .map(|row| (row[1].to_string(), pieces(&row[column])));
+            same(
+                ("export of day", day, "column", column),
+                sums(shown),
+                self.stock_by_product(day),
+            )?;
+        }
+        let numbers = Vec::from_iter((0..self.book.lots.len()).map(|lot| self.book.carton_number(lot)));
+        let by_lot = sheet_at(&file, 0);
+        let shown = by_lot.rows().map(|row| (row[5].to_string(), pieces(&row[3])));
+        let shown = shown.filter(|(number, _)| numbers.contains(number));
+        self.same_lots(("export", Place::OnHand, day), shown, |lot| {
+            self.has_undated_items(lot, day)
+        })
+    }
+
+    /// The list includes goods in transit if they can be sold afloat, which depends on their channel.
+    fn lots_list(&self) -> Outcome {
+        let list = self
+            .office
+            .call(json!({ "call": "list", "table": "lots", "text": "", "chip": "all",
+            "sort": "number", "descending": false, "offset": 0, "limit": 100, "our_stock": true }))?;
+        let shown = items(&list["rows"]).map(|row| (number_in(row), amount(&row["quantity"])));
+        self.same_lots(("list of lots", Place::OnHand, TODAY), shown, |lot| {
+            self.book.in_transit(lot) > 0
+        })
+    }
+
+    /// What remains of a product, what its lots have of all and of recalled goods, and what is in transit.
+    fn totals(&self, product: usize, of_lot: impl Fn(usize) -> i64) -> [i64; 4] {
+        let book = self.book;
+        let recalled = book.lots_of(product).filter(|lot| book.lots[*lot].is_recalled);
+        [
+            book.stock(product, TODAY),
+            book.lots_of(product).map(&of_lot).sum(),
+            recalled.map(&of_lot).sum(),
+            book.lots_of(product).map(|lot| book.in_transit(lot)).sum(),
+        ]
+    }
+
+    fn stock_page(&self, product: usize) -> Outcome {
+        let subject = self.product(product);
+        let page = self
+            .office
+            .call(json!({ "call": "stock-on-hand", "subject": subject }))?;
+        let names = ["remaining", "totals", "recalled", "under_way"];
         same(
-            ("recall of lot", source, place),
-            shown.get(&retailer).copied().unwrap_or_default(),
-            reached_at(book, source, place),
+            ("page of", &self.products[product], names),
+            names.map(|name| amount(&page[name][0])),
+            self.totals(product, |lot| self.book.on_hand(lot)),
         )?;
-    }
-    let products = BTreeSet::from_iter(book.reach(source).into_iter().map(|lot| book.lots[lot].product));
-    let sales = book
-        .only_invoiced
-        .iter()
-        .filter(|(product, _)| products.contains(product));
-    let invoiced: i64 = sales.map(|(_, pieces)| pieces).sum();
-    let unknown: i64 = products
-        .into_iter()
-        .map(|product| book.shipped_with_lot_unknown(product))
-        .sum();
-    same(
-        ("possible holders of lot", source),
-        any_items(&impact["possible_holders"]).map(held).sum(),
-        unknown + invoiced,
-    )
-}
-
-fn recall_sums(book: &Book, source: usize, impact: &Value) -> Outcome {
-    let sum = |name: &str| {
-        any_items(&impact["balances"])
-            .map(|row| amount(&row[name]))
-            .sum::<i64>()
-    };
-    let places = [
-        ("on_hand", Place::OnHand),
-        ("blocked", Place::Rejected),
-        ("processed", Place::Processed),
-        ("sent_back", Place::SentBack),
-    ];
-    for (name, place) in places {
+        let unknown = self
+            .office
+            .call(json!({ "call": "unknown-lots-total", "product": subject }))?;
         same(
-            ("recall of lot", source, name),
-            sum(name),
-            reached_at(book, source, place),
-        )?;
+            ("lot unknown", product),
+            amount(&unknown),
+            self.book.gone(product, TODAY),
+        )
     }
-    same(
-        ("recall of lot in transit", source),
-        sum("in_transit"),
-        advised(book, source),
-    )?;
-    let parts = places
-        .map(|(name, _)| name)
-        .into_iter()
-        .chain(["in_transit", "with_customers", "written_off"]);
-    same(("recall of lot adds up", source), sum("total"), parts.map(sum).sum())
+
+    fn product_list(&self, product: usize) -> Outcome {
+        let row = figures(self.office, "products", &self.product(product))?;
+        let names = ["remaining", "stock", "recalled", "in_transit"];
+        same(
+            ("row of", &self.products[product], names),
+            names.map(|name| amount(&row[name][0])),
+            self.totals(product, |lot| self.book.held(lot, TODAY)),
+        )?;
+        same(
+            ("lot unknown in the list", product),
+            amount(&row["lot_unknown"][0]),
+            self.book.gone(product, TODAY),
+        )
+    }
 }
 
 /// A declaration proposes what the supplier has sent, and after the receipt what has come.
 pub fn customs(clerk: &Clerk, book: &Book, delivery: usize) -> Outcome {
     let shipment = match clerk.received.get(&delivery) {
         Some(shipment) => shipment.clone(),
-        None if is_advised(book, delivery) => clerk.receipt_draft(delivery, book)?["shipment"].take(),
+        None if book.is_advised(delivery) => clerk.receipt_draft(delivery, book)?["shipment"].take(),
         None => return Ok(()),
     };
     let pieces: i64 = if book.is_received(delivery) {

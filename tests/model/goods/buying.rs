@@ -1,20 +1,15 @@
 //! Takes the steps of a purchase. The channels differ in what the supplier does, not in the importer's forms.
 
-use super::answers::recall_by_day;
-use super::book::{Book, Channel, Day, Purchase, TODAY};
+use super::book::{Book, Channel, MADE, PLENTY, Purchase, Return, SHIPPED, TODAY};
 use super::clerk::{Clerk, IMPORTER, supplier_article};
 use super::forms::{date, order_input, packing_row, route, time};
+use super::recalls::recall_by_day;
 use super::steps::{FIRST_ARRIVAL, Receipt, ReceiptLine};
 use crate::answers::{same, whole};
 use crate::clerk::{number, pieces, place};
 use crate::office::{Office, Outcome, items};
 use serde_json::{Value, json};
 use test_support::poll;
-
-/// More than all deliveries of a purchase or lot, so that each is a part shipment.
-const PLENTY: i64 = 5_000;
-const MADE: Day = -60;
-const SHIPPED: Day = -50;
 
 impl Clerk {
     pub fn purchase_of(&self, delivery: usize, book: &Book) -> String {
@@ -23,7 +18,7 @@ impl Clerk {
     }
 
     fn supplier_of(&self, delivery: usize, book: &Book) -> &Office {
-        &self.suppliers[&book.purchases[book.deliveries[delivery].purchase].channel]
+        &self.suppliers[&book.channel_of(delivery)]
     }
 
     pub fn is_member(channel: Channel, book: &Book) -> bool {
@@ -221,21 +216,56 @@ impl Clerk {
         }
     }
 
-    pub fn send_back(&self, delivery: usize, line: ReceiptLine, book: &Book) -> Outcome {
+    pub fn send_back(&mut self, delivery: usize, lot: usize, rejected: i64, accepted: i64, book: &Book) -> Outcome {
         let order = self.purchase_of(delivery, book);
-        let offered = self
-            .office
-            .call(json!({ "call": "supplier-returnable", "order": order }))?;
+        let returnable = json!({ "call": "supplier-returnable", "order": order });
+        let offered = self.office.call(returnable.clone())?;
         let is_meant = |stock: &&Value| {
-            stock["delivery"] == self.received[&delivery] && stock["number"] == book.carton_number(line.lot)
+            stock["delivery"] == self.received[&delivery] && stock["number"] == book.carton_number(lot)
         };
         let stock = items(&offered["goods"])
             .find(is_meant)
             .ok_or(format!("not offered: {offered}"))?;
         let goods = json!([{ "lot": stock["lot"], "received_in": stock["received_in"],
-            "rejected": pieces(line.rejected), "accepted": pieces(line.accepted) }]);
+            "rejected": pieces(rejected), "accepted": pieces(accepted) }]);
         self.office
-            .sign(json!({ "call": "review-supplier-return", "order": order, "goods": goods }))
+            .sign(json!({ "call": "review-supplier-return", "order": order, "goods": goods }))?;
+        let sent = self.office.call(returnable)?;
+        let newest = items(&sent["returns"]).next_back().ok_or("the return is not listed")?;
+        self.returns.push(newest["subject"].clone());
+        Ok(())
+    }
+
+    pub fn mail_return(&mut self, at: usize) -> Outcome {
+        let supplier = &self.suppliers[&Channel::File];
+        let report = self.office.mail(&self.returns[at], "File", supplier, &json!({}))?;
+        if let Some(entry) = items(&report["entries"]).find(|entry| entry["kind"] == "shipment") {
+            self.mailed_returns.insert(at, entry["id"].clone());
+        }
+        Ok(())
+    }
+
+    pub fn deliver_return(&self, at: usize) -> Outcome {
+        let supplier = &self.suppliers[&Channel::File];
+        let shipment = self.mailed_returns.get(&at).ok_or("the file has brought no shipment")?;
+        let page = supplier.call(json!({ "call": "open", "subject": shipment }))?;
+        supplier.deliver(shipment, &page["view"]["legs"][0]["to"], 1, TODAY)
+    }
+
+    /// Only delivered goods can come back, so the supplier first records that.
+    pub fn type_return(&self, at: usize, book: &Book) -> Outcome {
+        let Return { delivery, load, .. } = book.returns[at];
+        let supplier = &self.suppliers[&Channel::File];
+        let shipment = json!(supplier.numbered("shipment", &format!("D{delivery}")));
+        if supplier.call(json!({ "call": "open", "subject": shipment }))?["view"]["stage"] != "delivered" {
+            let cartons = book.deliveries[delivery].loads.len();
+            supplier.deliver(&shipment, &place("DEHAM"), cartons, FIRST_ARRIVAL)?;
+        }
+        let order = &self.suppliers_orders[book.deliveries[delivery].purchase];
+        let goods = json!([{ "subject": supplier.subject("lot", load.lot), "quantity": pieces(load.pieces),
+            "received_in": shipment }]);
+        supplier
+            .sign(json!({ "call": "return-review", "order": order, "goods": goods }))
             .map(drop)
     }
 
@@ -245,7 +275,7 @@ impl Clerk {
         let Some(supplier) = self.suppliers.get(&channel) else {
             return self
                 .office
-                .recall(&self.listed_lot(lot, TODAY, book)?["lot"], &number(lot));
+                .recall(&self.importer(book).listed_lot(lot, TODAY)?["lot"], &number(lot));
         };
         let id = supplier.recall(&json!(supplier.subject("lot", lot)), &number(lot))?;
         if !Self::is_member(channel, book) {

@@ -1,9 +1,9 @@
 //! Short stories in which a recall easily misses a holder. They use only the calls of release 0.2.0.
 
-use super::answers;
-use super::book::{Book, Channel, Delivery, Load, Lot, Purchase, Sale, TODAY};
+use super::book::{Bill, Book, Channel, Delivery, Load, Lot, Purchase, Sale, TODAY};
 use super::clerk::Clerk;
-use super::steps::Step;
+use super::leaving::bill;
+use super::steps::{Answer, Step};
 use crate::answers::{same, whole};
 use crate::office::{Office, Outcome, items};
 use serde_json::json;
@@ -33,8 +33,9 @@ fn recall_after(office: Office, channel: Channel, steps: &[Step]) -> Clerk {
         book.apply(step);
         clerk.take(step, &book).unwrap();
     }
-    let impact = answers::impact(&clerk, 0, &json!(clerk.office.subject("lot", 0))).unwrap();
-    answers::holders(&clerk, &book, 0, &impact).unwrap();
+    let firm = clerk.importer(&book);
+    let impact = firm.impact(0, &json!(clerk.office.subject("lot", 0))).unwrap();
+    firm.holders(0, &impact).unwrap();
     clerk
 }
 
@@ -121,8 +122,8 @@ fn a_recall_lists_goods_that_the_shop_sent_ahead_or_that_were_only_invoiced() {
         Channel::Typed,
         &[
             Step::SentAhead { product: 0, pieces: 2 },
-            Step::InvoiceOnly { product: 0, pieces: 3 },
-            Step::InvoiceOnly { product: 1, pieces: 7 },
+            Step::InvoiceOnly(bill(3), Answer::Unasked),
+            Step::InvoiceOnly(Bill { product: 1, ..bill(7) }, Answer::Unasked),
         ],
     );
 }
@@ -138,7 +139,7 @@ fn a_recall_awaits_a_customer_that_is_invoiced_after_its_start() -> Outcome {
     let list = json!({ "call": "recall-cases" });
     same("before", whole(&clerk.office.call(list.clone())?[0]["customers"]), 0)?;
     let mut book = Book::default();
-    let step = Step::InvoiceOnly { product: 0, pieces: 3 };
+    let step = Step::InvoiceOnly(bill(3), Answer::Unasked);
     book.apply(&step);
     clerk.take(&step, &book)?;
     same("after", whole(&clerk.office.call(list)?[0]["customers"]), 1)

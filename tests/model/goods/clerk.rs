@@ -1,11 +1,12 @@
 //! Takes each step of the importer with the calls that the window makes.
 
-use super::book::{ASSEMBLED, Book, Channel, Day, Load, RETAILERS, Sale, TODAY};
+use super::answers::Firm;
+use super::book::{ASSEMBLED, Book, Cargo, Channel, Day, Load, RETAILERS, TODAY};
 use super::draw::Setting;
-use super::forms::{date, order_input, packing_row, time};
+use super::forms::{date, time};
 use super::shop::AWAITED;
-use super::steps::{ReceiptLine, Step};
-use crate::answers::{same, whole};
+use super::steps::Step;
+use crate::answers::whole;
 use crate::clerk::{number, pieces, place};
 use crate::office::{Office, Outcome, items};
 use serde_json::{Value, json};
@@ -22,6 +23,13 @@ pub struct Clerk {
     pub suppliers_orders: Vec<Value>,
     /// The importer's shipment of each received delivery.
     pub received: BTreeMap<usize, Value>,
+    /// The order or invoice of each sale.
+    pub sales: Vec<String>,
+    /// The importer's shipment of each return, and the supplier's once it has the file.
+    pub returns: Vec<Value>,
+    pub mailed_returns: BTreeMap<usize, Value>,
+    /// The importer's shipment of each lost delivery.
+    lost: BTreeMap<usize, Value>,
     /// The importer's case of each recalled lot.
     pub recalls: BTreeMap<usize, Value>,
     is_at_main_desk: bool,
@@ -29,6 +37,16 @@ pub struct Clerk {
 
 pub fn supplier_article(product: usize) -> String {
     format!("ART-{product}")
+}
+
+/// Of a lot's single items, counted from 1.
+pub fn serial(lot: usize, item: i64) -> String {
+    format!("L{lot}-{item}")
+}
+
+/// Counts a row of the stock list.
+fn count_line(row: &Value, found: i64) -> Value {
+    json!({ "lot": row["lot"], "received_in": row["received_in"], "quantity": pieces(found), "whole_lot": true })
 }
 
 impl Clerk {
@@ -43,6 +61,10 @@ impl Clerk {
             suppliers: BTreeMap::new(),
             suppliers_orders: Vec::new(),
             received: BTreeMap::new(),
+            sales: Vec::new(),
+            returns: Vec::new(),
+            mailed_returns: BTreeMap::new(),
+            lost: BTreeMap::new(),
             recalls: BTreeMap::new(),
             is_at_main_desk: true,
         };
@@ -76,6 +98,29 @@ impl Clerk {
         }
     }
 
+    pub fn importer<'a>(&'a self, book: &'a Book) -> Firm<'a> {
+        let office = &self.office;
+        Firm {
+            office,
+            book,
+            products: Vec::from_iter((0..=ASSEMBLED).map(number)),
+            retailers: Vec::from_iter((0..RETAILERS).map(|retailer| office.subject("partner", retailer))),
+            recalls: self.recalls.clone(),
+        }
+    }
+
+    /// The supplier that mails files, with its own book.
+    pub fn supplier<'a>(&'a self, book: &'a Book) -> Firm<'a> {
+        let office = &self.suppliers[&Channel::File];
+        Firm {
+            office,
+            book,
+            products: Vec::from_iter((0..ASSEMBLED).map(supplier_article)),
+            retailers: vec![office.numbered("partner", IMPORTER)],
+            recalls: BTreeMap::new(),
+        }
+    }
+
     /// `book` is that after the step.
     pub fn take(&mut self, step: &Step, book: &Book) -> Outcome {
         match *step {
@@ -95,19 +140,24 @@ impl Clerk {
                 lot,
                 rejected,
                 accepted,
-            } => self.send_back(
-                delivery,
-                ReceiptLine {
-                    lot,
-                    accepted,
-                    rejected,
-                },
-                book,
-            ),
+            } => self.send_back(delivery, lot, rejected, accepted, book),
+            Step::MailReturn(at) => self.mail_return(at),
+            Step::DeliverReturn(at) => self.deliver_return(at),
+            Step::TypeReturn(at) => self.type_return(at, book),
             Step::Process { input, expires } => self.process(input, expires, book),
             Step::Sell { sale, is_in_count } => self.sell(sale, is_in_count, book),
-            Step::InvoiceOnly { product, pieces } => self.invoice_only(product, pieces, book),
-            Step::TakeBack { sale, pieces } => self.take_back(sale, pieces),
+            Step::Send(sale) => self.send(sale, false, book).map(drop),
+            Step::Lose(cargo) => self.set_lost(cargo, true, book),
+            Step::Find(cargo) => self.set_lost(cargo, false, book),
+            Step::InvoiceOnly(_, answer) => self.invoice_only(answer, book),
+            Step::InvoiceAhead(_, packed) => self.invoice_ahead(packed, book),
+            Step::CloseOrder(invoice, answer) => self.close_order(invoice, answer, book),
+            Step::AnswerLater(invoice, answer) => self.answer_later(invoice, answer, book),
+            Step::Credit(invoice) => self.credit(invoice),
+            Step::PackInvoiced { invoice, lot } => self.pack_invoiced(invoice, lot, book),
+            Step::MakeItem(lot) => self.make_item(lot, book),
+            Step::SellItem { lot, retailer } => self.sell_item(lot, retailer, book),
+            Step::TakeBack { sale, pieces } => self.take_back(sale, pieces, book),
             Step::ShipParcel { .. } => {
                 self.import_order(book.parcels.len() - 1, false, book)?;
                 self.ship_parcel(book.parcels.len() - 1)
@@ -125,6 +175,7 @@ impl Clerk {
             }
             Step::NameLot { parcel, lot } => self.name_lot(parcel, lot, book),
             Step::Count { lot, day, found } => self.count(lot, day, found, book),
+            Step::Stocktaking(product) => self.take_stock(product, book),
             Step::Renumber(lot) => self.renumber(lot, book),
             Step::SupplierRecall(lot) => {
                 self.recalls.insert(lot, self.supplier_recall(lot, book)?);
@@ -136,7 +187,35 @@ impl Clerk {
                 self.office.restart();
                 Ok(())
             }
+            Step::Update => {
+                self.update();
+                Ok(())
+            }
         }
+    }
+
+    fn update(&mut self) {
+        for office in self.suppliers.values_mut().chain([&mut self.office]) {
+            office.outdate_read_model();
+            office.restart();
+        }
+    }
+
+    fn set_lost(&mut self, cargo: Cargo, is_lost: bool, book: &Book) -> Outcome {
+        let delivery = match cargo {
+            Cargo::OfDelivery(delivery) => delivery,
+            Cargo::OfSale(sale) => {
+                let shipment = self.office.numbered("shipment", &format!("S{sale}"));
+                return self.office.set_lost(&json!(shipment), is_lost);
+            }
+        };
+        if is_lost {
+            let shipment = self.receipt_draft(delivery, book)?["shipment"].take();
+            self.lost.insert(delivery, shipment);
+        }
+        self.office.set_lost(&self.lost[&delivery], is_lost)?;
+        let supplier = &self.suppliers[&Channel::File];
+        supplier.set_lost(&json!(supplier.numbered("shipment", &format!("D{delivery}"))), is_lost)
     }
 
     fn change_desk(&mut self) -> Outcome {
@@ -161,17 +240,6 @@ impl Clerk {
         self.office.sign(request).map(drop)
     }
 
-    /// A lot's row of the stock list.
-    pub fn listed_lot(&self, lot: usize, day: Day, book: &Book) -> Outcome<Value> {
-        let product = self.office.subject("product", book.lots[lot].product);
-        let list = self
-            .office
-            .call(json!({ "call": "stock-list", "subject": product, "day": date(day), "with_spent": true }))?;
-        let mut rows = items(&list["products"]).flat_map(|product| items(&product["lots"]));
-        let row = rows.find(|row| row["number"] == book.carton_number(lot));
-        row.cloned().ok_or(format!("lot {lot} is not in {list}"))
-    }
-
     fn process(&self, input: Load, expires: Day, book: &Book) -> Outcome {
         let lot = json!({ "number": number(book.lots.len() - 1), "product": self.office.subject("product", ASSEMBLED),
             "quantity": pieces(input.pieces), "origin": "DE", "place": place("DEHAM"), "at": time(TODAY) });
@@ -181,64 +249,30 @@ impl Clerk {
         self.office.sign(request).map(drop)
     }
 
-    fn sell(&self, sale: Sale, is_in_count: bool, book: &Book) -> Outcome {
-        let Load { lot, pieces } = sale.load;
-        let number = format!("S{}", book.sales.len() - 1);
-        let product = self.office.subject("product", book.lots[lot].product);
-        let retailer = json!({ "partner": self.office.subject("partner", sale.retailer) });
-        let mut input = order_input(&retailer, &product, pieces, 2_000);
-        input["purpose"] = json!("sale");
-        input["number"] = json!(number);
-        self.office.sign(json!({ "call": "order-review", "input": input }))?;
-        let mut row = packing_row(&product, &book.carton_number(lot), pieces);
-        if book.lots_of(book.lots[lot].product).count() == 1 {
-            row["lot"].take();
-        }
-        let order = json!(self.office.numbered("order", &number));
-        let packing = self.office.packing(&order, &number, vec![row], sale.day)?;
-        if let Some(expires) = book.lots[lot].expires.filter(|day| *day >= TODAY && sale.day == TODAY) {
-            self.try_arrival_after(expires, packing.clone())?;
-        }
-        self.sign_dated(packing, is_in_count)?;
-        self.office.depart(&number, sale.day)?;
-        self.office.deliver(&number, sale.day)
+    fn make_item(&self, lot: usize, book: &Book) -> Outcome {
+        let item = json!({ "serial": serial(lot, book.items_made(lot)), "place": place("DEHAM"), "at": time(TODAY),
+            "product": self.office.subject("product", book.lots[lot].product),
+            "lot": self.importer(book).listed_lot(lot, TODAY)?["lot"] });
+        self.office.record("supply-chain.serial-made", &item).map(drop)
     }
 
-    fn try_arrival_after(&self, expires: Day, mut packing: Value) -> Outcome {
-        packing["input"]["eta"] = time(expires + 2)["time"].take();
-        let review = self.office.call(packing)?.to_string();
-        same("warned of expiry on the way", review.contains("concern-expiry"), true)
-    }
-
-    fn invoice_only(&self, product: usize, count: i64, book: &Book) -> Outcome {
-        let line =
-            json!({ "product": self.office.subject("product", product), "quantity": pieces(count), "price": 10_000 });
-        let input = json!({ "about": self.office.subject("partner", 0), "number": number(book.only_invoiced.len()),
-            "currency": "USD", "lines": [line] });
+    fn take_stock(&self, product: usize, book: &Book) -> Outcome {
+        let subject = self.office.subject("product", product);
+        let list = self.office.call(json!({ "call": "stock-list", "subject": subject }))?;
+        let mut lines = Vec::new();
+        for row in items(&list["products"][0]["lots"]).filter(|row| whole(&row["on_hand"]["value"]) > 0) {
+            let lot = book
+                .lots_of(product)
+                .find(|lot| row["number"] == book.carton_number(*lot));
+            lines.push(count_line(row, book.on_hand(lot.ok_or(format!("no such lot: {row}"))?)));
+        }
         self.office
-            .sign(json!({ "call": "billing-review", "input": input }))
-            .map(drop)
-    }
-
-    fn take_back(&self, sale: usize, mut count: i64) -> Outcome {
-        let order = self.office.numbered("order", &format!("S{sale}"));
-        let mut goods = Vec::new();
-        for lot in items(&self.office.call(json!({ "call": "returnable-lots", "order": order }))?) {
-            let mut content = lot["goods"].clone();
-            let part = count.min(whole(&content["quantity"]["value"]));
-            content["quantity"] = pieces(part);
-            goods.extend((part > 0).then_some(content));
-            count -= part;
-        }
-        same("pieces that cannot be returned", count, 0)?;
-        self.office
-            .sign(json!({ "call": "return-review", "order": order, "goods": goods }))
+            .sign(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines }))
             .map(drop)
     }
 
     fn count(&self, lot: usize, day: Day, found: i64, book: &Book) -> Outcome {
-        let row = self.listed_lot(lot, day, book)?;
-        let line = json!({ "lot": row["lot"], "received_in": row["received_in"], "quantity": pieces(found), "whole_lot": true });
+        let line = count_line(&self.importer(book).listed_lot(lot, day)?, found);
         self.sign_dated(
             json!({ "call": "review-stock-entry", "reason": "count", "day": date(day), "lines": [line] }),
             true,

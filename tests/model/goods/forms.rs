@@ -15,6 +15,10 @@ pub fn date(day: Day) -> Option<String> {
     (day != TODAY).then(|| (START.date_naive() + TimeDelta::days(day)).to_string())
 }
 
+fn today() -> String {
+    START.date_naive().to_string()
+}
+
 /// Noon of an earlier day, or now.
 pub fn time(day: Day) -> Value {
     let noon = START.with_time(NaiveTime::from_hms_opt(12, 0, 0).unwrap()).unwrap();
@@ -76,13 +80,20 @@ impl Office {
         self.record("logistics.departed", &departure).map(drop)
     }
 
-    /// Delivers a shipment of one carton.
-    pub fn deliver(&self, number: &str, day: Day) -> Outcome {
-        let shipment = self.numbered("shipment", number);
-        let arrival = json!({ "shipment": shipment, "place": place("DEHAM"), "at": time(day), "mode": "vessel" });
+    pub fn deliver(&self, shipment: &Value, to: &Value, cartons: usize, day: Day) -> Outcome {
+        let arrival = json!({ "shipment": shipment, "place": to, "at": time(day), "mode": "vessel" });
         self.record("logistics.arrived", &arrival)?;
-        let delivery = json!({ "shipment": shipment, "place": place("DEHAM"), "at": time(day), "packages": 1 });
+        let delivery = json!({ "shipment": shipment, "place": to, "at": time(day), "packages": cartons });
         self.record("logistics.delivered", &delivery).map(drop)
+    }
+
+    pub fn set_lost(&self, shipment: &Value, is_lost: bool) -> Outcome {
+        let request = if is_lost {
+            json!({ "call": "review-cargo-loss", "shipment": shipment, "day": today(), "reason": "Fire on board" })
+        } else {
+            json!({ "call": "review-cargo-loss", "shipment": shipment, "found": true })
+        };
+        self.sign(request).map(drop)
     }
 
     /// Returns the id of the recall.

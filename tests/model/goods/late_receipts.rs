@@ -1,13 +1,11 @@
 //! Two stories in which a late receipt of two lots meets a count of only one.
 
-use super::answers;
-use super::book::{Book, Channel, Delivery, Load, Lot, Purchase, TODAY};
-use super::clerk::Clerk;
+use super::book::{Channel, Delivery, Load, Lot, Purchase, TODAY};
+use super::game::Game;
 use super::steps::{FIRST_ARRIVAL, Receipt, ReceiptLine, Step};
-use crate::office::Office;
 
 /// Twenty pieces of each of these lots, of which the last is new.
-pub fn delivery(delivery: usize, lots: &[usize], is_in_count: bool) -> [Step; 2] {
+fn delivery(delivery: usize, lots: &[usize], is_in_count: bool) -> [Step; 2] {
     let new = Lot {
         supplier: Some(Channel::Typed),
         ..Lot::default()
@@ -51,13 +49,8 @@ fn compare_after(found: i64, is_in_count: bool, last: Option<Step>) {
     });
     steps.extend(delivery(1, &[0, 1], is_in_count));
     steps.extend(last);
-    let mut clerk = Clerk::new(Office::alone()).unwrap();
-    let mut book = Book::default();
-    for step in &steps {
-        book.apply(step);
-        clerk.take(step, &book).unwrap();
-    }
-    answers::compare(&clerk, &book).unwrap();
+    let (first, last) = steps.split_at(steps.len() - 1);
+    Game::after(first).unwrap().finish(last).unwrap();
 }
 
 #[test]

@@ -1,36 +1,75 @@
 //! Stories about goods that leave the stock.
 
-use super::answers;
-use super::book::{Book, Channel, Load, Purchase, Sale, TODAY};
+use super::book::{Bill, Cargo, Channel, Load, Sale, TODAY};
 use super::clerk::Clerk;
-use super::forms::{date, order_input, time};
-use super::late_receipts::delivery;
-use super::steps::Step;
-use crate::answers::figures;
-use crate::clerk::{pieces, place};
-use crate::office::Office;
+use super::forms::{date, order_input};
+use super::game::{Game, purchase};
+use super::steps::{Answer, Step};
+use crate::clerk::pieces;
+use crate::office::Outcome;
 use serde_json::json;
+
+pub const fn bill(pieces: i64) -> Bill {
+    Bill {
+        product: 0,
+        retailer: 0,
+        pieces,
+        day: TODAY,
+    }
+}
 
 /// Buys 20 pieces of lot 0 first.
 fn compare_after(steps: &[Step]) -> Clerk {
-    let order = [Step::Order(Purchase {
-        channel: Channel::Typed,
-        product: 0,
-        cents: 800,
-    })];
-    let mut clerk = Clerk::new(Office::alone()).unwrap();
-    let mut book = Book::default();
-    for step in order.iter().chain(&delivery(0, &[0], false)).chain(steps) {
-        book.apply(step);
-        clerk.take(step, &book).unwrap();
-    }
-    answers::compare(&clerk, &book).unwrap();
-    clerk
+    Game::after(&purchase(Channel::Typed, 20))
+        .unwrap()
+        .finish(steps)
+        .unwrap()
+}
+
+/// Of the pieces that were bought, these are on the shelf after the steps.
+fn shelf_after(bought: i64, steps: &[Step], left: i64) -> Outcome {
+    let mut game = Game::after(&purchase(Channel::Typed, bought))?;
+    game.tell(steps)?;
+    assert_eq!(game.book.stock(0, TODAY), left);
+    game.story.finish()
 }
 
 #[test]
-fn goods_that_were_only_invoiced_have_left() {
-    compare_after(&[Step::InvoiceOnly { product: 0, pieces: 3 }]);
+fn goods_that_were_only_invoiced_have_left_and_can_come_back() -> Outcome {
+    let steps = [
+        Step::InvoiceOnly(bill(10), Answer::Unasked),
+        Step::AnswerLater(0, Answer::Yes { lot: 0 }),
+        Step::TakeBack { sale: 0, pieces: 2 },
+    ];
+    shelf_after(50, &steps, 42)
+}
+
+#[test]
+fn goods_that_were_collected_beside_a_packing_have_left_when_their_order_is_closed() -> Outcome {
+    let steps = [
+        Step::InvoiceAhead(bill(20), Some(Load { lot: 0, pieces: 30 })),
+        Step::CloseOrder(0, Answer::Unasked),
+    ];
+    shelf_after(100, &steps, 50)
+}
+
+#[test]
+fn a_final_credit_note_brings_no_goods_back() -> Outcome {
+    let steps = [
+        Step::InvoiceAhead(bill(50), None),
+        Step::CloseOrder(0, Answer::Unasked),
+        Step::Credit(0),
+    ];
+    shelf_after(100, &steps, 50)
+}
+
+#[test]
+fn goods_that_are_invoiced_and_then_packed_leave_once() -> Outcome {
+    let steps = [
+        Step::InvoiceOnly(bill(10), Answer::Unasked),
+        Step::PackInvoiced { invoice: 0, lot: 0 },
+    ];
+    shelf_after(100, &steps, 90)
 }
 
 #[test]
@@ -66,24 +105,31 @@ fn another_suppliers_lot_of_the_same_number_is_shown_apart() {
 
 #[test]
 fn numbering_a_piece_changes_the_stock_of_no_day() {
-    let office = compare_after(&[]).office;
-    let product = office.subject("product", 0);
-    let item = json!({ "serial": "1", "product": product, "lot": office.subject("lot", 0), "place": place("DEHAM"),
-        "at": time(TODAY) });
-    office.record("supply-chain.serial-made", &item).unwrap();
-    assert_eq!(figures(&office, "products", &product).unwrap()["stock"][0], pieces(20));
+    let office = compare_after(&[Step::MakeItem(0), Step::SupplierRecall(0)]).office;
     for day in [TODAY, -4] {
         let list = office.call(json!({ "call": "stock-list", "day": date(day) })).unwrap();
-        assert_eq!(list["products"][0]["on_hand"][0], pieces(19));
         assert_eq!(list["products"][0]["items"][0], pieces(1));
     }
-    office
-        .recall(&json!(office.subject("lot", 0)), "Loose handles")
-        .unwrap();
-    assert_eq!(
-        figures(&office, "products", &product).unwrap()["recalled"][0],
-        pieces(20)
-    );
+}
+
+#[test]
+fn lost_cargo_is_with_nobody_until_it_is_found() -> Outcome {
+    let [order, dispatch, receive] = purchase(Channel::File, 20);
+    let sale = Sale {
+        retailer: 0,
+        load: Load { lot: 0, pieces: 5 },
+        day: TODAY,
+    };
+    let steps = [
+        Step::Lose(Cargo::OfDelivery(0)),
+        Step::Find(Cargo::OfDelivery(0)),
+        receive,
+        Step::Send(sale),
+        Step::Lose(Cargo::OfSale(0)),
+        Step::Update,
+        Step::Find(Cargo::OfSale(0)),
+    ];
+    Game::after(&[order, dispatch])?.finish(&steps).map(drop)
 }
 
 #[test]

@@ -1,94 +1,70 @@
-//! Compares an importer that also resells and runs a shop with a book of goods, after each of many random steps.
+//! Compares an importer that also resells and runs a shop, and its supplier, with a book of goods, after each of many
+//! random steps.
 
 mod answers;
 pub mod book;
 mod buying;
 mod cases;
 pub mod clerk;
+mod coming_back;
 mod draw;
 pub mod forms;
+mod game;
 mod late_receipts;
 mod leaving;
+mod recalls;
+mod selling;
 mod shop;
 mod steps;
 
 use crate::dice::Choice;
 use crate::office::{Office, Outcome};
-use crate::{Counts, count_step, play_firms, setting};
-use book::{Book, Channel};
+use crate::story::Story;
+use crate::{play_firms, setting};
+use book::Book;
 use clerk::Clerk;
+use draw::Setting;
+use game::Game;
 use steps::Step;
 
-const STEPS_PER_FIRM: usize = 35;
-
-/// The delivery of whose goods a step says something.
-fn delivery_of(step: &Step, book: &Book) -> Option<usize> {
-    match step {
-        Step::Dispatch(..) => Some(book.deliveries.len() - 1),
-        Step::Receive(receipt) | Step::CorrectReceipt(receipt) => Some(receipt.delivery),
-        Step::VoidReceipt(delivery) | Step::LateFile(delivery) => Some(*delivery),
-        _ => None,
-    }
+/// How the steps of a firm are drawn, and how many it takes at least.
+struct Drawing {
+    choose: fn(&Book, &Setting, Choice) -> Option<Step>,
+    steps: u32,
 }
 
-/// Other computers' records and sealed details arrive a moment later.
-fn expect(clerk: &Clerk, check: impl Fn() -> Outcome) -> Outcome {
-    if clerk.suppliers.contains_key(&Channel::Member) {
-        clerk.office.wait_until_sent();
-    } else if !clerk.office.is_shared() {
-        return check();
-    }
-    test_support::poll(check);
-    Ok(())
-}
-
-fn play(mut clerk: Clerk, choices: &[Choice], counts: &mut Counts) -> Outcome {
-    let stride = setting("SEALROAD_STRIDE", 1) as usize;
-    let mut book = Book::default();
-    let mut taken = 0;
-    println!("a new firm");
-    for choice in choices {
-        let Some(step) = draw::choose(&book, &clerk.setting(), *choice) else {
-            continue;
-        };
-        println!("  {step:?}");
-        count_step(counts, &format!("{step:?}"));
-        book.apply(&step);
-        clerk.take(&step, &book)?;
-        taken += 1;
-        expect(&clerk, || {
-            if let Some(delivery) = delivery_of(&step, &book) {
-                answers::customs(&clerk, &book, delivery)?;
-            }
-            if taken % stride == 0 {
-                answers::compare(&clerk, &book)
-            } else {
-                Ok(())
-            }
-        })?;
-        if taken == STEPS_PER_FIRM {
-            break;
-        }
-    }
-    clerk.take(&Step::Restart, &book)?;
-    expect(&clerk, || answers::compare(&clerk, &book))
-}
+const AT_IMPORTER: Drawing = Drawing {
+    choose: draw::choose,
+    steps: 35,
+};
+const AT_BOTH_FIRMS: Drawing = Drawing {
+    choose: draw::both_firms::choose,
+    steps: 18,
+};
 
 /// The default seeds together take every kind of step.
-fn run(set_up: fn() -> Outcome<Clerk>, default_seed: u32, required: &[&str]) {
-    let counts = play_firms(setting("SEALROAD_FIRMS", 1), default_seed, |choices, counts| {
-        play(set_up()?, choices, counts)
+fn run(set_up: fn() -> Outcome<Clerk>, drawing: &Drawing, default_seed: u32, required: &[&'static str]) {
+    let stride = setting("SEALROAD_STRIDE", 1) as usize;
+    play_firms(setting("SEALROAD_FIRMS", 1), default_seed, |choices, counts| {
+        let mut game = Game::new(set_up()?, Story::new(drawing.steps, required));
+        let mut taken = 0;
+        for choice in choices {
+            let step = (drawing.choose)(&game.book, &game.clerk.setting(), *choice);
+            if let Some(step) = step.filter(|step| game.story.takes(step, counts)) {
+                taken += 1;
+                game.take(&step, taken % stride == 0)?;
+            }
+        }
+        game.take(&Step::Restart, true)?;
+        game.story.finish()
     });
-    let is_default_seed = std::env::var_os("SEALROAD_SEED").is_none();
-    for step in required.iter().filter(|_| is_default_seed) {
-        assert!(counts.contains_key(*step), "this seed never tries {step}");
-    }
 }
 
 #[test]
 fn goods_equal_the_model_alone() {
     run(
         || Clerk::new(Office::alone()),
+        &AT_IMPORTER,
         6,
         &[
             "LateFile",
@@ -104,6 +80,7 @@ fn goods_equal_the_model_alone() {
 fn goods_equal_the_model_on_two_computers() {
     run(
         || Clerk::new(Office::of_two()),
+        &AT_IMPORTER,
         544,
         &["TwoDesks", "NameLot", "TakeBack", "Restart"],
     );
@@ -113,6 +90,7 @@ fn goods_equal_the_model_on_two_computers() {
 fn goods_equal_the_model_in_every_channel() {
     run(
         Clerk::in_alliance,
+        &AT_IMPORTER,
         98,
         &[
             "SupplierJoins",
@@ -121,6 +99,26 @@ fn goods_equal_the_model_in_every_channel() {
             "Process",
             "SentAhead",
             "ParcelBack",
+        ],
+    );
+}
+
+#[test]
+fn goods_equal_the_model_at_both_firms() {
+    run(
+        || Clerk::new(Office::alone()),
+        &AT_BOTH_FIRMS,
+        59,
+        &[
+            "MailReturn",
+            "TypeReturn",
+            "Lose",
+            "Yes",
+            "No)",
+            "CloseOrder",
+            "SellItem",
+            "Stocktaking",
+            "Update",
         ],
     );
 }

@@ -1,5 +1,7 @@
 //! Turns random numbers into the steps that the book of goods allows.
 
+pub mod both_firms;
+
 use super::book::{ASSEMBLED, Book, Cause, Channel, Day, Delivery, Load, Lot, Place, Purchase, RETAILERS, Sale, TODAY};
 use super::steps::{FIRST_ARRIVAL, Receipt, ReceiptLine, Step};
 use crate::dice::{Choice, Dice};
@@ -43,12 +45,16 @@ pub fn choose(book: &Book, setting: &Setting, choice: Choice) -> Option<Step> {
         (8, Draw::join),
         (1, |_| Some(Step::Restart)),
     ];
+    choose_among(&kinds, book, setting, choice)
+}
+
+fn choose_among<'a>(kinds: &[(usize, Kind<'a>)], book: &'a Book, setting: &'a Setting, choice: Choice) -> Option<Step> {
     let mut draw = Draw {
         book,
         setting,
         dice: Dice::new(choice),
     };
-    let step = draw.dice.weighted(&kinds)?(&mut draw)?;
+    let step = draw.dice.weighted(kinds)?(&mut draw)?;
     let mut next = book.clone();
     next.apply(&step);
     let is_small = next.lots.len() <= MOST_LOTS && next.purchases.len() <= MOST_PURCHASES;
@@ -150,7 +156,7 @@ impl Draw<'_> {
     }
 
     fn receive(&mut self) -> Option<Step> {
-        let delivery = self.delivery(|book, delivery| !book.is_received(delivery))?;
+        let delivery = self.delivery(|book, delivery| !book.is_received(delivery) && !book.is_lost(delivery))?;
         let day = self.dice.among(&[FIRST_ARRIVAL, FIRST_ARRIVAL, -11, TODAY])?;
         self.receipt(delivery, day).map(Step::Receive)
     }
@@ -216,8 +222,9 @@ impl Draw<'_> {
     }
 
     fn take_back(&mut self) -> Option<Step> {
-        let sale = self.dice.below(self.book.sales.len())?;
-        let pieces = self.dice.up_to(self.book.sales[sale].load.pieces)?;
+        let book = self.book;
+        let sale = self.dice.such(book.sales.len(), |at| !book.under_way.contains(&at))?;
+        let pieces = self.dice.up_to(book.sales[sale].load.pieces)?;
         Some(Step::TakeBack { sale, pieces })
     }
 
@@ -289,10 +296,8 @@ impl Draw<'_> {
 
 /// What the receipts of a lot have found missing or have rejected.
 fn not_accepted(book: &Book, lot: usize) -> i64 {
-    let received = || (0..book.deliveries.len()).filter(|at| book.is_received(*at));
-    let loads = received().flat_map(|at| &book.deliveries[at].loads);
-    let sent: i64 = loads.filter(|load| load.lot == lot).map(|load| load.pieces).sum();
-    let moves = received().flat_map(|at| book.receipt_of(at));
+    let sent = book.sent_in(lot, |at| book.is_received(at));
+    let moves = (0..book.deliveries.len()).flat_map(|at| book.receipt_of(at));
     let accepted = moves.filter(|entry| entry.lot == lot && entry.to == Place::OnHand);
     sent - accepted.map(|entry| entry.pieces).sum::<i64>()
 }
