@@ -14,6 +14,7 @@ mod part_shipments;
 mod purchases;
 mod recalls;
 mod restores;
+mod returns;
 mod same_lot;
 mod stock_places;
 mod trade;
