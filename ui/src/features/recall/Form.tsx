@@ -178,6 +178,7 @@ function Inputs({ about, templates, values, problems, set, review }: InputsProps
   return (
     <div className="sr-stack">
       <Fields {...shared} me={me} fields={[GOODS]} set={set} />
+      <Hint>{t("recall.whole-lot")}</Hint>
       <UnfoldButton aria-expanded={showsConditions} onClick={() => setConditions(!conditions)} data-testid="recall-by">
         {t("recall.conditions")}
       </UnfoldButton>

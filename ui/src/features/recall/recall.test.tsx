@@ -66,6 +66,16 @@ it("shows who has how much, and reviews the standard wording once a risk is chos
   expect(requestsOf(transport, "recall-review")).toMatchObject([{ scope: { subjects: [LOT] }, terms }]);
 });
 
+it("finds a lot by a serial number, and says that all of it is recalled", async () => {
+  const row = { ...lotRow(7), number: "WITH-SERIES" };
+  const search = () => ({ rows: [row], read_as: "serial", exact: null });
+  renderPage(READY_SESSION, "#/form/supply-chain.recalled", { ...replies, search });
+  await userEvent.type(await screen.findByTestId("field-subjects"), "V0011");
+  await userEvent.click(await screen.findByRole("option", { name: /WITH-SERIES/ }));
+  expect(await screen.findByTestId("recall-holder")).toBeVisible();
+  expect(screen.getByText(/The whole lot is recalled/)).toBeVisible();
+});
+
 it("says in the review, without unfolding, that this computer cannot update the labels' pages", async () => {
   const consequences = [{ code: "consequence.recall-not-from-here", values: {}, names: {}, amounts: {} }];
   const record = { payload: { kind: "supply-chain.recalled.1", body: {} }, subjects: [], documents: [], consequences };

@@ -132,13 +132,17 @@ function useTableSearch(table: Table | undefined, text: string, by?: string, who
 
 function useSubjectSearch(from: readonly Table[], typed: string, by?: string, wholeLots?: boolean) {
   const [text] = useDebouncedValue(typed, 150);
+  // A unit of a series is no subject, and stands for its whole lot.
+  const hasSerials = wholeLots === true && text !== "";
+  const found = useCall({ call: "search", text, limit: NEWEST_FIRST.limit }, { enabled: hasSerials }).data;
+  const bySerial = hasSerials && found?.read_as === "serial" ? found.rows.filter((row) => row.type === "lot") : [];
   const results = [
     useTableSearch(from[0], text, by, wholeLots),
     useTableSearch(from[1], text, by, wholeLots),
     useTableSearch(from[2], text, by, wholeLots),
   ].flat();
   return {
-    rows: results.flatMap((result) => result.data?.rows ?? []),
+    rows: [...results.flatMap((result) => result.data?.rows ?? []), ...bySerial],
     isSearching: text !== typed || results.some((result) => !result.isSuccess || result.isPlaceholderData),
     hasMore: results.some(({ data }) => data && data.total > data.rows.length),
     error: results.find((result) => result.error)?.error,

@@ -89,7 +89,7 @@ export interface Field {
   optionPrefix?: string;
   /** `subject`, `subjects`: the tables to search. `text`: those whose numbers are suggested, if they are ours. */
   from?: readonly Table[];
-  /** `subjects`: offers a lot once, however many deliveries it has. */
+  /** `subjects`: offers a lot once, however many deliveries it has, and finds it by a serial number too. */
   wholeLots?: boolean;
   /** `subjects`, `texts`, `list`: whether no entries give an empty list rather than an omitted member. */
   empty?: boolean;
