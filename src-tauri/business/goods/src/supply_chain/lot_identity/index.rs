@@ -1,13 +1,14 @@
 //! Finds lots by their carton numbers, in the read model.
 
 use super::identity::Identity;
-use super::{numbers, replaced};
+use super::{numbers, replaced, sent};
 use base::error::Result;
 use base::sort::IndirectSort;
 use ledger::Subject;
 use node::model::{ReadModel, Related};
 use node::{SealedIndex, number_key};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
@@ -15,6 +16,8 @@ use workspace::read_model::{self, Derivation, Role};
 
 /// Lots by `SUPPLIER KEY`, for each [`Identity::keys`]. The data is the product.
 const IDENTITY: Role = Role::new("lot-identity", &["lot"]);
+/// Our bought-in lots by each [`Identity::keys`]. The data is the supplier.
+const BOUGHT: Role = Role::new("lot-bought", &["lot"]);
 /// Lots that came without a number, by supplier. The data is the product.
 const UNNUMBERED: Role = Role::new("lot-unnumbered", &["lot"]);
 /// Lots by the key of each present or former carton number that is not their stored one, the first to bear it first.
@@ -46,8 +49,13 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     };
     let supplier = names::id_of(&identity.supplier);
     let product = identity.product.as_ref().map(Subject::to_string);
+    let us = pending.workspace.party();
+    let is_bought = subject.owner() == Some(us) && identity.supplier != PartyRef::Party(us);
     for key in identity.keys() {
         derivation.relate_ranked(IDENTITY, &format!("{supplier} {key}"), 0, product.clone());
+        if is_bought {
+            derivation.relate_ranked(BOUGHT, &key, 0, Some(supplier.clone()));
+        }
     }
     if identity.is_unnumbered {
         derivation.relate_ranked(UNNUMBERED, &supplier, 0, product);
@@ -161,8 +169,51 @@ impl<'a> LotIndex<'a> {
         Ok(false)
     }
 
-    /// These goods with all other deliveries of the lots among them.
+    /// The lots that we have bought under the number of this one, from a firm to which we had shipped it.
+    fn bought_back(&mut self, lot: &Subject) -> Result<Vec<Subject>> {
+        let mut found = Vec::new();
+        let Some(identity) = self.identity(lot)? else {
+            return Ok(found);
+        };
+        let supplier = Some(names::id_of(&identity.supplier));
+        let all = numbers::all_numbers(&self.pending, lot)?;
+        for number in all.former.iter().chain([&all.number]) {
+            for related in self.related(BOUGHT, &number_key(number))? {
+                if related.data != supplier
+                    && let Some(other) = self.identity(&related.subject)?
+                    && sent::is_sold_to(&self.pending, lot, &other.supplier)?
+                {
+                    found.push(related.subject);
+                }
+            }
+        }
+        Ok(found)
+    }
+
+    /// Our lots that have or had this number, and that we have shipped to a firm.
+    pub fn sold_under(&self, number: &str, customer: &PartyRef) -> Result<Vec<Subject>> {
+        let stored = Subject::owned("lot", &self.pending.workspace.party(), number).ok();
+        let mut lots = BTreeSet::from_iter(stored);
+        lots.extend(self.numbered(number)?);
+        let mut found = Vec::new();
+        for lot in lots {
+            found.extend(sent::is_sold_to(&self.pending, &lot, customer)?.then_some(lot));
+        }
+        Ok(found)
+    }
+
+    /// These goods with all other deliveries of the lots among them, and the lots that may hold some of them.
     pub fn matches<'s>(&mut self, goods: impl IntoIterator<Item = &'s Subject>) -> Result<Matches> {
+        let mut matches = self.deliveries(goods)?;
+        for lot in matches.same.iter().filter(|one| one.type_name() == "lot") {
+            matches.possible.extend(self.bought_back(lot)?);
+        }
+        matches.possible.retain(|lot| !matches.same.contains(lot));
+        Ok(matches)
+    }
+
+    /// Like [`Self::matches`], among the lots of the same supplier.
+    pub(super) fn deliveries<'s>(&mut self, goods: impl IntoIterator<Item = &'s Subject>) -> Result<Matches> {
         let mut matches = Matches::default();
         let mut open = Vec::new();
         for one in goods {
@@ -180,7 +231,7 @@ impl<'a> LotIndex<'a> {
 
 /// These goods with all other deliveries of the lots among them. A derivation cannot ask.
 pub fn same_lots<'s>(workspace: &Workspace, goods: impl IntoIterator<Item = &'s Subject>) -> Result<BTreeSet<Subject>> {
-    Ok(LotIndex::open(workspace)?.matches(goods)?.same)
+    Ok(LotIndex::open(workspace)?.deliveries(goods)?.same)
 }
 
 /// Like [`LotIndex::successor`] for any goods. Only a void lot waits for the read model.

@@ -75,7 +75,7 @@ pub fn lots_numbered(workspace: &Workspace, number: &str) -> Result<Vec<Numbered
     let mut index = LotIndex::open(workspace)?;
     let mut rest = index.own_lots(number, None)?;
     while let Some(first) = rest.first().cloned() {
-        let same = index.matches([&first])?.same;
+        let same = index.deliveries([&first])?.same;
         if let Some(identity) = index.identity(&first)? {
             let deliveries = rest.iter().filter(|lot| same.contains(*lot));
             found.push(NumberedLot {
@@ -162,7 +162,7 @@ pub fn join_deliveries(workspace: &Workspace, rows: Vec<Row>) -> Result<Vec<Row>
         let supplier = index.identity(&lot)?.map(|identity| identity.supplier);
         let supplier = supplier.filter(|firm| *firm != PartyRef::Party(workspace.party()));
         row.other = supplier.map(|firm| names::display_name(workspace, &firm)).transpose()?;
-        joined.push((row, index.matches([&lot])?.same));
+        joined.push((row, index.deliveries([&lot])?.same));
     }
     Ok(joined.into_iter().map(|(row, _)| row).collect())
 }

@@ -8,6 +8,7 @@ mod index;
 mod lookup;
 pub(super) mod numbers;
 mod replaced;
+mod sent;
 pub(super) mod supplier_lots;
 
 pub(super) use identity::Identity;
@@ -21,4 +22,5 @@ pub use numbers::{
 };
 pub(crate) use numbers::{number_in_records, publish, stored_plain, withdraw};
 pub(crate) use replaced::{former_products, is_void, void_predecessors};
-pub use supplier_lots::may_hold;
+pub use sent::{is_supplied_by, may_have_come_back, shipments_between};
+pub use supplier_lots::{filed_serials, may_hold};

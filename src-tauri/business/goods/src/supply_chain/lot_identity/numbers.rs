@@ -134,7 +134,7 @@ pub(crate) fn stored_plain(workspace: &Workspace, lot: &Subject) -> Result<Strin
 }
 
 /// The stored number of a further delivery.
-fn suffixed(number: &str, delivery: u32) -> String {
+pub(super) fn suffixed(number: &str, delivery: u32) -> String {
     format!("{number:.55}/{delivery}")
 }
 

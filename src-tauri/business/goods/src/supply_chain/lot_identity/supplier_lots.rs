@@ -64,7 +64,7 @@ pub(super) fn forget(workspace: &Workspace, lot: &Subject) -> Result<Option<Chan
         .transpose()
 }
 
-/// The part of a lot's links to partners' files that names their lots. Only `partner_files` writes them.
+/// The part of a lot's links to partners' files that names their lots and serial numbers. Only `partner_files` writes them.
 #[derive(Serialize, Deserialize)]
 struct FileLinks {
     by: BTreeMap<String, FileLink>,
@@ -73,6 +73,8 @@ struct FileLinks {
 #[derive(Serialize, Deserialize)]
 struct FileLink {
     theirs: Option<Subject>,
+    #[serde(default)]
+    serials: Vec<(String, u32)>,
 }
 
 impl Details for FileLinks {
@@ -91,4 +93,11 @@ pub(super) fn filed(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<(Sub
         }
     }
     Ok(found)
+}
+
+/// The runs of serial numbers that suppliers' files state for a lot of ours.
+pub fn filed_serials(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<(String, u32)>> {
+    let links = if_here(DetailsReader::sharing(pending)?.read::<FileLinks>(lot))?.flatten();
+    let all = links.into_iter().flat_map(|links| links.by.into_values());
+    Ok(all.flat_map(|link| link.serials).collect())
 }

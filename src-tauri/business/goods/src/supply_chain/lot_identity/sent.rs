@@ -1,0 +1,79 @@
+//! Tells where a lot has gone, so that its number is recognised when it comes back from there.
+
+use super::identity::Identity;
+use super::numbers::suffixed;
+use crate::serials::query::product_of;
+use crate::supply_chain::lots::lot_numbers::qualified_number;
+use base::error::Result;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::State;
+use systems::shared::goods::PartyRef;
+use workspace::query::names::{self, number_of};
+use workspace::query::pending::PendingView;
+
+/// The shipments that carry a lot, or items of it, from one firm to another.
+pub fn shipments_between(
+    pending: &PendingView<'_>,
+    lot: &Subject,
+    from: &PartyRef,
+    to: &PartyRef,
+) -> Result<Vec<Subject>> {
+    let workspace = pending.workspace;
+    let from = names::resolve(workspace, from)?;
+    let to = names::resolve(workspace, to)?;
+    let mut holders = BTreeSet::from_iter(workspace.node.derived_from(lot)?);
+    holders.extend(workspace.node.shipments_of_items(lot)?);
+    let mut found = Vec::new();
+    for shipment in holders.into_iter().filter(|one| one.type_name() == "shipment") {
+        if let Some(State::Shipment(state)) = pending.state_with_outbox(&shipment)?.as_deref()
+            && names::resolve(workspace, &state.consignor)? == from
+            && names::resolve(workspace, &state.consignee)? == to
+        {
+            found.push(shipment);
+        }
+    }
+    Ok(found)
+}
+
+pub fn is_supplied_by(pending: &PendingView<'_>, lot: &Subject, firm: &PartyRef) -> Result<bool> {
+    let firm = names::resolve(pending.workspace, firm)?;
+    Ok(Identity::read(pending, lot)?.is_some_and(|identity| identity.supplier == firm))
+}
+
+/// Whether we have shipped a lot to a firm. Sending it back to its supplier does not count.
+pub(super) fn is_sold_to(pending: &PendingView<'_>, lot: &Subject, firm: &PartyRef) -> Result<bool> {
+    let us = PartyRef::Party(pending.workspace.party());
+    Ok(!is_supplied_by(pending, lot, firm)? && !shipments_between(pending, lot, &us, firm)?.is_empty())
+}
+
+/// Whether a bought-in lot came with the number of an earlier lot that we had shipped to its supplier. It goes by stored
+/// numbers, so that a derivation may ask.
+pub fn may_have_come_back(
+    pending: &PendingView<'_>,
+    bought: &Subject,
+    number: &str,
+    supplier: &PartyRef,
+) -> Result<bool> {
+    let workspace = pending.workspace;
+    let article = product_of(workspace, bought)?.as_ref().map(number_of);
+    let first = [
+        number.to_owned(),
+        qualified_number(number, &article.unwrap_or_default()),
+    ];
+    let further = (2..u32::MAX).map(|delivery| suffixed(number, delivery));
+    for stored in first.iter().cloned().chain(further) {
+        let lot = Subject::owned("lot", &workspace.party(), &stored).ok();
+        match lot {
+            Some(lot) if lot == *bought || is_supplied_by(pending, &lot, supplier)? => break,
+            Some(lot) if pending.state_with_outbox(&lot)?.is_some() => {
+                if is_sold_to(pending, &lot, supplier)? {
+                    return Ok(true);
+                }
+            }
+            _ if first.contains(&stored) => {}
+            _ => break,
+        }
+    }
+    Ok(false)
+}
