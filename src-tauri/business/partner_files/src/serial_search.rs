@@ -1,9 +1,9 @@
 //! Finds our lots by the serial numbers that suppliers' files state for them.
 
-use super::links::Links;
 use base::error::{Result, UserError};
 use formats::serial_ranges::run_contains;
 use goods::serials::search::stem;
+use goods::supply_chain::lot_identity::filed_serials;
 use ledger::Subject;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -19,13 +19,12 @@ type Runs = Vec<(String, u32)>;
 /// Lists the serial numbers of a shipment in the read model.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     for lot in advised_lots(derivation.workspace, derivation.subject)? {
-        let stated = Links::read(derivation.workspace, &lot)?;
         let mut by_stem = BTreeMap::<String, Runs>::new();
-        for (first, count) in stated.by.values().flat_map(|link| &link.serials) {
+        for (first, count) in filed_serials(derivation.pending, &lot)? {
             by_stem
-                .entry(stem(first))
+                .entry(stem(&first))
                 .or_default()
-                .push((first.to_ascii_uppercase(), *count));
+                .push((first.to_ascii_uppercase(), count));
         }
         for (target, runs) in by_stem {
             derivation.relate_ranked(ADVISED_SERIALS, &target, 0, Some(json!([lot, runs]).to_string()));

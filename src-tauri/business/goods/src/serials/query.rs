@@ -3,16 +3,16 @@
 
 use super::list::SerialList;
 use crate::labels;
-use crate::supply_chain::lot_identity::carton_number;
+use crate::supply_chain::lot_identity::{carton_number, filed_serials};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::gs1::label::escape;
-use formats::serial_ranges::range_from;
+use formats::serial_ranges::{expand, range_from};
 use ledger::{Hash, Subject};
 use node::RejectedRecord;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 use systems::projection::AttestedSeries;
 use systems::shared::annotation::Annotation;
@@ -122,6 +122,42 @@ pub fn numbers(workspace: &Workspace, lot: &Subject, series: &SerialSeries) -> R
         (None, Some(root)) => Vec::from_iter(require_list(workspace, lot, root)?.serials().map(str::to_owned)),
         (None, None) => Vec::new(),
     })
+}
+
+/// The serial numbers of a lot's units from all sources: its series, and the files of its supplier.
+pub(super) struct LotSerials {
+    lot: Subject,
+    series: Vec<AttestedSeries>,
+    filed: Vec<(String, u32)>,
+}
+
+impl LotSerials {
+    /// `None` if it has none that we can know. A member's list is on its own computers.
+    pub fn read(workspace: &Workspace, lot: &Subject) -> Result<Option<Self>> {
+        let mut series = series(workspace, lot)?;
+        series.retain(|one| one.series.range.is_some() || lot.owner() == Some(workspace.party()));
+        let filed = filed_serials(&PendingView::new(workspace), lot)?;
+        let has_any = !series.is_empty() || !filed.is_empty();
+        Ok(has_any.then(|| Self {
+            lot: lot.clone(),
+            series,
+            filed,
+        }))
+    }
+
+    /// Without those that a recall has made items, which are packed by themselves.
+    pub fn numbers(&self, workspace: &Workspace) -> Result<BTreeSet<String>> {
+        let mut all = BTreeSet::from_iter(self.filed.iter().flat_map(expand));
+        if !all.is_empty() {
+            for item in item_numbers(workspace, &self.lot)? {
+                all.remove(&item);
+            }
+        }
+        for one in &self.series {
+            all.extend(numbers(workspace, &self.lot, &one.series)?);
+        }
+        Ok(all)
+    }
 }
 
 /// Whether a lot has a unit with some serial number.

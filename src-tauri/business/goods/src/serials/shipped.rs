@@ -1,6 +1,6 @@
-//! Enters which serial numbers of our lots went into a shipment, typed, pasted or scanned.
+//! Enters which serial numbers of its lots went into a shipment, typed, pasted or scanned.
 
-use super::query;
+use super::query::{self, LotSerials};
 use super::series::excerpt;
 use super::shipped_query::{ShippedSerials, repeated_elsewhere};
 use crate::labels::address::LabelData;
@@ -13,6 +13,7 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
 use systems::logistics::records::Package;
+use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::MAX_SERIALS;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -20,7 +21,7 @@ use workspace::query::view_types::View;
 use workspace::records::details;
 use workspace::signing::review::sign_changes;
 
-/// Our lots in a shipment that have series, with their packed units if they are counted.
+/// The lots with serial numbers that are ours or that we ship on, with their packed units if they are counted.
 fn packed_lots(workspace: &Workspace, shipment: &Subject) -> Result<BTreeMap<Subject, Option<u32>>> {
     let Some(View::Shipment(view)) = PendingView::new(workspace).view_with_outbox(shipment)? else {
         return Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment));
@@ -30,11 +31,12 @@ fn packed_lots(workspace: &Workspace, shipment: &Subject) -> Result<BTreeMap<Sub
         let amount = content.quantity.millionths().unwrap_or_default().unsigned_abs();
         *millionths.entry(content.subject).or_default() += amount;
     }
+    let us = workspace.party();
     let mut lots = BTreeMap::new();
     for (lot, amount) in millionths {
-        if lot.owner() == Some(workspace.party())
-            && let Some(State::Lot(state)) = workspace.pending_state(&lot)?.as_deref()
-            && !query::series(workspace, &lot)?.is_empty()
+        if (lot.owner() == Some(us) || view.consignor == PartyRef::Party(us))
+            && let Some(State::Lot(state)) = query::state(workspace, &lot)?.as_deref()
+            && LotSerials::read(workspace, &lot)?.is_some()
         {
             lots.insert(lot, state.units().map(|_| saturating_u32(amount / 1_000_000)));
         }
@@ -51,7 +53,7 @@ pub fn are_packed(workspace: &Workspace, shipment: &Subject, entered: &ShippedSe
     }))
 }
 
-/// What is entered for each of our lots in a shipment that has series.
+/// What is entered for each lot with serial numbers in a shipment.
 pub(crate) fn lines(workspace: &Workspace, shipment: &str) -> Result<Vec<ShippedSerialsLine>> {
     let shipment = parse_subject(shipment)?;
     let lots = packed_lots(workspace, &shipment)?;
@@ -95,8 +97,8 @@ pub(crate) fn save(workspace: &Workspace, subject: &str, text: &str) -> Result<V
     let pending = PendingView::new(workspace);
     let mut known: BTreeMap<String, Vec<&Subject>> = BTreeMap::new();
     for lot in lots.keys() {
-        for one in query::series(workspace, lot)? {
-            for serial in query::numbers(workspace, lot, &one.series)? {
+        if let Some(serials) = LotSerials::read(workspace, lot)? {
+            for serial in serials.numbers(workspace)? {
                 known.entry(serial).or_default().push(lot);
             }
         }
