@@ -298,6 +298,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             json!({ "call": "payables", "unpaid": false, "text": "", "offset": 0, "limit": 9 }),
             json!({ "call": "supplier-returnable", "order": subject }),
             json!({ "call": "review-supplier-return", "order": subject }),
+            json!({ "call": "review-bought-return", "shipment": subject, "returned": true }),
             json!({ "call": "review-rejected-scrap", "order": subject }),
             json!({ "call": "recall-release", "notice": subject, "released": true }),
             json!({ "call": "returnable-lots", "order": subject }),

@@ -41,6 +41,7 @@ const LAST_CODES: &[&str] = &[
     "cancelled-order-packed",
     "supplier-booking-doubtful",
     "recall-late-holder",
+    "bought-return",
     "receipt-ahead",
     "receipt-awaits-arrival",
     "supplier-hs-code",

@@ -246,6 +246,12 @@ pub struct Lot {
     /// The same for the gross mass, without pallets.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub gross_grams: Option<i64>,
+    /// The recipient's own lot, if these goods came from it. No other firm is told.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub yours: Option<Subject>,
+    /// The recipient's shipment that brought them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub your_shipment: Option<Subject>,
 }
 
 impl Lot {

@@ -320,6 +320,8 @@ impl Reader<'_> {
                 number: Some(attested_number(lot))
                     .filter(|number| *number != workspace::query::names::number_of(&lot.subject)),
                 expires: None,
+                yours: None,
+                your_shipment: None,
             };
             advice::add_lot(lots, delivered);
         }

@@ -5,6 +5,7 @@ use base::convert::decode_base64;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
+use workspace::signing::types::Review;
 
 calls!(
     /// Verify the file of a firm on another ledger, and say what it would change.
@@ -36,6 +37,18 @@ calls!(
             decode_base64(&file, "file")?,
             &choices.unwrap_or_default(),
         )
+    }
+
+    /// Review the answer to Home's `bought-return`: a shipment's bought-in lots that have the numbers of our own.
+    fn review_bought_return(
+        workspace: &Workspace,
+        /// The shipment.
+        #[ts(type = "string")]
+        shipment: ledger::Subject,
+        /// True if they are our goods that came back, false if they were bought.
+        returned: bool,
+    ) -> Result<Review> {
+        super::bought_returns::review(workspace, &shipment, returned)
     }
 
     /// The code by which partners confirm that a file is from our firm.

@@ -5,6 +5,7 @@ use super::links::{Link, Links};
 use super::plans::{self, Adopted};
 use super::senders::Pin;
 use super::{order_threads, orders, receipts};
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
 use goods::serials::query::{product_of, unit_of};
@@ -12,7 +13,7 @@ use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::expiry;
 use goods::supply_chain::lots::lot_records::LotRecords;
 use goods::supply_chain::products::articles::shipped_product;
-use goods::supply_chain::receiving::suppliers::Articles;
+use goods::supply_chain::receiving::suppliers::{Articles, Deliveries};
 use ledger::Subject;
 use serde_json::{Map, Value};
 use shipping::tracking::types::StatusEvent;
@@ -329,6 +330,19 @@ impl<'a> Outgoing<'a> {
         Ok(())
     }
 
+    /// Gives the lots that came from the recipient its own ids, by which it knows them as a return.
+    fn name_supplied(&self, lots: &mut [Lot]) -> Result<()> {
+        for lot in lots {
+            lot.yours = if_here(self.ids(&lot.id))?.and_then(|ids| ids.yours);
+            if let Some(theirs) = &lot.yours {
+                let (_, deliveries) = Deliveries::read(self.workspace, &self.key, theirs)?;
+                let delivery = deliveries.0.into_iter().find(|(_, ours)| *ours == lot.id);
+                lot.your_shipment = delivery.map(|(shipment, _)| parse_subject(&shipment)).transpose()?;
+            }
+        }
+        Ok(())
+    }
+
     pub fn add_shipment(&mut self, subject: &Subject) -> Result<()> {
         let subject = &Links::whole_shipment(self.workspace, subject, &self.key)?;
         let state = self.workspace.pending_state(subject)?;
@@ -377,6 +391,7 @@ impl<'a> Outgoing<'a> {
             add_cargo(&mut plan, packed);
             self.name_orders(&mut shipment, plan.orders.as_deref().unwrap_or_default(), &sides)?;
             if sides[1] == Side::Recipient {
+                self.name_supplied(&mut lots)?;
                 (self.advice.lots, self.advice.products) = (lots, products);
             }
             (shipment.plan, shipment.events) = (advice::plan_fields(&plan), events(&pending, subject)?);
@@ -446,6 +461,8 @@ fn lots(
             omitted_serials: None,
             net_grams: None,
             gross_grams: None,
+            yours: None,
+            your_shipment: None,
         };
         advice::add_lot(&mut lots, lot);
     }

@@ -1,6 +1,6 @@
 //! Plans all records of a partner's file as one sequence, which the preview and the import share.
 
-use super::advice::{Ids, Order, Side};
+use super::advice::{Ids, Lot, Order, Side};
 use super::file::{PartnerFile, sender_code};
 use super::late_orders::{self, LateOrder};
 use super::links::{Link, Links, Target};
@@ -32,6 +32,8 @@ pub(super) struct Intake<'a> {
     pub sender: PartyRef,
     /// Ours by the sender's.
     pub products: BTreeMap<Subject, Subject>,
+    /// The file's lots without our own goods that come back.
+    pub bought: Vec<Lot>,
     pub plan: &'a mut Correction,
     /// The sender's corrections of its own statuses, and all that it states; applied once the plan is signed.
     pub events: [Vec<StatusEvent>; 2],
@@ -90,6 +92,7 @@ impl<'a> Intake<'a> {
             partner,
             sender,
             products: BTreeMap::new(),
+            bought: advice.lots.clone(),
             plan,
             events: Default::default(),
             receipts: Vec::new(),
@@ -109,7 +112,7 @@ impl<'a> Intake<'a> {
         }
         lots::choose_numbers(&mut intake, choices.own_lot_numbers)?;
         if let Some(shipment) = &advice.shipment {
-            shipments::take(&mut intake, shipment, others, choices.shipment.as_deref())?;
+            shipments::take(&mut intake, shipment, others, choices)?;
         }
         lots::take_all(&mut intake)?;
         notices::take(&mut intake)?;

@@ -302,7 +302,7 @@ pub(super) fn keep_statement(intake: &mut Intake<'_>, link: &mut Link, shipment:
     link.late.lots.clear();
     link.late.statement = None;
     let mut statement = Statement::default();
-    for lot in &intake.file.advice.lots {
+    for lot in &intake.bought {
         if !link.lots.contains(&lot.id) {
             link.late.lots.push(lot.id.clone());
         }

@@ -32,11 +32,11 @@ use workspace::signing::correction::Correction;
 /// Our shipments from partners to us with goods that no file of the consignor states, by consignor.
 const UNADVISED: Role = Role::new("unadvised", &["shipment"]);
 /// The choice that the file's shipment is none of ours.
-const NEW: &str = "new";
+pub(super) const NEW: &str = "new";
 /// How long after its departure, or before its file, a delivery of an unknown order is looked for.
 const WINDOW_MILLIS: i64 = 180 * DAY_MILLIS;
 /// Days are entered without a time, and in different zones.
-const TOLERANCE_MILLIS: i64 = 2 * DAY_MILLIS;
+pub(super) const TOLERANCE_MILLIS: i64 = 2 * DAY_MILLIS;
 /// By how many per cent several receipts may differ from a file to be proposed as its parts.
 const PARTS_TOLERANCE: i128 = 10;
 
@@ -95,7 +95,7 @@ struct Stated<'a> {
 
 impl<'a> Stated<'a> {
     fn read(intake: &Intake<'a>, shipment: &'a Shipment) -> Result<Self> {
-        let lots = &intake.file.advice.lots;
+        let lots = &intake.bought;
         let departures = shipment
             .events
             .iter()

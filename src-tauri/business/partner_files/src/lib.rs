@@ -12,6 +12,7 @@ pub mod advice;
 mod aliases;
 mod answers;
 mod attested;
+mod bought_returns;
 pub mod calls;
 pub mod contents;
 pub mod copies;
@@ -36,6 +37,7 @@ mod products;
 pub mod receipt_changes;
 mod receipts;
 pub mod renumbering;
+mod returns;
 mod senders;
 pub mod serial_search;
 mod serials;
@@ -52,6 +54,7 @@ use parking_lot::Mutex;
 use shipping::tracking;
 use systems::shared::goods::LocalText;
 use types::{PartnerFileChoices, PartnerFileReport};
+use workspace::context::is_strict;
 use workspace::local::import_history;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
@@ -107,14 +110,16 @@ fn preview_file(workspace: &Workspace, file: &PartnerFile, choices: &PartnerFile
 
 /// Signs what a file of a confirmed sender calls for. The same file again changes nothing.
 fn take(workspace: &Workspace, name: &str, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFileReport> {
-    take_file(workspace, name, &read(workspace, bytes, choices)?, choices)
+    take_file(workspace, name, &read(workspace, bytes, choices)?, choices, is_strict())
 }
 
+/// `can_ask`: whether the caller can answer for goods that may be a return.
 fn take_file(
     workspace: &Workspace,
     name: &str,
     file: &PartnerFile,
     choices: &PartnerFileChoices,
+    can_ask: bool,
 ) -> Result<PartnerFileReport> {
     let importing = workspace.extension::<Importing>();
     let _alone = importing.0.lock();
@@ -131,6 +136,10 @@ fn take_file(
     }
     if !report.pinned && choices.anchor.is_none() && choices.code.as_ref() != Some(&report.code) {
         return Err(ErrorCode::PartnerFileUnconfirmed.with("code", &report.code));
+    }
+    let mut warnings = report.warnings.iter();
+    if let Some(question) = warnings.find(|one| can_ask && one.code == ErrorCode::PartnerFileMayBeReturned) {
+        return Err(question.clone());
     }
     let prepared = Some(plan)
         .filter(|plan| !plan.added.is_empty())

@@ -12,7 +12,7 @@ use shipping::tracking::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::Annotation;
-use systems::shared::goods::PartyRef;
+use systems::shared::goods::{PartyRef, Quantity};
 use systems::supply_chain::records::Hazard;
 use trade::payables::bookings::Booking;
 use trade::payables::types::StatedInvoice;
@@ -42,7 +42,13 @@ pub(super) struct Link {
     pub events: Vec<StatusEvent>,
     /// The partner's lots in a shipment.
     pub lots: Vec<Subject>,
-    /// Their packing.
+    /// A person has said that they are bought, although we have shipped lots of their numbers to the partner.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_purchase: bool,
+    /// How much of each of the partner's lots is our own goods that come back.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub returned: BTreeMap<String, Quantity>,
+    /// The packing of `lots`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub packing: Option<AdvisedPacking>,
     /// Those that it named only after our receipt.

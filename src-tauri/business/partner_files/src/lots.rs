@@ -168,7 +168,7 @@ pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
     let file = intake.file;
     let stated = file.advice.shipment.as_ref();
     let shipment = stated.map(|one| intake.find(&one.ids)).transpose()?.flatten();
-    for lot in &file.advice.lots {
+    for lot in &intake.bought.clone() {
         if lot.omitted_serials.is_some() {
             let warning = ErrorCode::PartnerFileSerialsOmitted.with("number", lot.carton_number());
             intake.report.warnings.push(warning);
@@ -265,21 +265,20 @@ pub(super) fn follow_shipment(intake: &mut Intake<'_>, link: &Link, shipment: &S
 
 /// Ties our lot to the only new one of its product and quantity: the same goods, under another number.
 fn relink(intake: &mut Intake<'_>, ours: &Subject, state: &LotState) -> Result<Option<Subject>> {
-    let file = intake.file;
     let mut found = Vec::new();
-    for lot in &file.advice.lots {
+    for lot in &intake.bought {
         if state.made == lot.quantity.millionths_in(state.unit) && state.links.contains(&intake.product(&lot.product)?)
         {
             let (key, mut deliveries) = Deliveries::read(intake.workspace, &intake.partner, &lot.id)?;
             if deliveries.0.insert(lot.shipment.to_string(), ours.clone()).is_none() {
-                found.push((&lot.id, key, deliveries));
+                found.push((lot.id.clone(), key, deliveries));
             }
         }
     }
     let [(theirs, key, deliveries)] = found.as_slice() else {
         return Ok(None);
     };
-    intake.store(key, deliveries).map(|()| Some((*theirs).clone()))
+    intake.store(key, deliveries).map(|()| Some(theirs.clone()))
 }
 
 /// Drops the lots that the sender's shipment no longer holds, and notes those that it advises. Once we have `received`
@@ -290,7 +289,7 @@ pub(super) fn follow_contents(
     shipment: &Subject,
     received: Option<&BTreeSet<Subject>>,
 ) -> Result<()> {
-    let stated = Vec::from_iter(intake.file.advice.lots.iter().map(|lot| lot.id.clone()));
+    let stated = Vec::from_iter(intake.bought.iter().map(|lot| lot.id.clone()));
     for lot in link.late.lots.iter().filter(|lot| !stated.contains(lot)) {
         set_delivery(intake, lot, shipment, None)?;
     }

@@ -80,6 +80,7 @@ fn apply_again(
         sender: names::survivor(workspace, &PartyRef::Partner(partner.clone()))?,
         partner,
         products: products.collect(),
+        bought: file.advice.lots.clone(),
         plan,
         events: Default::default(),
         receipts: Vec::new(),

@@ -7,7 +7,8 @@ use super::intake::{Intake, entry};
 use super::late_lots::Cause;
 use super::links::{Link, Links, Target};
 use super::plans::{self, Adopted};
-use super::types::PartnerFileOutcome as Outcome;
+use super::returns::{self, Returned};
+use super::types::{PartnerFileChoices, PartnerFileOutcome as Outcome};
 use super::{late_lots, late_orders, late_shipments, lots, numbers, order_threads, receipts, third_firms};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
@@ -94,9 +95,20 @@ fn sides_and_orders(
     Ok((sides, orders))
 }
 
-fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>; 2]) -> Result<Subject> {
+fn create(
+    intake: &mut Intake<'_>,
+    shipment: &Shipment,
+    others: [Option<Subject>; 2],
+    returned: &Returned,
+) -> Result<Subject> {
     let workspace = intake.workspace;
-    let (sides, mut orders) = sides_and_orders(intake, shipment, others)?;
+    let (mut sides, mut orders) = sides_and_orders(intake, shipment, others)?;
+    let mut members = shipment.plan.clone();
+    // We pack a return ourselves, in place of the cargo.
+    if let Some(customer) = returned.customer(workspace)? {
+        sides[0] = Some(customer);
+        members.remove("cargo");
+    }
     for order in &shipment.orders {
         match intake.find(order)? {
             Some(ours) => orders.extend([ours]),
@@ -118,7 +130,7 @@ fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>
         "orders": Some(&orders).filter(|orders| !orders.is_empty()),
         "reference": shipment.reference.clone().unwrap_or_else(|| names::number_of(&shipment.ids.id)),
     });
-    let planned = Payload::ShipmentPlanned(patched(plan, shipment.plan.clone())?);
+    let planned = Payload::ShipmentPlanned(patched(plan, members)?);
     intake
         .plan
         .add(workspace, vec![(planned, plans::freight_in(&shipment.plan))])?;
@@ -174,12 +186,13 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
     Ok(Outcome::Same)
 }
 
-/// A forwarder that drops its job does not cancel our shipment.
+/// A forwarder that drops its job does not cancel our shipment, nor a customer the return that we have counted.
 fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcome> {
     let workspace = intake.workspace;
     let number = names::number_of(ours);
     let history = PendingView::new(workspace).history(ours)?;
-    let Some(plan) = history.first().filter(|_| link.is_source) else {
+    let may_cancel = link.is_source && !returns::is_counted(workspace, ours, link)?;
+    let Some(plan) = history.first().filter(|_| may_cancel) else {
         intake
             .report
             .warnings
@@ -281,7 +294,7 @@ pub(super) fn take(
     intake: &mut Intake<'_>,
     shipment: &Shipment,
     others: [Option<Subject>; 2],
-    choice: Option<&str>,
+    choices: &PartnerFileChoices,
 ) -> Result<()> {
     let theirs = &shipment.ids.id;
     if let Some(ours) = find(intake, shipment)? {
@@ -292,7 +305,8 @@ pub(super) fn take(
         }
         intake.require_newer(link.as_of, &names::number_of(&ours))?;
         if is_standing {
-            return follow(intake, shipment, others, Some((ours, link)));
+            let returned = returns::divide(intake, shipment, Some((&ours, &link)), choices)?;
+            return follow(intake, shipment, others, Some((ours, link)), returned);
         }
         if !shipment.cancelled {
             let warning = ErrorCode::PartnerFileCancelledHere.with("number", names::number_of(&ours));
@@ -302,21 +316,25 @@ pub(super) fn take(
     if shipment.cancelled {
         return Ok(());
     }
-    let entered = late_shipments::find(intake, shipment, others[0].as_ref(), choice)?;
+    let returned = returns::divide(intake, shipment, None, choices)?;
+    let entered = match &returned.typed {
+        Some(typed) => typed.clone(),
+        None => late_shipments::find(intake, shipment, others[0].as_ref(), choices.shipment.as_deref())?,
+    };
     let Some((ours, parts)) = entered.split_first() else {
-        return follow(intake, shipment, others, None);
+        return follow(intake, shipment, others, None, returned);
     };
     let mut link = intake.stored_link(ours)?;
     for part in parts {
         intake.set_part_of(part, Some(ours))?;
         link.parts.push(part.clone());
     }
-    if link.theirs.is_some() {
+    if link.theirs.is_some() && returned.typed.is_none() {
         return take_further(intake, ours, theirs, link);
     }
     let thread = foreign_key(intake.workspace, &shipment.thread.to_string())?;
     intake.store(&thread, &Target(ours.clone()))?;
-    follow(intake, shipment, others, Some((ours.clone(), link)))
+    follow(intake, shipment, others, Some((ours.clone(), link)), returned)
 }
 
 /// `None` if the file says nothing of the packing.
@@ -341,6 +359,7 @@ fn follow(
     shipment: &Shipment,
     others: [Option<Subject>; 2],
     known: Option<(Subject, Link)>,
+    returned: Returned,
 ) -> Result<()> {
     let (outcome, ours, mut link) = match known {
         None => {
@@ -349,7 +368,7 @@ fn follow(
                 ..Link::default()
             };
             link.restate(shipment.plan.clone());
-            (Outcome::New, create(intake, shipment, others.clone())?, link)
+            (Outcome::New, create(intake, shipment, others.clone(), &returned)?, link)
         }
         Some((ours, link)) if shipment.cancelled => (cancel(intake, &ours, &link)?, ours, link),
         Some((ours, mut link)) => (amend(intake, &ours, shipment, &mut link)?, ours, link),
@@ -359,7 +378,7 @@ fn follow(
         received = late_lots::received(intake.workspace, &ours, &link)?;
     }
     // A delivery that we have typed has a route of its own, which the sender's statuses would only contradict.
-    let is_typed = !link.is_source && link.events.is_empty() && received.is_some();
+    let is_typed = !link.is_source && link.events.is_empty() && (received.is_some() || returned.is_counted);
     if !shipment.cancelled && !is_typed {
         note_events(intake, &ours, shipment, &mut link);
     }
@@ -369,7 +388,7 @@ fn follow(
     }
     if !intake.file.is_plain {
         link.order_threads.clone_from(&shipment.order_threads);
-        link.packing = packing_of(shipment, &intake.file.advice.lots);
+        link.packing = packing_of(shipment, &intake.bought);
         has_news |= std::mem::replace(&mut link.recalled, shipment.recalled) != shipment.recalled;
     }
     let outcome = if outcome == Outcome::Same && (has_news || intake.report.events > 0 || !intake.events[0].is_empty())
@@ -379,6 +398,7 @@ fn follow(
         outcome
     };
     intake.report.entries.push(entry("shipment", &ours, outcome));
+    returned.book(intake, shipment, &ours, &mut link)?;
     lots::follow_shipment(intake, &link, &shipment.ids.id)?;
     lots::follow_contents(intake, &mut link, &shipment.ids.id, received.as_ref())?;
     late_lots::match_lots(intake, &ours, &mut link, Cause::File)?;

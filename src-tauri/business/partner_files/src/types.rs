@@ -32,6 +32,8 @@ pub struct PartnerFileChoices {
     /// The subject or number of the shipment that we have entered for the sender's, or `new`; none: the likeliest.
     /// Several, separated by commas, if it was received in parts.
     pub shipment: Option<String>,
+    /// Whether the lots of the preview's `may_be_returned` are our own goods that come back.
+    pub returned: Option<bool>,
 }
 
 /// What a file does, or would do.
@@ -71,6 +73,10 @@ pub struct PartnerFileReport {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub shipment: Option<ShipmentMatch>,
+    /// The numbers of its lots of which only a person can say whether they are our own goods.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub may_be_returned: Vec<String>,
 }
 
 /// Which of the shipments that we have entered a file is about.
@@ -104,7 +110,7 @@ pub struct EnteredShipment {
 /// Something that a file makes or updates.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct PartnerFileEntry {
-    /// `purchase`, `sale`, `invoice`, `shipment`, `lot`, `recall`, or the `answer` to our recall.
+    /// `purchase`, `sale`, `invoice`, `shipment`, `lot`, the `return` of our lot, `recall`, or the `answer` to our recall.
     pub kind: String,
     /// Our subject, the purchase of an invoice, or the id of a notice.
     pub id: String,

@@ -38,6 +38,9 @@ pub(crate) struct ImportArgs {
     /// For evidence: the number of the shipment that we have entered for the sender's, or "new"; defaults to the likeliest.
     #[arg(long, value_name = "NUMBER")]
     shipment: Option<String>,
+    /// For evidence: whether lots with the numbers that we have shipped to the sender are our goods that come back.
+    #[arg(long, value_name = "true|false")]
+    returned: Option<bool>,
     /// Column mapping: {"columns":{header:field},"defaults":{field:value}}.
     #[arg(long, value_name = "FILE")]
     mapping: Option<PathBuf>,
@@ -307,6 +310,7 @@ fn import_evidence(context: &CliContext, client: &Client, import: &ImportArgs, n
         "partner": import.partner.as_ref().map(|text| partner_files::partner(client, text)).transpose()?,
         "replace": import.replace_sender,
         "shipment": import.shipment,
+        "returned": import.returned,
         "products": import.options().defaults,
     });
     let mut request = json!({ "call": "partner-file-preview", "file": encode_base64(bytes), "choices": choices });

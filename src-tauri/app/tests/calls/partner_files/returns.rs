@@ -47,7 +47,7 @@ impl Sale {
         let customer = partner(&seller, "B", "Rhein Import", "DE");
         let supplier = partner(&buyer, "S", "Ningbo Cells", "CN");
         make(&seller, "B-1", &product(&seller, "BAT", "Battery"), 150);
-        let order = trade::order(&seller, "sale", &customer, "BAT");
+        let order = super::trade::order(&seller, "sale", &customer, "BAT");
         let purchase = take(&buyer, &send(&seller, &order, &customer))["entries"][0]["id"].take();
         let delivery = plan(&seller, "S-1", &customer, Some(&order));
         pack(&seller, &delivery, &[("B-1", 100)]);

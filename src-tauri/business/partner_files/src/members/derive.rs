@@ -2,7 +2,7 @@
 
 use crate::contents::advised_goods;
 use crate::links::{Links, Target};
-use crate::{late_shipments, serial_search};
+use crate::{bought_returns, late_shipments, serial_search};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::lots::lot_records::LotRecords;
 use goods::supply_chain::receiving::suppliers::{as_first_known, foreign_key};
@@ -102,6 +102,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
                 derivation.relate(FLAGGED, RECALLED);
             }
             if_here(serial_search::derive(derivation))?;
+            if_here(bought_returns::derive(derivation, &links))?;
         }
         late_shipments::derive(derivation, &links)?;
         firms.extend(

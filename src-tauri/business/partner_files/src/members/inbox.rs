@@ -81,7 +81,7 @@ fn take(
         shipment,
         ..PartnerFileChoices::default()
     };
-    take_file(workspace, &name, file, &choices)
+    take_file(workspace, &name, file, &choices, false)
 }
 
 /// Returns the preview instead if a person must look at it.

@@ -3,12 +3,13 @@
 
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
 use goods::supply_chain::inventory::counts::Stock;
 use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{Hash, Subject};
 use systems::Payload;
 use systems::logistics::records::{
-    Arrived, Content, Delivered, Departed, Leg, Package, Packed, ShipmentPlanned, count_packages,
+    Arrived, Content, CustodyStated, Delivered, Departed, Leg, Package, Packed, ShipmentPlanned, count_packages,
 };
 use systems::marketplace::view::ReturnStatus;
 use systems::shared::goods::{EventTime, PartyRef, Quantity};
@@ -16,12 +17,15 @@ use systems::shared::stock::received;
 use systems::supply_chain::records::{AdjustmentReason, StockAdjusted};
 use systems::view::{OrderView, ShipmentView};
 use workspace::open_ledger::Workspace;
+use workspace::query::corrected;
 use workspace::query::days::{start_of, today};
 use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::query::shipments::shipment_view;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
-use workspace::signing::correction::Correction;
+use workspace::signing::correction::{Correction, Step};
 
 /// Contents of one package on the ledger.
 const LOTS_PER_PACKAGE: usize = 30;
@@ -129,7 +133,7 @@ pub fn delivery(shipment: &Subject, leg: &Leg, at: &EventTime, packages: u32) ->
 }
 
 /// The record that scraps a part of a stock.
-pub(super) fn write_off(workspace: &Workspace, stock: &Stock, quantity: &Quantity, at: EventTime) -> Result<Change> {
+pub fn write_off(workspace: &Workspace, stock: &Stock, quantity: &Quantity, at: EventTime) -> Result<Change> {
     let reservations = Lookups::run(|lookups| {
         let lookup = |subject: &Subject| lookups.value(workspace.pending_state(subject));
         received(&workspace.party(), stock.received_in.as_ref()?, &stock.lot, &lookup)?.1
@@ -149,28 +153,77 @@ pub(super) fn write_off(workspace: &Workspace, stock: &Stock, quantity: &Quantit
     Ok((Payload::StockAdjusted(entry), PrivateValues::new()))
 }
 
-/// Adds the records of a return and gives their ids. One to us has arrived; one from us has departed.
-pub fn book(workspace: &Workspace, steps: &mut Correction, back: Return) -> Result<Vec<Hash>> {
-    let shipment = own_subject(workspace, "shipment", &back.plan.number)?;
-    let leg = back.plan.legs.first().cloned().ok_or(ErrorCode::BadRecord)?;
-    let packages = back
-        .goods
+fn packing(shipment: &Subject, leg: &Leg, at: EventTime, package_kind: &str, goods: &[Content]) -> Packed {
+    let packages = goods
         .chunks(LOTS_PER_PACKAGE)
         .zip(1_u32..)
         .map(|(contents, mark)| Package {
             mark: mark.to_string(),
-            kind: back.package_kind.to_owned(),
+            kind: package_kind.to_owned(),
             contents: contents.to_vec(),
             gross_grams: None,
             count: None,
         });
-    let packed = Packed {
+    Packed {
         shipment: shipment.clone(),
         packages: packages.collect(),
         place: leg.from.clone(),
-        at: back.at.clone(),
+        at,
         reserved: None,
-    };
+    }
+}
+
+/// Makes these the goods of a return that is planned already. Its journey stays, and their packing precedes it.
+pub(super) fn set_goods(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    shipment: &Subject,
+    goods: &[Content],
+    mut at: EventTime,
+) -> Result<()> {
+    let pending = PendingView::new(workspace);
+    let legs = shipment_view(&pending, shipment)?.legs;
+    let mut packings = Vec::new();
+    let mut journey = Vec::new();
+    for decoded in corrected::apply(workspace, pending.history(shipment)?)? {
+        let record = decoded.stored.record.id();
+        let time = match &decoded.payload {
+            Payload::Departed(Departed { at, .. })
+            | Payload::Arrived(Arrived { at, .. })
+            | Payload::Delivered(Delivered { at, .. })
+            | Payload::CustodyStated(CustodyStated { at, .. }) => at.time,
+            Payload::Packed(packed) if packed.shipment == *shipment => {
+                packings.push(record);
+                continue;
+            }
+            _ => continue,
+        };
+        at.time = at.time.min(time);
+        journey.push((time, record, decoded.payload));
+    }
+    // The rules let a packing precede a journey only in place of a void one.
+    if !packings.is_empty() {
+        journey.clear();
+    }
+    journey.order_by_key(|(time, ..)| *time);
+    for record in packings.iter().chain(journey.iter().map(|(_, record, _)| record)).rev() {
+        steps.take_back(workspace, record)?;
+    }
+    if !goods.is_empty() {
+        let packed = packing(shipment, legs.first().ok_or(ErrorCode::BadRecord)?, at, "CT", goods);
+        steps.add(workspace, vec![(Payload::Packed(packed), PrivateValues::new())])?;
+    }
+    for (_, record, payload) in journey {
+        steps.add(workspace, vec![(payload, Step::read(workspace, &record)?.private)])?;
+    }
+    Ok(())
+}
+
+/// Adds the records of a return and gives their ids. One to us has arrived; one from us has departed.
+pub fn book(workspace: &Workspace, steps: &mut Correction, back: Return) -> Result<Vec<Hash>> {
+    let shipment = own_subject(workspace, "shipment", &back.plan.number)?;
+    let leg = back.plan.legs.first().cloned().ok_or(ErrorCode::BadRecord)?;
+    let packed = packing(&shipment, &leg, back.at.clone(), back.package_kind, &back.goods);
     let journey = if back.plan.consignee == PartyRef::Party(workspace.party()) {
         delivery(&shipment, &leg, &back.at, count_packages(&packed.packages)).into()
     } else {

@@ -127,8 +127,11 @@ calls!(
         /// The day on which they came back; without it, today.
         #[ts(optional)]
         day: Option<String>,
+        /// Whether they are a return that the customer's file has entered; without it, if the quantities are equal.
+        #[ts(optional)]
+        same_as_file: Option<bool>,
     ) -> Result<Review> {
-        super::returned_goods::review(workspace, &order, &goods, day.as_deref())
+        super::returned_goods::review(workspace, &order, &goods, day.as_deref(), same_as_file)
     }
 
     /// The amounts of a quotation or order that is being written; none without prices.

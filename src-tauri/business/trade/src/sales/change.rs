@@ -33,7 +33,7 @@ pub(super) const fn has_keyless_side(order: &OrderView) -> bool {
     matches!(order.buyer, PartyRef::Partner(_)) || matches!(order.seller, PartyRef::Partner(_))
 }
 
-pub(super) fn has_set_3(workspace: &Workspace) -> bool {
+pub(crate) fn has_set_3(workspace: &Workspace) -> bool {
     workspace.node.rule_status().current >= RuleSet::Three
 }
 

@@ -26,6 +26,7 @@ use workspace::records::details::Declaration;
 
 /// The types of sealed details that are declared here.
 pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<crate::returns::advised::Advised>(),
     Declaration::of::<opening::OpeningQuantities>(),
     Declaration::of::<types::CustomerTerms>(),
     Declaration::of::<types::PriceLists>(),

@@ -8,7 +8,8 @@ use crate::billing::query::return_shipments::kept_goods;
 use crate::packing::next_number;
 use crate::packing::query::catalogue::Catalogue;
 use crate::packing::query::shipped_of;
-use crate::purchases::arrival::{delivery_steps, shipment_state};
+use crate::returns::advised::AdvisedReturn;
+use crate::returns::from_customer::add_delivery;
 use crate::returns::shipment::{self, Return};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -16,18 +17,17 @@ use goods::supply_chain::inventory::booking::booking_day;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::BTreeMap;
+use systems::State;
 use systems::logistics::records::Content;
 use systems::shared::goods::{EventTime, PartyRef, Quantity};
 use systems::shared::stock::received;
 use systems::view::Stage;
-use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{parse_day, start_of, today};
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::Lookups;
-use workspace::records::compose::PrivateValues;
 use workspace::signing::correction::Correction;
 use workspace::signing::types::Review;
 
@@ -124,44 +124,25 @@ fn time_on(workspace: &Workspace, day: Option<&str>, goods: &[Content]) -> Resul
     Ok(at)
 }
 
-/// Adds the delivery of a shipment that has only the customer's goods receipt, at the time of that receipt.
-fn add_delivery(workspace: &Workspace, steps: &mut Correction, order: &Subject, shipment: &Subject) -> Result<()> {
-    let state = shipment_state(workspace, shipment)?;
-    if state.stage == Stage::Delivered {
-        return Ok(());
+pub(super) fn review(
+    workspace: &Workspace,
+    order: &Subject,
+    goods: &[Content],
+    day: Option<&str>,
+    same_as_file: Option<bool>,
+) -> Result<Review> {
+    let view = load_order(workspace, order)?;
+    if let Some(advised) = AdvisedReturn::find(workspace, &view, goods, same_as_file)? {
+        return advised.review(workspace, goods, time_on(workspace, day, goods)?);
     }
-    let undelivered = || ErrorCode::SalesReturnUndelivered.with("value", number_of(shipment));
-    let history = PendingView::new(workspace).history(order)?;
-    let received_at = history.iter().find_map(|decoded| match &decoded.payload {
-        Payload::GoodsReceived(receipt) if receipt.shipment == *shipment => Some(receipt.at.clone()),
-        _ => None,
-    });
-    let mut at = received_at.ok_or_else(undelivered)?;
-    at.time = at.time.min(workspace.clock.now());
-    at.time = state.last.map_or(at.time, |last| last.max(at.time));
-    for payload in delivery_steps(workspace, shipment, &at, None)? {
-        if let Err(error) = steps.add(workspace, vec![(payload, PrivateValues::new())]) {
-            // A carrier with a key may have custody.
-            return Err(if error.is_storage_failure() {
-                error
-            } else {
-                undelivered()
-            });
-        }
-    }
-    Ok(())
-}
-
-pub(super) fn review(workspace: &Workspace, order: &Subject, goods: &[Content], day: Option<&str>) -> Result<Review> {
     check_goods(goods, &returnable(workspace, order, true)?)?;
     let source = goods.first().and_then(|content| content.received_in.as_ref());
     let sent = shipment_view(&PendingView::new(workspace), source.ok_or_else(|| missing("goods"))?)?;
-    let view = load_order(workspace, order)?;
     let status = names::row(workspace, order)?.status;
     let plan = shipment::plan_to_seller(&view, &sent, next_number(workspace)?)?;
     let mut steps = Correction::begin(None)?;
     for delivery in goods.iter().filter_map(|content| content.received_in.as_ref()) {
-        add_delivery(workspace, &mut steps, order, delivery)?;
+        add_delivery(workspace, &mut steps, delivery, None)?;
     }
     let back = Return {
         plan,

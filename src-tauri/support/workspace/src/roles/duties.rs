@@ -58,7 +58,7 @@ const FIELDS: &[(Duty, &str)] = &[
     (Duty::Common, "arrives_in received_with carton_expiry rejected_disposal"),
     (
         Duty::Common,
-        "supplier_deliveries supplier_lots other_origins opening_quantities",
+        "advised_return supplier_deliveries supplier_lots other_origins opening_quantities",
     ),
     // Recalls.
     (

@@ -12,6 +12,7 @@ import { noteText } from "../../../shared/shipping/findings";
 import { EditConflict } from "../../../shared/subject/EditConflict";
 import { StateChip } from "../../../shared/subject/State";
 import { ReadWebsite } from "../../../shared/website/LostRecalls";
+import { BoughtReturn } from "./BoughtReturn";
 import { CountSettlement } from "./CountSettlement";
 import { DiscardDraft } from "./DiscardDraft";
 import { LotOrigins } from "./LotOrigins";
@@ -228,6 +229,7 @@ export function EntryItem({ entry, urgency }: { entry: HomeEntry; urgency: Urgen
       {entry.code === "edit-conflict" && <EditConflict values={entry.values} />}
       {entry.code.startsWith("partner-mail-") && <PartnerMail values={entry.values} />}
       {entry.code.startsWith("count-") && <CountSettlement entry={entry} />}
+      {entry.code === "bought-return" && entry.subject && <BoughtReturn shipment={entry.subject} />}
       {entry.code === "website-unread" && <ReadWebsite />}
       {entry.code === "origins-differ" && <LotOrigins />}
       {entry.code === "firm-data-replaced" && <ReplacedData values={entry.values} />}

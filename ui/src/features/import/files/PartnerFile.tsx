@@ -1,6 +1,6 @@
 // The preview and import of a file from a partner on another ledger.
 
-import { Button, Checkbox, Stack, TextInput } from "@mantine/core";
+import { Button, Checkbox, Radio, Stack, TextInput } from "@mantine/core";
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { PartnerFileChoices, PartnerFileEntry, PartnerFileReport } from "../../../api/generated";
@@ -24,6 +24,9 @@ const urlOf = ({ kind, id }: PartnerFileEntry) =>
 
 const hasNewLots = ({ entries }: PartnerFileReport) =>
   entries.some(({ kind, outcome }) => kind === "lot" && outcome === "new");
+
+const isUndecided = (report: PartnerFileReport, choices: PartnerFileChoices) =>
+  (report.conflict !== null && !choices.replace) || (!!report.may_be_returned && choices.returned === undefined);
 
 function Entries({ report, isDone }: { report: PartnerFileReport; isDone: boolean }) {
   const { t, f } = useLocale();
@@ -100,6 +103,18 @@ function Choices({ report, choices, onChange }: ChoicesProps) {
           value={choices.shipment}
           onChange={(shipment) => onChange({ ...choices, shipment })}
         />
+      )}
+      {report.may_be_returned && (
+        <Radio.Group
+          label={t("partner-file.returned", { lots: report.may_be_returned.join(", ") })}
+          withAsterisk
+          value={choices.returned?.toString() ?? null}
+          onChange={(answer) => onChange({ ...choices, returned: answer === "true" })}
+        >
+          {["true", "false"].map((answer) => (
+            <Radio key={answer} mt={6} value={answer} label={t(`partner-file.returned-${answer}`)} />
+          ))}
+        </Radio.Group>
       )}
       {(hasNewLots(report) || report.shipment?.chosen) && (
         <Checkbox
@@ -186,7 +201,7 @@ export function PartnerFile({ name, content: file, onClose }: { name: string; co
           <Button
             onClick={take}
             loading={taken.isPending || preview.isPending}
-            disabled={preview.isError || (report.conflict !== null && !choices.replace)}
+            disabled={preview.isError || isUndecided(report, choices)}
             data-testid="partner-file-import"
           >
             {t(report.pinned ? "partner-file.import" : "partner-file.confirm")}

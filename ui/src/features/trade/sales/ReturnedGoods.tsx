@@ -67,6 +67,7 @@ function ReturnForm({ detail }: { detail: Detail }) {
     return amount && amount !== "ambiguous" ? [{ ...lot.goods, quantity: { ...lot.goods.quantity, ...amount } }] : [];
   });
   const goods = parsed.filter(({ quantity }) => quantity.value !== 0);
+  const isComplete = goods.length > 0 && parsed.length === entered.length;
   return (
     <div className="sr-form">
       <PageHead title={f.pair(t("sales.book-return"), detail.row.number)} />
@@ -86,9 +87,22 @@ function ReturnForm({ detail }: { detail: Detail }) {
         onChange={(event) => setTypedDay(event.currentTarget.value)}
       />
       <ErrorBanner error={error} />
+      {error?.code === "sales.return-in-file" && (
+        <ButtonRow>
+          {[true, false].map((same_as_file) => (
+            <SecondaryButton
+              key={`${same_as_file}`}
+              disabled={!isComplete}
+              onClick={() => mutate({ call: "return-review", order, goods, day, same_as_file })}
+            >
+              {t(`sales.same-as-file.${same_as_file}`)}
+            </SecondaryButton>
+          ))}
+        </ButtonRow>
+      )}
       <ButtonRow>
         <Button
-          disabled={!goods.length || parsed.length < entered.length}
+          disabled={!isComplete}
           loading={isPending}
           onClick={() => mutate({ call: "return-review", order, goods, day })}
           data-testid="review"

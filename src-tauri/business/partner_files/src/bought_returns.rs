@@ -1,0 +1,242 @@
+//! Names our own goods that a file has entered as a purchase, and moves them back into their lots.
+
+use super::links::{Link, Links};
+use super::returns::{Claim, held_of, is_claimed, sold_under, typed_returns};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::serials::query::product_of;
+use goods::supply_chain::inventory::counts::{Stock, lot_state};
+use goods::supply_chain::lot_identity::may_have_come_back;
+use goods::supply_chain::receiving::suppliers::{Deliveries, delivered_lot};
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::logistics::records::Content;
+use systems::shared::goods::{EventTime, PartyRef, Quantity};
+use systems::shared::stock::uses;
+use systems::supply_chain::records::AdjustmentReason;
+use trade::returns::advised;
+use trade::returns::from_customer::{add_goods, returned_in};
+use trade::returns::shipment::write_off;
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::system::HomeColumn;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{day_of, start_of};
+use workspace::query::names::{self, number_of};
+use workspace::query::pending::PendingView;
+use workspace::read_model::Derivation;
+use workspace::records::details;
+use workspace::signing::correction::{Correction, Step};
+use workspace::signing::types::Review;
+
+/// A bought-in lot with the number of one that we had shipped to its supplier.
+struct Bought {
+    theirs: Subject,
+    lot: Subject,
+    number: String,
+}
+
+fn doubtful_lots(pending: &PendingView<'_>, partner: &Subject, link: &Link) -> Result<Vec<Bought>> {
+    let workspace = pending.workspace;
+    let mut found = Vec::new();
+    let Some(shipment) = link.theirs.as_ref().filter(|_| !link.is_purchase) else {
+        return Ok(found);
+    };
+    for theirs in &link.lots {
+        if let Some(lot) = delivered_lot(workspace, partner, theirs, shipment)?
+            && let Some(number) = Links::read(workspace, &lot)?.of(partner).and_then(Link::carton_number)
+            && may_have_come_back(pending, &lot, &number, &PartyRef::Partner(partner.clone()))?
+        {
+            let theirs = theirs.clone();
+            found.push(Bought { theirs, lot, number });
+        }
+    }
+    Ok(found)
+}
+
+pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
+    for (partner, link) in links.by.iter().filter(|(_, link)| !link.lots.is_empty()) {
+        let partner = parse_subject(partner)?;
+        let bought = doubtful_lots(derivation.pending, &partner, link)?;
+        if !bought.is_empty() {
+            let lots = Vec::from_iter(bought.into_iter().map(|one| one.number)).join(", ");
+            let since = link.as_of.map(|time| time.to_string());
+            let mut entry = home_entry("bought-return", None, since, &[("lots", lots)]);
+            let name = names::display_name(derivation.workspace, &PartyRef::Partner(partner))?;
+            entry.names.insert("party".to_owned(), name);
+            derivation.add_task(HomeColumn::Now, entry);
+        }
+    }
+    Ok(())
+}
+
+fn claim_of(workspace: &Workspace, customer: &PartyRef, bought: &Bought) -> Result<Claim> {
+    let state = lot_state(workspace, &bought.lot)?;
+    let quantity = Quantity::from_millionths(state.made, state.unit);
+    let product = product_of(workspace, &bought.lot)?;
+    Ok(Claim {
+        theirs: bought.theirs.clone(),
+        number: bought.number.clone(),
+        ours: sold_under(workspace, customer, &bought.number, product.as_ref(), &quantity)?,
+        quantity,
+        is_named: false,
+        delivery: None,
+    })
+}
+
+/// Voids the bought-in lots. Returns the packings and scraps that had taken from them.
+fn remove(workspace: &Workspace, steps: &mut Correction, bought: &[Bought]) -> Result<Vec<Step>> {
+    let mut seen = BTreeSet::new();
+    let mut taking = Vec::new();
+    for one in bought {
+        for decoded in PendingView::new(workspace).history(&one.lot)? {
+            let can_move = match &decoded.payload {
+                Payload::StockAdjusted(entry) => entry.reason == AdjustmentReason::Scrap,
+                payload => matches!(payload, Payload::Packed(_)),
+            };
+            let record = decoded.stored.record.id();
+            if can_move && uses(&decoded.payload).iter().any(|used| *used.goods == one.lot) && seen.insert(record) {
+                taking.push(Step::read(workspace, &record)?);
+            }
+        }
+    }
+    for step in taking.iter().rev() {
+        steps.take_back(workspace, &step.record.id())?;
+    }
+    for one in bought {
+        steps.take_back(workspace, &lot_state(workspace, &one.lot)?.founded)?;
+    }
+    Ok(taking)
+}
+
+/// Enters a packing or scrap again, from the stocks that take the place of the bought-in lots.
+fn enter_again(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    step: &Step,
+    stocks: &BTreeMap<&Subject, Stock>,
+) -> Result<()> {
+    let mut change = (step.payload.clone(), step.private.clone());
+    if let Payload::Packed(packed) = &mut change.0 {
+        for content in packed.packages.iter_mut().flat_map(|package| &mut package.contents) {
+            if let Some(stock) = stocks.get(&content.subject) {
+                content.subject.clone_from(&stock.lot);
+                content.received_in.clone_from(&stock.received_in);
+            }
+        }
+    } else if let Payload::StockAdjusted(entry) = &step.payload
+        && let Some(stock) = stocks.get(&entry.lot)
+    {
+        let scrapped = Quantity::from_millionths(entry.taken(), entry.change.unit);
+        change.0 = write_off(workspace, stock, &scrapped, entry.at.clone())?.0;
+    }
+    match steps.add(workspace, vec![change]) {
+        Ok(_) => Ok(()),
+        Err(error) => Err(step.in_the_way(workspace, error)?),
+    }
+}
+
+/// Adds the claimed goods to what a shipment brings back.
+fn book(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    shipment: &Subject,
+    customer: &PartyRef,
+    claims: &[Claim],
+    at: EventTime,
+) -> Result<()> {
+    let mut goods = returned_in(workspace, shipment)?;
+    let mut held = held_of(workspace, customer, claims)?;
+    for claim in claims {
+        let taken = claim.take_from(&mut held);
+        let excess = claim.excess(&taken);
+        if excess.value > 0 {
+            return Err(ErrorCode::PartnerFileReturnUnsold
+                .with("number", &claim.number)
+                .with("value", excess));
+        }
+        for content in taken {
+            add_goods(&mut goods, content);
+        }
+    }
+    advised::book(workspace, steps, shipment, &goods, at).map(drop)
+}
+
+/// Replaces bought-in lots by the return that they are. One that a person has typed as well stands.
+fn put_right(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    shipment: &Subject,
+    partner: &Subject,
+    link: &mut Link,
+    bought: &[Bought],
+) -> Result<()> {
+    let customer = PartyRef::Partner(partner.clone());
+    let claims = bought.iter().map(|one| claim_of(workspace, &customer, one));
+    let claims = claims.collect::<Result<Vec<_>>>()?;
+    let mut typed = typed_returns(workspace, &customer, &claims)?.into_iter();
+    let typed = typed
+        .find(|one| is_claimed(&one.goods, &claims))
+        .map(|one| one.shipment);
+    let taking = remove(workspace, steps, bought)?;
+    if let Some(typed) = &typed {
+        let mut links = Links::read(workspace, typed)?;
+        links.part_of = Some(shipment.clone());
+        link.parts.push(typed.clone());
+        steps.add(workspace, vec![details::change(workspace, typed, &links)?])?;
+    } else {
+        let at = start_of(day_of(link.as_of.ok_or(ErrorCode::BadRecord)?))?;
+        book(workspace, steps, shipment, &customer, &claims, at)?;
+    }
+    let holder = typed.as_ref().unwrap_or(shipment);
+    let goods = returned_in(workspace, holder)?;
+    let mut stocks = BTreeMap::new();
+    for (one, claim) in bought.iter().zip(&claims) {
+        let own = goods
+            .iter()
+            .find(|content: &&Content| claim.ours.contains(&content.subject));
+        stocks.insert(
+            &one.lot,
+            Stock::new(&own.ok_or(ErrorCode::BadRecord)?.subject, Some(holder)),
+        );
+        let (key, standing) = Deliveries::read(workspace, partner, &one.theirs)?;
+        steps.add(workspace, vec![details::change(workspace, &key, &standing)?])?;
+        link.lots.retain(|lot| *lot != one.theirs);
+        let unit = claim.quantity.unit;
+        let before = link
+            .returned
+            .get(one.theirs.as_str())
+            .map_or(0, |known| known.millionths_in(unit));
+        let all = Quantity::from_millionths(before.saturating_add(claim.quantity.millionths_in(unit)), unit);
+        link.returned.insert(one.theirs.to_string(), all);
+    }
+    for step in &taking {
+        enter_again(workspace, steps, step, &stocks)?;
+    }
+    steps.explain(effect_message("consequence.bought-return", []).with_value("number", number_of(holder)));
+    Ok(())
+}
+
+pub(super) fn review(workspace: &Workspace, shipment: &Subject, is_returned: bool) -> Result<Review> {
+    workspace.node.wait_for_views();
+    let mut links = Links::read(workspace, shipment)?;
+    let before = links.clone();
+    let mut steps = Correction::begin(None)?;
+    for (partner, link) in &mut links.by {
+        let partner = parse_subject(partner)?;
+        let bought = doubtful_lots(&PendingView::new(workspace), &partner, link)?;
+        match is_returned {
+            _ if bought.is_empty() => {}
+            true => put_right(workspace, &mut steps, shipment, &partner, link, &bought)?,
+            false => link.is_purchase = true,
+        }
+    }
+    if links == before {
+        return Err(ErrorCode::PartnerFileReturnNone
+            .at("shipment")
+            .with("number", number_of(shipment)));
+    }
+    steps.add(workspace, vec![details::change(workspace, shipment, &links)?])?;
+    steps.review(workspace)
+}

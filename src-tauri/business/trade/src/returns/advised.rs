@@ -1,0 +1,213 @@
+//! Books the return that a customer's file advises. Typing it on the order as well is its goods receipt, so it counts once.
+
+use super::from_customer::{add_delivery, add_goods, deliver, returned_in, returns_of, total};
+use super::shipment::set_goods;
+use crate::packing::query::orders_of;
+use crate::purchases::arrival::shipment_state;
+use crate::sales::change::{add_step, has_set_3};
+use crate::sales::order::load_order;
+use crate::sales::types::OrderStep;
+use base::error::{ErrorCode, Result};
+use goods::serials::query::product_of;
+use goods::supply_chain::inventory::counts::lot_state;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::logistics::records::Content;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::EventTime;
+use systems::view::{OrderView, Stage};
+use workspace::context::is_strict;
+use workspace::hooks::effects::effect_message;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::{self, number_of};
+use workspace::records::details::{self, Details, Merge};
+use workspace::signing::correction::Correction;
+use workspace::signing::types::Review;
+
+/// Details about a return: its lots, each with its delivery, for which we have only the word of a file.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Advised(BTreeSet<(Subject, Option<Subject>)>);
+
+impl Details for Advised {
+    const NAME: &'static str = "advised_return";
+    const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const MERGE: Merge = Merge::Latest;
+}
+
+impl Advised {
+    fn read(workspace: &Workspace, shipment: &Subject) -> Result<Self> {
+        Ok(details::read(workspace, shipment)?.unwrap_or_default())
+    }
+
+    fn of<'a>(goods: impl IntoIterator<Item = &'a Content>) -> Self {
+        let keys = goods
+            .into_iter()
+            .map(|one| (one.subject.clone(), one.received_in.clone()));
+        Self(keys.collect())
+    }
+
+    fn has(&self, goods: &Content) -> bool {
+        self.0.contains(&(goods.subject.clone(), goods.received_in.clone()))
+    }
+}
+
+/// Whether a person has entered goods of a return. No file changes it then.
+pub fn is_typed(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
+    let advised = Advised::read(workspace, shipment)?;
+    Ok(returned_in(workspace, shipment)?.iter().any(|one| !advised.has(one)))
+}
+
+/// The delivered orders of goods. That status rests on what their shipments hold, so they would await the goods again.
+fn delivered_orders(workspace: &Workspace, goods: &[Content]) -> Result<Vec<OrderView>> {
+    let mut found: Vec<OrderView> = Vec::new();
+    for content in goods {
+        let Some((delivery, product)) = content
+            .received_in
+            .as_ref()
+            .zip(product_of(workspace, &content.subject)?)
+        else {
+            continue;
+        };
+        for order in orders_of(workspace, delivery)? {
+            let view = load_order(workspace, &order)?;
+            if found.iter().all(|known| known.subject != view.subject)
+                && view.lines.iter().any(|line| line.product == product.as_str())
+                && names::row(workspace, &order)?.status == "delivered"
+            {
+                found.push(view);
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// Makes these the goods of a shipment from a customer, which they left at `at`. Returns our shipments that had to be
+/// delivered for it although nobody has said when they were.
+pub fn book(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    shipment: &Subject,
+    goods: &[Content],
+    mut at: EventTime,
+) -> Result<Vec<Subject>> {
+    let mut undated = Vec::new();
+    for content in goods {
+        at.time = at.time.max(lot_state(workspace, &content.subject)?.at);
+        if let Some(delivery) = &content.received_in
+            && add_delivery(workspace, steps, delivery, Some(&at))?
+        {
+            undated.push(delivery.clone());
+        }
+    }
+    let delivered = delivered_orders(workspace, goods)?;
+    set_goods(workspace, steps, shipment, goods, at)?;
+    for order in delivered.iter().filter(|_| has_set_3(workspace)) {
+        add_step(workspace, steps, order, OrderStep::Close)?;
+    }
+    steps.add(
+        workspace,
+        vec![details::change(workspace, shipment, &Advised::of(goods))?],
+    )?;
+    Ok(undated)
+}
+
+/// A return by file that has lots of a typed one.
+pub(crate) struct AdvisedReturn {
+    shipment: Subject,
+    /// The goods that the typed ones replace.
+    advised: Vec<Content>,
+    others: Vec<Content>,
+}
+
+impl AdvisedReturn {
+    fn read(workspace: &Workspace, shipment: Subject, order: &OrderView, typed: &[Content]) -> Result<Self> {
+        let advised = Advised::read(workspace, &shipment)?;
+        let goods = returned_in(workspace, &shipment)?;
+        let is_replaced = |content: &Content| {
+            let mut of_lot = goods
+                .iter()
+                .filter(|one| one.subject == content.subject && advised.has(one));
+            // A file need not say from which delivery a lot comes, so it may have been taken from another order's.
+            let is_meant = is_of_order(content, order) || !of_lot.any(|one| is_of_order(one, order));
+            is_meant && advised.has(content) && typed.iter().any(|one| one.subject == content.subject)
+        };
+        let (replaced, others) = goods.iter().cloned().partition(is_replaced);
+        Ok(Self {
+            shipment,
+            advised: replaced,
+            others,
+        })
+    }
+
+    fn has_quantities_of(&self, typed: &[Content]) -> bool {
+        typed.iter().all(|content| {
+            let sum = |goods: &[Content]| {
+                let of_lot = goods.iter().filter(|one| one.subject == content.subject);
+                total(of_lot, content.quantity.unit)
+            };
+            sum(typed) == sum(&self.advised)
+        })
+    }
+
+    /// The one that a typed return is. Without an answer the window is asked, and a script means one with its quantities.
+    pub fn find(
+        workspace: &Workspace,
+        order: &OrderView,
+        typed: &[Content],
+        is_same: Option<bool>,
+    ) -> Result<Option<Self>> {
+        let is_valid = |one: &Content| one.quantity.value > 0 && is_of_order(one, order);
+        if is_same == Some(false) || !typed.iter().all(is_valid) {
+            return Ok(None);
+        }
+        workspace.node.wait_for_views();
+        let mut found: Vec<((bool, bool), Self)> = Vec::new();
+        for shipment in returns_of(workspace, &order.buyer, typed.iter().map(|one| &one.subject))? {
+            let one = Self::read(workspace, shipment, order, typed)?;
+            let is_delivered = shipment_state(workspace, &one.shipment)?.stage == Stage::Delivered;
+            let unlikeness = (!one.has_quantities_of(typed), is_delivered);
+            found.extend((!one.advised.is_empty()).then_some((unlikeness, one)));
+        }
+        let likeliest = found.into_iter().min_by_key(|(unlikeness, _)| *unlikeness);
+        match (likeliest.map(|(_, one)| one), is_same) {
+            (None, Some(_)) => Err(ErrorCode::SalesReturnNotInFile.at("same_as_file")),
+            (Some(one), None) if is_strict() => {
+                let question = ErrorCode::SalesReturnInFile.at("same_as_file");
+                Err(question.with("number", number_of(&one.shipment)))
+            }
+            (likeliest, _) => Ok(likeliest.filter(|one| is_same.is_some() || one.has_quantities_of(typed))),
+        }
+    }
+
+    /// Reviews its receipt with the typed quantities.
+    pub fn review(self, workspace: &Workspace, typed: &[Content], at: EventTime) -> Result<Review> {
+        let mut steps = Correction::begin(None)?;
+        let is_awaited = shipment_state(workspace, &self.shipment)?.stage != Stage::Delivered;
+        let before = Advised::read(workspace, &self.shipment)?;
+        let received = Advised::of(typed);
+        let left = Advised::of(self.others.iter().filter(|one| before.has(one) && !received.has(one)));
+        if typed.len() != self.advised.len() || typed.iter().any(|one| !self.advised.contains(one)) {
+            let mut goods = self.others;
+            for content in typed {
+                if let Some(delivery) = &content.received_in {
+                    add_delivery(workspace, &mut steps, delivery, None)?;
+                }
+                add_goods(&mut goods, content.clone());
+            }
+            set_goods(workspace, &mut steps, &self.shipment, &goods, at.clone())?;
+        }
+        if is_awaited {
+            deliver(workspace, &mut steps, &self.shipment, at)?;
+        }
+        steps.add(workspace, vec![details::change(workspace, &self.shipment, &left)?])?;
+        steps.explain(effect_message("consequence.return-in-file", []).with_value("number", number_of(&self.shipment)));
+        steps.review(workspace)
+    }
+}
+
+fn is_of_order(goods: &Content, order: &OrderView) -> bool {
+    let delivery = goods.received_in.as_ref().map(Subject::as_str);
+    order.shipments.iter().any(|one| Some(one.subject.as_str()) == delivery)
+}
