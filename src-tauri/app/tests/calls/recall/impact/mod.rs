@@ -1,5 +1,6 @@
 //! Tests of a recall's impact on the solo ledger of a firm whose partners have no keys.
 
+mod goods_issues;
 mod holders;
 mod model;
 mod scopes;
