@@ -78,6 +78,7 @@ route!(
     trade::billing::calls,
     trade::buyers::calls,
     trade::contracts::calls,
+    trade::dispatches::goods_issue::calls,
     trade::marketplace::calls,
     trade::packing::calls,
     trade::papers::calls,

@@ -264,6 +264,9 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "statement-export", "customer": subject, "format": "xlsx", "language": "en" }),
         json!({ "call": "billing-draft", "input": { "about": subject } }),
         json!({ "call": "billing-review", "input": { "about": subject } }),
+        json!({ "call": "unshipped-goods", "subject": subject }),
+        json!({ "call": "goods-issue-lots", "lines": [], "day": "2026-01-01" }),
+        json!({ "call": "goods-issue-review", "subject": subject, "goods": { "has_left": false } }),
         json!({ "call": "payment-review", "input": { "about": subject, "amount": 1 } }),
     ]);
     calls.extend(market_calls(subject));

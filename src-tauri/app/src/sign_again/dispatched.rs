@@ -15,6 +15,7 @@ use systems::shared::corrections::creates;
 use systems::shared::goods::PartyRef;
 use systems::{Payload, State};
 use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
+use trade::dispatches::goods_issue::is_issue_number;
 use trade::dispatches::{self, Dispatch};
 use trade::returns::shipment::is_return_number;
 use workspace::open_ledger::Workspace;
@@ -178,8 +179,9 @@ impl<'a> Rejected<'a> {
         let Some((first, mut plan)) = found else {
             return Ok(Replacement::default());
         };
-        // Two computers give a return the same number on purpose.
-        if plan.consignor != PartyRef::Party(pending.workspace.party()) || is_return_number(&plan.number) {
+        // Two computers give a return or a goods issue the same number on purpose.
+        let is_shared_number = is_return_number(&plan.number) || is_issue_number(&plan.number);
+        if plan.consignor != PartyRef::Party(pending.workspace.party()) || is_shared_number {
             return Ok(Replacement::default());
         }
         let signed = first.record().claimed();

@@ -8,6 +8,7 @@ use super::supplier_payment::{self, PaymentPlan};
 use super::types::{
     AccountSide, BankAccount, BillingDraft, BillingInput, BillingPage, CustomerAccount, OwnBankAccount, PaymentInput,
 };
+use crate::dispatches::goods_issue::types::GoodsIssue;
 use crate::payables::types::PlacedLine;
 use base::error::Result;
 use workspace::calls;
@@ -45,8 +46,12 @@ calls!(
         /// The invoice or credit note that this replaces.
         #[ts(optional)]
         corrects: Option<Correcting>,
+        /// Of an invoice without an order: whether its goods have left. A strict call is asked; for any other they
+        /// count as gone, with their lot unknown.
+        #[ts(optional)]
+        goods: Option<GoodsIssue>,
     ) -> Result<Review> {
-        super::review(workspace, &input, corrects.as_ref())
+        super::review(workspace, &input, corrects.as_ref(), goods.as_ref())
     }
 
     /// Prepare a deposit, payment or refund for signing.

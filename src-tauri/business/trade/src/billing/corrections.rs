@@ -5,6 +5,7 @@ use super::query::invoice::read_invoice;
 use super::replaced::Replaced;
 use super::types::BillingInput;
 use super::{credit_note, earlier_years, fee_name, repacked, set_off};
+use crate::dispatches::goods_issue;
 use crate::papers::issued::is_issued;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
@@ -17,6 +18,7 @@ use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
 use workspace::signing::correction::{Correction, Step};
 use workspace::signing::types::SigningEffect;
 
@@ -210,6 +212,9 @@ fn explain(workspace: &Workspace, void: &Replaced, replacement: Option<Replaced>
         } else {
             "consequence.credit-note-sent"
         }));
+    }
+    if is_invoice {
+        effects.extend(if_here(goods_issue::staying(workspace, &void.invoice))?.unwrap_or_default());
     }
     if is_invoice && sheet.payments.iter().any(|payment| !payment.confirmed) {
         effects.push(about("consequence.invoice-reported"));

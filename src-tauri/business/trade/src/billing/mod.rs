@@ -31,6 +31,7 @@ pub use derive::{Billing, money_reminder};
 pub use home::add_home_entries;
 pub use payment::review_payment;
 
+use crate::dispatches::goods_issue::{self, types::GoodsIssue};
 use crate::pricing::PricedFee;
 use crate::series::unique;
 use accounts::review_account;
@@ -38,6 +39,7 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
 use chrono::NaiveDate;
+use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::Subject;
 use query::invoice::{AMOUNT_FIELD, MAX_BILLED};
 use replaced::Replaced;
@@ -48,12 +50,14 @@ use systems::shared::context::type_of;
 use systems::shared::goods::{LocalText, Quantity, Unit};
 use systems::shared::money::minor_digits;
 use types::{Billed, BillingDraft, BillingInput};
+use workspace::context::is_strict;
+use workspace::hooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{Change, Declaration};
-use workspace::signing::correction::replacing;
+use workspace::signing::correction::{Correction, replacing, take_awaiting};
 use workspace::signing::review::review_changes;
 use workspace::signing::types::{Correcting, Review};
 
@@ -98,18 +102,53 @@ pub(crate) fn draft(
     replacing(workspace, corrects, || Ok(prepare(workspace, input, corrects)?.0))
 }
 
+/// Reviews the records of an invoice that has no order, with those of its goods.
+fn review_with_goods(
+    workspace: &Workspace,
+    invoice: &Subject,
+    changes: Vec<Change>,
+    answer: Option<&GoodsIssue>,
+) -> Result<Review> {
+    for (payload, _) in &changes {
+        hooks::check_before_review(workspace, payload)?;
+    }
+    let mut steps = take_awaiting().map_or_else(|| Correction::begin(None), Ok)?;
+    steps.add(workspace, changes)?;
+    let target = steps.voided.iter().find(|step| steps.target == Some(step.record.id()));
+    if let Some(void) = target.and_then(Replaced::of) {
+        goods_issue::carry_over(workspace, &mut steps, [&void.invoice, invoice])?;
+    }
+    let warnings = goods_issue::ask(workspace, &mut steps, invoice, answer)?;
+    let mut review = steps.review(workspace)?;
+    review.warn(warnings);
+    Ok(review)
+}
+
 /// Reviews the records of an invoice or credit note.
-pub(crate) fn review(workspace: &Workspace, input: &BillingInput, corrects: Option<&Correcting>) -> Result<Review> {
+pub(crate) fn review(
+    workspace: &Workspace,
+    input: &BillingInput,
+    corrects: Option<&Correcting>,
+    goods: Option<&GoodsIssue>,
+) -> Result<Review> {
     replacing(workspace, corrects, || {
         let prepared = prepare(workspace, input, corrects)?;
         let warnings = prepared.0.vat.as_ref().map(vat::warnings).unwrap_or_default();
+        let is_unshipped = prepared.0.billed.shipment.is_none() && !prepared.0.billed.lines.is_empty();
         let changes = records_of(prepared)?;
         for (payload, _) in &changes {
             if let Payload::Credited(note) = payload {
                 unique::set_required(workspace, note, input.require_unique_number == Some(true));
             }
         }
-        let mut review = review_changes(workspace, changes)?;
+        let may_be_answered = goods.is_some() || corrects.is_some() || is_strict();
+        let mut review = match changes.first() {
+            Some((Payload::Invoiced(record), _)) if record.order.is_none() && is_unshipped && may_be_answered => {
+                let invoice = own_subject(workspace, "invoice", &record.number)?;
+                review_with_goods(workspace, &invoice, changes, goods)?
+            }
+            _ => review_changes(workspace, changes)?,
+        };
         let mut records = review.records.iter_mut();
         if let Some(invoice) = records.find(|record| matches!(record.payload, Payload::Invoiced(_))) {
             invoice.consequences.extend(warnings);

@@ -1,6 +1,7 @@
 //! Goods that have left although the ledger has no packing of them. They count as shipped, with their lot unknown.
 
 pub(crate) mod excess;
+pub mod goods_issue;
 pub mod overdrawn;
 pub mod unknown;
 pub mod unpacked;
@@ -24,7 +25,12 @@ use workspace::records::details::{self, Change, Declaration, Details, DetailsRea
 use workspace::records::parts;
 
 /// The types of sealed details that are declared here.
-pub const DETAILS: &[Declaration] = &[Declaration::of::<StoredDispatch>()];
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<StoredDispatch>(),
+    Declaration::of::<goods_issue::stored::Answered>(),
+    Declaration::of::<goods_issue::stored::Issues>(),
+    Declaration::of::<goods_issue::stored::IssuedFor>(),
+];
 
 /// A packing that the ledger has rejected. This is a stored form.
 #[derive(Clone, Debug, Serialize, Deserialize)]

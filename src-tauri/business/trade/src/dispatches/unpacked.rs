@@ -1,9 +1,14 @@
-//! Finds what was sold without a packing list: as described cargo, on an order that was closed without a shipment, or
-//! by an invoice alone. Recalls list all that may have left; the stock deducts what a departure or an invoice shows.
+//! Says what was sold without a packing list: as described cargo, on a closed order, or by an invoice alone.
+//!
+//! Recalls list all that may have left. The stock deducts what a departure or an invoice shows, unless somebody has
+//! said whether those goods have left.
 
+use super::goods_issue::stored;
 use super::unknown;
+use crate::billing::billed::{Goods, millionths};
 use crate::billing::query::book::OrderBook;
 use crate::billing::types::InvoiceSheet;
+use crate::packing::query::catalogue::plus;
 use crate::packing::query::shipped_of;
 use base::convert::parse_subject;
 use base::error::{Result, UserError};
@@ -14,8 +19,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
 use systems::logistics::state::Stage;
-use systems::shared::goods::{PartyRef, Quantity};
-use systems::view::OrderView;
+use systems::shared::goods::{PartyRef, Quantity, Unit};
+use systems::view::{OrderView, Row};
 use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
@@ -49,34 +54,43 @@ fn relate(derivation: &Derivation<'_>, product: &Subject, position: i64, sale: &
     Ok(())
 }
 
-fn has_cargo(pending: &PendingView<'_>, order: &OrderView) -> Result<bool> {
-    for tracked in &order.shipments {
-        if let Some(State::Shipment(state)) = pending.state_with_outbox(&parse_subject(&tracked.subject)?)?.as_deref()
-            && state.stage != Stage::Cancelled
-            && (state.cargo.is_some() || (state.has_departed() && state.packages == 0))
-        {
-            return Ok(true);
-        }
-    }
-    Ok(false)
+/// One product of an order, or of an invoice that has none. Amounts are in millionths of `unit`.
+pub(super) struct SoldLine {
+    pub(super) product: Subject,
+    pub(super) unit: Unit,
+    /// The most that the customer can have got.
+    pub(super) sold: i64,
+    /// What departures or invoices show to have left, oldest first.
+    sent: Vec<(Time, i64)>,
+    packed: i64,
+    /// What was sold when somebody said whether it has left.
+    answered: i64,
 }
 
-/// A customer may keep credited goods, so only a withdrawn invoice is left out.
+impl SoldLine {
+    /// The most that the customer can hold from no known lot.
+    pub(super) fn unpacked(&self) -> i64 {
+        (self.sold - self.packed).max(0)
+    }
+
+    /// The part of that which has certainly left, by time. Packings and answers account for the earliest goods.
+    pub(super) fn left(&self) -> BTreeMap<Time, i64> {
+        let mut accounted = self.packed.max(self.answered);
+        let mut left = BTreeMap::new();
+        for &(at, amount) in &self.sent {
+            let covered = amount.min(accounted);
+            accounted -= covered;
+            if amount > covered {
+                *left.entry(at).or_default() += amount - covered;
+            }
+        }
+        left
+    }
+}
+
+/// A customer may keep credited goods, so only a void or withdrawn invoice is left out.
 fn stands(sheet: &InvoiceSheet) -> bool {
     !sheet.void && !sheet.is_withdrawn()
-}
-
-/// The invoiced millionths by product. None if an invoice states no lines, since that may cover the whole order.
-fn invoiced(book: &OrderBook) -> Option<BTreeMap<String, i64>> {
-    let before = book.opening.lines.iter().map(|line| line.product.to_string());
-    let mut sums = BTreeMap::from_iter(before.map(|product| (product.clone(), book.opening.invoiced(&product))));
-    for sheet in book.invoices.iter().filter(|sheet| stands(sheet)) {
-        for (product, amount) in sheet.billed.as_ref()?.part_of(book.subject.as_str())?.goods() {
-            let sum = sums.entry(product).or_default();
-            *sum = sum.saturating_add(amount);
-        }
-    }
-    Some(sums)
 }
 
 /// When the goods of an invoice were handed over. A count on a past day of supply follows that.
@@ -92,12 +106,14 @@ fn supplied_at(sheet: &InvoiceSheet) -> Result<Time> {
     }
 }
 
-/// When each of an order's shipments of described cargo left.
-fn cargo_left_at(pending: &PendingView<'_>, order: &OrderView) -> Result<Vec<Time>> {
-    let mut times = Vec::new();
+/// When each of an order's shipments of described cargo left. None if it has no such shipment.
+fn cargo_departures(pending: &PendingView<'_>, order: &OrderView) -> Result<Option<Vec<Time>>> {
+    let mut found = None::<Vec<Time>>;
     for tracked in &order.shipments {
         let shipment = parse_subject(&tracked.subject)?;
-        if matches!(pending.state_with_outbox(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.cargo.is_some())
+        if let Some(State::Shipment(state)) = pending.state_with_outbox(&shipment)?.as_deref()
+            && state.stage != Stage::Cancelled
+            && (state.cargo.is_some() || (state.has_departed() && state.packages == 0))
         {
             let history = pending.history(&shipment)?;
             let movements = history.iter().filter_map(|decoded| match &decoded.payload {
@@ -105,82 +121,162 @@ fn cargo_left_at(pending: &PendingView<'_>, order: &OrderView) -> Result<Vec<Tim
                 Payload::Arrived(arrived) => Some(arrived.at.time),
                 _ => None,
             });
-            times.extend(movements.min());
+            let departure = movements.min().filter(|_| state.cargo.is_some());
+            found.get_or_insert_default().extend(departure);
         }
     }
-    Ok(times)
+    Ok(found)
 }
 
-/// An open order may be invoiced in advance, and one that is closed without an invoice may have been given up.
-fn left_at(pending: &PendingView<'_>, book: &OrderBook) -> Result<Vec<Time>> {
-    if !book.view.shipments.is_empty() {
-        return cargo_left_at(pending, &book.view);
-    }
-    let last = book.invoices.iter().rfind(|sheet| stands(sheet) && !sheet.cancelled);
-    last.filter(|_| book.view.closed).into_iter().map(supplied_at).collect()
-}
-
-/// The millionths of a product that each invoice bills, with the departure that is nearest to it.
-fn invoiced_parts(book: &OrderBook, product: &Subject, departures: &[Time]) -> Result<Vec<(Time, i64)>> {
-    let mut parts = Vec::new();
+/// The invoices that bill goods of an order, each with its time of supply. One without lines may bill all of it.
+fn invoiced_goods(book: &OrderBook) -> Result<Vec<(Time, Option<Goods>)>> {
+    let mut invoices = Vec::new();
     for sheet in book.invoices.iter().filter(|sheet| stands(sheet)) {
-        let supplied = supplied_at(sheet)?.millis();
-        if let Some(time) = departures.iter().min_by_key(|time| time.millis().abs_diff(supplied))
-            && let Some(part) = sheet
-                .billed
-                .as_ref()
-                .and_then(|billed| billed.part_of(book.subject.as_str()))
-        {
-            for (billed, amount) in part.goods() {
-                parts.extend((billed == product.as_str()).then_some((*time, amount)));
+        let billed = sheet.billed.as_ref();
+        let goods = billed.and_then(|billed| Some(billed.part_of(book.subject.as_str())?.goods()));
+        if goods.as_ref().is_none_or(|goods| !goods.is_empty()) {
+            invoices.push((supplied_at(sheet)?, goods));
+        }
+    }
+    Ok(invoices)
+}
+
+/// Gives each invoice's share of `total` to the departure that is nearest to it, and any rest to the last.
+fn by_departure(mut total: i64, shares: &[(Time, i64)], departures: &[Time]) -> Vec<(Time, i64)> {
+    let mut sent = Vec::new();
+    for (supplied, share) in shares {
+        let distance = |time: &&Time| time.millis().abs_diff(supplied.millis());
+        let amount = total.min(*share);
+        sent.extend(departures.iter().min_by_key(distance).map(|time| (*time, amount)));
+        total -= amount;
+    }
+    sent.extend(departures.iter().max().map(|last| (*last, total)));
+    sent
+}
+
+/// Our sale by an order, or by an invoice that has none.
+pub(super) struct Sale {
+    pub(super) subject: Subject,
+    pub(super) holder: PartyRef,
+    /// Its goods travel in a shipment that only describes them.
+    pub(super) has_cargo: bool,
+    pub(super) lines: Vec<SoldLine>,
+}
+
+impl Sale {
+    /// The invoiced goods of an order leave with its cargo or, once it is closed, on their days of supply. An open order
+    /// may be invoiced in advance, and one that is closed without an invoice may have been given up.
+    pub(super) fn of_order(pending: &PendingView<'_>, book: &OrderBook, row: &Row, is_closed: bool) -> Result<Self> {
+        let view = &book.view;
+        let cargo = cargo_departures(pending, view)?;
+        let invoices = invoiced_goods(book)?;
+        let mut sale = Self {
+            subject: book.subject.clone(),
+            holder: view.buyer.clone(),
+            has_cargo: cargo.is_some(),
+            lines: Vec::new(),
+        };
+        // Of an order with a past, closing says only that the rest is given up.
+        let is_untouched = invoices.is_empty() && view.shipments.is_empty() && book.opening.lines.is_empty();
+        let may_all_be_sent = sale.has_cargo || (is_closed && is_untouched);
+        // Finished business ends here, before any lot is read.
+        let is_fulfilled = !is_closed && (view.complete || row.status == "delivered");
+        if view.void || (!may_all_be_sent && (invoices.is_empty() || is_fulfilled)) {
+            return Ok(sale);
+        }
+        let is_itemised = !invoices.is_empty() && invoices.iter().all(|(_, goods)| goods.is_some());
+        let is_counted = sale.has_cargo && view.shipments.iter().all(|sent| sent.counted);
+        let (departures, answered) = match cargo {
+            Some(departures) => (departures, Goods::new()),
+            None if is_closed && (is_itemised || view.shipments.is_empty()) => (
+                invoices.iter().map(|(supplied, _)| *supplied).collect(),
+                stored::answered(pending, &book.subject)?,
+            ),
+            None => (Vec::new(), Goods::new()),
+        };
+        for (shipped, line) in shipped_of(pending.workspace, view)?.lines.iter().zip(&view.lines) {
+            let share_of = |(at, goods): &(Time, Option<Goods>)| Some((*at, *goods.as_ref()?.get(&line.product)?));
+            let shares = Vec::from_iter(invoices.iter().filter_map(share_of));
+            let invoiced = shares.iter().map(|(_, share)| *share);
+            let invoiced = invoiced.fold(book.opening.invoiced(&line.product), i64::saturating_add);
+            let ordered = millionths(&line.ordered);
+            let total = match (is_counted, is_itemised) {
+                (true, _) => millionths(&line.received) + book.opening.delivered(&line.product),
+                (false, true) => invoiced,
+                (false, false) => ordered,
+            };
+            sale.lines.push(SoldLine {
+                product: shipped.product.clone(),
+                unit: line.ordered.unit,
+                sold: if may_all_be_sent { total.max(ordered) } else { total },
+                sent: by_departure(total, &shares, &departures),
+                packed: shipped.shipped.millionths_in(line.ordered.unit),
+                answered: answered.get(&line.product).copied().unwrap_or_default(),
+            });
+        }
+        Ok(sale)
+    }
+
+    /// The goods of an invoice without an order or shipment leave on its day of supply.
+    pub(super) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Self> {
+        let mut sale = Self {
+            subject: parse_subject(&sheet.subject)?,
+            holder: sheet.buyer.clone(),
+            has_cargo: false,
+            lines: Vec::new(),
+        };
+        let billed = sheet
+            .billed
+            .as_ref()
+            .filter(|_| sheet.order.is_empty() && stands(sheet));
+        let Some(billed) = billed.filter(|billed| billed.shipment.is_none() && !billed.lines.is_empty()) else {
+            return Ok(sale);
+        };
+        let supplied = supplied_at(sheet)?;
+        let answered = stored::answered(pending, &sale.subject)?;
+        let issued = stored::issued_goods(pending, &sale.subject)?;
+        let mut sums = BTreeMap::<Subject, Quantity>::new();
+        for line in &billed.lines {
+            sums.entry(parse_subject(&line.product)?)
+                .and_modify(|sum| *sum = plus(sum, &line.quantity))
+                .or_insert_with(|| line.quantity.clone());
+        }
+        for (product, sum) in sums {
+            let packed = issued.iter().filter(|(issued, _)| *issued == product);
+            sale.lines.push(SoldLine {
+                unit: sum.unit,
+                sold: millionths(&sum),
+                sent: vec![(supplied, millionths(&sum))],
+                packed: packed.map(|(_, quantity)| quantity.millionths_in(sum.unit)).sum(),
+                answered: answered.get(product.as_str()).copied().unwrap_or_default(),
+                product,
+            });
+        }
+        Ok(sale)
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>, days: &[String]) -> Result<()> {
+        for (position, line) in (0_i64..).zip(&self.lines) {
+            let part = |amount: i64| UnpackedSale {
+                subject: self.subject.clone(),
+                holder: self.holder.clone(),
+                days: days.to_vec(),
+                quantity: Quantity::from_millionths(amount, line.unit),
+            };
+            relate(derivation, &line.product, position, &part(line.unpacked()))?;
+            for (at, amount) in line.left() {
+                unknown::derive_sale(derivation, line.product.clone(), position, part(amount), at);
             }
         }
+        Ok(())
     }
-    Ok(parts)
-}
-
-/// What has left is what the customer has counted, or else what is invoiced, or else what is ordered.
-fn derive_departed(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
-    let view = &book.view;
-    let is_our_sale = view.seller == PartyRef::Party(derivation.workspace.party());
-    let times = left_at(derivation.pending, book)?;
-    let Some(at) = times.iter().max().copied().filter(|_| is_our_sale) else {
-        return Ok(());
-    };
-    let is_counted = !view.shipments.is_empty() && view.shipments.iter().all(|sent| sent.counted);
-    let billed = invoiced(book).filter(|sums| !sums.is_empty());
-    let packed = shipped_of(derivation.workspace, view)?.lines;
-    for (position, (line, agreed)) in (0_i64..).zip(packed.iter().zip(&view.lines)) {
-        let unit = line.ordered.unit;
-        let sent = match &billed {
-            _ if is_counted => agreed.received.millionths_in(unit) + book.opening.delivered(&agreed.product),
-            Some(sums) => sums.get(line.product.as_str()).copied().unwrap_or_default(),
-            None => line.ordered.millionths_in(unit),
-        };
-        let mut open = (sent - line.shipped.millionths_in(unit)).max(0);
-        let mut parts = invoiced_parts(book, &line.product, &times)?;
-        parts.retain(|(time, _)| *time < at);
-        parts.push((at, open));
-        for (at, amount) in parts {
-            let share = amount.min(open);
-            open -= share;
-            let sale = UnpackedSale {
-                subject: book.subject.clone(),
-                holder: view.buyer.clone(),
-                days: Vec::new(),
-                quantity: Quantity::from_millionths(share, unit),
-            };
-            unknown::derive_sale(derivation, line.product.clone(), position, sale, at);
-        }
-    }
-    Ok(())
 }
 
 /// When an order was due and invoiced, and when it was closed or shipped at the latest.
-fn days_of(derivation: &Derivation<'_>, book: &OrderBook, is_all_sent: bool) -> Result<Vec<String>> {
+fn days_of(derivation: &Derivation<'_>, book: &OrderBook, has_ended: bool) -> Result<Vec<String>> {
     let mut days = vec![day_of_text(&book.view.by).to_string()];
     days.extend(book.invoices.iter().map(|sheet| sheet.day.clone()));
-    if is_all_sent {
+    if has_ended {
         let last = derivation.found()?.and_then(|found| found.records.last());
         days.extend(last.map(|decoded| day_of(signed_at(&decoded.stored)).to_string()));
     }
@@ -202,56 +298,21 @@ fn derive_opening(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
 }
 
 pub(crate) fn derive_order(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
-    let view = &book.view;
-    if !view.void {
+    if !book.view.void {
         derive_opening(derivation, book)?;
     }
-    // Of an order with a past, closing says only that the rest is given up.
-    let is_closed_as_sent = view.closed && view.shipments.is_empty() && book.opening.lines.is_empty();
-    let is_all_sent = is_closed_as_sent || has_cargo(derivation.pending, view)?;
-    // The rest of an open order that is being shipped here is only invoiced in advance.
-    let is_sold_by_invoice = !book.invoices.is_empty() && (view.closed || view.shipments.is_empty());
-    if view.void || !(is_all_sent || is_sold_by_invoice) {
-        return Ok(());
-    }
-    let days = days_of(derivation, book, is_all_sent)?;
-    let billed = if is_all_sent { None } else { invoiced(book) };
-    for (position, line) in (0_i64..).zip(shipped_of(derivation.workspace, view)?.lines) {
-        let unit = line.ordered.unit;
-        let sold = match &billed {
-            Some(sums) => sums.get(line.product.as_str()).copied().unwrap_or_default(),
-            None => line.ordered.millionths_in(unit),
-        };
-        let sale = UnpackedSale {
-            subject: book.subject.clone(),
-            holder: view.buyer.clone(),
-            days: days.clone(),
-            quantity: Quantity::from_millionths((sold - line.shipped.millionths_in(unit)).max(0), unit),
-        };
-        relate(derivation, &line.product, position, &sale)?;
-    }
-    derive_departed(derivation, book)
+    let sale = Sale::of_order(derivation.pending, book, derivation.row, book.view.closed)?;
+    sale.derive(
+        derivation,
+        &days_of(derivation, book, book.view.closed || sale.has_cargo)?,
+    )
 }
 
 pub(crate) fn derive_invoice(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Result<()> {
-    let is_packed = sheet.billed.as_ref().is_some_and(|billed| billed.shipment.is_some());
-    if is_packed || !(derivation.is_ours() && sheet.order.is_empty() && stands(sheet)) {
+    if !derivation.is_ours() {
         return Ok(());
     }
-    for (position, line) in (0_i64..).zip(sheet.billed.iter().flat_map(|billed| &billed.lines)) {
-        let sale = UnpackedSale {
-            subject: derivation.subject.clone(),
-            holder: sheet.buyer.clone(),
-            days: vec![sheet.day.clone()],
-            quantity: line.quantity.clone(),
-        };
-        let product = parse_subject(&line.product)?;
-        relate(derivation, &product, position, &sale)?;
-        if !sheet.cancelled {
-            unknown::derive_sale(derivation, product, position, sale, supplied_at(sheet)?);
-        }
-    }
-    Ok(())
+    Sale::of_invoice(derivation.pending, sheet)?.derive(derivation, std::slice::from_ref(&sheet.day))
 }
 
 /// All such sales of a product.

@@ -3,6 +3,7 @@
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::returned::unbilled_returns;
 use crate::billing::types::InvoiceSheet;
+use crate::dispatches::goods_issue::is_issue_number;
 use crate::packing::query::shipped_of;
 use crate::packing::types::Shipped;
 use crate::sales::order::load_order;
@@ -17,6 +18,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::reads::{if_here, is_unreadable};
 use workspace::records::details::{self, Details, DetailsReader, Merge};
@@ -188,7 +190,8 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
         .iter()
         .zip(shipped_of(pending.workspace, view)?.shipments);
     for (shipment, part) in parts.filter(|(shipment, _)| is_delivered_uncounted(view, shipment)) {
-        if is_left_out(shipment) && !named.contains(&None) {
+        // A goods issue follows its invoice, which therefore cannot name it.
+        if is_left_out(shipment) && !named.contains(&None) && !is_issue_number(&number_of(&part.shipment)) {
             return Ok(true);
         }
         for (sum, quantity) in delivered.iter_mut().zip(&part.quantities) {

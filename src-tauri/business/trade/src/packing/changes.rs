@@ -50,7 +50,21 @@ pub(super) struct Planned {
     pub(super) doubtful: BTreeMap<Subject, Doubt>,
 }
 
-fn public(payload: Payload) -> Change {
+impl Planned {
+    pub(super) fn of(shipment: Subject) -> Self {
+        Self {
+            changes: Vec::new(),
+            shipment,
+            list: PackingList::default(),
+            made: Vec::new(),
+            draws: Vec::new(),
+            left_out: Vec::new(),
+            doubtful: BTreeMap::new(),
+        }
+    }
+}
+
+pub(super) fn public(payload: Payload) -> Change {
     (payload, PrivateValues::new())
 }
 
@@ -253,7 +267,7 @@ fn stock_draws(stock: &Stock, reserved: &Stock, cartons: &[Cartons]) -> Vec<Stoc
 }
 
 /// Says which single items must go into the cartons.
-fn items_taken(packages: &[Package]) -> Option<SigningEffect> {
+pub(super) fn items_taken(packages: &[Package]) -> Option<SigningEffect> {
     let contents = packages.iter().flat_map(|package| &package.contents);
     let items = contents.filter(|content| content.subject.type_name() == "item");
     let numbers = join_names(items.map(|content| number_of(&content.subject)));
@@ -276,6 +290,9 @@ fn lot_warnings<'a>(
 
 /// Lets rows name recalled lots if the shipment has left or is allowed to carry them.
 fn check_recalled(workspace: &Workspace, target: &Target, cartons: &[Cartons], stock: &mut Stock) -> Result<()> {
+    if target.has_left.is_some() {
+        stock.admit_recalled();
+    }
     if let Some(existing) = &target.existing {
         if existing.has_departed() {
             stock.admit_recalled();
@@ -306,7 +323,7 @@ fn explains_recall(target: &Target, product: &Subject) -> bool {
 }
 
 /// Adds the records that pack these cartons, and returns their packages.
-fn pack(
+pub(super) fn pack(
     workspace: &Workspace,
     target: &mut Target,
     (input, start): (&PackingInput, &Place),
@@ -323,7 +340,7 @@ fn pack(
     let made_by = if is_open && input.at.is_none() {
         at.time.max(workspace.clock.now())
     } else {
-        at.time
+        target.has_left.as_ref().map_or(at.time, |left| left.made_by)
     };
     let pending = PendingView::new(workspace);
 
@@ -334,7 +351,8 @@ fn pack(
         stock.admit_doubtful();
     }
     stock.ask_about_counts(cartons);
-    stock.prefer_freed(&target.catalogue, freed, kept.values(), at.time);
+    let taken = target.has_left.iter().flat_map(|left| &left.taken);
+    stock.prefer_freed(&target.catalogue, freed, kept.values().chain(taken), at.time);
     // A released script may pack its items by hand afterwards.
     if !target.takes_doubtful {
         stock.add_items(&pending, &mut target.catalogue, cartons, made_by)?;
@@ -394,7 +412,7 @@ fn details_record(
 }
 
 /// The record that names our products for suppliers' goods. The customer needs it to match them with its order.
-fn packed_as_record(
+pub(super) fn packed_as_record(
     workspace: &Workspace,
     target: &Target,
     shipment: &Subject,
@@ -441,15 +459,8 @@ pub(super) fn plan(
         return Err(ErrorCode::PackingEmpty.at("rows"));
     }
     let (shipment, plan) = plan_record(workspace, target, input, &packing.details)?;
-    let mut planned = Planned {
-        changes: Vec::from_iter(plan),
-        shipment,
-        list: PackingList::default(),
-        made: Vec::new(),
-        draws: Vec::new(),
-        left_out: Vec::new(),
-        doubtful: BTreeMap::new(),
-    };
+    let mut planned = Planned::of(shipment);
+    planned.changes.extend(plan);
     let Matched { added, is_whole, .. } = match_cartons(target.packages(), &target.catalogue, &packing.cartons);
     if !is_whole {
         return Err(ErrorCode::PackingFixed.at("rows"));

@@ -7,6 +7,7 @@ use super::query::{build_list, current_containers, orders_of};
 use super::target::{Existing, Target};
 use super::types::{PackingDraft, PackingInput, PackingRow, Pallets};
 use crate::consumers::country_place;
+use crate::dispatches::goods_issue::is_issue_number;
 use crate::sales;
 use crate::series::{self, types::SeriesKind};
 use base::convert::any_language;
@@ -90,7 +91,9 @@ fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subje
             .page(workspace, consignee, 0, RECENT_SHIPMENTS)?
             .rows
             .into_iter();
-        for last in newest.filter(|related| related.subject != target.subject) {
+        // A goods issue has neither a real route nor marks.
+        let is_model = |shipment: &Subject| *shipment != target.subject && !is_issue_number(&number_of(shipment));
+        for last in newest.filter(|related| is_model(&related.subject)) {
             let view = shipment_view(&PendingView::new(workspace), &last.subject)?;
             // Returns and parcels state only the country from which they leave.
             if consignee != ANYBODY || !view.legs.first().is_some_and(|leg| is_country(&leg.from)) {
@@ -294,19 +297,8 @@ pub(super) fn prefill(
     let mut target = Target::load(workspace, subject, orders)?;
     let mut draft = PackingDraft {
         input: PackingInput {
-            subject: subject.clone(),
             orders: orders.map(<[Subject]>::to_vec),
-            number: String::new(),
-            legs: Vec::new(),
-            conveyance: None,
-            bill_of_lading: None,
-            eta: None,
-            containers: Vec::new(),
-            rows: Vec::new(),
-            pallets: None,
-            marks: None,
-            origin: None,
-            at: None,
+            ..PackingInput::of(subject.clone())
         },
         from: None,
         to: None,

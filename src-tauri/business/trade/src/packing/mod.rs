@@ -7,6 +7,7 @@ mod checks;
 mod derive;
 mod draft;
 pub(crate) mod former_customer;
+pub(crate) mod loose;
 mod matching;
 mod numbering;
 mod open_rows;

@@ -7,7 +7,7 @@ use super::types::{GoodsToShip, PackingList, ShippedLine};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use goods::conformity::query::own_products;
-use ledger::{Hash, Subject};
+use ledger::{Hash, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Cargo, Package, ShipmentPlanned};
 use systems::logistics::view::{MovementView, Stage};
@@ -50,10 +50,19 @@ pub(super) struct Former {
     pub(super) packages: Vec<Package>,
 }
 
+/// What holds for goods that have left before they are packed.
+pub(super) struct HasLeft {
+    /// They may be of any lot that was made by then.
+    pub(super) made_by: Time,
+    /// The received goods that earlier steps of the same signature pack.
+    pub(super) taken: Vec<Package>,
+}
+
 pub(super) struct Target {
     pub(super) subject: Subject,
     pub(super) existing: Option<Existing>,
     pub(super) former: Option<Former>,
+    pub(super) has_left: Option<HasLeft>,
     /// The packing list that the input corrects.
     pub(super) corrected: Option<PackingList>,
     pub(super) orders: Vec<OrderView>,
@@ -67,6 +76,29 @@ pub(super) struct Target {
 }
 
 impl Target {
+    fn empty(subject: &Subject, consignee: PartyRef) -> Self {
+        Self {
+            subject: subject.clone(),
+            existing: None,
+            former: None,
+            has_left: None,
+            corrected: None,
+            takes_doubtful: false,
+            is_moved: false,
+            consignee,
+            orders: Vec::new(),
+            catalogue: Catalogue::default(),
+        }
+    }
+
+    /// Only for allocating lots, which reads no consignee.
+    pub(super) fn after_leaving(workspace: &Workspace, shipment: &Subject, has_left: HasLeft) -> Self {
+        Self {
+            has_left: Some(has_left),
+            ..Self::empty(shipment, PartyRef::Party(workspace.party()))
+        }
+    }
+
     pub(super) fn load(workspace: &Workspace, subject: &Subject, orders: Option<&[Subject]>) -> Result<Self> {
         if workspace.node.rule_status().current < RuleSet::Two {
             return Err(UserError::relayed("shared.rule-set"));
@@ -74,17 +106,11 @@ impl Target {
         let pending = PendingView::new(workspace);
         let us = workspace.party();
         let mut target = match pending.view_with_pending_deals(subject)? {
-            Some(View::Order(order)) if order.seller == PartyRef::Party(us) => Self {
-                subject: subject.clone(),
-                existing: None,
-                former: None,
-                corrected: None,
-                takes_doubtful: false,
-                is_moved: false,
-                consignee: order.buyer.clone(),
-                orders: vec![order],
-                catalogue: Catalogue::default(),
-            },
+            Some(View::Order(order)) if order.seller == PartyRef::Party(us) => {
+                let mut target = Self::empty(subject, order.buyer.clone());
+                target.orders.push(order);
+                target
+            }
             Some(View::Order(_)) => return Err(ErrorCode::PackingNotShipper.at("subject")),
             _ => Self::of_shipment(&pending, subject)?,
         };
@@ -195,21 +221,17 @@ impl Target {
         }
         let mut catalogue = Catalogue::default();
         catalogue.add_shipment(pending, subject, &view.packages)?;
+        let consignee = view.consignee.clone();
         Ok(Self {
-            subject: subject.clone(),
-            consignee: view.consignee.clone(),
             existing: Some(Existing {
                 view,
                 amendment,
                 plan,
                 packings,
             }),
-            former: None,
-            corrected: None,
-            takes_doubtful: false,
-            is_moved: false,
             orders,
             catalogue,
+            ..Self::empty(subject, consignee)
         })
     }
 

@@ -171,6 +171,27 @@ pub struct PackingInput {
     pub at: Option<EventTime>,
 }
 
+impl PackingInput {
+    /// An input that names only its order or shipment.
+    pub(super) const fn of(subject: Subject) -> Self {
+        Self {
+            subject,
+            orders: None,
+            number: String::new(),
+            legs: Vec::new(),
+            conveyance: None,
+            bill_of_lading: None,
+            eta: None,
+            containers: Vec::new(),
+            rows: Vec::new(),
+            pallets: None,
+            marks: None,
+            origin: None,
+            at: None,
+        }
+    }
+}
+
 /// How a product is usually packed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(optional_fields = nullable)]

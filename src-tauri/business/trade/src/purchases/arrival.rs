@@ -2,6 +2,8 @@
 
 use super::entry::Entry;
 use super::purchase::Purchase;
+use crate::consumers::country_place;
+use crate::dispatches::goods_issue::plain_plan;
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
 use formats::incoterms::{is_by_sea, names_origin};
@@ -9,8 +11,8 @@ use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{Subject, Time};
 use systems::logistics::records::{Arrived, Cargo, Delivered, Leg, ShipmentPlanned, ShipmentReceived};
 use systems::logistics::state::ShipmentState;
+use systems::marketplace::records::Delivery;
 use systems::shared::goods::{EventTime, Mode, PartyRef, Place};
-use systems::shared::places::country_name;
 use systems::view::Stage;
 use systems::{KindId, Payload, RuleSet, State};
 use workspace::hooks::effects::effect_message;
@@ -68,27 +70,23 @@ pub(super) fn country_of(workspace: &Workspace, firm: &PartyRef) -> Result<Optio
     Ok(names::row(workspace, &names::subject_of(firm))?.country)
 }
 
-/// The order names one end of the way. Of the other only the country is stated, since addresses are sealed.
-fn route(workspace: &Workspace, purchase: &Purchase) -> Result<Leg> {
-    let delivery = purchase.view.delivery.as_ref();
-    let delivery = delivery.ok_or_else(|| ErrorCode::SalesMissing.at("delivery"))?;
-    let end_at = |firm: &PartyRef, is_named: bool| -> Result<Place> {
-        let Some(country) = country_of(workspace, firm)?.filter(|_| !is_named) else {
-            return Ok(delivery.place.clone());
-        };
-        let name = country_name(&country).and_then(|name| name.en);
-        Ok(Place {
-            name: name.unwrap_or_else(|| country.clone()),
-            country: Some(country),
-            locode: None,
-            gln: None,
-            point: None,
-        })
+/// An order's `delivery` names one end of the way. Of any other only the country is stated, since addresses are sealed.
+pub(crate) fn route(
+    workspace: &Workspace,
+    [seller, buyer]: [&PartyRef; 2],
+    delivery: Option<&Delivery>,
+) -> Result<Leg> {
+    let end_at = |firm: &PartyRef, is_start: bool| -> Result<Place> {
+        let is_named = delivery.is_some_and(|delivery| names_origin(delivery.incoterm) == is_start);
+        let country = country_of(workspace, firm)?.filter(|_| !is_named);
+        let place = country.as_deref().map(country_place);
+        let place = place.or_else(|| Some(delivery?.place.clone()));
+        place.ok_or_else(|| ErrorCode::SalesMissing.at("delivery"))
     };
-    let is_by_sea = is_by_sea(delivery.incoterm);
+    let is_by_sea = delivery.is_some_and(|delivery| is_by_sea(delivery.incoterm));
     Ok(Leg {
-        from: end_at(&purchase.view.seller, names_origin(delivery.incoterm))?,
-        to: end_at(&purchase.view.buyer, !names_origin(delivery.incoterm))?,
+        from: end_at(seller, true)?,
+        to: end_at(buyer, false)?,
         mode: if is_by_sea { Mode::Vessel } else { Mode::Truck },
         departs: None,
         arrives: None,
@@ -125,22 +123,12 @@ pub(super) fn add_shipment(
 ) -> Result<Subject> {
     let shipment = next_shipment(workspace, purchase)?;
     let has_cargo = workspace.node.rule_status().current >= RuleSet::Two;
+    let sides = [purchase.view.seller.clone(), purchase.view.buyer.clone()];
+    let leg = route(workspace, sides.each_ref(), purchase.view.delivery.as_ref())?;
     let planned = ShipmentPlanned {
-        number: number_of(&shipment),
-        consignor: purchase.view.seller.clone(),
-        consignee: purchase.view.buyer.clone(),
-        legs: vec![route(workspace, purchase)?],
-        container: None,
-        tracking: None,
-        due: None,
         orders: Some(vec![purchase.subject.clone()]),
-        more_containers: None,
-        bill_of_lading: None,
-        reference: None,
-        carrier: None,
-        conveyance: None,
-        eta: None,
         cargo: has_cargo.then(|| cargo(&purchase.subject, packages)),
+        ..plain_plan(number_of(&shipment), sides, leg)
     };
     add(workspace, plan, vec![Payload::ShipmentPlanned(planned)])?;
     Ok(shipment)

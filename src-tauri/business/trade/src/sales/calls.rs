@@ -4,10 +4,12 @@ use super::query::{customer_terms, order_sheet};
 use super::types::{
     CustomerTerms, OrderDraft, OrderInput, OrderPurpose, OrderSheet, OrderStep, PriceList, PriceLists, ReturnableLot,
 };
+use crate::dispatches::goods_issue::types::GoodsIssue;
 use crate::pricing::{Calculation, Pricing};
 use crate::purchases::articles::{self, ChosenArticles, SupplierArticle};
 use base::error::Result;
 use goods::supply_chain::products::articles::our_number;
+use std::collections::BTreeMap;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -99,14 +101,18 @@ calls!(
         /// Why.
         #[ts(optional)]
         reason: Option<String>,
+        /// By sale that is closed: whether its invoiced and unshipped goods have left. A strict call is asked; for any
+        /// other they count as gone, with their lot unknown.
+        #[ts(optional, type = "Record<string, GoodsIssue>")]
+        goods: Option<BTreeMap<ledger::Subject, GoodsIssue>>,
     ) -> Result<Review> {
-        super::change::review_step(workspace, &orders, step, reason.as_deref())
+        super::change::review_step(workspace, &orders, step, reason.as_deref(), &goods.unwrap_or_default())
     }
 
     /// The lots of an order that a customer without a key can send back.
     fn returnable_lots(
         workspace: &Workspace,
-        /// The order.
+        /// The order, or an invoice that has none.
         #[ts(type = "string")]
         order: ledger::Subject,
         /// Also those of shipments whose departure is not recorded.
@@ -119,7 +125,7 @@ calls!(
     /// Review the shipment by which such lots have come back. It closes an order that is delivered.
     fn return_review(
         workspace: &Workspace,
-        /// The order.
+        /// The order, or an invoice that has none.
         #[ts(type = "string")]
         order: ledger::Subject,
         /// The `goods` of returnable lots, with the quantities that are back.

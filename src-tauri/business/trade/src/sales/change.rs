@@ -9,10 +9,12 @@ use super::types::{OrderInput, OrderPurpose, OrderSheet, OrderStep};
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::order::order_balance;
 use crate::consumers;
+use crate::dispatches::goods_issue::{self, types::GoodsIssue};
 use crate::purchases::articles::{self, ChosenArticles};
 use base::convert::parse_subject;
-use base::error::{ErrorCode, Result};
+use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
+use std::collections::BTreeMap;
 use systems::marketplace::records::{Change, ChangeAnswered, ChangeOffered, Declined, Line, Periods};
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
@@ -112,6 +114,7 @@ pub(super) fn review_step(
     orders: &[Subject],
     step: OrderStep,
     reason: Option<&str>,
+    goods: &BTreeMap<Subject, GoodsIssue>,
 ) -> Result<Review> {
     if !(1..=MAX_ORDERS).contains(&orders.len()) {
         return Err(out_of_bounds("shared.list-length", "orders", 1, MAX_ORDERS));
@@ -121,11 +124,19 @@ pub(super) fn review_step(
         .map(|order| load_order(workspace, order))
         .collect::<Result<_>>()?;
     let mut correction = Correction::begin(reason)?;
-    for view in views {
+    let mut warnings = Vec::new();
+    for (order, view) in orders.iter().zip(views) {
+        let with_number = |error: UserError| error.with("order", &view.number);
         refuse_consumer_order(workspace, &view)?;
-        add_step(workspace, &mut correction, &view, step).map_err(|error| error.with("order", &view.number))?;
+        add_step(workspace, &mut correction, &view, step).map_err(with_number)?;
+        if matches!(step, OrderStep::Close) && view.seller == PartyRef::Party(workspace.party()) {
+            let answered = goods_issue::ask(workspace, &mut correction, order, goods.get(order));
+            warnings.extend(answered.map_err(with_number)?);
+        }
     }
-    correction.review(workspace)
+    let mut review = correction.review(workspace)?;
+    review.warn(warnings);
+    Ok(review)
 }
 
 /// Fails with this code, naming the record.

@@ -3,20 +3,24 @@
 use super::change::{add_step, has_set_3};
 use super::order::{load_order, missing};
 use super::types::{OrderStep, ReturnableLot};
+use crate::billing::billed::Goods;
 use crate::billing::query::book::OrderBook;
+use crate::billing::query::read_invoice;
 use crate::billing::query::return_shipments::kept_goods;
+use crate::dispatches::goods_issue::{plain_plan, stored::shipments_of};
 use crate::packing::next_number;
 use crate::packing::query::catalogue::Catalogue;
 use crate::packing::query::shipped_of;
+use crate::packing::types::ShippedPart;
 use crate::purchases::arrival::{delivery_steps, shipment_state};
 use crate::returns::shipment::{self, Return};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::inventory::booking::booking_day;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::records::Content;
+use systems::marketplace::view::OrderShipmentView;
 use systems::shared::goods::{EventTime, PartyRef, Quantity};
 use systems::shared::stock::received;
 use systems::view::Stage;
@@ -31,27 +35,57 @@ use workspace::records::compose::PrivateValues;
 use workspace::signing::correction::Correction;
 use workspace::signing::types::Review;
 
-/// The lots of an order's products that were packed for a customer without a key and have not come back. A shipment
-/// may have left without a record of its departure.
-pub(super) fn returnable(workspace: &Workspace, order: &Subject, with_packed: bool) -> Result<Vec<ReturnableLot>> {
-    let view = load_order(workspace, order)?;
-    let us = workspace.party();
-    if view.seller != PartyRef::Party(us) {
+/// A shipment of a sale.
+struct Delivery {
+    shipment: Subject,
+    is_counted: bool,
+    /// What the customer still has of an order's goods. Those of an invoice fill the shipment.
+    kept: Option<Goods>,
+}
+
+fn deliveries(pending: &PendingView<'_>, sale: &Subject) -> Result<Vec<Delivery>> {
+    let workspace = pending.workspace;
+    if sale.type_name() == "invoice" && sale.owner() == Some(workspace.party()) {
+        let of_invoice = |shipment| Delivery {
+            shipment,
+            is_counted: false,
+            kept: None,
+        };
+        let shipments = shipments_of(pending, &read_invoice(pending, sale)?)?;
+        return Ok(shipments.into_iter().map(of_invoice).collect());
+    }
+    let view = load_order(workspace, sale)?;
+    if view.seller != PartyRef::Party(workspace.party()) {
         return Err(ErrorCode::BillingNotSeller.with("value", &view.number));
     }
+    let back = OrderBook::read(pending, sale)?.back;
+    let shipped = shipped_of(workspace, &view)?;
+    let of_order = |(tracked, part): (&OrderShipmentView, &ShippedPart)| Delivery {
+        shipment: part.shipment.clone(),
+        is_counted: tracked.counted,
+        kept: Some(kept_goods(&shipped, back.as_ref(), &part.shipment)),
+    };
+    Ok(view.shipments.iter().zip(&shipped.shipments).map(of_order).collect())
+}
+
+/// The lots of a sale's products that were packed for a customer without a key and have not come back. A shipment
+/// may have left without a record of its departure.
+pub(super) fn returnable(workspace: &Workspace, sale: &Subject, with_packed: bool) -> Result<Vec<ReturnableLot>> {
+    let us = workspace.party();
     let pending = PendingView::new(workspace);
     let mut catalogue = Catalogue::default();
     let mut found = Vec::new();
-    let back = OrderBook::read(&pending, order)?.back;
-    let shipped = shipped_of(workspace, &view)?;
-    for tracked in &view.shipments {
-        let shipment = parse_subject(&tracked.subject)?;
+    for Delivery {
+        shipment,
+        is_counted,
+        kept,
+    } in deliveries(&pending, sale)?
+    {
         let sent = shipment_view(&pending, &shipment)?;
         let is_here = sent.stage == Stage::Planned || (sent.stage == Stage::Packed && !with_packed);
         if matches!(sent.consignee, PartyRef::Party(_)) || is_here {
             continue;
         }
-        let kept = kept_goods(&shipped, back.as_ref(), &shipment);
         catalogue.add_shipment(&pending, &shipment, &sent.packages)?;
         let contents = sent.packages.iter().flat_map(|package| &package.contents);
         let lots = contents.filter(|content| content.subject.type_name() == "lot");
@@ -64,12 +98,15 @@ pub(super) fn returnable(workspace: &Workspace, order: &Subject, with_packed: bo
             })?;
             let (left, _) = held.ok_or(ErrorCode::DetailsNotHere)?;
             // The rest of the lot may belong to another order in the shipment.
-            let left = left.min(kept.get(product.as_str()).copied().unwrap_or_default());
+            let share = kept
+                .as_ref()
+                .map(|kept| kept.get(product.as_str()).copied().unwrap_or_default());
+            let left = share.map_or(left, |share| left.min(share));
             if left > 0 {
                 found.push(ReturnableLot {
                     product: product.to_string(),
                     number: carton_number(&pending, lot)?,
-                    is_delivered: sent.stage == Stage::Delivered || tracked.counted,
+                    is_delivered: sent.stage == Stage::Delivered || is_counted,
                     goods: Content {
                         subject: lot.clone(),
                         quantity: Quantity::from_millionths(left, unit),
@@ -156,9 +193,19 @@ pub(super) fn review(workspace: &Workspace, order: &Subject, goods: &[Content], 
     check_goods(goods, &returnable(workspace, order, true)?)?;
     let source = goods.first().and_then(|content| content.received_in.as_ref());
     let sent = shipment_view(&PendingView::new(workspace), source.ok_or_else(|| missing("goods"))?)?;
-    let view = load_order(workspace, order)?;
+    let view = (order.type_name() == "order")
+        .then(|| load_order(workspace, order))
+        .transpose()?;
     let status = names::row(workspace, order)?.status;
-    let plan = shipment::plan_to_seller(&view, &sent, next_number(workspace)?)?;
+    let number = next_number(workspace)?;
+    let plan = match &view {
+        Some(view) => shipment::plan_to_seller(view, &sent, number)?,
+        None => plain_plan(
+            number,
+            [sent.consignee, sent.consignor],
+            shipment::way_back(&sent.legs)?,
+        ),
+    };
     let mut steps = Correction::begin(None)?;
     for delivery in goods.iter().filter_map(|content| content.received_in.as_ref()) {
         add_delivery(workspace, &mut steps, order, delivery)?;
@@ -173,7 +220,7 @@ pub(super) fn review(workspace: &Workspace, order: &Subject, goods: &[Content], 
     };
     shipment::book(workspace, &mut steps, back)?;
     // That status rests on what its shipments hold, so the order would otherwise await the returned goods again.
-    if status == "delivered" && has_set_3(workspace) {
+    if let Some(view) = view.filter(|_| status == "delivered" && has_set_3(workspace)) {
         add_step(workspace, &mut steps, &view, OrderStep::Close)?;
     }
     steps.review(workspace)

@@ -7,6 +7,7 @@ use super::{settings, unique};
 use crate::billing::numbers::{is_revision, without_revision};
 use crate::billing::query::invoice::{BILLED_FIELD, CREDITED_FIELD};
 use crate::billing::types::Billed;
+use crate::dispatches::goods_issue::is_issue_number;
 use crate::repeated;
 use crate::sales::query::TERMS_FIELD;
 use crate::sales::types::OrderTerms;
@@ -95,7 +96,8 @@ fn issued(derivation: &Derivation<'_>, decoded: &DecodedRecord, kind: SeriesKind
             found.is_example = !follows_invoice && !is_revision(number);
         }
         Payload::ShipmentPlanned(plan) => {
-            found.is_example = plan.consignor == PartyRef::Party(workspace.party()) && !is_revision(number);
+            let is_derived = is_revision(number) || is_issue_number(number);
+            found.is_example = plan.consignor == PartyRef::Party(workspace.party()) && !is_derived;
         }
         _ => {
             let terms = read_private_field::<OrderTerms>(workspace, &id, TERMS_FIELD)?.unwrap_or_default();

@@ -2,13 +2,15 @@
 
 use super::read_invoice;
 use crate::billing::types::InvoiceSheet;
+use crate::dispatches::goods_issue::stored::IssuedFor;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use workspace::query::pending::PendingView;
-use workspace::records::details::{Details, Merge};
+use workspace::reads::if_here;
+use workspace::records::details::{Details, DetailsReader, Merge};
 use workspace::records::private::read_private_field;
 
 /// The number of an invoice of ours for the shipment.
@@ -40,7 +42,11 @@ pub(crate) fn invoices(pending: &PendingView<'_>, shipment: &Subject) -> Result<
     // A colleague's invoice may have taken the number first.
     found.retain(|sheet| {
         let billed = sheet.billed.as_ref();
-        !sheet.cancelled && billed.is_none_or(|billed| billed.shipment.as_deref() == Some(shipment.as_str()))
+        billed.is_none_or(|billed| billed.shipment.as_deref() == Some(shipment.as_str()))
     });
+    if let Some(IssuedFor(invoice)) = if_here(DetailsReader::sharing(pending)?.read(shipment))?.flatten() {
+        found.insert(0, read_invoice(pending, &invoice)?);
+    }
+    found.retain(|sheet| !sheet.cancelled);
     Ok(found)
 }

@@ -1,0 +1,191 @@
+//! Asks whether the unshipped goods of a sale have left, and books the answer. Money never moves goods.
+
+pub mod calls;
+mod shipment;
+pub(crate) mod stored;
+pub mod types;
+
+pub use shipment::is_issue_number;
+pub(crate) use shipment::plain_plan;
+
+use super::unpacked::Sale;
+use crate::billing::query::book::OrderBook;
+use crate::billing::query::read_invoice;
+use crate::purchases::arrival::may_sign;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::products::articles::our_product;
+use ledger::{Subject, Time};
+use serde_json::json;
+use stored::{Answered, Issues};
+use systems::KindId;
+use systems::shared::goods::{PartyRef, Quantity};
+use types::{GoodsIssue, IssueLine, UnshippedGoods};
+use workspace::context::is_strict;
+use workspace::hooks::effects::effect_message;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::day_of;
+use workspace::query::names::{self, number_of};
+use workspace::query::pending::PendingView;
+use workspace::read_model;
+use workspace::records::details;
+use workspace::signing::correction::Correction;
+use workspace::signing::types::{Review, SigningEffect};
+
+/// `is_closing` takes an order for closed, although a member has yet to agree.
+fn read_sale(workspace: &Workspace, subject: &Subject, is_closing: bool) -> Result<Sale> {
+    let pending = PendingView::new(workspace);
+    let us = workspace.party();
+    if subject.type_name() == "invoice" && subject.owner() == Some(us) {
+        return Sale::of_invoice(&pending, &read_invoice(&pending, subject)?);
+    }
+    let book = OrderBook::find(&pending, subject)?.filter(|book| book.view.seller == PartyRef::Party(us));
+    let book = book.ok_or_else(|| ErrorCode::BillingNotSeller.with("value", number_of(subject)))?;
+    let row = names::row(workspace, subject)?;
+    Sale::of_order(&pending, &book, &row, is_closing || book.view.closed)
+}
+
+fn is_kept_in_stock(pending: &PendingView<'_>, product: &Subject) -> Result<bool> {
+    let model = read_model::current(pending.workspace, &["lot", "shipment", "reservation"])?;
+    Ok(!model.stock_balances(&our_product(pending, product)?, true)?.is_empty())
+}
+
+/// Described cargo has its shipment, which only lacks a packing.
+fn unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
+    let pending = PendingView::new(workspace);
+    let mut lines = Vec::new();
+    let mut left_at: Option<Time> = None;
+    for line in sale.lines.iter().filter(|line| !sale.has_cargo && line.unpacked() > 0) {
+        if is_kept_in_stock(&pending, &line.product)? {
+            left_at = left_at.max(line.left().into_keys().next_back());
+            lines.push(IssueLine {
+                product: line.product.clone(),
+                quantity: Quantity::from_millionths(line.unpacked(), line.unit),
+                lot: None,
+            });
+        }
+    }
+    let now = workspace.clock.now();
+    let shipments = match sale.subject.type_name() {
+        "invoice" => stored::shipments_of(&pending, &read_invoice(&pending, &sale.subject)?)?,
+        _ => Vec::new(),
+    };
+    Ok(UnshippedGoods {
+        subject: sale.subject.clone(),
+        lines,
+        has_left: left_at.is_some(),
+        day: day_of(left_at.map_or(now, |at| at.min(now))).to_string(),
+        may_book: may_sign(workspace, KindId::Packed)?,
+        shipments,
+    })
+}
+
+/// Refuses lines that hold more than is unshipped.
+fn check_lines(lines: &[IssueLine], unshipped: &[IssueLine]) -> Result<()> {
+    for (at, line) in lines.iter().enumerate() {
+        let field = format!("rows.{at}.quantity");
+        line.quantity.check_positive(&field)?;
+        let sum = |all: &[IssueLine]| {
+            let same = all.iter().filter(|other| other.product == line.product);
+            same.map(|other| other.quantity.millionths_in(line.quantity.unit))
+                .fold(0, i64::saturating_add)
+        };
+        if sum(&lines[..=at]) > sum(unshipped) {
+            let most = Quantity::from_millionths(sum(unshipped), line.quantity.unit);
+            let error = ErrorCode::GoodsIssueTooMuch.at(&field).with("expected", most);
+            return Err(error.with("value", number_of(&line.product)));
+        }
+    }
+    Ok(())
+}
+
+/// Adds the records of an answer, and returns the warnings about the lots that it takes.
+fn add_answer(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    (sale, open): (&Sale, &UnshippedGoods),
+    answer: &GoodsIssue,
+) -> Result<Vec<SigningEffect>> {
+    let mut answered = Answered(
+        sale.lines
+            .iter()
+            .map(|line| (line.product.to_string(), line.sold))
+            .collect(),
+    );
+    let mut warnings = Vec::new();
+    if !answer.has_left {
+        steps.explain(effect_message("consequence.goods-not-left", []).with_value("number", number_of(&sale.subject)));
+    } else if open.may_book {
+        let lines = answer.lines.as_deref().unwrap_or(&open.lines);
+        check_lines(lines, &open.lines)?;
+        let day = answer.day.as_deref().unwrap_or(&open.day);
+        let (shipment, about_lots) = shipment::book(workspace, steps, sale, (lines, day), answer)?;
+        warnings = about_lots;
+        if sale.subject.type_name() == "invoice" {
+            let goods = lines.iter().map(|line| (line.product.clone(), line.quantity.clone()));
+            let issue = Issues([(shipment, goods.collect())].into());
+            steps.add(workspace, stored::link(workspace, &sale.subject, issue)?)?;
+        }
+    } else {
+        // They count as gone with their lot unknown, until a colleague names it.
+        answered.0.clear();
+        steps.explain(effect_message("consequence.goods-issue-left-open", []));
+    }
+    // Last, so that the goods still count as gone if the ledger rejects their packing.
+    steps.add(workspace, vec![details::change(workspace, &sale.subject, &answered)?])?;
+    Ok(warnings)
+}
+
+/// Adds the answer for an invoice that the steps issue, or an order that they close. A strict caller must give one
+/// wherever the goods would otherwise count as gone.
+pub(crate) fn ask(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    subject: &Subject,
+    answer: Option<&GoodsIssue>,
+) -> Result<Vec<SigningEffect>> {
+    if answer.is_none() && !is_strict() {
+        return Ok(Vec::new());
+    }
+    let sale = read_sale(workspace, subject, true)?;
+    let open = unshipped(workspace, &sale)?;
+    match answer {
+        Some(answer) if !open.lines.is_empty() => add_answer(workspace, steps, (&sale, &open), answer),
+        None if open.has_left => Err(ErrorCode::GoodsIssueUnanswered.with("question", json!(open))),
+        _ => Ok(Vec::new()),
+    }
+}
+
+/// Gives the replacement of an invoice to the same customer what was answered and booked for that one.
+pub(crate) fn carry_over(workspace: &Workspace, steps: &mut Correction, [void, new]: [&Subject; 2]) -> Result<()> {
+    let pending = PendingView::new(workspace);
+    let customer = |invoice| names::survivor(workspace, &read_invoice(&pending, invoice)?.buyer);
+    if let Some(answered) = details::read::<Answered>(workspace, void)?
+        && customer(void)? == customer(new)?
+    {
+        let mut changes = stored::link(workspace, new, Issues::of(&pending, void)?)?;
+        changes.push(details::change(workspace, new, &answered)?);
+        steps.add(workspace, changes)?;
+    }
+    Ok(())
+}
+
+/// Says of each goods issue of a void invoice that it stands.
+pub(crate) fn staying(workspace: &Workspace, invoice: &Subject) -> Result<Vec<SigningEffect>> {
+    let shipments = Issues::of(&PendingView::new(workspace), invoice)?.0.into_keys();
+    let effect =
+        |shipment| effect_message("consequence.goods-issue-stays", []).with_value("number", number_of(&shipment));
+    Ok(shipments.map(effect).collect())
+}
+
+fn review(workspace: &Workspace, subject: &Subject, answer: &GoodsIssue) -> Result<Review> {
+    let sale = read_sale(workspace, subject, false)?;
+    let open = unshipped(workspace, &sale)?;
+    if open.lines.is_empty() {
+        return Err(ErrorCode::GoodsIssueNothing.into());
+    }
+    let mut steps = Correction::begin(None)?;
+    let warnings = add_answer(workspace, &mut steps, (&sale, &open), answer)?;
+    let mut review = steps.review(workspace)?;
+    review.warn(warnings);
+    Ok(review)
+}

@@ -1,0 +1,168 @@
+//! Books a goods issue. It is an ordinary shipment, so stock, returns, recalls and corrections follow it.
+
+use super::types::{GoodsIssue, IssueLine};
+use crate::dispatches::unpacked::Sale;
+use crate::packing::loose::{self, Loose};
+use crate::purchases::arrival::route;
+use crate::returns::shipment::{delivery, now};
+use crate::sales::order::load_order;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::recalls::blocking::{CarriesRecalled, recalled_at};
+use goods::supply_chain::receiving::suppliers::own_subject;
+use ledger::{Subject, Time};
+use systems::Payload;
+use systems::logistics::records::{Departed, Leg, Packed, ShipmentPlanned, count_packages};
+use systems::shared::goods::{EventTime, PartyRef};
+use workspace::context::{Strictness, with_strictness};
+use workspace::hooks::effects::effect_message;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{end_of, parse_day, start_of, today};
+use workspace::query::names::{self, number_of};
+use workspace::records::compose::PrivateValues;
+use workspace::records::details;
+use workspace::signing::correction::Correction;
+use workspace::signing::types::SigningEffect;
+
+/// Stands between the number of a sale and the count of its goods issues.
+const INFIX: &str = "-GI";
+
+/// Two computers choose the same, so only one of them books a goods issue that both have entered.
+fn next_shipment(workspace: &Workspace, sale: &Subject) -> Result<Subject> {
+    let mut count = 0;
+    loop {
+        count += 1;
+        let shipment = own_subject(workspace, "shipment", &format!("{:.54}{INFIX}{count}", number_of(sale)))?;
+        if workspace.pending_state(&shipment)?.is_none() {
+            return Ok(shipment);
+        }
+    }
+}
+
+/// Whether a shipment is numbered as a goods issue.
+pub fn is_issue_number(number: &str) -> bool {
+    number
+        .rsplit_once(INFIX)
+        .is_some_and(|(_, count)| count.parse::<u16>().is_ok())
+}
+
+/// When goods left on a day, and by when their lots were made.
+fn times_on(workspace: &Workspace, day: &str) -> Result<(EventTime, Time)> {
+    let day = parse_day(day, "day")?;
+    let now = now(workspace)?;
+    if day > today(workspace) {
+        return Err(ErrorCode::GoodsIssueDay.at("day"));
+    }
+    let made_by = end_of(day)?.min(now.time);
+    Ok((if day == today(workspace) { now } else { start_of(day)? }, made_by))
+}
+
+pub(super) fn propose_lots(workspace: &Workspace, lines: &[IssueLine], day: &str) -> Result<Vec<IssueLine>> {
+    let (at, made_by) = times_on(workspace, day)?;
+    let goods = Loose {
+        lines,
+        origin: None,
+        at,
+        made_by,
+        taken: Vec::new(),
+    };
+    // The origin of a new lot is asked only once that lot is wanted.
+    with_strictness(Strictness::Lenient, || loose::lots(workspace, goods))
+}
+
+/// The plan of a shipment of which only the two sides and the way are known.
+pub(crate) fn plain_plan(number: String, [consignor, consignee]: [PartyRef; 2], leg: Leg) -> ShipmentPlanned {
+    ShipmentPlanned {
+        number,
+        consignor,
+        consignee,
+        legs: vec![leg],
+        container: None,
+        tracking: None,
+        due: None,
+        orders: None,
+        more_containers: None,
+        bill_of_lading: None,
+        reference: None,
+        carrier: None,
+        conveyance: None,
+        eta: None,
+        cargo: None,
+    }
+}
+
+/// A member reports the arrival itself.
+fn journey(workspace: &Workspace, customer: &PartyRef, leg: &Leg, packed: &Packed) -> Result<Vec<Payload>> {
+    let mut movements = vec![Payload::Departed(Departed {
+        shipment: packed.shipment.clone(),
+        place: leg.from.clone(),
+        at: packed.at.clone(),
+        mode: leg.mode,
+        conveyance: None,
+        seals: Vec::new(),
+        reported: None,
+    })];
+    if matches!(names::resolve(workspace, customer)?, PartyRef::Partner(_)) {
+        let packages = count_packages(&packed.packages);
+        movements.extend(delivery(&packed.shipment, leg, &packed.at, packages));
+    }
+    Ok(movements)
+}
+
+/// Adds the records of a goods issue, and returns its shipment with the warnings about its lots.
+pub(super) fn book(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    sale: &Sale,
+    (lines, day): (&[IssueLine], &str),
+    answer: &GoodsIssue,
+) -> Result<(Subject, Vec<SigningEffect>)> {
+    let (at, made_by) = times_on(workspace, day)?;
+    let order = Some(&sale.subject).filter(|subject| subject.type_name() == "order");
+    let view = order.map(|order| load_order(workspace, order)).transpose()?;
+    let sides = [PartyRef::Party(workspace.party()), sale.holder.clone()];
+    let leg = route(
+        workspace,
+        sides.each_ref(),
+        view.and_then(|view| view.delivery).as_ref(),
+    )?;
+    let shipment = next_shipment(workspace, &sale.subject)?;
+    let plan = ShipmentPlanned {
+        orders: order.map(|order| vec![order.clone()]),
+        ..plain_plan(number_of(&shipment), sides, leg.clone())
+    };
+    steps.add(workspace, vec![(Payload::ShipmentPlanned(plan), PrivateValues::new())])?;
+    let earlier = steps.added.iter().filter_map(|step| match &step.payload {
+        Payload::Packed(packed) => Some(packed.packages.clone()),
+        _ => None,
+    });
+    let goods = Loose {
+        lines,
+        origin: answer.origin.clone(),
+        at,
+        made_by,
+        taken: earlier.flatten().collect(),
+    };
+    let mut packing = loose::pack(workspace, &shipment, &leg.from, goods)?;
+    let movements = journey(workspace, &sale.holder, &leg, &packing.packed)?;
+    let contents = packing.packed.packages.iter().flat_map(|package| &package.contents);
+    let recalled = recalled_at(workspace, contents.map(|content| &content.subject), made_by)?;
+    packing
+        .changes
+        .extend(movements.into_iter().map(|movement| (movement, PrivateValues::new())));
+    // A recalled lot that is named has left, which its recall must learn.
+    if !recalled.is_empty() {
+        let permission = |is_given| details::change(workspace, &shipment, &CarriesRecalled(is_given));
+        packing.changes.insert(0, permission(true)?);
+        packing.changes.push(permission(false)?);
+    }
+    for change in packing.changes {
+        steps.add(workspace, vec![change])?;
+    }
+    let booked = effect_message("consequence.goods-issue", []).with_value("number", number_of(&shipment));
+    steps.explain(booked.with_value("date", day));
+    for lot in packing.made {
+        let made = effect_message("consequence.goods-issue-made", []).with_value("lot", lot.number);
+        steps.explain(made.with_value("article", number_of(&lot.product)));
+    }
+    Ok((shipment, packing.warnings))
+}

@@ -1,0 +1,143 @@
+//! Packs goods that have left without a packing list. Lots are taken as for any packing, in one package for each line.
+
+use super::changes::{self, Planned};
+use super::checks;
+use super::draft::decimal;
+use super::query::catalogue::plus;
+use super::target::{HasLeft, Target};
+use super::types::{LotToMake, PackingInput, PackingRow};
+use crate::consumers::country_place;
+use crate::dispatches::goods_issue::types::IssueLine;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::receiving::suppliers::own_subject;
+use ledger::{Subject, Time};
+use systems::Payload;
+use systems::logistics::records::{Package, Packed};
+use systems::shared::goods::{EventTime, Place, Quantity};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::records::details::Change;
+use workspace::signing::types::SigningEffect;
+
+/// Contents of one package on the ledger.
+const LOTS_PER_PACKAGE: usize = 30;
+
+/// Goods that have left.
+pub(crate) struct Loose<'a> {
+    pub(crate) lines: &'a [IssueLine],
+    /// Of the lots that are made because stock is short.
+    pub(crate) origin: Option<String>,
+    pub(crate) at: EventTime,
+    /// The end of the day on which they left.
+    pub(crate) made_by: Time,
+    /// What the same signature packs before them.
+    pub(crate) taken: Vec<Package>,
+}
+
+/// The records that pack them.
+pub(crate) struct LoosePacking {
+    pub(crate) changes: Vec<Change>,
+    pub(crate) packed: Packed,
+    pub(crate) made: Vec<LotToMake>,
+    pub(crate) warnings: Vec<SigningEffect>,
+}
+
+fn allocate(workspace: &Workspace, shipment: &Subject, place: &Place, goods: Loose<'_>) -> Result<(Target, Planned)> {
+    let pending = PendingView::new(workspace);
+    let mut taken = goods.taken;
+    // The states of our own lots have these amounts taken off already.
+    for package in &mut taken {
+        package.contents.retain(|content| content.received_in.is_some());
+    }
+    let made_by = goods.made_by;
+    let mut target = Target::after_leaving(workspace, shipment, HasLeft { made_by, taken });
+    let mut input = PackingInput {
+        origin: goods.origin,
+        at: Some(goods.at),
+        ..PackingInput::of(shipment.clone())
+    };
+    for line in goods.lines {
+        target.catalogue.add_product(&pending, &line.product)?;
+        let article = target.catalogue.article(&line.product);
+        let unit = article.map_or(line.quantity.unit, |article| article.unit);
+        input.rows.push(PackingRow {
+            cartons: Some(1),
+            quantity: Some(decimal(&Quantity::from_millionths(
+                line.quantity.millionths_in(unit),
+                unit,
+            ))),
+            lot: line.lot.clone(),
+            ..PackingRow::of(line.product.clone())
+        });
+    }
+    let packing = checks::read_packing(&pending, &target, &input)?;
+    let empty = packing.cartons.is_empty().then(|| ErrorCode::PackingEmpty.at("rows"));
+    if let Some(problem) = packing.problems.into_iter().next().or(empty) {
+        return Err(problem);
+    }
+    let mut planned = Planned::of(shipment.clone());
+    changes::pack(workspace, &mut target, (&input, place), &packing.cartons, &mut planned)?;
+    Ok((target, planned))
+}
+
+/// Removes the packing, which ends the records.
+fn take_packed(planned: &mut Planned) -> Result<Packed> {
+    match planned.changes.pop() {
+        Some((Payload::Packed(packed), _)) => Ok(packed),
+        _ => Err(ErrorCode::BadRecord.into()),
+    }
+}
+
+/// Packs them into a shipment that is planned.
+pub(crate) fn pack(workspace: &Workspace, shipment: &Subject, place: &Place, goods: Loose<'_>) -> Result<LoosePacking> {
+    let (target, mut planned) = allocate(workspace, shipment, place, goods)?;
+    let mut packed = take_packed(&mut planned)?;
+    let parts = (packed.packages.iter()).flat_map(|package| package.contents.chunks(LOTS_PER_PACKAGE));
+    packed.packages = (1..)
+        .zip(parts)
+        .map(|(mark, contents)| checks::package(mark, 1, contents.to_vec()))
+        .collect();
+    planned.left_out.extend(changes::items_taken(&packed.packages));
+    planned.changes.push(changes::public(Payload::Packed(packed.clone())));
+    let packed_as = changes::packed_as_record(workspace, &target, shipment, &packed.packages)?;
+    planned.changes.extend(packed_as);
+    Ok(LoosePacking {
+        changes: planned.changes,
+        packed,
+        made: planned.made,
+        warnings: planned.left_out,
+    })
+}
+
+/// The lots that [`pack`] would take, by the numbers on their cartons. A lot that it would make has none.
+pub(crate) fn lots(workspace: &Workspace, goods: Loose<'_>) -> Result<Vec<IssueLine>> {
+    let unplanned = own_subject(workspace, "shipment", "proposal")?;
+    let (target, mut planned) = allocate(workspace, &unplanned, &country_place(""), goods)?;
+    let pending = PendingView::new(workspace);
+    let mut lines = Vec::<IssueLine>::new();
+    for content in take_packed(&mut planned)?
+        .packages
+        .into_iter()
+        .flat_map(|package| package.contents)
+    {
+        let product = target.catalogue.product_of(&content.subject).clone();
+        let is_new = planned
+            .made
+            .iter()
+            .any(|made| made.number == number_of(&content.subject));
+        let lot = (!is_new)
+            .then(|| carton_number(&pending, &content.subject))
+            .transpose()?;
+        match lines.iter_mut().find(|line| line.product == product && line.lot == lot) {
+            Some(line) => line.quantity = plus(&line.quantity, &content.quantity),
+            None => lines.push(IssueLine {
+                product,
+                quantity: content.quantity,
+                lot,
+            }),
+        }
+    }
+    Ok(lines)
+}
