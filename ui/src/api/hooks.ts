@@ -104,6 +104,8 @@ const LEDGER_CALLS = [
   "payable-history",
   "invoice-match",
   "returnable-lots",
+  "unshipped-goods",
+  "goods-issue-lots",
   "customer-account",
   "account-balances",
   "receipt-draft",

@@ -82,6 +82,13 @@ export function readableDetails(name: string, value: unknown, names: Names): unk
       return listOf(value)
         .map(listOf)
         .map(([lot, product]) => ({ lot, product }));
+    case "goods_answered":
+      return Object.entries(membersOf(value)).map(([product, sold]) => ({
+        product,
+        quantity: quantityOf(sold, names[product]),
+      }));
+    case "goods_issues":
+      return Object.keys(membersOf(value)).map((shipment) => ({ shipment }));
     case "dispatch":
       return value ? pick(value, "place", "at", "packages") : [];
     case "parcel_elsewhere":

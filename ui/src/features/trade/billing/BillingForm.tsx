@@ -3,7 +3,7 @@
 import { Checkbox, Textarea } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useEffect, useMemo, useState } from "react";
-import type { BillingDraft, Review, Row } from "../../../api/generated";
+import type { BillingDraft, Row } from "../../../api/generated";
 import { useCall, useHasLoaded, useLastError } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { Banner, ButtonRow, Hint, PageHead, QuietButton, SecondaryButton } from "../../../components/Blocks";
@@ -20,6 +20,7 @@ import type { FormPageProps } from "../../../shared/form/spec";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { navigate } from "../../../shared/navigation/route";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
+import { useReviewWithGoods } from "../sales/GoodsQuestion";
 import { BillingAmounts } from "./BillingAmounts";
 import { BillingScope, CustomerField, RESET } from "./BillingScope";
 import { CreditChoices } from "./CreditChoices";
@@ -204,18 +205,20 @@ function BillingForm(props: FormPageProps & { about: string }) {
   const replaces = corrects !== undefined;
   const task = useMemo(() => ({ about, credits, replaces }), [about, credits, replaces]);
   const { draft, query, input, unparsed, problems } = useBillingDraft(task, typed, corrects?.record);
-  const [review, setReview] = useState<Review | null>(null);
+  const { review, ask, dialog, reset } = useReviewWithGoods();
   const formRef = useStepFocus(review || !draft ? null : kind);
   const submit = () =>
     form.submit(async () => {
       if (problems.length > 0) focusFirstInvalid(formRef.current);
-      if (unparsed.length === 0 && draft) setReview(await call({ call: "billing-review", input, corrects }));
+      if (unparsed.length === 0 && draft) {
+        await ask((answers) => call({ call: "billing-review", input, corrects, goods: Object.values(answers)[0] }));
+      }
       return [];
     });
   useEffect(() => {
     if (form.refused.length > 0) focusFirstInvalid(formRef.current);
   }, [form.refused, formRef]);
-  useShortcuts({ "ctrl+enter": submit }, !review);
+  useShortcuts({ "ctrl+enter": submit }, !review && !dialog);
   const error = useLastError(query);
   // Without the order's prices an invoice can only name an amount.
   if (!draft && error?.code === "billing.no-prices" && !credits && !replaces) return <PlainForm {...props} />;
@@ -223,7 +226,7 @@ function BillingForm(props: FormPageProps & { about: string }) {
   if (review) {
     const issuing = review.records.find(({ payload }) => payload.kind === `${kind}.1`);
     const invoice = issuing?.subjects.find((row) => row.type === "invoice")?.subject ?? about;
-    const steps = review.records.filter(({ payload }) => payload.kind !== "marketplace.annotated.1");
+    const isClosed = review.records.some(({ payload }) => payload.kind === "marketplace.payment-confirmed.1");
     const shown = {
       review,
       kind,
@@ -233,8 +236,8 @@ function BillingForm(props: FormPageProps & { about: string }) {
     };
     return (
       <>
-        {steps.length > 1 && !replaces && !typed.set_off && <Hint>{t("billing.closes")}</Hint>}
-        <ReviewScreen {...shown} onBack={() => setReview(null)} />
+        {isClosed && !replaces && !typed.set_off && <Hint>{t("billing.closes")}</Hint>}
+        <ReviewScreen {...shown} onBack={reset} />
       </>
     );
   }
@@ -249,6 +252,7 @@ function BillingForm(props: FormPageProps & { about: string }) {
       <ErrorBanner error={general ?? form.draft.failed} />
       <BillingFields {...task} {...{ draft, typed }} problems={shown} set={set} saveDraft={form.draft.save} />
       <FormFooter {...footer} pinned onReview={submit} />
+      {dialog}
     </div>
   );
 }

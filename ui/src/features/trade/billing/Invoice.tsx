@@ -32,6 +32,7 @@ import { useSession } from "../../../shared/session/session";
 import { RowStates } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
+import { GoodsIssueSection } from "../sales/GoodsIssue";
 import { useAwaitsButtons } from "../sales/NextStep";
 import { privateField } from "../sales/prefill";
 import { InvoiceOrders, UnconfirmedNotice, useInvoiceAmount } from "../sales/Terms";
@@ -202,6 +203,9 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
           ]}
         />
       </DetailTop>
+      {view.seller === party && !view.order && (
+        <GoodsIssueSection subject={view.subject} mayReturn={"partner" in view.buyer} />
+      )}
       {sheet && <InvoiceMoney sheet={sheet} payable={payable} names={names} />}
       {!sheet?.balance && view.payments.length > 0 && <Payments detail={detail} view={view} />}
       <TimelineSection detail={detail} />

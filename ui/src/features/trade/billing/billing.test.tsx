@@ -119,6 +119,22 @@ describe("invoice form", () => {
     });
   });
 
+  it("asks whether the goods have left, and reviews the invoice with the answer", async () => {
+    const user = userEvent.setup();
+    const lines = [{ product: M.TOWEL, quantity: M.pieces(10) }];
+    const question = JSON.stringify({ subject: M.INVOICE_VIEW.subject, lines, day: "2026-11-03", may_book: false });
+    const transport = renderPage(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
+      "billing-draft": draft,
+      "bank-accounts": () => [],
+      "billing-review": ({ goods }) =>
+        goods ? review({ billed: BILLED }) : Promise.reject({ code: "goods-issue.unanswered", values: { question } }),
+    });
+    await user.click(await screen.findByTestId("review"));
+    await user.click(await screen.findByTestId("issue-no"));
+    await screen.findByTestId("review-screen");
+    expect(requestsOf(transport, "billing-review").map(({ goods }) => goods)).toEqual([undefined, { has_left: false }]);
+  });
+
   it("replaces an invoice with another price, from its page", async () => {
     const user = userEvent.setup();
     const detail = M.invoiceDetail({ seller: ME });

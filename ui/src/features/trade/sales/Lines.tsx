@@ -59,7 +59,7 @@ export const isMoving = (detail: Detail, sent: OrderView["shipments"][number]): 
   !sent.counted && detail.names[sent.subject]?.status === "under-way";
 
 /** For each line, what was delivered before the order was imported. Empty for an order without a past. */
-export function useDeliveredBefore(view: OrderView): Quantity[] {
+function useDeliveredBefore(view: OrderView): Quantity[] {
   const enabled = "partner" in view.buyer || "partner" in view.seller;
   const shipped = useCall({ call: "shipped", order: view.subject }, { enabled }).data;
   return shipped?.lines.flatMap((line) => line.before ?? []) ?? [];

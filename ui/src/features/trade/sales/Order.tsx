@@ -26,6 +26,7 @@ import { PayableHistory } from "../payables/History";
 import { PurchaseReceipts } from "../purchases/Receipts";
 import { OrderFigures } from "./Figures";
 import { LeftoverShipments, OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
+import { GoodsIssueSection } from "./GoodsIssue";
 import { InvoiceReminder } from "./InvoiceReminder";
 import { lacksRejectedGoods, OrderLines, quantityInTransit } from "./Lines";
 import { useAwaitsButtons, useSellerSteps } from "./NextStep";
@@ -34,7 +35,6 @@ import { OrderSteps } from "./OrderSteps";
 import { placingEntry } from "./orderCorrection";
 import { pricesOf, quantityToNumber } from "./prefill";
 import { OrderStepper } from "./Steps";
-import { StillInStock } from "./StillInStock";
 import { PricesHiddenBanner, UnconfirmedNotice, useFormatDelivery, useOrderTermsFacts } from "./Terms";
 
 const QUOTATION_KINDS = ["marketplace.quoted.1", "marketplace.quotation-issued.1"];
@@ -214,7 +214,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       </div>
       <OrderShipments detail={detail} view={view} />
       {role === "buying" && view.shipments.length > 0 && <PurchaseReceipts detail={detail} />}
-      {role === "selling" && <StillInStock view={view} />}
+      {role === "selling" && <GoodsIssueSection subject={view.subject} />}
       <OrderContract detail={detail} view={view} />
       <OrderBilling view={view} />
       <InvoiceReminder view={view} />

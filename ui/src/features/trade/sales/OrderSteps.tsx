@@ -1,9 +1,10 @@
 // Repeats, cancels, closes and reopens orders: the buttons, and the review to which they lead.
 
+import { useMutation } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { useTranslation } from "react-i18next";
-import type { OrderStep, OrderView } from "../../../api/generated";
-import { useCallMutation } from "../../../api/hooks";
+import type { OrderStep, OrderView, UserError } from "../../../api/generated";
+import { call } from "../../../api/host";
 import { Action } from "../../../components/ActionBar";
 import { Hint, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
@@ -12,6 +13,7 @@ import { idOf, joinParts } from "../../../shared/format/format";
 import { navigate, replaceRoute } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
+import { useReviewWithGoods } from "./GoodsQuestion";
 import { lacksRejectedGoods } from "./Lines";
 import { hasKeylessSide } from "./OrderChange";
 
@@ -61,16 +63,20 @@ export function OrderSteps({ view, isDelivered }: { view: OrderView; isDelivered
 
 export function OrderStepPage({ step, orders }: { step: OrderStep; orders: string }) {
   const { t } = useTranslation();
-  const { mutate, data: review, error } = useCallMutation<"order-step-review">();
-  useEffect(() => mutate({ call: "order-step-review", step, orders: orders.split(" ") }), [mutate, step, orders]);
   const after = orders.includes(" ") ? ["orders"] : ["subject", orders];
   const onBack = () => replaceRoute(after);
+  const { review, ask, dialog } = useReviewWithGoods(onBack);
+  const { mutate, error } = useMutation<void, UserError, { step: OrderStep; orders: string[] }>({
+    mutationFn: (request) => ask((goods) => call({ call: "order-step-review", ...request, goods })),
+  });
+  useEffect(() => mutate({ step, orders: orders.split(" ") }), [mutate, step, orders]);
   const summary = <Hint>{t(step === "close" ? "sales.reopenable" : "sales.step-recorded")}</Hint>;
   return (
     <PageFrame layout="narrow">
       {review && (
         <ReviewScreen {...{ review, after, onBack, summary }} names={{}} kind={`sales.${step}`} draft={null} />
       )}
+      {dialog}
       {!review && !error && <LoadingSkeleton />}
       {error && (
         <>

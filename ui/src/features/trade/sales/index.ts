@@ -14,6 +14,7 @@ const OrdersDetail = lazyComponent(async () => (await import("./Detail")).Orders
 
 const OrderStepPage = lazyComponent(async () => (await import("./OrderSteps")).OrderStepPage);
 const ReturnedGoodsPage = lazyComponent(async () => (await import("./ReturnedGoods")).ReturnedGoodsPage);
+const GoodsIssuePage = lazyComponent(async () => (await import("./GoodsIssue")).GoodsIssuePage);
 const SendBackPage = lazyComponent(async () => (await import("../returns/SendBack")).SendBackPage);
 const SupplierInvoicesPage = lazyComponent(async () => (await import("../payables/List")).SupplierInvoicesPage);
 const SupplierInvoicePage = lazyComponent(async () => (await import("../payables/Invoice")).SupplierInvoicePage);
@@ -27,6 +28,7 @@ export const orders = {
     "orders/step": ({ query }) =>
       createElement(OrderStepPage, { step: query.get("step") as OrderStep, orders: query.get("orders") ?? "" }),
     "orders/return": ({ query }) => createElement(ReturnedGoodsPage, { order: query.get("order") ?? "" }),
+    "orders/goods-issue": ({ query }) => createElement(GoodsIssuePage, { subject: query.get("subject") ?? "" }),
     "orders/send-back": ({ query }) => createElement(SendBackPage, { order: query.get("order") ?? "", isScrap: false }),
     "orders/scrap": ({ query }) => createElement(SendBackPage, { order: query.get("order") ?? "", isScrap: true }),
     "orders/supplier-invoices": () => createElement(SupplierInvoicesPage),
