@@ -127,6 +127,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
         shipments_outside_invoice: marketplace::invoiced_shipments::others,
         last_container_eta: logistics::last_container_eta,
         awaits_container: logistics::awaits_container,
+        parcel_lost_on: parcels::tracking::lost_on,
         hold_by_receipt: customs::cases::receipts::open_hold,
         sanctions_hits: customs::sanctions::warnings::batch_warnings,
         recalled_by_suppliers: recall::cases::blocked::recalled_by_suppliers,

@@ -45,6 +45,7 @@ pub const DETAILS: &[Declaration] = &[
     crate::publications::declaration::<expiry::Expiry>(),
     Declaration::of::<expiry::CartonExpiry>(),
     Declaration::of::<inbound::ArrivesIn>(),
+    Declaration::of::<inventory::loss::CargoLoss>(),
     crate::publications::declaration::<lot_identity::numbers::LotNumber>(),
     Declaration::of::<lot_identity::supplier_lots::SupplierLots>(),
     Declaration::of::<lots::origin::OtherOrigins>(),

@@ -2,16 +2,19 @@
 //! colleague's import of the same file changes the result.
 
 use base::error::{ErrorCode, Result};
+use chrono::NaiveDate;
 use formats::status_words::parcels::ATTENTION;
-use ledger::{Hash, Time};
+use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use shipping::tracking::origin::UsedReading;
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::shared::annotation::notes_subject;
 use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStatus};
-use trade::consumers::{EVENTS_FIELD, PLACES_FIELD};
+use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
+use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
 use workspace::records::private::read_private_field;
 
 /// An element of the private field `parcel_events`. A stored form.
@@ -67,10 +70,19 @@ pub(super) struct History {
 
 impl History {
     pub(super) fn read(pending: &PendingView<'_>, order: &ConsumerOrder, with_wording: bool) -> Result<Self> {
+        Self::read_of(pending, &order.order, order.shipment.as_ref(), with_wording)
+    }
+
+    fn read_of(
+        pending: &PendingView<'_>,
+        order: &Subject,
+        shipment: Option<&Subject>,
+        with_wording: bool,
+    ) -> Result<Self> {
         let workspace = pending.workspace;
         let mut history = Self::default();
-        let mut records = pending.history(&notes_subject(&workspace.party(), &order.order, false))?;
-        if let Some(shipment) = &order.shipment {
+        let mut records = pending.history(&notes_subject(&workspace.party(), order, false))?;
+        if let Some(shipment) = shipment {
             records.extend(pending.history(shipment)?);
         }
         for decoded in &records {
@@ -183,4 +195,28 @@ impl History {
 /// A parcel's events by time. The last is its status.
 pub fn events(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelEvent>> {
     Ok(History::read(pending, order, false)?.events())
+}
+
+/// The day since which the status of a parcel is *lost*.
+pub fn lost_on(pending: &PendingView<'_>, shipment: &Subject, orders: &[Subject]) -> Result<Option<NaiveDate>> {
+    let Some(subject) = orders.iter().find(|subject| subject.type_name() == "order") else {
+        return Ok(None);
+    };
+    // Most parcels have no such event, and reading an order costs more than its events.
+    let Some(history) = if_here(History::read_of(pending, subject, Some(shipment), false))? else {
+        return Ok(None);
+    };
+    if history.standing().all(|entry| entry.status != ParcelStatus::Lost) {
+        return Ok(None);
+    }
+    let order = if_here(consumers::read(pending, subject))?.flatten();
+    let Some(order) = order.filter(|order| order.shipment.as_ref() == Some(shipment)) else {
+        return Ok(None);
+    };
+    let events = events(pending, &order)?;
+    let losses = events
+        .iter()
+        .rev()
+        .take_while(|event| event.status == ParcelStatus::Lost);
+    Ok(losses.last().map(|event| day_of(event.at)))
 }

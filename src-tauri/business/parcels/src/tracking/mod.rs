@@ -13,7 +13,7 @@ mod records;
 pub(crate) use by_hand::{forget_reports, is_reported};
 pub(crate) use derive::is_concern;
 pub use derive::{PARCEL_STATUS, ParcelTracking, add_home_entries};
-pub use history::events;
+pub use history::{events, lost_on};
 pub use intake::{ParcelIntake, ParcelReport, take_in};
 pub(crate) use records::sign_movements;
 

@@ -5,6 +5,7 @@ use crate::query::pending::PendingView;
 use crate::records::compose::PrivateValues;
 use crate::signing::types::SigningEffect;
 use base::error::Result;
+use chrono::NaiveDate;
 use ledger::{Subject, Time};
 use systems::Payload;
 use systems::marketplace::records::Delivery;
@@ -29,6 +30,8 @@ pub struct Questions {
     pub last_container_eta: fn(&PendingView<'_>, shipment: &Subject) -> Result<Option<Time>>,
     /// Whether only some of a shipment's containers are delivered on these terms. A derivation may ask.
     pub awaits_container: fn(&PendingView<'_>, shipment: &Subject, &Delivery) -> Result<bool>,
+    /// The day since which the status of a parcel for these orders is *lost*. A derivation may ask.
+    pub parcel_lost_on: fn(&PendingView<'_>, shipment: &Subject, orders: &[Subject]) -> Result<Option<NaiveDate>>,
     /// The receipt by which an authority outside the ledger holds the goods of a filing.
     pub hold_by_receipt: fn(&Workspace, filing: &Subject) -> Result<Option<HoldReceipt>>,
     /// The open sanctions hits of a batch that has a preview of its own, as a review warns of them.

@@ -29,7 +29,7 @@ const FIELDS: &[(Duty, &str)] = &[
     ),
     (
         Duty::Shipping,
-        "status_log parcel_events temperature_limits temperature_log",
+        "status_log cargo_loss parcel_events temperature_limits temperature_log",
     ),
     (
         Duty::Customs,

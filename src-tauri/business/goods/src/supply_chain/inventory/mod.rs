@@ -5,6 +5,7 @@ pub mod booking;
 pub mod counts;
 pub mod event_shipments;
 pub mod items;
+pub mod loss;
 pub mod lot_rows;
 pub(super) mod movements;
 pub mod picking;
