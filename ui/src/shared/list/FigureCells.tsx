@@ -21,7 +21,7 @@ export interface WithFigures {
   figuresError?: unknown;
 }
 
-/** The parts of a stock that cannot be shipped. */
+/** What is said under a stock: its recalled part, and what it leaves out. */
 const STOCK_NOTES = ["recalled", "lot_unknown"] as const;
 
 /** Tells a figure that is loading or cannot be read from one that is zero. */
@@ -35,8 +35,8 @@ export function NoFigure({ row }: { row: WithFigures }) {
 export function FigureCell({ name, row }: { name: FigureColumn; row: WithFigures }) {
   const { t, f } = useLocale();
   const { figures } = row;
-  if (!figures || row.figuresError || figures[name].length === 0) return <NoFigure row={row} />;
-  const sums: (Money | Quantity)[] = figures[name];
+  const sums: (Money | Quantity)[] = figures?.[name === "stock" ? "remaining" : name] ?? [];
+  if (!figures || row.figuresError || sums.length === 0) return <NoFigure row={row} />;
   const texts = sums.map((sum) => ("currency" in sum ? f.money(sum) : f.quantity(sum)));
   const notes = STOCK_NOTES.filter((part) => name === "stock" && figures[part].length > 0);
   return (

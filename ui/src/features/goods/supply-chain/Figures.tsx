@@ -13,16 +13,16 @@ export function GoodsFigures({ detail: { view, row, expires, stocktaking } }: { 
   const isOurs = row.subject.startsWith(`${row.type}:${useSession().party}:`);
   const lot = view.type === "lot" ? view : undefined;
   const product = lot?.product ?? row.subject;
-  const isHeld = row.type === "product" || Boolean(lot && stock?.totals.some(({ value }) => value > 0));
-  const gone = useCall({ call: "unknown-lots-total", product }, { enabled: isHeld }).data;
+  const isHeldLot = Boolean(lot && stock?.totals.some(({ value }) => value > 0));
+  const gone = useCall({ call: "unknown-lots-total", product }, { enabled: isHeldLot }).data;
   const sum = (label: string, quantities: Quantity[] | undefined, tone?: KeyFigure["tone"]) =>
     quantities?.length ? { label, value: f.list(quantities.map(f.quantity)), tone } : undefined;
   return (
     <KeyFigures
       figures={[
-        (isOurs || Boolean(stock?.total)) && sum(t("goods.left"), stock?.totals),
+        (isOurs || Boolean(stock?.total)) && sum(t("goods.left"), stock?.remaining),
         sum(t("stock.items"), stock?.items),
-        sum(t(lot ? "stock.gone-of-product" : "stock.gone"), isHeld && gone?.value ? [gone] : undefined, "refused"),
+        sum(t("stock.gone-of-product"), isHeldLot && gone?.value ? [gone] : undefined, "refused"),
         sum(t("stock.recalled"), stock?.recalled, "refused"),
         sum(t("stock.places.in-transit"), stock?.under_way),
         lot && !stocktaking?.day && { label: t("goods.made"), value: f.quantity(lot.made) },

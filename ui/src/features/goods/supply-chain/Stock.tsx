@@ -43,12 +43,10 @@ function MovementRow({ moved, withLot }: { moved: StockMovement; withLot: boolea
   );
 }
 
-/** What the balances of the lots do not tell, by its labels. */
-export const BESIDE_LOTS = { "stock.items": "items", "stock.shipped-by-events": "shipped_by_events" } as const;
-
 /** The sums that are shown beside what is on hand, by their labels. */
 const OTHER_SUMS = {
-  ...BESIDE_LOTS,
+  "stock.items": "items",
+  "stock.list.shipped-by-events": "shipped_by_events",
   "stock.recalled": "recalled",
   "stock.moves.rejected": "blocked",
   "stock.places.awaiting-delivery": "awaiting_delivery",
@@ -79,7 +77,7 @@ function OnHand({ subject }: { subject: string }) {
   const [offset, setOffset] = useState(0);
   const asked = useCall({ call: "stock-on-hand", subject, offset }, { keepPrevious: true });
   if (!asked.data) return <QueryError query={asked} />;
-  const { totals, stocks, total, awaiting_delivery } = asked.data;
+  const { remaining, stocks, total, awaiting_delivery } = asked.data;
   const others = Object.entries(OTHER_SUMS).flatMap(([label, name]) => {
     const sums = asked.data[name];
     return sums ? [` · ${f.pair(t(label), f.list(sums.map(f.quantity)))}`] : [];
@@ -90,7 +88,7 @@ function OnHand({ subject }: { subject: string }) {
   return (
     <>
       <Paragraph data-testid="on-hand">
-        <strong>{t("stock.on-hand", { quantity: f.list(totals.map(f.quantity)) })}</strong>
+        <strong>{t("stock.on-hand", { quantity: f.list(remaining.map(f.quantity)) })}</strong>
         {others.join("")}
         {stocks.map((stock) => (
           <StockItem key={stock.lot + stock.received_in} stock={stock} />
@@ -118,7 +116,7 @@ export function StockSection({ subject }: { subject: string }) {
   return (
     <Section title={t("stock.title")} id="stock">
       <OnHand subject={subject} />
-      {withLot && <UnknownLots product={subject} />}
+      {withLot && stock?.gone && <UnknownLots product={subject} gone={stock.gone} />}
       <ButtonRow>
         {(locked ? [] : isEmpty ? ["count"] : ["count", "scrap"]).map((reason) => (
           <SecondaryButton key={reason} onClick={() => enter(reason)} data-testid={`stock-${reason}`}>

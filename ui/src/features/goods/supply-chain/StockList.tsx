@@ -1,8 +1,8 @@
 // The stock of all products by lot, now or at the end of a past day.
 
 import { Group, TextInput } from "@mantine/core";
-import { useState } from "react";
-import type { ProductStock, StockList } from "../../../api/generated";
+import { type ReactNode, useState } from "react";
+import type { ProductStock, Quantity, StockList } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { Hint, Link, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
@@ -13,30 +13,43 @@ import { ExpiryDate } from "../../../shared/goods/ExpiryDate";
 import { Pager } from "../../../shared/list/Pager";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { StateChip } from "../../../shared/subject/State";
-import { BESIDE_LOTS, STOCK_PAGE_SIZE } from "./Stock";
+import { STOCK_PAGE_SIZE } from "./Stock";
 import { isMistypedDay, StockDayField } from "./StockDayField";
-import { UnknownLots } from "./UnknownLots";
+import { unknownLotsUrl } from "./UnknownLots";
 import "./stock.css";
 
 const OTHER_PLACES = ["blocked", "awaiting_delivery", "in_transit"] as const;
 type Place = "on_hand" | (typeof OTHER_PLACES)[number];
 
+/** A part of a product's stock that belongs to no row of a lot. */
+function SumRow({ label, quantity, places }: { label: ReactNode; quantity: Quantity; places: Place[] }) {
+  const { f } = useLocale();
+  return (
+    <tr>
+      <td />
+      <td colSpan={2}>{label}</td>
+      {places.map((place) => (
+        <td key={place} className="sr-right">
+          {place === "on_hand" && f.quantity(quantity)}
+        </td>
+      ))}
+    </tr>
+  );
+}
+
 function ProductRows({ product, places, day }: { product: ProductStock; places: Place[]; day: string }) {
   const { t, f } = useLocale();
+  const { gone, shipped_by_events: byEvents } = product;
   return (
     <tbody>
       <tr>
         <th colSpan={3} scope="rowgroup">
           <Link href={subjectUrl(product.product)}>{joinParts(product.number, f.local(product.name))}</Link>
-          <UnknownLots product={product.product} day={day} />
-          {Object.entries(BESIDE_LOTS).map(([label, name]) => {
-            const sums = product[name];
-            return sums && <Hint key={label}>{f.pair(t(label), f.list(sums.map(f.quantity)))}</Hint>;
-          })}
+          {byEvents && <Hint>{f.pair(t("stock.list.shipped-by-events"), f.list(byEvents.map(f.quantity)))}</Hint>}
         </th>
         {places.map((place) => (
           <td key={place} className="sr-right">
-            {place === "on_hand" && <strong>{f.list(product.on_hand.map(f.quantity))}</strong>}
+            {place === "on_hand" && <strong>{f.list(product.remaining.map(f.quantity))}</strong>}
           </td>
         ))}
       </tr>
@@ -65,6 +78,16 @@ function ProductRows({ product, places, day }: { product: ProductStock; places: 
           ))}
         </tr>
       ))}
+      {product.items?.map((items) => (
+        <SumRow key={items.unit} label={t("stock.list.items")} quantity={items} places={places} />
+      ))}
+      {gone && (
+        <SumRow
+          label={<Link href={unknownLotsUrl(product.product)}>{t("stock.list.lot-unknown")}</Link>}
+          quantity={{ ...gone, value: -gone.value }}
+          places={places}
+        />
+      )}
     </tbody>
   );
 }

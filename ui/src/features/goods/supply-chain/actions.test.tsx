@@ -23,7 +23,7 @@ it.each([
   const actions = KINDS.map((kind) => ({ kind, refused: null }));
   renderApp(READY_SESSION, subjectUrl(lot.row.subject), {
     open: () => ({ ...lot, actions, row: { ...lot.row, ...row }, view: { ...lot.view, left, ...view } }),
-    "stock-on-hand": () => ({ totals: [left], total: 0, stocks: [] }),
+    "stock-on-hand": () => ({ remaining: [left], totals: [left], total: 0, stocks: [] }),
     "recall-cases": () => [{ id: "1", status: "open", terms: { reason: {} } }],
   });
   const filled = () => [...document.querySelectorAll<HTMLElement>("[data-variant=filled]")];

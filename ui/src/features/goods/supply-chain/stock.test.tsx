@@ -11,7 +11,7 @@ const pieces = (value: number) => ({ value, scale: 0, unit: "H87" as const });
 
 const elsewhere = { blocked: pieces(0), awaiting_delivery: pieces(0), in_transit: pieces(0) };
 const listed = { lot, number, received_in: null, expires: "2025-06-30", on_hand: pieces(100), ...elsewhere };
-const product = { product: "product:P", number: "P", name: { en: "Tea" }, on_hand: [pieces(100)], lots: [listed] };
+const product = { product: "product:P", number: "P", name: { en: "Tea" }, remaining: [pieces(100)], lots: [listed] };
 const STOCK_LIST = { day: "2025-12-31", total: 1, products: [product] };
 
 function openLot(records: object[] = [], question: object = {}) {
@@ -22,7 +22,7 @@ function openLot(records: object[] = [], question: object = {}) {
   return renderPage(READY_SESSION, `#/subject/${encodeURIComponent(lot)}`, {
     open: () => ({ ...lotDetail(lot), actions: [{ kind: "supply-chain.corrected", refused: null }] }),
     correction: () => ({ entry: ENTRY, about: lotRow(0), remedy: "void", problem: null }),
-    "stock-on-hand": () => ({ totals: [quantity], total: 1, stocks: [stock] }),
+    "stock-on-hand": () => ({ remaining: [quantity], totals: [quantity], total: 1, stocks: [stock] }),
     "stock-movements": () => ({ total: 1, rows: [{ ...made, change: quantity, balance: quantity }] }),
     "stock-list": () => STOCK_LIST,
     "review-stock-entry": (request) => ("in_count" in request ? review : { ...review, ...question }),
