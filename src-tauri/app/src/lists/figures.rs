@@ -5,10 +5,8 @@ use super::types::RowFigures;
 use base::convert::saturating_u32;
 use base::error::Result;
 use finance::account::firm_totals::{FirmTotals, by_firm};
-use goods::supply_chain::inventory::stock_totals::{self, sum_by_unit};
-use goods::supply_chain::products::articles::our_product;
+use goods::supply_chain::inventory::stock_totals;
 use ledger::Subject;
-use parcels::unknown_lots::in_stock;
 use systems::State;
 use systems::marketplace::view::{ClaimStatus, evaluate_claims};
 use trade::billing::types::AccountSide;
@@ -32,7 +30,7 @@ pub(super) fn read(workspace: &Workspace, table: Table, subjects: &[Subject]) ->
     match table {
         Table::Orders => read_each(subjects, |subject| Ok(or_marked(order(&pending, subject)))),
         Table::Listings => read_each(subjects, |subject| Ok(or_marked(listing(&pending, subject)))),
-        Table::Products => products(&pending, subjects),
+        Table::Products => products(workspace, subjects),
         Table::Parties => firms(workspace, subjects),
         _ => Ok(vec![RowFigures::default(); subjects.len()]),
     }
@@ -72,26 +70,18 @@ fn listing(pending: &PendingView<'_>, subject: &Subject) -> Result<RowFigures> {
     })
 }
 
-fn products(pending: &PendingView<'_>, subjects: &[Subject]) -> Result<Vec<RowFigures>> {
-    let workspace = pending.workspace;
-    // Another firm's product may be one of these articles.
-    let is_wanted = |product: &Subject| subjects.contains(product) || product.owner() != Some(workspace.party());
-    let mut gone = Vec::new();
-    for (product, quantity) in in_stock::totals(workspace, None, is_wanted)? {
-        gone.push((our_product(pending, &product)?, quantity));
-    }
-    let mut figures = Vec::new();
-    for (subject, totals) in subjects.iter().zip(stock_totals::of_products(workspace, subjects)?) {
-        let lot_unknown = gone.iter().filter(|(product, _)| product == subject);
-        figures.push(RowFigures {
-            stock: totals.on_hand,
+fn products(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<RowFigures>> {
+    let figures = stock_totals::of_products(workspace, subjects)?
+        .into_iter()
+        .map(|totals| RowFigures {
+            remaining: totals.remaining,
+            stock: totals.booked,
             recalled: totals.recalled,
-            lot_unknown: sum_by_unit(lot_unknown.map(|(_, quantity)| quantity.clone())),
+            lot_unknown: Vec::from_iter(totals.gone),
             in_transit: totals.in_transit,
             ..RowFigures::default()
         });
-    }
-    Ok(figures)
+    Ok(figures.collect())
 }
 
 fn firms(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<RowFigures>> {

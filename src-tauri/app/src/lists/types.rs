@@ -19,7 +19,9 @@ pub struct RowFigures {
     pub outstanding: Vec<Quantity>,
     /// What is left to invoice of a sale.
     pub uninvoiced: Vec<Money>,
-    /// What is on hand of a product.
+    /// What is on the shelf of a product: `stock` less `lot_unknown`.
+    pub remaining: Vec<Quantity>,
+    /// What the lots and single items of a product have on hand.
     pub stock: Vec<Quantity>,
     /// The part of `stock` that a recall blocks.
     pub recalled: Vec<Quantity>,

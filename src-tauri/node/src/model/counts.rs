@@ -1,10 +1,10 @@
 //! Finds stock counts, and the moves around them.
 
+use super::moves::{parse_day, parse_time};
 use super::stock::stocks_of;
 use super::{ReadModel, day_number, parse_subject};
-use crate::error::{NodeError, Result};
+use crate::error::Result;
 use crate::store::Sql;
-use crate::views::VIEWS_FILE;
 use chrono::NaiveDate;
 use ledger::{Subject, Time};
 use rusqlite::{Row, params};
@@ -26,6 +26,17 @@ pub struct DatedMove {
     pub millionths: i64,
 }
 
+/// The first move of a stock.
+#[derive(Clone, Debug)]
+pub struct StockOpening {
+    /// The lot, and the shipment that has delivered it.
+    pub stock: (Subject, Option<Subject>),
+    /// Its business date.
+    pub day: NaiveDate,
+    /// Orders the moves of a day.
+    pub signed: Time,
+}
+
 /// A lot, and the shipment that has delivered it.
 fn read_stock(row: &Row<'_>) -> Result<(Subject, Option<Subject>)> {
     let lot = parse_subject(&row.get::<_, String>(0)?)?;
@@ -40,20 +51,36 @@ impl ReadModel<'_> {
                    WHERE lot = (SELECT number FROM identifiers WHERE text = ?1)
                      AND received_in = iif(?2 IS NULL, 0, (SELECT number FROM identifiers WHERE text = ?2))
                      AND day >= ?3 AND place = 0 ORDER BY day, signed, millionths DESC";
-        let malformed = || NodeError::damaged(VIEWS_FILE, "the time of a move is malformed");
         self.0.read(|views| {
             views.query_all(
                 sql,
                 params![lot.as_str(), received_in.map(Subject::as_str), day_number(day)],
                 |row| {
                     Ok(DatedMove {
-                        day: NaiveDate::from_num_days_from_ce_opt(row.get(0)?).ok_or_else(malformed)?,
-                        signed: Time::from_millis(row.get(1)?).map_err(|_| malformed())?,
+                        day: parse_day(row.get(0)?)?,
+                        signed: parse_time(row.get(1)?)?,
                         kind: row.get(2)?,
                         millionths: row.get(3)?,
                     })
                 },
             )
+        })
+    }
+
+    /// The first moves of all stocks of a product, spent ones included.
+    pub fn openings(self, product: &Subject) -> Result<Vec<StockOpening>> {
+        let first = "FROM stock_moves AS first WHERE first.lot = stocks.lot AND first.received_in = stocks.received_in
+                     ORDER BY day, signed LIMIT 1";
+        let stocks = stocks_of(product, true);
+        let sql = format!("SELECT {STOCK}, (SELECT day {first}), (SELECT signed {first}) FROM {stocks}");
+        self.0.read(|views| {
+            views.query_all(&sql, [product.as_str()], |row| {
+                Ok(StockOpening {
+                    stock: read_stock(row)?,
+                    day: parse_day(row.get(2)?)?,
+                    signed: parse_time(row.get(3)?)?,
+                })
+            })
         })
     }
 

@@ -10,7 +10,7 @@ fn content_of(column: &str) -> String {
     match column {
         "id" => SUBJECT.to_owned(),
         "key" => "(SELECT role || ' ' || target FROM targets WHERE targets.key = model.key)".to_owned(),
-        "party" | "product" | "supplier_product" | "lot" | "received_in" | "ledger" => {
+        "party" | "product" | "supplier_product" | "lot" | "received_in" | "customer" | "ledger" => {
             format!("(SELECT text FROM identifiers WHERE number = {column})")
         }
         "at" | "expires" => "''".to_owned(),

@@ -1,7 +1,7 @@
 //! Replaces the rows that were derived from a subject.
 
 use super::{DocumentRow, MoneyEntry, ReadModel, Relation, SalesEntry, StaleSubject, StockMove};
-use super::{changes, intern, money, relations, sales, stock};
+use super::{changes, intern, money, moves, relations, sales};
 use crate::error::Result;
 use crate::inputs::Input;
 use crate::store::Sql;
@@ -23,7 +23,7 @@ pub struct DerivedRows {
     pub money: Vec<MoneyEntry>,
     /// What it adds to our sales.
     pub sales: Vec<SalesEntry>,
-    /// What it adds to the stock of lots.
+    /// What it adds to the book of goods.
     pub stock: Vec<StockMove>,
     /// What the calculation has read.
     pub inputs: BTreeSet<Input>,
@@ -68,7 +68,7 @@ fn replace_rows(views: &Connection, stale: &StaleSubject, rows: &DerivedRows) ->
     relations::insert(views, id, &rows.relations)?;
     money::insert(views, id, &rows.money)?;
     sales::insert(views, id, &rows.sales)?;
-    stock::insert(views, id, &rows.stock)?;
+    moves::insert(views, id, &rows.stock)?;
     if let Some(document) = &rows.document {
         document.insert(views, id, row_type)?;
     }

@@ -1,72 +1,21 @@
-//! Stock as signed moves of lots. What is at a place is nothing but their sum.
+//! Sums the moves of our stocks of loose goods. As in the rules, a lot has one stock at its maker and one for each
+//! delivery.
 
-use super::{ReadModel, SUBJECT, day_number, intern, parse_subject};
-use crate::error::{NodeError, Result};
+use super::moves::{StockPlace, parse_place, parse_unit};
+use super::{ReadModel, SUBJECT, day_number, parse_subject};
+use crate::error::Result;
 use crate::store::Sql;
-use crate::views::VIEWS_FILE;
 use chrono::NaiveDate;
-use ledger::{Hash, Subject, Time};
-use rusqlite::{Connection, Row, params};
-use serde::Serialize;
+use ledger::{Hash, Subject};
+use rusqlite::{Row, params};
 use systems::shared::goods::Unit;
-
-/// Where goods of ours are.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum StockPlace {
-    /// With us and accepted.
-    OnHand = 0,
-    /// On the way to us.
-    InTransit = 1,
-    /// Received from a member, but not usable under the rules until the shipment is delivered.
-    AwaitingDelivery = 2,
-    /// With us, but rejected at the goods receipt.
-    Blocked = 3,
-}
-
-/// What one record adds to a stock. As in the rules, a lot has one stock at its maker and one for each delivery.
-#[derive(Clone, Debug)]
-pub struct StockMove {
-    /// The record that moves the goods; none for the sum of several.
-    pub record: Option<Hash>,
-    /// The lot.
-    pub lot: Subject,
-    /// The shipment that has delivered the stock.
-    pub received_in: Option<Subject>,
-    /// The lot's product and unit, on the one move that opens the stock. Without such a move a stock is not ours.
-    pub product: Option<(Subject, Unit)>,
-    /// On that move, if `product` is our article for another firm's: that one. The stock is found under both.
-    pub supplier_product: Option<Subject>,
-    /// The place that changes by `millionths`. Of a move to or from what is on hand, it is that.
-    pub place: StockPlace,
-    /// Of a move between two places: the one that changes by the opposite amount.
-    pub counterpart: Option<StockPlace>,
-    /// What has happened.
-    pub kind: &'static str,
-    /// Its business date.
-    pub day: NaiveDate,
-    /// Orders the moves of a day.
-    pub signed: Time,
-    /// In millionths of the lot's unit; negative for what leaves.
-    pub millionths: i64,
-    /// Of a count: the total that it found.
-    pub counted: Option<i64>,
-}
-
-impl StockMove {
-    /// What it adds to a place.
-    #[must_use]
-    pub fn change_at(&self, place: StockPlace) -> i64 {
-        self.millionths * (i64::from(self.place == place) - i64::from(self.counterpart == Some(place)))
-    }
-}
 
 /// What is on hand of a lot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LotStock {
     /// The lot.
     pub lot: Subject,
-    /// See [`StockMove::received_in`].
+    /// See [`super::StockMove::received_in`].
     pub received_in: Option<Subject>,
     /// In millionths of its unit.
     pub millionths: i64,
@@ -77,7 +26,7 @@ pub struct LotStock {
 pub struct StockBalance {
     /// The lot.
     pub lot: Subject,
-    /// See [`StockMove::received_in`].
+    /// See [`super::StockMove::received_in`].
     pub received_in: Option<Subject>,
     /// Its product, or our article for that; the lot itself if the product is withheld.
     pub product: Subject,
@@ -93,18 +42,18 @@ pub struct StockBalance {
     pub unit: Unit,
 }
 
-/// A stored [`StockMove`].
+/// A stored [`super::StockMove`].
 #[derive(Clone, Debug)]
 pub struct ListedMove {
     /// The subject from which it was derived.
     pub source: Subject,
     /// The lot.
     pub lot: Subject,
-    /// See [`StockMove::record`].
+    /// See [`super::StockMove::record`].
     pub record: Option<Hash>,
     /// What has happened.
     pub kind: String,
-    /// See [`StockMove::place`].
+    /// See [`super::StockMove::place`].
     pub place: StockPlace,
     /// Its business date.
     pub day: NaiveDate,
@@ -123,20 +72,6 @@ pub struct MovePage {
     pub skipped: Vec<(Unit, i64)>,
     /// The page.
     pub rows: Vec<ListedMove>,
-}
-
-fn parse_unit(text: String) -> Result<Unit> {
-    serde_json::from_value(text.into()).map_err(|_| NodeError::damaged(VIEWS_FILE, "a unit is malformed"))
-}
-
-fn parse_place(number: i64) -> Result<StockPlace> {
-    match number {
-        0 => Ok(StockPlace::OnHand),
-        1 => Ok(StockPlace::InTransit),
-        2 => Ok(StockPlace::AwaitingDelivery),
-        3 => Ok(StockPlace::Blocked),
-        _ => Err(NodeError::damaged(VIEWS_FILE, "a place is malformed")),
-    }
 }
 
 /// The columns that name a stock for [`read_balance`]. Its four sums follow them.
@@ -180,40 +115,6 @@ pub(super) fn stocks_of(goods: &Subject, with_spent: bool) -> String {
         "(SELECT * FROM stocks INDEXED BY {index} WHERE product = {number} {left}
           UNION ALL SELECT * FROM stocks WHERE supplier_product = {number} {left}) AS stocks"
     )
-}
-
-pub(super) fn insert(views: &Connection, id: i64, moves: &[StockMove]) -> Result<()> {
-    let number_of = |subject: &Subject| intern(views, subject.as_str());
-    for (position, moved) in (0_u32..).zip(moves) {
-        views.execute_cached(
-            "INSERT INTO stock_moves VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18)",
-            params![
-                id,
-                position,
-                number_of(&moved.lot)?,
-                moved.received_in.as_ref().map_or(Ok(0), number_of)?,
-                moved
-                    .product
-                    .as_ref()
-                    .map(|(product, _)| number_of(product))
-                    .transpose()?,
-                moved.record.map(|record| record.0),
-                moved.kind,
-                day_number(moved.day),
-                moved.millionths,
-                moved.signed.millis(),
-                moved.product.as_ref().map(|(_, unit)| format!("{unit:?}")),
-                moved.supplier_product.as_ref().map(number_of).transpose()?,
-                moved.place as i64,
-                moved.counterpart.map_or(moved.millionths, |_| 0),
-                moved.change_at(StockPlace::InTransit),
-                moved.change_at(StockPlace::AwaitingDelivery),
-                moved.change_at(StockPlace::Blocked),
-                moved.counted
-            ],
-        )?;
-    }
-    Ok(())
 }
 
 impl ReadModel<'_> {
@@ -267,7 +168,7 @@ impl ReadModel<'_> {
     /// The moves of a product or lot. They are sorted in an index, and only those of the page are read.
     pub fn stock_moves(self, goods: &Subject, offset: u32, limit: u32) -> Result<MovePage> {
         let all = format!(
-            "FROM {} CROSS JOIN stock_moves AS model USING(lot, received_in)",
+            "FROM {} CROSS JOIN stock_moves AS model USING(lot, received_in) WHERE model.place < 4",
             stocks_of(goods, true)
         );
         let order = "ORDER BY model.day DESC, model.signed DESC, model.millionths, model.id DESC, model.position DESC";

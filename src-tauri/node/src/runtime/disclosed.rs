@@ -3,7 +3,7 @@
 use crate::error::Result;
 use crate::runtime::node::Node;
 use ledger::Subject;
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 use systems::projection::DisclosedGoods;
 
 impl Node {
@@ -41,6 +41,22 @@ impl Node {
     /// On storage errors.
     pub fn shipments_of_items(&self, lot: &Subject) -> Result<Vec<Subject>> {
         self.views.shipments_of_items(lot)
+    }
+
+    /// The confirmed items that a shipment holds, each with its lot, found without reading each item.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn lots_of_items(&self, shipment: &Subject) -> Result<HashMap<String, String>> {
+        self.views.lots_of_items(shipment)
+    }
+
+    /// How many confirmed items of a lot are not void.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn count_items(&self, lot: &Subject) -> Result<i64> {
+        self.views.count_items(lot)
     }
 
     /// The items of a lot that a recall names.

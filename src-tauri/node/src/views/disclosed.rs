@@ -8,7 +8,7 @@ use crate::inputs::{self, Input};
 use crate::store::{Sql, Store};
 use ledger::Subject;
 use rusqlite::Connection;
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 use systems::projection::DisclosedGoods;
 
 /// What is stored about a subject.
@@ -73,6 +73,16 @@ impl Views {
     /// The shipments that hold items of a lot.
     pub fn shipments_of_items(&self, lot: &Subject) -> Result<Vec<Subject>> {
         self.read_links(lot, |views| recalls::shipments_of_items(views, lot))
+    }
+
+    /// The items that a shipment holds, each with its lot.
+    pub fn lots_of_items(&self, shipment: &Subject) -> Result<HashMap<String, String>> {
+        self.read_links(shipment, |views| recalls::lots_of_items(views, shipment))
+    }
+
+    /// How many items of a lot are not void.
+    pub fn count_items(&self, lot: &Subject) -> Result<i64> {
+        self.read_links(lot, |views| recalls::count_items(views, lot))
     }
 
     /// The items of a lot that a recall names.

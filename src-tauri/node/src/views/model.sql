@@ -63,16 +63,20 @@ CREATE TABLE open_items(
   amount INTEGER NOT NULL, unreadable INTEGER NOT NULL, PRIMARY KEY(party, account, currency, due, id)) WITHOUT ROWID;
 CREATE INDEX open_items_id ON open_items(id);
 
--- `received_in` is 0 for what we have made ourselves. `held` is what a move adds to all places together; the three
--- columns after it are the parts of that which are not on hand.
+-- `lot` is 0 if it is unknown, and `received_in` for what we have made ourselves. Places below 4 are those of a stock.
+-- `held` is what a move adds to these together; the three columns after it are the parts of that which are not on hand.
 CREATE TABLE stock_moves(
   id INTEGER NOT NULL, position INTEGER NOT NULL, lot INTEGER NOT NULL, received_in INTEGER NOT NULL, product INTEGER,
   record BLOB, kind TEXT NOT NULL, day INTEGER NOT NULL, millionths INTEGER NOT NULL, signed INTEGER NOT NULL, unit TEXT,
-  supplier_product INTEGER, place INTEGER NOT NULL,
+  supplier_product INTEGER, place INTEGER NOT NULL, counterpart INTEGER NOT NULL,
   held INTEGER NOT NULL, in_transit INTEGER NOT NULL, awaiting_delivery INTEGER NOT NULL, blocked INTEGER NOT NULL,
-  counted INTEGER, PRIMARY KEY(id, position)) WITHOUT ROWID;
+  counted INTEGER, is_certain INTEGER NOT NULL, customer INTEGER, details TEXT, items TEXT,
+  PRIMARY KEY(id, position)) WITHOUT ROWID;
 CREATE INDEX stock_moves_lot ON stock_moves(lot, received_in, day, signed, millionths, place);
 CREATE INDEX stock_moves_counted ON stock_moves(day, lot, received_in) WHERE counted IS NOT NULL;
+CREATE INDEX stock_moves_items ON stock_moves(lot, received_in, product) WHERE place = 4 OR counterpart = 4;
+CREATE INDEX stock_moves_no_lot ON stock_moves(product, supplier_product) WHERE lot = 0 AND items IS NULL;
+CREATE INDEX stock_moves_customer ON stock_moves(customer) WHERE customer IS NOT NULL;
 -- The running sums of the moves, so that neither spent lots nor earlier packings cost time.
 CREATE TABLE stocks(
   lot INTEGER NOT NULL, received_in INTEGER NOT NULL, product INTEGER, supplier_product INTEGER, unit TEXT,
@@ -81,7 +85,7 @@ CREATE TABLE stocks(
 CREATE INDEX stocks_held ON stocks(product) WHERE held > 0;
 CREATE INDEX stocks_product ON stocks(product, unit);
 CREATE INDEX stocks_supplier_product ON stocks(supplier_product) WHERE supplier_product IS NOT NULL;
-CREATE TRIGGER stock_move_added AFTER INSERT ON stock_moves BEGIN
+CREATE TRIGGER stock_move_added AFTER INSERT ON stock_moves WHEN new.lot != 0 AND new.place < 4 BEGIN
   INSERT INTO stocks VALUES(new.lot, new.received_in, new.product, new.supplier_product, new.unit,
       new.held, new.in_transit, new.awaiting_delivery, new.blocked) ON CONFLICT(lot, received_in)
     DO UPDATE SET held = held + new.held, in_transit = in_transit + new.in_transit,
@@ -89,7 +93,7 @@ CREATE TRIGGER stock_move_added AFTER INSERT ON stock_moves BEGIN
       product = coalesce(new.product, product), supplier_product = coalesce(new.supplier_product, supplier_product),
       unit = coalesce(new.unit, unit);
 END;
-CREATE TRIGGER stock_move_removed AFTER DELETE ON stock_moves BEGIN
+CREATE TRIGGER stock_move_removed AFTER DELETE ON stock_moves WHEN old.lot != 0 AND old.place < 4 BEGIN
   INSERT INTO stocks VALUES(old.lot, old.received_in, NULL, NULL, NULL,
       -old.held, -old.in_transit, -old.awaiting_delivery, -old.blocked) ON CONFLICT(lot, received_in)
     DO UPDATE SET held = held - old.held, in_transit = in_transit - old.in_transit,

@@ -8,6 +8,7 @@ use crate::error::Result;
 use crate::store::Sql;
 use ledger::Subject;
 use rusqlite::Connection;
+use std::collections::HashMap;
 use systems::State;
 use systems::view::Row;
 
@@ -171,6 +172,20 @@ pub fn shipments_of_items(views: &Connection, lot: &Subject) -> Result<Vec<Subje
     let sql = "SELECT DISTINCT packed.derived FROM sources AS items CROSS JOIN sources AS packed
                ON packed.source = items.derived WHERE items.source = ?1 AND items.derived BETWEEN 'item:' AND 'item;'";
     query_subjects(views, sql, lot)
+}
+
+/// The items that a shipment holds, each with its lot.
+pub fn lots_of_items(views: &Connection, shipment: &Subject) -> Result<HashMap<String, String>> {
+    let sql = "SELECT packed.source, lots.source FROM sources AS packed CROSS JOIN sources AS lots
+               ON lots.derived = packed.source WHERE packed.derived = ?1 AND packed.source BETWEEN 'item:' AND 'item;'";
+    let pairs = views.query_all(sql, [shipment.as_str()], |row| Ok((row.get(0)?, row.get(1)?)))?;
+    Ok(pairs.into_iter().collect())
+}
+
+/// How many items of a lot are not void.
+pub fn count_items(views: &Connection, lot: &Subject) -> Result<i64> {
+    let sql = "SELECT count(*) FROM sources WHERE source = ?1 AND derived BETWEEN 'item:' AND 'item;'";
+    Ok(views.query_value(sql, [lot.as_str()])?)
 }
 
 /// The subjects whose rows must be written again, now that the column `recall` of this one has changed.

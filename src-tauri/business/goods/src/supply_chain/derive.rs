@@ -1,7 +1,7 @@
 //! Fills the read model for goods: the dates of lots, their stock and series, and what Home says of them.
 
 use super::home;
-use super::inventory::stock;
+use super::inventory::{packings, stock};
 use super::late_entries::overturned;
 use super::lots::lot_records::LotRecords;
 use super::lots::{expiry, origin_conflicts};
@@ -29,7 +29,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
             derivation.or_mark(origin_conflicts::derive_product(derivation))?;
             published::derive(derivation)
         }
-        "shipment" => stock::derive_shipment(derivation),
+        "shipment" => packings::derive_shipment(derivation),
         "reservation" => stock::derive_reservation(derivation),
         _ => conformity::tickets::derive(derivation),
     }?;

@@ -6,10 +6,9 @@ use super::types::{ParcelPart, ParcelShortage, ShippedParcels};
 use crate::declare::route::{mixes_warehouses, packing_country};
 use crate::orders::refunds;
 use crate::papers::unprinted;
-use crate::unknown_lots::in_stock;
 use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;
-use goods::supply_chain::inventory::stock_totals::has_items;
+use goods::supply_chain::inventory::{items, without_lot};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::origin::Origin;
 use ledger::Subject;
@@ -122,7 +121,7 @@ fn unknown_totals(
     needed: &BTreeMap<&Subject, i64>,
     options: ShipOptions,
 ) -> Result<BTreeMap<Subject, Quantity>> {
-    let totals = in_stock::totals(workspace, None, |product| needed.contains_key(product));
+    let totals = without_lot::totals(workspace, |product| needed.contains_key(product));
     if options.deduct_unknown {
         return totals;
     }
@@ -211,7 +210,7 @@ impl Plan {
     /// Explains a shortage of a product whose stock includes single items.
     fn mention_items(&mut self, run: &Run<'_>) -> Result<()> {
         for shortage in &mut self.report.shortages {
-            if if_here(without_collecting(|| has_items(run.workspace, &shortage.product)))? == Some(true) {
+            if if_here(without_collecting(|| items::are_held(run.workspace, &shortage.product)))? == Some(true) {
                 shortage.text = run.text("parcel-batch.short-items", &[("shortage", shortage.text.as_str())]);
             }
         }

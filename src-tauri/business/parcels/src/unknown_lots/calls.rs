@@ -1,12 +1,11 @@
 //! The calls of `unknown_lots`.
 
-use super::in_stock;
 use super::types::{NamedLot, UnknownLotAnswer, UnknownLots, UnknownLotsSettled};
 use base::convert::parse_language;
 use base::error::Result;
 use base::replies::GeneratedFile;
 use goods::supply_chain::inventory::stock_entry::parse_stock_day;
-use goods::supply_chain::inventory::stock_list;
+use goods::supply_chain::inventory::{stock_list, without_lot};
 use ledger::Subject;
 use systems::shared::goods::Quantity;
 use workspace::calls;
@@ -33,7 +32,7 @@ calls!(
         #[ts(optional)]
         day: Option<String>,
     ) -> Result<Quantity> {
-        in_stock::total(workspace, &product, parse_stock_day(workspace, day.as_deref())?)
+        without_lot::total(workspace, &product, parse_stock_day(workspace, day.as_deref())?)
     }
 
     /// All stock by lot and by product, with what has left with its lot unknown, as a spreadsheet.
@@ -46,8 +45,7 @@ calls!(
         language: String,
     ) -> Result<GeneratedFile> {
         let day = parse_stock_day(workspace, day.as_deref())?;
-        let lot_unknown = in_stock::totals(workspace, day, |_| true)?;
-        stock_list::export(workspace, day, &lot_unknown, parse_language(&language)?)
+        stock_list::export(workspace, day, parse_language(&language)?)
     }
 
     /// Name the lots of such goods, or say that they did not leave or are deducted already.

@@ -1,12 +1,14 @@
 //! Lists the goods whose lot is unknown.
 
-use super::in_stock::{included_since, is_in_stock};
-use super::shelf::{Held, stocks_of, unit_of};
+use super::shelf::{Held, stocks_of};
 use super::types::{UnknownLotProduct, UnknownLotRow, UnknownLots};
 use base::error::Result;
 use base::sort::IndirectSort;
+use goods::supply_chain::inventory::counts::stock_model;
 use goods::supply_chain::inventory::shelves::labelled_lot;
+use goods::supply_chain::inventory::without_lot::{included_since, position, unit_of};
 use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::products::articles::our_product;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;
@@ -55,7 +57,8 @@ pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<Unkno
         // The SKU of an unexplained line may be that of a gift card.
         if pending.confirmed_or_new_state(product)?.is_some() {
             let stocks = stocks_of(&pending, product)?;
-            known.insert(product, (unit_of(&pending, product)?, included_since(&stocks)));
+            let since = included_since(stock_model(workspace)?, &our_product(&pending, product)?)?;
+            known.insert(product, (unit_of(&pending, product)?, since));
             reply.products.push(describe_product(&pending, product, &stocks)?);
         }
     }
@@ -67,7 +70,8 @@ pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<Unkno
         let Some(&(unit, since)) = known.get(&goods.product) else {
             continue;
         };
-        if goods.cause == UnknownLotCause::Unpacked && !is_in_stock(goods, since) {
+        let is_in_stock = goods.is_from_stock() && since.is_some_and(|since| position(goods.at) >= since);
+        if goods.cause == UnknownLotCause::Unpacked && !is_in_stock {
             continue;
         }
         let picked = goods.picked.iter().filter(|one| one.type_name() == "lot");
@@ -80,7 +84,7 @@ pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<Unkno
             product: goods.product.clone(),
             quantity: goods.quantity(goods.sent, unit),
             picked: picked.map(|lot| carton_number(&pending, lot)).collect::<Result<_>>()?,
-            is_in_stock: is_in_stock(goods, since),
+            is_in_stock,
             is_deducted: goods.is_deducted,
         });
     }

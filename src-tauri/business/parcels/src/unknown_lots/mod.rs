@@ -1,7 +1,6 @@
 //! Lists what was shipped with its lot unknown, to consumers and to firms, and books it once a person names the lot.
 
 pub mod calls;
-pub mod in_stock;
 mod list;
 mod naming;
 mod overdrawn;

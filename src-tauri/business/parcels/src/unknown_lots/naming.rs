@@ -1,8 +1,9 @@
 //! Builds the records that book goods which have left on their lots.
 
-use super::shelf::{Shelf, Taken, unit_of};
+use super::shelf::{Shelf, Taken};
 use crate::batch::packing::{packages, plan};
 use base::error::{ErrorCode, Result, UserError};
+use goods::supply_chain::inventory::without_lot::unit_of;
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::products::articles::PackedAs;
 use goods::supply_chain::recalls::blocking::{CarriesRecalled, recalled_at};

@@ -42,13 +42,6 @@ impl Held {
     }
 }
 
-pub(super) fn unit_of(pending: &PendingView<'_>, product: &Subject) -> Result<Unit> {
-    let unit = pending
-        .confirmed_or_new_state(product)?
-        .and_then(|state| Some(state.product()?.unit));
-    unit.ok_or_else(|| ErrorCode::UnknownSubject.at("product").with("value", product))
-}
-
 /// All stocks of a product, spent ones included.
 pub(super) fn stocks_of(pending: &PendingView<'_>, product: &Subject) -> Result<Vec<Held>> {
     let model = read_model::current(pending.workspace, &["lot", "shipment", "reservation"])?;

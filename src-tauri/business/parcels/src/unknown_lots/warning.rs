@@ -1,20 +1,18 @@
 //! Warns in the review of a packing or processing that takes goods which have left already.
 
-use super::in_stock;
 use super::shelf::stocks_of;
 use base::error::Result;
 use formats::decimal::Decimal;
 use goods::supply_chain::inventory::counts::Stock;
-use goods::supply_chain::inventory::event_shipments;
+use goods::supply_chain::inventory::without_lot::Departures;
 use goods::supply_chain::lot_identity::carton_number;
-use goods::supply_chain::products::articles::our_product;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::goods::Quantity;
 use systems::shared::stock::uses;
 use trade::consumers::is_shop_subject;
-use trade::dispatches::{self, unknown};
+use trade::dispatches;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::ReviewHooks;
@@ -93,8 +91,8 @@ fn warnings(pending: &PendingView<'_>, payload: &Payload) -> Result<Vec<SigningE
     if taken.is_empty() {
         return Ok(Vec::new());
     }
-    let by_events = event_shipments::read(workspace, None, None)?;
-    let products = in_stock::products(workspace, &by_events)?;
+    let departures = Departures::read(workspace, None, None)?;
+    let products = departures.products()?;
     if products.is_empty() {
         return Ok(Vec::new());
     }
@@ -105,22 +103,22 @@ fn warnings(pending: &PendingView<'_>, payload: &Payload) -> Result<Vec<SigningE
         articles.extend(balances.into_iter().map(|balance| balance.product));
     }
     let mut found = Vec::new();
-    for shipped in by_events.iter().filter(|shipped| shipped.at_least.value > 0) {
+    for shipped in departures.by_events.iter().filter(|shipped| shipped.at_least.value > 0) {
         let of_lot = taken.iter().filter(|(stock, _)| stock.lot == shipped.lot);
         if of_lot.map(|(_, amount)| amount).sum::<i64>() > shipped.left {
             let number = carton_number(pending, &shipped.lot)?;
             found.push(effect_message("consequence.stock-left-by-events", []).with_value("lot", number));
         }
     }
-    for product in &products {
-        if articles.contains(&our_product(pending, product)?) {
-            let mut all = unknown::of_products(workspace, [product])?;
-            // A packing settles its own shipment's dispatch.
-            all.retain(|goods| !matches!(payload, Payload::Packed(packed) if packed.shipment == goods.subject));
-            let gone = in_stock::sum(pending, product, &all, &by_events, None)?;
-            if gone.value > 0 {
-                found.extend(warning(pending, product, &gone, &taken)?);
-            }
+    // A packing settles its own shipment's dispatch.
+    let settled = match payload {
+        Payload::Packed(packed) => Some(&packed.shipment),
+        _ => None,
+    };
+    for product in products.intersection(&articles) {
+        let gone = departures.of_product(product, settled)?;
+        if gone.value > 0 {
+            found.extend(warning(pending, product, &gone, &taken)?);
         }
     }
     Ok(found)

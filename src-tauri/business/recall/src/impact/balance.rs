@@ -1,31 +1,27 @@
-//! Books the packings and processings of the affected lots, as in double-entry bookkeeping: each amount leaves one
-//! account and enters another, so nothing is counted twice. Amounts are millionths of the lot's unit.
+//! Sums the moves of the affected lots by the shipment that last carried the goods, and tells returns from sales.
+//! Amounts are millionths of the lot's unit.
 
-use super::reach::Reach;
+use super::reach::{Reach, ReachedLot};
 use super::shortage;
 use super::snapshot::Snapshot;
 use super::types::GapCode;
 use base::error::Result;
 use chrono::NaiveDate;
-use goods::supply_chain::inventory::counts::Stock;
+use goods::supply_chain::inventory::counts::{Stock, stock_model};
+use goods::supply_chain::inventory::items::PIECE;
+use goods::supply_chain::inventory::stock::INCOMPLETE;
 use goods::supply_chain::lots::lot_records::LotRecords;
-use goods::supply_chain::receiving::receipts::{self, Withheld};
+use goods::supply_chain::receiving::receipts;
 use ledger::Subject;
-use node::calendar::day_of_event;
-use std::collections::{BTreeMap, BTreeSet, HashMap};
-use systems::logistics::records::Packed;
+use node::model::{ReadModel, StockMove, StockPlace, StoredMove};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use systems::State;
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::{PartyRef, Unit};
-use systems::shared::reservation::bound_by;
-use systems::{KindId, Payload, State};
 use workspace::query::names;
 use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
-use workspace::records::parts;
-
-/// One piece.
-pub(super) const PIECE: i64 = 1_000_000;
 
 /// The goods of one lot in one shipment, or in its owner's stock.
 #[derive(Default)]
@@ -38,12 +34,12 @@ pub(super) struct Account {
     returned_from: Vec<(Subject, i64)>,
     pub(super) passed_on: i64,
     pub(super) used: i64,
-    /// Scrapped, or missing at a count.
+    /// Scrapped, missing at a count, or lost on the way from us.
     pub(super) written_off: i64,
-    /// What our goods receipt misses, and what it has rejected of the goods that are still here.
-    pub(super) withheld: Withheld,
-    /// Our goods receipt names the lot.
-    pub(super) is_received: bool,
+    /// Missing at our goods receipt, or lost on the way from a supplier.
+    pub(super) not_received: i64,
+    /// The sums of the moves at our places for loose goods.
+    places: BTreeMap<StockPlace, i64>,
     pub(super) items_in: Vec<Subject>,
     pub(super) items_out: Vec<Subject>,
     /// The goods came back to a firm that had sent them.
@@ -51,8 +47,44 @@ pub(super) struct Account {
 }
 
 impl Account {
-    pub(super) const fn held(&self) -> i64 {
-        self.received - self.returned - self.passed_on - self.used - self.written_off - self.withheld.missing
+    /// Like the stock, it deducts no more for what has not arrived than is left.
+    pub(super) fn missing(&self) -> i64 {
+        let left = self.received - self.returned - self.passed_on - self.used - self.written_off;
+        self.not_received.min(left).max(0)
+    }
+
+    pub(super) fn held(&self) -> i64 {
+        self.received - self.returned - self.passed_on - self.used - self.written_off - self.missing()
+    }
+
+    pub(super) fn at(&self, place: StockPlace) -> i64 {
+        self.places.get(&place).copied().unwrap_or_default()
+    }
+
+    /// Whether a delivery or our goods receipt has brought its loose goods to us.
+    pub(super) fn has_arrived(&self) -> bool {
+        self.at(StockPlace::InTransit) == 0 && self.places.keys().any(|place| *place != StockPlace::InTransit)
+    }
+
+    /// Adds a move that is no packing. `is_purchase`: a supplier has sent the account's goods to us.
+    fn add(&mut self, moved: &StockMove, is_purchase: bool) {
+        for place in [moved.place, moved.counterpart]
+            .into_iter()
+            .filter(|place| place.is_of_stock())
+        {
+            *self.places.entry(place).or_default() += moved.change_at(place);
+        }
+        match (moved.counterpart, &*moved.kind) {
+            (StockPlace::Origin, "missing") => self.not_received -= moved.millionths,
+            (StockPlace::Origin, _) => self.received += moved.millionths,
+            (StockPlace::Lost, "lost") if is_purchase => self.not_received -= moved.millionths,
+            (StockPlace::Lost, _) => self.written_off -= moved.millionths,
+            (StockPlace::Processed, _) => self.used -= moved.millionths,
+            _ => {}
+        }
+        if moved.counterpart == StockPlace::Lost {
+            self.items_out.extend(moved.items.iter().flatten().cloned());
+        }
     }
 }
 
@@ -76,8 +108,6 @@ pub(super) struct Carrier {
 pub(super) struct Balance {
     pub(super) lots: BTreeMap<Subject, LotAccounts>,
     pub(super) shipments: BTreeMap<Subject, Carrier>,
-    /// The shipments of which our goods receipts say by lot what has arrived.
-    pub(super) received: BTreeSet<Subject>,
     pub(super) gaps: BTreeSet<(GapCode, Subject)>,
 }
 
@@ -90,52 +120,6 @@ struct Transfer {
 
 /// Transfers by lot, source account and shipment.
 type Transfers = BTreeMap<(Subject, Option<Subject>, Subject), Transfer>;
-
-/// The packings of a shipment, with the packages of their reservations.
-#[derive(Default)]
-pub(super) struct Packings {
-    pub(super) records: Vec<Packed>,
-    is_any_ours: bool,
-    is_incomplete: bool,
-}
-
-pub(super) fn packings(snapshot: &Snapshot<'_>, shipment: &Subject) -> Result<Packings> {
-    let mut found = Packings::default();
-    for (author, payload) in snapshot.records(shipment, KindId::Packed)? {
-        // The history also has the packings that took from this shipment.
-        if !matches!(&payload, Payload::Packed(packed) if packed.shipment == *shipment) {
-            continue;
-        }
-        let whole = parts::join(snapshot.workspace, payload, &[])?;
-        found.is_any_ours |= author == snapshot.us;
-        found.is_incomplete |= !bound_by(&whole).is_empty();
-        if let Payload::Packed(packed) = whole {
-            found.records.push(packed);
-        }
-    }
-    Ok(found)
-}
-
-/// A shipment with its packings, of which only the packages with affected goods are kept.
-fn read_load(
-    snapshot: &Snapshot<'_>,
-    shipment: &Subject,
-    lot_of: &HashMap<&Subject, &Subject>,
-) -> Result<Option<(ShipmentState, Packings)>> {
-    let Some(state) = snapshot.shipment(shipment)? else {
-        return Ok(None);
-    };
-    let mut found = packings(snapshot, shipment)?;
-    for packed in &mut found.records {
-        packed.packages.retain(|package| {
-            package
-                .contents
-                .iter()
-                .any(|content| lot_of.contains_key(&content.subject))
-        });
-    }
-    Ok(Some((state, found)))
-}
 
 /// The firm behind a name, whether partners were merged or it has become a member.
 fn firm_of(snapshot: &Snapshot<'_>, who: &PartyRef) -> Result<PartyRef> {
@@ -165,24 +149,15 @@ impl Balance {
         self.lots.get_mut(lot)?.accounts.get_mut(&shipment.cloned())
     }
 
-    /// Opens the stock of our own lots with what was made.
+    /// Opens the stock of our own lots. That of a whole lot is filled by its moves.
     fn open(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) {
         for (subject, lot) in reach.lots.iter().filter(|(subject, _)| snapshot.is_ours(subject)) {
-            let Some(state) = &lot.state else {
+            if lot.state.is_none() {
                 self.gaps.insert((GapCode::Incomplete, subject.clone()));
                 continue;
-            };
-            // Counting the items themselves leaves out the voided ones.
-            let items = i64::try_from(lot.items.len()).unwrap_or(i64::MAX).saturating_mul(PIECE);
-            let loose = if lot.is_whole { state.made - state.singled } else { 0 };
-            let (missing, scrapped) = if lot.is_whole {
-                (state.missing, state.scrapped)
-            } else {
-                (0, 0)
-            };
+            }
             let stock = Account {
-                received: loose.saturating_add(items).saturating_sub(missing.min(0)),
-                written_off: scrapped + missing.max(0),
+                received: lot.items.iter().filter(|_| !lot.is_whole).map(|_| PIECE).sum(),
                 items_in: lot.items.clone(),
                 ..Account::default()
             };
@@ -191,51 +166,27 @@ impl Balance {
         }
     }
 
-    /// Reads the shipments in which we have a part. Those between other firms are not our business, even where this
-    /// node holds them.
-    fn read_shipments(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) -> Result<Transfers> {
-        let mut lot_of: HashMap<&Subject, &Subject> = HashMap::new();
-        for (subject, lot) in &reach.lots {
-            let whole = lot.is_whole.then_some(subject);
-            lot_of.extend(lot.items.iter().chain(whole).map(|goods| (goods, subject)));
-        }
-        let mut shipments = reach.shipments.clone();
-        shipments.extend(snapshot.pending_subjects("shipment"));
+    /// Sums the packings, and reads the state of their shipments.
+    fn read_shipments(&mut self, snapshot: &Snapshot<'_>, packings: Vec<StoredMove>) -> Result<Transfers> {
         let mut transfers = Transfers::new();
-        let shipments = Vec::from_iter(shipments);
-        let loads = read_each(&shipments, |subject| read_load(snapshot, subject, &lot_of))?;
-        for (subject, load) in shipments.into_iter().zip(loads) {
-            let Some((state, found)) = load else {
-                self.gaps.insert((GapCode::Incomplete, subject));
-                continue;
-            };
-            let is_party = snapshot.is_us(&state.consignor) || snapshot.is_us(&state.consignee);
-            if !(is_party || found.is_any_ours || snapshot.is_ours(&subject)) {
-                continue;
-            }
-            if found.is_incomplete {
-                self.gaps.insert((GapCode::Incomplete, subject.clone()));
-            }
-            let mut packed_on = None;
-            for packed in &found.records {
-                for content in packed.total_contents() {
-                    let Some(&lot) = lot_of.get(&content.subject) else {
-                        continue;
-                    };
-                    packed_on = packed_on.or_else(|| Some(day_of_event(&packed.at)));
-                    let accounts = self.lots.entry(lot.clone()).or_default();
-                    accounts.unit.get_or_insert(content.quantity.unit);
-                    let transfer = transfers.entry((lot.clone(), content.received_in, subject.clone()));
-                    let transfer = transfer.or_default();
-                    let amount = content.quantity.millionths().unwrap_or_default();
-                    transfer.amount = transfer.amount.saturating_add(amount);
-                    transfer
-                        .items
-                        .extend((content.subject != *lot).then_some(content.subject));
-                }
-            }
-            if let Some(packed_on) = packed_on {
+        let mut days = BTreeMap::new();
+        for StoredMove { source, moved } in packings {
+            let Some(lot) = moved.lot else { continue };
+            let booked = self.lots.entry(lot.clone()).or_default();
+            booked.unit = booked.unit.or(moved.unit);
+            days.entry(source.clone()).or_insert(moved.day);
+            let transfer = transfers.entry((lot, moved.received_in, source)).or_default();
+            transfer.amount = transfer.amount.saturating_sub(moved.millionths);
+            transfer.items.extend(moved.items.into_iter().flatten());
+        }
+        let days = Vec::from_iter(days);
+        let states = read_each(&days, |(subject, _)| snapshot.shipment(subject))?;
+        for ((subject, packed_on), state) in days.into_iter().zip(states) {
+            if let Some(state) = state {
                 self.shipments.insert(subject, Carrier { state, packed_on });
+            } else {
+                transfers.retain(|(_, _, shipment), _| *shipment != subject);
+                self.gaps.insert((GapCode::Incomplete, subject));
             }
         }
         Ok(transfers)
@@ -356,48 +307,22 @@ impl Balance {
         }
     }
 
-    /// Books our counts and scrap of goods that were delivered to us.
-    fn book_write_offs(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) -> Result<()> {
-        let pending = PendingView::new(snapshot.workspace);
-        let whole = self
-            .lots
-            .iter_mut()
-            .filter(|(lot, _)| reach.lots.get(*lot).is_some_and(|lot| lot.is_whole));
-        for (lot, booked) in whole {
-            for (shipment, account) in &mut booked.accounts {
-                let carrier = shipment.as_ref().and_then(|shipment| self.shipments.get(shipment));
-                if carrier.is_some_and(|carrier| snapshot.is_us(&carrier.state.consignee)) {
-                    let entries = Stock::new(lot, shipment.as_ref()).entries(&pending)?;
-                    account.written_off = entries.iter().map(|(_, entry)| entry.taken()).sum();
-                }
+    /// Books what has happened to the goods of each account, apart from packings.
+    fn book_moves(&mut self, snapshot: &Snapshot<'_>, moves: &[StoredMove]) {
+        for StoredMove { moved, .. } in moves {
+            let delivery = moved.received_in.as_ref();
+            let carrier = delivery.and_then(|shipment| self.shipments.get(shipment));
+            let is_ours = carrier.is_none_or(|carrier| snapshot.is_us(&carrier.state.consignee));
+            if let Some(account) = moved.lot.as_ref().and_then(|lot| self.account(lot, delivery)) {
+                let is_purchase = is_ours && !account.is_return;
+                account.add(moved, is_purchase);
             }
         }
-        Ok(())
-    }
-
-    /// Books what our goods receipts miss or reject. Like the stock, it deducts no more than is left.
-    fn book_receipts(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) -> Result<()> {
-        let pending = PendingView::new(snapshot.workspace);
-        for (lot, booked) in &mut self.lots {
-            let is_whole = reach.lots.get(lot).is_some_and(|lot| lot.is_whole);
-            for (shipment, account) in &mut booked.accounts {
-                let carrier = shipment.as_ref().and_then(|shipment| self.shipments.get(shipment));
-                if carrier.is_some_and(|carrier| !snapshot.is_us(&carrier.state.consignee)) {
-                    continue;
-                }
-                let Some(found) = if_here(receipts::outcome(&pending, &Stock::new(lot, shipment.as_ref())))? else {
-                    self.gaps.insert((GapCode::Incomplete, lot.clone()));
-                    continue;
-                };
-                account.is_received = found.is_some();
-                if let Some(withheld) = found.filter(|_| is_whole) {
-                    account.withheld.missing = withheld.missing.min(account.held()).max(0);
-                    account.withheld.rejected = withheld.rejected.min(account.held()).max(0);
-                    self.received.extend(shipment.clone());
-                }
-            }
+        // Counts that have found more than was ever missing add to the lot.
+        for account in self.lots.values_mut().flat_map(|booked| booked.accounts.values_mut()) {
+            account.received -= account.written_off.min(0);
+            account.written_off = account.written_off.max(0);
         }
-        Ok(())
     }
 
     /// Books what customers did not receive.
@@ -411,9 +336,7 @@ impl Balance {
                     && let Some(booked) = self.lots.get_mut(&lot)
                     && let Some(account) = booked.accounts.get_mut(&Some(shipment.clone()))
                 {
-                    account.written_off = missing
-                        .min(account.received - account.returned - account.passed_on)
-                        .max(0);
+                    account.written_off += missing.min(account.held()).max(0);
                     let code = if account.written_off > 0 {
                         GapCode::ShortageDeducted
                     } else {
@@ -425,49 +348,44 @@ impl Balance {
         }
         Ok(())
     }
+}
 
-    /// Books the inputs of our processings, each record once however many outputs it has.
-    fn book_inputs(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) -> Result<()> {
-        let mut steps = BTreeMap::new();
-        for (subject, lot) in reach.lots.iter().filter(|(subject, _)| snapshot.is_ours(subject)) {
-            if let (Some(state), Some(payload)) = (&lot.state, &lot.founding) {
-                steps.entry(state.founded).or_insert_with(|| (subject, payload.clone()));
-            }
-        }
-        for (_, subject) in &reach.gaps {
-            let Some(state) = snapshot.lot(subject)? else { continue };
-            if let Some(payload) = snapshot.founding(subject, &state)? {
-                steps.entry(state.founded).or_insert((subject, payload));
-            }
-        }
-        for (subject, payload) in steps.into_values() {
-            let Payload::Processed(step) = payload else { continue };
-            if step.reservations.is_some() {
-                self.gaps.insert((GapCode::Incomplete, subject.clone()));
-            }
-            for input in &step.inputs {
-                if reach.lots.get(&input.lot).is_some_and(|lot| lot.is_whole)
-                    && let Some(source) = self.account(&input.lot, input.received_in.as_ref())
-                {
-                    let amount = input.quantity.millionths().unwrap_or_default();
-                    source.used = source.used.saturating_add(amount);
-                }
-            }
-        }
-        Ok(())
+/// The moves of a lot's affected goods.
+fn affected_moves(model: ReadModel<'_>, subject: &Subject, lot: &ReachedLot) -> Result<Vec<StoredMove>> {
+    let mut moves = model.moves_of_lot(subject)?;
+    if !lot.is_whole {
+        let affected = HashSet::<&Subject>::from_iter(&lot.items);
+        moves.retain_mut(|StoredMove { moved, .. }| {
+            let Some(items) = &mut moved.items else { return false };
+            items.retain(|item| affected.contains(item));
+            moved.millionths = items.iter().map(|_| PIECE * moved.millionths.signum()).sum();
+            !items.is_empty()
+        });
     }
+    Ok(moves)
 }
 
 /// Books all that happened to the affected goods. What an open reservation holds has not left its account.
 pub(super) fn count(snapshot: &Snapshot<'_>, reach: &Reach) -> Result<Balance> {
+    let model = stock_model(snapshot.workspace)?;
+    let mut moves = Vec::new();
+    for (subject, lot) in &reach.lots {
+        moves.extend(affected_moves(model, subject, lot)?);
+    }
+    let (packings, others): (Vec<_>, Vec<_>) = moves
+        .into_iter()
+        .partition(|stored| stored.moved.counterpart == StockPlace::Consignee && stored.moved.millionths < 0);
     let mut balance = Balance::default();
     balance.open(snapshot, reach);
-    let transfers = balance.read_shipments(snapshot, reach)?;
+    let transfers = balance.read_shipments(snapshot, packings)?;
     balance.book_transfers(snapshot, transfers)?;
-    balance.book_write_offs(snapshot, reach)?;
+    balance.book_moves(snapshot, &others);
     balance.book_shortages(snapshot, reach)?;
-    balance.book_inputs(snapshot, reach)?;
-    balance.book_receipts(snapshot, reach)?;
     balance.book_reuse();
+    for related in model.related(INCOMPLETE.name, "", 0, u32::MAX)?.rows {
+        if reach.lots.contains_key(&related.subject) || reach.shipments.contains(&related.subject) {
+            balance.gaps.insert((GapCode::Incomplete, related.subject));
+        }
+    }
     Ok(balance)
 }

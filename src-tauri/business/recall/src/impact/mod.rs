@@ -1,7 +1,7 @@
 //! Computes what a recall reaches: every affected lot, unit and holder, with exact quantities.
 //!
-//! The index of the views says which lots and shipments to read (`reach`). The amounts come from the records that
-//! packed and processed the goods (`balance`), so no item is read by itself.
+//! The index of the views says which lots are affected (`reach`). The amounts are sums of their moves (`balance`), as
+//! in the stock, so no item is read by itself.
 
 mod balance;
 pub mod calls;

@@ -7,7 +7,7 @@ use goods::supply_chain::recalls::recall_cases::Case;
 use ledger::Subject;
 use systems::State;
 use trade::dispatches::unknown::{self, UnknownGoods, UnknownLotCause};
-use trade::dispatches::unpacked::{self, UnpackedSale};
+use trade::dispatches::unpacked::UnpackedSale;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, day_of_text};
 use workspace::query::pending::PendingView;
@@ -27,7 +27,7 @@ impl UntracedSales {
     pub(crate) fn read(workspace: &Workspace, product: &Subject, case: Option<&Case>) -> Result<Self> {
         let mut sales = Self {
             shipped: unknown::of_products(workspace, [product])?,
-            sold: unpacked::of_product(workspace, product)?,
+            sold: unknown::possible_sales(workspace, product)?,
         };
         // `sold` has these already.
         sales.shipped.retain(|goods| goods.cause != UnknownLotCause::Unpacked);

@@ -1,6 +1,6 @@
 //! Turns the accounts of the affected lots into the lists of lots and holders.
 
-use super::balance::{Account, Balance, Carrier, PIECE};
+use super::balance::{Account, Balance, Carrier};
 use super::reach::{Reach, ReachedLot};
 use super::scope::Faulty;
 use super::snapshot::{Snapshot, link};
@@ -15,12 +15,15 @@ use base::i18n::{Language, translate};
 use goods::events::event::amount_in;
 use goods::events::links::{EventDelivery, EventLinks};
 use goods::serials::query::local_part;
+use goods::supply_chain::inventory::event_shipments::{self, ShippedByEvents};
+use goods::supply_chain::inventory::items::PIECE;
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::making;
 use goods::supply_chain::products::articles;
-use goods::supply_chain::receiving::inbound;
+use goods::supply_chain::receiving::receipts;
 use goods::{labels, serials};
 use ledger::{Party, Subject};
+use node::model::StockPlace;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use systems::State;
 use systems::logistics::state::Stage;
@@ -152,6 +155,7 @@ struct Report<'a> {
     gaps: BTreeSet<(GapCode, Subject)>,
     sums: Sums,
     events: &'a EventLinks,
+    by_events: BTreeMap<Subject, ShippedByEvents>,
     /// The lines of destinations in EPCIS events that are no firm of the ledger.
     destinations: BTreeMap<Option<String>, Vec<ImpactLine>>,
 }
@@ -160,9 +164,10 @@ impl<'a> Report<'a> {
     fn add_shipment(&mut self, subject: &'a Subject, carrier: &Carrier) -> Result<()> {
         let row = names::row(self.snapshot.workspace, subject)?;
         let state = &carrier.state;
-        let is_deducted = self.balance.received.contains(subject)
-            || self.gaps.contains(&(GapCode::ShortageDeducted, subject.clone()));
-        if !is_deducted && row.discrepancy.is_some_and(|found| found.shortage) {
+        if row.discrepancy.is_some_and(|found| found.shortage)
+            && !self.gaps.contains(&(GapCode::ShortageDeducted, subject.clone()))
+            && if_here(receipts::read(&self.pending, subject))?.is_none_or(|ours| ours.is_empty())
+        {
             self.gaps.insert((GapCode::Shortage, subject.clone()));
         }
         let (departed, more) = row
@@ -243,9 +248,15 @@ impl<'a> Report<'a> {
     /// Who has the goods of an account, and at which stage.
     fn locate(&self, shipment: Option<&Subject>, account: &Account) -> (PartyRef, ImpactStage) {
         let Some(Carrier { state, .. }) = shipment.and_then(|shipment| self.balance.shipments.get(shipment)) else {
-            return (PartyRef::Party(self.snapshot.us), ImpactStage::Stock);
+            let is_awaited = account.at(StockPlace::InTransit) > 0 && account.held() > 0;
+            let stage = if is_awaited {
+                ImpactStage::InTransit
+            } else {
+                ImpactStage::Stock
+            };
+            return (PartyRef::Party(self.snapshot.us), stage);
         };
-        let is_with_us = self.snapshot.is_us(&state.consignee) && (account.is_received || state.is_with_consignee());
+        let is_with_us = self.snapshot.is_us(&state.consignee) && (account.has_arrived() || state.is_with_consignee());
         let stage = match state.stage {
             _ if is_with_us && account.is_return => ImpactStage::Returned,
             _ if is_with_us => ImpactStage::Stock,
@@ -271,16 +282,16 @@ impl<'a> Report<'a> {
             _ if is_away && account.is_return => Part::SentBack,
             _ if is_away => Part::WithCustomers,
             ImpactStage::Packed | ImpactStage::InTransit => Part::InTransit,
-            _ if state.is_none_or(|state| state.is_with_consignee()) => Part::OnHand,
-            _ => Part::AwaitingDelivery,
+            _ if account.at(StockPlace::AwaitingDelivery) > 0 => Part::AwaitingDelivery,
+            _ => Part::OnHand,
         };
-        let blocked = account.withheld.rejected.min(held.max(0));
+        let blocked = account.at(StockPlace::Blocked).min(held.max(0));
         [
             (part, held - blocked),
             (Part::Blocked, blocked),
             (Part::Processed, account.used),
             (Part::WrittenOff, account.written_off),
-            (Part::NotReceived, account.withheld.missing),
+            (Part::NotReceived, account.missing()),
         ]
     }
 
@@ -360,18 +371,23 @@ impl<'a> Report<'a> {
         let mut at = BTreeMap::<ImpactStage, i64>::new();
         let mut used = 0_i64;
         let mut written_off = 0_i64;
-        let mut sent = self.add_event_deliveries(subject, lot, &goods, unit);
-        at.insert(ImpactStage::Delivered, sent);
-        let mut parts = vec![(Part::WithCustomers, sent)];
+        let reported = self.add_event_deliveries(subject, lot, &goods, unit);
+        // The lots' stocks still include what only events have shipped or used.
+        let (mut sent, mut consumed) = match self.by_events.get(subject) {
+            _ if !lot.is_whole => (reported, 0),
+            Some(left) => (left.at_least.millionths_in(unit) - left.used, left.used),
+            None => (0, 0),
+        };
+        let mut parts = Vec::new();
         for (shipment, account) in booked.into_iter().flat_map(|booked| &booked.accounts) {
             let (holder, stage) = self.locate(shipment.as_ref(), account);
-            let lost = account.written_off + account.withheld.missing;
-            // What only events shipped is still stock on the ledger.
-            let gone = sent.min(account.held()).max(0) * i64::from(stage == ImpactStage::Stock);
-            let held = account.held() - gone;
+            let lost = account.written_off + account.missing();
+            let in_stock = account.held().max(0) * i64::from(stage == ImpactStage::Stock);
+            let gone = sent.min(in_stock);
+            let processed = consumed.min(in_stock - gone);
+            let held = account.held() - gone - processed;
             sent -= gone;
-            let is_awaited = shipment.is_none() && held > 0 && inbound::awaited_in(&self.pending, subject)?.is_some();
-            let stage = if is_awaited { ImpactStage::InTransit } else { stage };
+            consumed -= processed;
             let line = ImpactLine {
                 goods: goods.clone(),
                 stage,
@@ -381,14 +397,17 @@ impl<'a> Report<'a> {
                 returned: quantity(account.returned),
                 reused: account.reused,
                 passed_on: quantity(account.passed_on + gone),
-                used: quantity(account.used),
+                used: quantity(account.used + processed),
                 written_off: (lost > 0).then(|| quantity(lost)),
                 quantity: quantity(held),
                 serials: held_serials(account, product),
             };
-            let total = at.entry(stage).or_default();
-            *total = total.saturating_add(held);
-            used = used.saturating_add(account.used);
+            for (stage, amount) in [(stage, held), (ImpactStage::Delivered, gone)] {
+                let total = at.entry(stage).or_default();
+                *total = total.saturating_add(amount);
+            }
+            used = used.saturating_add(account.used + processed);
+            parts.extend([(Part::WithCustomers, gone), (Part::Processed, processed)]);
             written_off = written_off.saturating_add(lost);
             parts.extend(self.parts_of(shipment.as_ref(), account, stage, held));
             units += line.serials.len() as u64;
@@ -535,6 +554,7 @@ pub(super) fn build(
     balance: &Balance,
     apart: &[&String],
 ) -> Result<RecallImpact> {
+    let by_events = event_shipments::of_events(snapshot.workspace, &reach.events, None, None)?;
     let mut report = Report {
         snapshot,
         pending: PendingView::new(snapshot.workspace),
@@ -543,6 +563,7 @@ pub(super) fn build(
         lines: BTreeMap::new(),
         sums: Sums::default(),
         events: &reach.events,
+        by_events: BTreeMap::from_iter(by_events.into_iter().map(|left| (left.lot.clone(), left))),
         destinations: BTreeMap::new(),
         gaps: reach.gaps.union(&balance.gaps).cloned().collect(),
     };

@@ -1,6 +1,5 @@
 //! Finds the faulty goods that a recall's scope describes.
 
-use super::balance;
 use super::snapshot::{Snapshot, link};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -212,7 +211,7 @@ fn packed_for_us(snapshot: &Snapshot<'_>) -> Result<Arrivals> {
             continue;
         };
         let mut lots = BTreeSet::new();
-        for packed in balance::packings(snapshot, &subject)?.records {
+        for packed in snapshot.packings(&subject)? {
             for content in packed.packages.iter().flat_map(|package| &package.contents) {
                 let before = content.received_in.as_ref().map(|before| snapshot.shipment(before));
                 let before = before.transpose()?.flatten();

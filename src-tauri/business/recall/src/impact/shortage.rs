@@ -1,6 +1,5 @@
 //! Finds what a buyer's goods receipts miss of each lot in a shipment.
 
-use super::balance::packings;
 use super::snapshot::{Snapshot, link};
 use base::error::Result;
 use goods::supply_chain::products::articles::shipped_product;
@@ -67,7 +66,7 @@ pub(super) fn missing(
     }
     let pending = PendingView::new(snapshot.workspace);
     let mut packed = BTreeMap::<Subject, Vec<(Subject, Quantity)>>::new();
-    for record in &packings(snapshot, shipment)?.records {
+    for record in &snapshot.packings(shipment)? {
         for content in record.total_contents() {
             let links = snapshot
                 .state(&content.subject)?

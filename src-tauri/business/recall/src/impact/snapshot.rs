@@ -7,6 +7,7 @@ use ledger::{Party, Record, Subject};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use systems::logistics::records::Packed;
 use systems::logistics::state::{ShipmentState, Stage};
 use systems::shared::context::type_of;
 use systems::shared::corrections::void_pairs;
@@ -177,6 +178,20 @@ impl<'a> Snapshot<'a> {
             Ok((*record.party(), Payload::parse(record.kind(), record.body_json())?))
         });
         parsed.collect()
+    }
+
+    /// The packings of a shipment, with the packages of their reservations.
+    pub(super) fn packings(&self, shipment: &Subject) -> Result<Vec<Packed>> {
+        let mut found = Vec::new();
+        for (_, payload) in self.records(shipment, KindId::Packed)? {
+            // The history also has the packings that took from this shipment.
+            if matches!(&payload, Payload::Packed(packed) if packed.shipment == *shipment)
+                && let Payload::Packed(packed) = parts::join(self.workspace, payload, &[])?
+            {
+                found.push(packed);
+            }
+        }
+        Ok(found)
     }
 
     /// The day on which a shipment was delivered.

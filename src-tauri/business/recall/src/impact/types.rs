@@ -268,7 +268,7 @@ pub enum GapCode {
     VoidedOutput,
     /// Our goods came back through a firm that we did not send them to, so one of our customers has that much less.
     UnknownSender,
-    /// Only EPCIS events connect a lot with an affected input, and what it used of that still counts as stock.
+    /// Only EPCIS events connect a lot with an affected input, and what it used of that is known only as far as they say.
     LinkedByEvents,
     /// Goods of a lot were shipped according to EPCIS events, which may repeat a shipment or give no quantity.
     ShippedByEvents,

@@ -1,12 +1,17 @@
-//! Answers what was shipped with its lot unknown. Stock, recalls and Home all ask here.
+//! Books what was shipped with its lot unknown as moves without a lot, and describes those to recalls and lists.
 
 use super::overdrawn;
 use super::unpacked::UnpackedSale;
 use crate::consumers::types::{ConsumerOrder, ShopSale};
 use crate::consumers::{self, elsewhere};
-use base::convert::parse_subject;
 use base::error::{Result, UserError};
+use goods::supply_chain::inventory::counts::whole_model;
+use goods::supply_chain::inventory::without_lot;
+use goods::supply_chain::products::articles::our_product;
 use ledger::{Subject, Time};
+use node::model::StockPlace::{Consignee, OnHand, Origin};
+use node::model::{ReadModel, StockMove, StoredMove};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,17 +21,13 @@ use ts_rs::TS;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
-use workspace::query::days;
 use workspace::query::parties::is_shop;
 use workspace::query::pending::PendingView;
+use workspace::query::{days, names};
 use workspace::read_model::{Derivation, Role};
 
-/// Shipments whose packing was rejected, by product and under [`ALL`].
+/// Shipments whose packing was rejected, under [`ALL`].
 const DISPATCHED: Role = Role::new("lot-unknown-shipment", &["shipment"]);
-/// Consumers' orders with goods that were sent elsewhere, by product.
-const SENT_ELSEWHERE: Role = Role::new("lot-unknown-order", &["order"]);
-/// Sales that have left without a packing list, by product.
-const LEFT_UNPACKED: Role = Role::new("lot-unknown-sale", &["order", "invoice"]);
 const ALL: &str = "all";
 const PIECE: i64 = 1_000_000;
 
@@ -69,6 +70,11 @@ pub struct UnknownGoods {
 }
 
 impl UnknownGoods {
+    /// Whether they were taken from the stock in our books, unless they left before that began.
+    pub fn is_from_stock(&self) -> bool {
+        !self.is_deducted && self.cause != UnknownLotCause::Unexplained
+    }
+
     /// One of its amounts, given the product's unit.
     pub fn quantity(&self, millionths: i64, unit: Unit) -> Quantity {
         let stated = Quantity::from_millionths(millionths, self.unit.unwrap_or(unit));
@@ -216,22 +222,39 @@ fn of_overdrafts(workspace: &Workspace) -> Result<Vec<UnknownGoods>> {
     Ok(found.into_values().collect())
 }
 
-fn relate(derivation: &Derivation<'_>, role: Role, all: &[UnknownGoods]) {
-    for goods in all {
-        derivation.relate_ranked(
-            role,
-            goods.product.as_str(),
-            goods.at.millis(),
-            Some(json!(goods).to_string()),
-        );
+/// Adds a move to the customer, of goods whose lot is unknown. `details` describe them to their lists.
+fn add_move(derivation: &Derivation<'_>, stated: &Subject, details: &impl Serialize, moved: StockMove) -> Result<()> {
+    if moved.millionths < 0 {
+        let product = our_product(derivation.pending, stated)?;
+        derivation.add_stock(StockMove {
+            supplier_product: (product != *stated).then(|| stated.clone()),
+            product: Some(product),
+            details: Some(json!(details).to_string()),
+            ..moved
+        });
     }
+    Ok(())
+}
+
+/// The customer of an invoice that has no order. What is later packed for it without one is the same goods.
+fn direct_customer(subject: &Subject, holder: &PartyRef) -> Option<Subject> {
+    (subject.type_name() == "invoice").then(|| names::subject_of(holder))
+}
+
+fn add_departure(derivation: &Derivation<'_>, goods: &UnknownGoods) -> Result<()> {
+    let place = if goods.is_from_stock() { OnHand } else { Origin };
+    let moved = StockMove {
+        unit: goods.unit,
+        customer: direct_customer(&goods.subject, &goods.holder),
+        ..StockMove::new("sold", place, Consignee, days::day_of(goods.at), goods.at, -goods.sent)
+    };
+    add_move(derivation, &goods.product, goods, moved)
 }
 
 pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
     if derivation.workspace.is_alliance() {
-        let goods = of_shipment(derivation.pending, derivation.subject)?;
-        relate(derivation, DISPATCHED, &goods);
-        if !goods.is_empty() {
+        for goods in of_shipment(derivation.pending, derivation.subject)? {
+            add_departure(derivation, &goods)?;
             derivation.relate(DISPATCHED, ALL);
         }
     }
@@ -239,12 +262,14 @@ pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
 }
 
 pub(crate) fn derive_order(derivation: &Derivation<'_>, order: &ConsumerOrder) -> Result<()> {
-    relate(derivation, SENT_ELSEWHERE, &of_order(derivation.pending, order)?);
+    for goods in of_order(derivation.pending, order)? {
+        add_departure(derivation, &goods)?;
+    }
     elsewhere::derive(derivation, order)
 }
 
-/// `position` is that of the line, since two lines may be equal.
-pub(super) fn derive_sale(derivation: &Derivation<'_>, product: Subject, position: i64, sale: UnpackedSale, at: Time) {
+/// Adds the part of a sale that has certainly left.
+pub(super) fn derive_sale(derivation: &Derivation<'_>, product: Subject, sale: UnpackedSale, at: Time) -> Result<()> {
     let goods = UnknownGoods {
         subject: sale.subject,
         orders: Vec::new(),
@@ -259,25 +284,39 @@ pub(super) fn derive_sale(derivation: &Derivation<'_>, product: Subject, positio
         is_deducted: false,
         ordered_on: None,
     };
-    if goods.sent > 0 {
-        derivation.add_relation(
-            LEFT_UNPACKED,
-            goods.product.as_str(),
-            position,
-            json!(goods).to_string(),
-        );
-    }
+    add_departure(derivation, &goods)
 }
 
-/// Leaves out those that cannot have subjects, since a query first derives all of their type.
-fn roles(workspace: &Workspace) -> Result<Vec<Role>> {
-    let mut roles = Vec::from_iter(workspace.is_alliance().then_some(DISPATCHED));
-    roles.push(LEFT_UNPACKED);
-    workspace.node.wait_for_views();
-    if !consumers::shop_partners(workspace)?.is_empty() {
-        roles.push(SENT_ELSEWHERE);
+/// Adds the most that the customer of a sale can have got, the certain part included.
+pub(super) fn derive_possible_sale(derivation: &Derivation<'_>, product: &Subject, sale: &UnpackedSale) -> Result<()> {
+    let days = sale.days.iter().filter_map(|day| day.parse().ok());
+    let sold = sale.quantity.millionths_in(sale.quantity.unit);
+    let moved = StockMove {
+        unit: Some(sale.quantity.unit),
+        is_certain: false,
+        customer: direct_customer(&sale.subject, &sale.holder),
+        ..StockMove::new(
+            "sold",
+            OnHand,
+            Consignee,
+            days.min().unwrap_or_default(),
+            Time::MIN,
+            -sold,
+        )
+    };
+    add_move(derivation, product, sale, moved)
+}
+
+/// The details of a product's certain or possible moves without a lot, each with its millionths.
+fn moves_of<T: DeserializeOwned>(model: ReadModel<'_>, product: &Subject, is_certain: bool) -> Result<Vec<(T, i64)>> {
+    let mut found = Vec::new();
+    for StoredMove { moved, .. } in without_lot::moves(model, product)? {
+        if moved.is_certain == is_certain {
+            let details = serde_json::from_str(&moved.details.unwrap_or_default()).map_err(UserError::bad_reply)?;
+            found.push((details, -moved.millionths));
+        }
     }
-    Ok(roles)
+    Ok(found)
 }
 
 /// All that was shipped of these products with its lot unknown.
@@ -285,28 +324,39 @@ pub fn of_products<'a>(
     workspace: &Workspace,
     products: impl IntoIterator<Item = &'a Subject>,
 ) -> Result<Vec<UnknownGoods>> {
-    let roles = roles(workspace)?;
+    let model = whole_model(workspace)?;
+    let pending = PendingView::new(workspace);
     let overdrafts = of_overdrafts(workspace)?;
     let mut all = Vec::new();
     for product in products {
-        all.extend(overdrafts.iter().filter(|goods| goods.product == *product).cloned());
-        for role in &roles {
-            for related in role.page(workspace, product.as_str(), 0, u32::MAX)?.rows {
-                all.push(serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?);
-            }
-        }
+        let moves = moves_of::<UnknownGoods>(model, &our_product(&pending, product)?, true)?.into_iter();
+        let goods = moves.map(|(goods, sent)| UnknownGoods { sent, ..goods });
+        all.extend(
+            overdrafts
+                .iter()
+                .cloned()
+                .chain(goods)
+                .filter(|goods| goods.product == *product),
+        );
     }
     Ok(all)
 }
 
-/// The products that have such goods.
+/// The sales of one of our products whose goods may have left without a packing list.
+pub fn possible_sales(workspace: &Workspace, product: &Subject) -> Result<Vec<UnpackedSale>> {
+    let moves = moves_of::<UnpackedSale>(whole_model(workspace)?, product, false)?.into_iter();
+    let sales = moves.map(|(sale, sold)| UnpackedSale {
+        quantity: Quantity::from_millionths(sold, sale.quantity.unit),
+        ..sale
+    });
+    Ok(sales.collect())
+}
+
+/// The products that may have such goods.
 pub fn products(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
     let mut all = BTreeSet::from_iter(overdrawn::all(workspace)?.into_iter().map(|one| one.product));
-    for role in roles(workspace)? {
-        for (product, _) in role.targets(workspace, "product:")? {
-            all.insert(parse_subject(&product)?);
-        }
-    }
+    let sold = whole_model(workspace)?.products_without_lot()?.into_iter();
+    all.extend(sold.map(|(ours, stated)| stated.unwrap_or(ours)));
     Ok(all)
 }
 

@@ -6,12 +6,10 @@ use crate::billing::query::book::OrderBook;
 use crate::billing::types::InvoiceSheet;
 use crate::packing::query::shipped_of;
 use base::convert::parse_subject;
-use base::error::{Result, UserError};
+use base::error::Result;
 use goods::supply_chain::inventory::stock::on_hand;
-use goods::supply_chain::products::articles::our_product;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 use std::collections::BTreeMap;
 use systems::logistics::state::Stage;
 use systems::shared::goods::{PartyRef, Quantity};
@@ -19,15 +17,11 @@ use systems::view::OrderView;
 use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
-use workspace::open_ledger::Workspace;
 use workspace::query::days::{self, day_of, day_of_text, signed_at};
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::read_model::{Derivation, Role};
+use workspace::read_model::Derivation;
 use workspace::signing::types::SigningEffect;
-
-/// Such sales by product, ranked by their line.
-const SOLD_UNPACKED: Role = Role::new("sold-unpacked", &["order", "invoice"]);
 
 /// The most that a customer can have got of one product in this way.
 #[derive(Serialize, Deserialize)]
@@ -39,14 +33,6 @@ pub struct UnpackedSale {
     /// The days around which it may have left, such as `2026-11-03`.
     #[serde(default)]
     pub days: Vec<String>,
-}
-
-fn relate(derivation: &Derivation<'_>, product: &Subject, position: i64, sale: &UnpackedSale) -> Result<()> {
-    if sale.quantity.value > 0 {
-        let product = our_product(derivation.pending, product)?;
-        derivation.relate_ranked(SOLD_UNPACKED, product.as_str(), position, Some(json!(sale).to_string()));
-    }
-    Ok(())
 }
 
 fn has_cargo(pending: &PendingView<'_>, order: &OrderView) -> Result<bool> {
@@ -150,7 +136,7 @@ fn derive_departed(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> 
     let is_counted = !view.shipments.is_empty() && view.shipments.iter().all(|sent| sent.counted);
     let billed = invoiced(book).filter(|sums| !sums.is_empty());
     let packed = shipped_of(derivation.workspace, view)?.lines;
-    for (position, (line, agreed)) in (0_i64..).zip(packed.iter().zip(&view.lines)) {
+    for (line, agreed) in packed.iter().zip(&view.lines) {
         let unit = line.ordered.unit;
         let sent = match &billed {
             _ if is_counted => agreed.received.millionths_in(unit) + book.opening.delivered(&agreed.product),
@@ -170,7 +156,7 @@ fn derive_departed(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> 
                 days: Vec::new(),
                 quantity: Quantity::from_millionths(share, unit),
             };
-            unknown::derive_sale(derivation, line.product.clone(), position, sale, at);
+            unknown::derive_sale(derivation, line.product.clone(), sale, at)?;
         }
     }
     Ok(())
@@ -189,14 +175,14 @@ fn days_of(derivation: &Derivation<'_>, book: &OrderBook, is_all_sent: bool) -> 
 
 /// The goods that were delivered before their order was imported. Their ranks follow those of its lines.
 fn derive_opening(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
-    for (position, line) in (0_i64..).skip(book.view.lines.len()).zip(&book.opening.lines) {
+    for line in &book.opening.lines {
         let sale = UnpackedSale {
             subject: book.subject.clone(),
             holder: book.view.buyer.clone(),
             days: Vec::from_iter(line.day.clone()),
             quantity: line.delivered.clone(),
         };
-        relate(derivation, &line.product, position, &sale)?;
+        unknown::derive_possible_sale(derivation, &line.product, &sale)?;
     }
     Ok(())
 }
@@ -216,7 +202,7 @@ pub(crate) fn derive_order(derivation: &Derivation<'_>, book: &OrderBook) -> Res
     }
     let days = days_of(derivation, book, is_all_sent)?;
     let billed = if is_all_sent { None } else { invoiced(book) };
-    for (position, line) in (0_i64..).zip(shipped_of(derivation.workspace, view)?.lines) {
+    for line in shipped_of(derivation.workspace, view)?.lines {
         let unit = line.ordered.unit;
         let sold = match &billed {
             Some(sums) => sums.get(line.product.as_str()).copied().unwrap_or_default(),
@@ -228,7 +214,7 @@ pub(crate) fn derive_order(derivation: &Derivation<'_>, book: &OrderBook) -> Res
             days: days.clone(),
             quantity: Quantity::from_millionths((sold - line.shipped.millionths_in(unit)).max(0), unit),
         };
-        relate(derivation, &line.product, position, &sale)?;
+        unknown::derive_possible_sale(derivation, &line.product, &sale)?;
     }
     derive_departed(derivation, book)
 }
@@ -238,7 +224,7 @@ pub(crate) fn derive_invoice(derivation: &Derivation<'_>, sheet: &InvoiceSheet) 
     if is_packed || !(derivation.is_ours() && sheet.order.is_empty() && stands(sheet)) {
         return Ok(());
     }
-    for (position, line) in (0_i64..).zip(sheet.billed.iter().flat_map(|billed| &billed.lines)) {
+    for line in sheet.billed.iter().flat_map(|billed| &billed.lines) {
         let sale = UnpackedSale {
             subject: derivation.subject.clone(),
             holder: sheet.buyer.clone(),
@@ -246,21 +232,12 @@ pub(crate) fn derive_invoice(derivation: &Derivation<'_>, sheet: &InvoiceSheet) 
             quantity: line.quantity.clone(),
         };
         let product = parse_subject(&line.product)?;
-        relate(derivation, &product, position, &sale)?;
+        unknown::derive_possible_sale(derivation, &product, &sale)?;
         if !sheet.cancelled {
-            unknown::derive_sale(derivation, product, position, sale, supplied_at(sheet)?);
+            unknown::derive_sale(derivation, product, sale, supplied_at(sheet)?)?;
         }
     }
     Ok(())
-}
-
-/// All such sales of a product.
-pub fn of_product(workspace: &Workspace, product: &Subject) -> Result<Vec<UnpackedSale>> {
-    let mut sales = Vec::new();
-    for related in SOLD_UNPACKED.page(workspace, product.as_str(), 0, u32::MAX)?.rows {
-        sales.push(serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?);
-    }
-    Ok(sales)
 }
 
 /// Warns of a shipment that only describes the goods of a sale, although we keep them in stock.

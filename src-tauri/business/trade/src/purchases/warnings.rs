@@ -13,9 +13,9 @@ use formats::table::join_names;
 use goods::supply_chain::corrections::quantity_text;
 use goods::supply_chain::inventory::booking::booking_day;
 use goods::supply_chain::inventory::counts::Stock;
+use goods::supply_chain::inventory::items;
 use goods::supply_chain::receiving::inbound::awaited_in;
 use goods::supply_chain::receiving::receipts::versions;
-use goods::supply_chain::receiving::received_items;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -271,7 +271,7 @@ fn derive_unaccepted_items(derivation: &Derivation<'_>, delivery: &Delivery<'_>)
         let lots = delivery.lots_of(article).filter(|lot| lot.stock.is_some());
         let accepted = (delivery.found(article).accepted() - lots.map(DeliveredLot::booked).sum::<i64>()).max(0);
         if sent > accepted {
-            received_items::derive_unaccepted(derivation, &article.our_product, &delivery.shipment, sent - accepted);
+            items::derive_unaccepted(derivation, &article.our_product, &delivery.shipment, sent - accepted);
         }
     }
 }

@@ -254,9 +254,14 @@ impl<'a> Derivation<'a> {
         self.rows.borrow_mut().stock.push(moved);
     }
 
-    /// The moves that were added so far.
+    /// The moves of stocks of loose goods that were added so far.
     pub fn stock_moves(&self) -> Vec<StockMove> {
-        self.rows.borrow().stock.clone()
+        let rows = self.rows.borrow();
+        rows.stock
+            .iter()
+            .filter(|moved| moved.place.is_of_stock())
+            .cloned()
+            .collect()
     }
 
     /// Says on Home, once, that the subject cannot be read in full, if it concerns us.

@@ -14,7 +14,7 @@ use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use chrono::NaiveDate;
 use ledger::{Hash, Subject};
-use node::model::{DatedMove, ReadModel};
+use node::model::{DatedMove, ReadModel, StockMove};
 use systems::shared::goods::{EventTime, Quantity};
 use systems::shared::stock::{goods_stock_subject, received};
 use systems::supply_chain::records::{AdjustmentReason, LotMade, StockAdjusted};
@@ -24,7 +24,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::{start_of, today};
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::read_model;
+use workspace::read_model::{self, Derivation};
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
@@ -70,8 +70,13 @@ impl Count {
 }
 
 /// The read model with current stocks. It does not see the steps of a planned correction.
-pub(crate) fn stock_model(workspace: &Workspace) -> Result<ReadModel<'_>> {
+pub fn stock_model(workspace: &Workspace) -> Result<ReadModel<'_>> {
     read_model::current(workspace, &["lot", "shipment", "reservation"])
+}
+
+/// Like [`stock_model`], with the moves that name no lot. It waits for all orders and invoices to be derived.
+pub fn whole_model(workspace: &Workspace) -> Result<ReadModel<'_>> {
+    read_model::current(workspace, &["lot", "shipment", "reservation", "order", "invoice"])
 }
 
 /// The state of a lot with the outbox applied, or as it is disclosed.
@@ -92,6 +97,19 @@ impl Stock {
 
     pub(crate) fn of(entry: &StockAdjusted) -> Self {
         Self::new(&entry.lot, entry.received_in.as_ref())
+    }
+
+    /// None for a move without a lot.
+    pub(crate) fn of_move(moved: &StockMove) -> Option<Self> {
+        Some(Self::new(moved.lot.as_ref()?, moved.received_in.as_ref()))
+    }
+
+    /// The moves of stocks that a derivation has so far.
+    pub(crate) fn derived_moves(derivation: &Derivation<'_>) -> Vec<(Self, StockMove)> {
+        let moves = derivation.stock_moves().into_iter();
+        moves
+            .filter_map(|moved| Some((Self::of_move(&moved)?, moved)))
+            .collect()
     }
 
     /// Its counts and scrap that are not void, by their time.

@@ -25,6 +25,8 @@ pub struct ShippedByEvents {
     pub at_most: Quantity,
     /// What no packing explains.
     pub at_least: Quantity,
+    /// The millionths of `at_least` that transformations have used.
+    pub used: i64,
     /// The most that can be left of the lot, in millionths.
     pub left: i64,
 }
@@ -76,6 +78,7 @@ fn of_lot(
     day: NaiveDate,
 ) -> Result<ShippedByEvents> {
     let lot = &stock.lot;
+    let model = stock_model(pending.workspace)?;
     let entries = Stock::new(lot, stock.received_in.as_ref()).entries(pending)?;
     let counts = entries.iter().filter(|(_, entry)| entry.counted.is_some());
     let counted: Option<Time> = counts
@@ -95,12 +98,12 @@ fn of_lot(
             *sum = sum.saturating_add(amount * change.sign);
         }
     }
-    let (items_held, mut packed_since) = items::held_and_sent(pending, lot, day)?;
+    let (items_held, mut packed_since) = items::held_and_sent(model, lot, day)?;
     let held = loose.saturating_add(items_held);
     let mut packed_before = 0_i64;
     if since > 0 && held > 0 {
         if let Some(eve) = counted.and_then(|time| day_of(time).pred_opt()) {
-            packed_before = items::held_and_sent(pending, lot, eve)?.1.min(packed_since);
+            packed_before = items::held_and_sent(model, lot, eve)?.1.min(packed_since);
             packed_since -= packed_before;
         }
         for (packed_on, amount) in repeated_packings(pending, events, lot)? {
@@ -125,6 +128,7 @@ fn of_lot(
         product: stock.product.clone(),
         at_most: quantity(since.max(0) + used),
         at_least: quantity(gone),
+        used: used.min(held),
         left: (held - gone).max(0),
     })
 }
@@ -136,6 +140,16 @@ pub fn read(
     past_day: Option<NaiveDate>,
 ) -> Result<Vec<ShippedByEvents>> {
     let events = if_here(EventLinks::load(workspace))?.unwrap_or_default();
+    of_events(workspace, &events, goods, past_day)
+}
+
+/// Like [`read`], for a caller that has loaded the events.
+pub fn of_events(
+    workspace: &Workspace,
+    events: &EventLinks,
+    goods: Option<&Subject>,
+    past_day: Option<NaiveDate>,
+) -> Result<Vec<ShippedByEvents>> {
     let mut lots = BTreeSet::from_iter(events.shipped_lots().chain(events.uses.keys()));
     if lots.is_empty() {
         return Ok(Vec::new());
@@ -165,7 +179,7 @@ pub fn read(
         if loose > 0 || matches!(pending.state_with_outbox(lot)?.as_deref(), Some(State::Lot(made)) if made.singled > 0)
         {
             let day = past_day.unwrap_or(NaiveDate::MAX);
-            found.push(without_collecting(|| of_lot(&pending, &events, first, loose, day))?);
+            found.push(without_collecting(|| of_lot(&pending, events, first, loose, day))?);
         }
     }
     found.retain(|shipped| shipped.at_most.value > 0);

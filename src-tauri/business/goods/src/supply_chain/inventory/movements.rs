@@ -1,8 +1,7 @@
 //! Answers what is on hand of a product or lot and how it came to that, as pages and as a spreadsheet.
 
-use super::beside_lots;
 use super::counts::Stock;
-use super::stock_totals::sum_by_unit;
+use super::stock_totals::{OtherSums, sum_by_unit};
 use crate::supply_chain::lot_identity::carton_number;
 use crate::supply_chain::recalls::blocking;
 use crate::supply_chain::receiving::receipts;
@@ -29,7 +28,9 @@ const PAGE_SIZE: u32 = 20;
 /// What is on hand of a product or lot.
 #[derive(Debug, Serialize, TS)]
 pub struct StockOnHand {
-    /// The sum, once for each unit that cannot be converted.
+    /// What is on the shelf: `totals` and `items`, less what has left without being taken from a lot.
+    pub remaining: Vec<Quantity>,
+    /// The sum of the loose goods of its lots, once for each unit that cannot be converted.
     pub totals: Vec<Quantity>,
     /// Likewise of goods that are on their way to us, which `totals` leaves out.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -51,6 +52,10 @@ pub struct StockOnHand {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<Quantity>>", optional)]
     pub items: Vec<Quantity>,
+    /// What has left, and is still included in `totals` and `items`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub gone: Option<Quantity>,
     /// At most this much of today's stock has left according to EPCIS events.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<Quantity>>", optional)]
@@ -242,11 +247,10 @@ pub(crate) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offs
     }
     let page = listed.iter().skip(offset as usize).take(PAGE_SIZE as usize);
     let stocks = page.map(|stock| stock_row(&pending, stock, recalled.contains(&stock.lot)));
-    let beside = beside_lots::read(workspace, Some(goods), None)?
-        .into_values()
-        .next()
-        .unwrap_or_default();
+    let mut others = OtherSums::read(workspace, Some(goods), None, |_| true)?.into_values();
+    let others = others.next().unwrap_or_default();
     Ok(StockOnHand {
+        remaining: others.remaining(&here.quantities()),
         totals: here.quantities(),
         under_way: here.beside(&found, |stock| stock.in_transit),
         awaiting_delivery: here.beside(&found, |stock| stock.awaiting_delivery),
@@ -254,8 +258,9 @@ pub(crate) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offs
         recalled: here.beside(&found, |stock| {
             stock.millionths * i64::from(recalled.contains(&stock.lot))
         }),
-        items: sum_by_unit(beside.items),
-        shipped_by_events: sum_by_unit(beside.shipped_by_events),
+        items: Vec::from_iter(others.items),
+        gone: others.gone,
+        shipped_by_events: sum_by_unit(others.shipped_by_events),
         total: saturating_u32(listed.len() as u64),
         stocks: stocks.collect::<Result<_>>()?,
     })
@@ -344,11 +349,11 @@ fn workbook(rows: &[StockMovement], language: Language) -> Result<Vec<u8>, XlsxE
             3,
             moved.document.as_ref().map_or("", |(_, number)| number.as_str()),
         )?;
-        let place = match moved.place.unwrap_or(StockPlace::OnHand) {
-            StockPlace::OnHand => "stock.places.on-hand",
-            StockPlace::InTransit => "stock.places.in-transit",
-            StockPlace::AwaitingDelivery => "stock.places.awaiting-delivery",
-            StockPlace::Blocked => "stock.places.blocked",
+        let place = match moved.place {
+            Some(StockPlace::InTransit) => "stock.places.in-transit",
+            Some(StockPlace::AwaitingDelivery) => "stock.places.awaiting-delivery",
+            Some(StockPlace::Blocked) => "stock.places.blocked",
+            _ => "stock.places.on-hand",
         };
         sheet.write_string(row, 8, text(place))?;
         for (column, quantity) in [(4, &moved.change), (6, &moved.balance)] {

@@ -1,31 +1,29 @@
-//! Derives our stock of lots as signed moves.
+//! Derives the moves of our lots and reservations, and reads what is left of each stock.
 //!
 //! A move belongs to the subject that takes the goods: a shipment, a reservation, or the first output of a processing.
 //! None of them reads the lot, so its 3,000th packing derives one shipment and costs what the first did. Items are not
-//! derived; they leave their lot in one move.
+//! derived; they leave the loose goods of their lot in one move.
 
 use super::booking::{booking_day, closes_day, entry_order};
 use super::counts::Stock;
-use super::items::WITH_ITEMS;
+use super::items::{PIECE, WITH_ITEMS};
 use crate::supply_chain::lots::lot_records::{LotRecords, first_booked};
 use crate::supply_chain::products::articles::stock_product;
 use crate::supply_chain::receiving::arrival::Delivery;
-use crate::supply_chain::receiving::{inbound, receipts, received_items};
+use crate::supply_chain::receiving::receipts;
 use base::error::Result;
 use chrono::NaiveDate;
-use ledger::{Hash, Record, Subject, Time};
-use node::model::{LotStock, StockBalance, StockMove, StockPlace};
+use ledger::{Hash, Party, Record, Subject, Time};
+use node::model::StockPlace::{Items, Lost, OnHand, Origin, Processed, Reserved};
+use node::model::{LotStock, StockBalance, StockMove};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::shared::corrections::Corrections;
-use systems::shared::goods::{PartyRef, Quantity};
+use systems::shared::goods::Quantity;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::{AdjustmentReason, CorrectionReason, StockAdjusted};
 use systems::supply_chain::state::LotState;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, signed_at};
-use workspace::query::names;
-use workspace::query::pending::PendingSubject;
 use workspace::query::timeline::DecodedRecord;
 use workspace::read_model::{self, Derivation, Role};
 
@@ -34,6 +32,8 @@ pub(crate) const OWN: Role = Role::new("own-goods", &["lot", "product"]);
 /// What makes our stock of a lot or product differ from its owner's balance: the shipments that brought it to us,
 /// returns included, and a lot of ours of which a part was missing or rejected.
 pub(super) const RECEIVED: Role = Role::new("received-goods", &["shipment", "lot"]);
+/// The lots and shipments of which some records or sealed details have not reached this computer.
+pub const INCOMPLETE: Role = Role::new("moves-incomplete", &["lot", "shipment"]);
 
 /// The stocks of these products for which `amount` is positive, with unconfirmed records applied.
 fn stocks_with<'a>(
@@ -91,22 +91,13 @@ pub(crate) fn product_of(lot: &LotState) -> Option<&Subject> {
     lot.links.iter().find(|link| link.type_name() == "product")
 }
 
-/// Adds what a record takes from each stock, or gives back.
-fn add_uses(
-    derivation: &Derivation<'_>,
-    decoded: &DecodedRecord,
-    kind: &'static str,
-    day: NaiveDate,
-    booked: Option<Time>,
-) {
+/// Adds what a reservation or processing takes from each of our stocks.
+fn add_uses(derivation: &Derivation<'_>, decoded: &DecodedRecord, taking: &StockMove) {
     let record = &decoded.stored.record;
     let us = derivation.workspace.party();
     let mut sums = BTreeMap::new();
     for taken in uses(&decoded.payload) {
-        let keeper = taken
-            .received_in
-            .map_or_else(|| taken.goods.owner(), |_| Some(*record.party()));
-        if taken.goods.type_name() == "lot" && keeper == Some(us) {
+        if taken.goods.type_name() == "lot" && keeper(record, taken.goods, taken.received_in) == Some(us) {
             let sum = sums.entry((taken.goods, taken.received_in)).or_insert(0_i64);
             *sum = sum.saturating_sub(taken.amount);
         }
@@ -114,43 +105,49 @@ fn add_uses(
     for ((lot, received_in), millionths) in sums {
         derivation.add_stock(StockMove {
             record: Some(record.id()),
-            lot: lot.clone(),
+            lot: Some(lot.clone()),
             received_in: received_in.cloned(),
-            product: None,
-            supplier_product: None,
-            place: StockPlace::OnHand,
-            counterpart: None,
-            kind,
-            day,
-            signed: booked.unwrap_or_else(|| record.claimed()),
             millionths,
-            counted: None,
+            ..taking.clone()
         });
     }
 }
 
+/// The firm from whose stock a record takes goods.
+pub(super) fn keeper(record: &Record, goods: &Subject, received_in: Option<&Subject>) -> Option<Party> {
+    received_in.map_or_else(|| goods.owner(), |_| Some(*record.party()))
+}
+
 /// The stock may have been `opened` on a date that has not yet begun here.
-fn add_entry(derivation: &Derivation<'_>, record: Hash, entry: &StockAdjusted, opened: NaiveDate) {
+pub(super) fn add_entry(derivation: &Derivation<'_>, record: Hash, entry: &StockAdjusted, opened: NaiveDate) {
     let day = booking_day(&entry.at);
     // A share in the count of a whole lot has the day of that count, even if this delivery came later.
     let is_share = entry.counted.is_none() && closes_day(&entry.at);
+    let day = if is_share { day } else { day.max(opened) };
+    let kind = match entry.reason {
+        AdjustmentReason::Count => "counted",
+        AdjustmentReason::Scrap => "scrapped",
+    };
     derivation.add_stock(StockMove {
         record: Some(record),
-        lot: entry.lot.clone(),
+        lot: Some(entry.lot.clone()),
         received_in: entry.received_in.clone(),
-        product: None,
-        supplier_product: None,
-        place: StockPlace::OnHand,
-        counterpart: None,
-        kind: match entry.reason {
-            AdjustmentReason::Count => "counted",
-            AdjustmentReason::Scrap => "scrapped",
-        },
-        day: if is_share { day } else { day.max(opened) },
-        signed: entry_order(&entry.at),
-        millionths: -entry.taken(),
         counted: entry.counted.as_ref().and_then(Quantity::millionths),
+        ..StockMove::new(kind, OnHand, Lost, day, entry_order(&entry.at), -entry.taken())
     });
+}
+
+/// Passes on what was read, or notes that the subject's moves may be incomplete.
+pub(crate) fn or_incomplete<T>(derivation: &Derivation<'_>, read: Result<T>) -> Result<Option<T>> {
+    let read = derivation.or_mark(read)?;
+    if read.is_none() {
+        mark_incomplete(derivation);
+    }
+    Ok(read)
+}
+
+pub(super) fn mark_incomplete(derivation: &Derivation<'_>) {
+    derivation.relate_ranked(INCOMPLETE, "", 0, None);
 }
 
 /// The quantity with which a lot was first recorded.
@@ -186,7 +183,7 @@ fn with_corrections(making: StockMove, lot: &LotState, later: &[DecodedRecord]) 
             moves.push(StockMove {
                 record: Some(stored.record.id()),
                 product: None,
-                kind: "corrected",
+                kind: "corrected".into(),
                 signed,
                 millionths: stated - made,
                 ..making.clone()
@@ -201,11 +198,11 @@ fn with_corrections(making: StockMove, lot: &LotState, later: &[DecodedRecord]) 
 /// Adds the moves that open one of our lots. Returns their day, if a shipment brings the lot and decides that.
 fn open_lot(derivation: &Derivation<'_>, lot: &LotState, opening: Vec<StockMove>) -> Result<Option<NaiveDate>> {
     let delivery = receipts::delivery_of(derivation.pending, &Stock::new(derivation.subject, None));
-    if let Some(shipment) = derivation.or_mark(delivery)?.flatten()
-        && let Some(found) = derivation
-            .or_mark(derivation.pending.find_with_outbox(&shipment))?
-            .flatten()
-        && let Some(entered) = Delivery::read(derivation, &shipment, &found)?.enter(derivation, &opening, lot.unit)?
+    let sold_afloat = lot.made - lot.left;
+    if let Some(shipment) = or_incomplete(derivation, delivery)?.flatten()
+        && let Some(found) = or_incomplete(derivation, derivation.pending.find_with_outbox(&shipment))?.flatten()
+        && let Some(entered) =
+            Delivery::read(derivation, &shipment, &found)?.enter(derivation, &opening, sold_afloat)?
     {
         if entered.is_reduced {
             derivation.relate_ranked(RECEIVED, derivation.subject.as_str(), 0, None);
@@ -228,17 +225,42 @@ fn as_surplus(derivation: &Derivation<'_>, mut making: StockMove, later: &[Decod
         return Ok(making);
     };
     making.record = Some(record.id());
-    making.kind = "surplus";
+    making.kind = "surplus".into();
     making.day = booking_day(&entry.at);
     making.signed = record.claimed().min(entry.at.time);
     if let Some(shipment) = &entry.received_in
-        && let Some((named, unit)) = making.product.clone()
+        && let Some(named) = making.product.clone()
     {
         let product = stock_product(derivation.pending, shipment, &entry.lot, &named)?;
         making.supplier_product = (named != product).then_some(named);
-        making.product = Some((product, unit));
+        making.product = Some(product);
     }
     Ok(making)
+}
+
+/// Takes the single items out of a lot's loose goods. As in the rules, one that was never made does not come back.
+fn add_items(derivation: &Derivation<'_>, lot: &LotState, day: NaiveDate, signed: Time) -> Result<()> {
+    if let Some(product) = product_of(lot) {
+        derivation.relate_ranked(WITH_ITEMS, product.as_str(), lot.at.millis(), None);
+    }
+    let new_move = |kind, place, counterpart, millionths| StockMove {
+        lot: Some(derivation.subject.clone()),
+        ..StockMove::new(kind, place, counterpart, day, signed, millionths)
+    };
+    derivation.add_stock(new_move("serialised", OnHand, Items, -lot.singled));
+    let Some(State::Lot(confirmed)) = derivation
+        .workspace
+        .confirmed_state(derivation.subject)?
+        .as_deref()
+        .cloned()
+    else {
+        return Ok(());
+    };
+    let void = confirmed.singled - derivation.workspace.node.count_items(derivation.subject)? * PIECE;
+    if void > 0 {
+        derivation.add_stock(new_move("corrected", Items, Origin, -void));
+    }
+    Ok(())
 }
 
 /// The moves of one of our lots. If its records cannot be read, its state still gives their sum.
@@ -250,36 +272,21 @@ pub(crate) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: O
     // A lot that was made again still comes before its counts.
     let signed = records.map_or(lot.at, |records| records.founding.stored.record.claimed().min(lot.at));
     let made_on = records.map_or_else(|| day_of(lot.at), |records| booking_day(&records.at));
-    let new_move = |record, kind, day, millionths| StockMove {
-        record,
-        lot: derivation.subject.clone(),
-        received_in: None,
-        product: None,
-        supplier_product: None,
-        place: StockPlace::OnHand,
-        counterpart: None,
-        kind,
-        day,
-        signed,
-        millionths,
-        counted: None,
-    };
     let made = records
         .and_then(|records| first_quantity(number, &records.founding.payload))
         .unwrap_or(lot.made - lot.missing - lot.scrapped);
     let later = records.map_or(&[][..], |records| &records.later);
     let making = StockMove {
-        product: product_of(lot).map(|product| (product.clone(), lot.unit)),
-        ..new_move(Some(lot.founded), "made", made_on, made)
+        record: Some(lot.founded),
+        lot: Some(derivation.subject.clone()),
+        product: product_of(lot).cloned(),
+        unit: Some(lot.unit),
+        ..StockMove::new("made", OnHand, Origin, made_on, signed, made)
     };
     let making = as_surplus(derivation, making, later)?;
     let opened_on = open_lot(derivation, lot, with_corrections(making, lot, later))?.unwrap_or(made_on);
     if lot.singled > 0 {
-        derivation.relate_ranked(WITH_ITEMS, "", 0, None);
-        if let Some(product) = product_of(lot) {
-            derivation.relate_ranked(WITH_ITEMS, product.as_str(), lot.at.millis(), None);
-        }
-        derivation.add_stock(new_move(None, "serialised", opened_on, -lot.singled));
+        add_items(derivation, lot, opened_on, signed)?;
     }
     for DecodedRecord { stored, payload } in later {
         if let Payload::StockAdjusted(entry) = payload
@@ -288,19 +295,21 @@ pub(crate) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: O
             add_entry(derivation, stored.record.id(), entry, opened_on);
         }
     }
-    let Some(records) = records else { return Ok(()) };
+    let Some(records) = records else {
+        mark_incomplete(derivation);
+        return Ok(());
+    };
     if let Payload::Processed(step) = &records.founding.payload
         && step.outputs.first().is_some_and(|output| output.number == *number)
     {
         let claimed = records.founding.stored.record.claimed();
         let booked = first_booked(derivation.pending, derivation.subject, claimed, step.at.time);
-        add_uses(
-            derivation,
-            &records.founding,
-            "processed",
-            made_on,
-            derivation.or_mark(booked)?,
-        );
+        let booked = derivation.or_mark(booked)?.unwrap_or(claimed);
+        let taking = StockMove::new("processed", OnHand, Processed, made_on, booked, 0);
+        add_uses(derivation, &records.founding, &taking);
+        if step.reservations.is_some() {
+            mark_incomplete(derivation);
+        }
     }
     Ok(())
 }
@@ -313,102 +322,9 @@ pub(crate) fn derive_reservation(derivation: &Derivation<'_>) -> Result<()> {
     }
     for decoded in derivation.found()?.iter().flat_map(|found| &found.records) {
         if decoded.payload.reservation().is_some() {
-            add_uses(
-                derivation,
-                decoded,
-                "reserved",
-                day_of(signed_at(&decoded.stored)),
-                None,
-            );
-        }
-    }
-    Ok(())
-}
-
-/// What we have packed into a shipment, and what it brings to us.
-pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
-    let Derivation {
-        workspace,
-        pending,
-        subject,
-        ..
-    } = *derivation;
-    let state = pending.state_with_outbox(subject)?;
-    let Some(State::Shipment(shipment)) = state.as_deref() else {
-        return Ok(());
-    };
-    if shipment.amounts.is_empty() && shipment.newest_reservation().is_none() {
-        return Ok(());
-    }
-    let Some(found) = derivation.found()? else {
-        return Ok(());
-    };
-    received_items::derive(derivation, shipment, &found.records)?;
-    let corrections = Corrections::among(found.records.iter().map(|decoded| &decoded.payload));
-    let mut first_packing = None;
-    for decoded in &found.records {
-        if let Payload::Packed(packed) = &decoded.payload
-            && packed.shipment == *subject
-        {
-            let record = &decoded.stored.record;
-            let day = booking_day(&corrections.place_and_time(&record.id(), &packed.place, &packed.at).1);
-            add_uses(derivation, decoded, "packed", day, None);
-            first_packing.get_or_insert((record, day));
-        }
-    }
-    let Some((packing, day)) = first_packing else {
-        return Ok(());
-    };
-    // Only another firm's partner can be linked to us.
-    let consignee = if derivation.is_ours() {
-        shipment.consignee.clone()
-    } else {
-        names::resolve(workspace, &shipment.consignee)?
-    };
-    if consignee != PartyRef::Party(workspace.party()) {
-        return Ok(());
-    }
-    open_received(derivation, found, packing, day)
-}
-
-/// Opens a stock for each lot that is packed for us, with its counts and scrap.
-fn open_received(derivation: &Derivation<'_>, found: &PendingSubject, packing: &Record, day: NaiveDate) -> Result<()> {
-    let delivery = Delivery::read(derivation, derivation.subject, found)?;
-    for (lot, (millionths, unit)) in inbound::packed_lots(derivation.subject, &found.records) {
-        let named = match derivation.pending.confirmed_or_new_state(&lot)?.as_deref() {
-            Some(State::Lot(lot)) => product_of(lot).cloned(),
-            _ => None,
-        };
-        let product = named
-            .as_ref()
-            .map(|named| stock_product(derivation.pending, derivation.subject, &lot, named));
-        let product = product.transpose()?;
-        let opening = StockMove {
-            record: Some(packing.id()),
-            lot: lot.clone(),
-            received_in: Some(derivation.subject.clone()),
-            // A lot whose product is withheld stands for it.
-            product: Some((product.clone().unwrap_or_else(|| lot.clone()), unit)),
-            supplier_product: named.filter(|named| Some(named) != product.as_ref()),
-            place: StockPlace::InTransit,
-            counterpart: None,
-            kind: "sent",
-            day,
-            signed: packing.claimed(),
-            millionths,
-            counted: None,
-        };
-        let Some(entered) = delivery.enter(derivation, &[opening], unit)? else {
-            continue;
-        };
-        if entered.place == StockPlace::InTransit {
-            continue;
-        }
-        for goods in product.iter().chain([&lot]) {
-            derivation.relate_ranked(RECEIVED, goods.as_str(), 0, None);
-        }
-        for (record, entry) in Stock::new(&lot, Some(derivation.subject)).entries(derivation.pending)? {
-            add_entry(derivation, record, &entry, entered.day);
+            let day = day_of(signed_at(&decoded.stored));
+            let taking = StockMove::new("reserved", OnHand, Reserved, day, decoded.stored.record.claimed(), 0);
+            add_uses(derivation, decoded, &taking);
         }
     }
     Ok(())

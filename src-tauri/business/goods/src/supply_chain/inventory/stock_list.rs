@@ -1,12 +1,11 @@
 //! Lists the stock by product and lot, now or at the end of a past day, as pages and as a spreadsheet.
 
-use super::beside_lots;
 use super::counts::{Stock, stock_model};
 use super::shelves::{self, Shelf};
-use super::stock_totals::sum_by_unit;
+use super::stock_totals::{OtherSums, sum_by_unit};
 use crate::supply_chain::lot_identity::Identity;
 use crate::supply_chain::lots::expiry;
-use crate::supply_chain::products::articles::{our_product, units_fit};
+use crate::supply_chain::products::articles::units_fit;
 use crate::supply_chain::recalls::blocking::{blocked_now, recalled_at};
 use base::convert::saturating_u32;
 use base::error::{Result, UserError};
@@ -19,7 +18,7 @@ use print::format::LocaleFormat;
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook, Worksheet, XlsxError};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::shared::goods::{LocalText, Quantity};
+use systems::shared::goods::{LocalText, Quantity, Unit};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
@@ -55,12 +54,18 @@ pub struct ProductStock {
     pub product: String,
     pub number: String,
     pub name: LocalText,
+    /// What is on the shelf: `on_hand` and `items`, less `gone`.
+    pub remaining: Vec<Quantity>,
     /// The sum of its lots, once for each unit that cannot be converted.
     pub on_hand: Vec<Quantity>,
     /// The single items that are with us, which `on_hand` leaves out.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<Quantity>>", optional)]
     pub items: Vec<Quantity>,
+    /// What has left without being taken from a lot, and is still included in `on_hand` and `items`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub gone: Option<Quantity>,
     /// At most this much of the stock has left according to EPCIS events.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<Quantity>>", optional)]
@@ -252,8 +257,8 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
             .push(balance);
     }
     let pending = PendingView::new(workspace);
-    let mut all_beside = beside_lots::read(workspace, selection.goods.as_ref(), past_day)?;
-    for product in all_beside.keys() {
+    let mut all_others = OtherSums::read(workspace, selection.goods.as_ref(), past_day, |_| true)?;
+    for product in all_others.keys() {
         by_product.entry((number_of(product), product.clone())).or_default();
     }
     for ((number, product), balances) in std::mem::take(&mut by_product) {
@@ -274,20 +279,20 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
             }
         }
         let name = product_name(&pending, &product)?;
-        let beside = all_beside.remove(&product).unwrap_or_default();
-        // A product whose pieces are all items still has a sum.
-        let zeros = beside
-            .items
-            .iter()
-            .map(|items| Quantity::from_millionths(0, items.unit));
+        let others = all_others.remove(&product).unwrap_or_default();
+        // A product without loose goods still has a sum.
+        let zeros = others.items.iter().chain(&others.gone);
+        let zeros = zeros.map(|other| Quantity::from_millionths(0, other.unit));
         let on_hand = sum_by_unit(lots.iter().map(|lot| lot.on_hand.clone()).chain(zeros));
         products.push(ProductStock {
             product: product.to_string(),
             number,
             name,
+            remaining: others.remaining(&on_hand),
             on_hand,
-            items: sum_by_unit(beside.items),
-            shipped_by_events: sum_by_unit(beside.shipped_by_events),
+            items: Vec::from_iter(others.items),
+            gone: others.gone,
+            shipped_by_events: sum_by_unit(others.shipped_by_events),
             lots,
         });
     }
@@ -299,40 +304,13 @@ pub(crate) fn page(workspace: &Workspace, selection: &Selection, offset: u32) ->
     list(workspace, selection, offset as usize, PAGE_SIZE)
 }
 
-/// `lot_unknown` is, by product, what has left and is not yet deducted from any lot.
-pub fn export(
-    workspace: &Workspace,
-    day: Option<NaiveDate>,
-    lot_unknown: &BTreeMap<Subject, Quantity>,
-    language: Language,
-) -> Result<GeneratedFile> {
-    let mut list = list(
-        workspace,
-        &Selection {
-            day,
-            ..Selection::default()
-        },
-        0,
-        usize::MAX,
-    )?;
-    let pending = PendingView::new(workspace);
-    let mut gone = BTreeMap::new();
-    for (product, quantity) in lot_unknown {
-        let product = our_product(&pending, product)?;
-        if list.products.iter().all(|listed| listed.product != product.as_str()) {
-            list.products.push(ProductStock {
-                product: product.to_string(),
-                number: number_of(&product),
-                name: names::row(workspace, &product)?.name,
-                on_hand: vec![Quantity::from_millionths(0, quantity.unit)],
-                items: Vec::new(),
-                shipped_by_events: Vec::new(),
-                lots: Vec::new(),
-            });
-        }
-        gone.insert(product.to_string(), quantity);
-    }
-    let bytes = workbook(&list, &gone, language).map_err(UserError::bad_reply)?;
+pub fn export(workspace: &Workspace, day: Option<NaiveDate>, language: Language) -> Result<GeneratedFile> {
+    let selection = Selection {
+        day,
+        ..Selection::default()
+    };
+    let list = list(workspace, &selection, 0, usize::MAX)?;
+    let bytes = workbook(&list, language).map_err(UserError::bad_reply)?;
     Ok(GeneratedFile::inline(format!("stock-{}.xlsx", list.day), &bytes))
 }
 
@@ -349,32 +327,17 @@ fn number(quantity: &Quantity) -> f64 {
     quantity.value as f64 / 10_f64.powi(quantity.scale.into())
 }
 
-/// What has left of a sum with its lot unknown, and what remains.
-fn deduction(sum: &Quantity, lot_unknown: Option<&Quantity>) -> [f64; 2] {
-    let gone = lot_unknown.filter(|gone| units_fit(gone.unit, sum.unit));
-    let gone = gone.map_or(0, |gone| gone.millionths_in(sum.unit));
-    [gone, sum.millionths_in(sum.unit) - gone].map(|amount| number(&Quantity::from_millionths(amount, sum.unit)))
-}
-
-/// These columns appear only if a product needs them.
-fn write_beside_lots(
-    sheet: &mut Worksheet,
-    row: u32,
-    product: &ProductStock,
-    sum: &Quantity,
-    language: Language,
-) -> Result<(), XlsxError> {
-    if product.items.is_empty() && product.shipped_by_events.is_empty() {
-        return Ok(());
-    }
-    let headings = ["stock.items", "stock.shipped-by-events"].map(|key| translate(language, key, &[]));
-    sheet.write_row_with_format(0, 7, headings, &Format::new().set_bold())?;
-    let figures = [&product.items, &product.shipped_by_events].map(|all| {
-        let fitting = all.iter().filter(|one| units_fit(one.unit, sum.unit));
-        let amount = fitting.map(|one| one.millionths_in(sum.unit)).sum();
-        number(&Quantity::from_millionths(amount, sum.unit))
-    });
-    sheet.write_row(row, 7, figures).map(drop)
+/// The sum of those quantities that fit a unit, in that unit.
+fn number_in(quantities: &[Quantity], unit: Unit) -> f64 {
+    let fitting = quantities.iter().filter(|one| units_fit(one.unit, unit));
+    let signed = |one: &Quantity| {
+        let size = Quantity {
+            value: one.value.abs(),
+            ..one.clone()
+        };
+        size.millionths_in(unit) * one.value.signum()
+    };
+    number(&Quantity::from_millionths(fitting.map(signed).sum(), unit))
 }
 
 /// The rows of the sheet by lot. They name a supplier where several have used one number.
@@ -390,11 +353,7 @@ fn lot_rows(list: &StockList) -> Vec<(&ProductStock, &ListedLot, Option<&LocalTe
 }
 
 /// One sheet by lot, and one with the sums by product.
-fn workbook(
-    list: &StockList,
-    lot_unknown: &BTreeMap<String, &Quantity>,
-    language: Language,
-) -> Result<Vec<u8>, XlsxError> {
+fn workbook(list: &StockList, language: Language) -> Result<Vec<u8>, XlsxError> {
     let text = |key: &str| translate(language, &format!("stock.list.{key}"), &[]);
     let begin_row = |sheet: &mut Worksheet, row, product: &ProductStock, quantity: &Quantity| {
         write_day(sheet, row, 0, &list.day)?;
@@ -430,18 +389,19 @@ fn workbook(
         )?;
         sheet.write_number(row, 10, lot.recalled.as_ref().map_or(0.0, number))?;
     }
-    let shipped = list
-        .products
-        .iter()
-        .filter_map(|one| Some((one, *lot_unknown.get(&one.product)?)));
-    for ((product, gone), row) in shipped.zip(rows) {
-        begin_row(
-            sheet,
-            row,
-            product,
-            &Quantity::from_millionths(-gone.millionths_in(gone.unit), gone.unit),
-        )?;
-        sheet.write_string(row, 5, text("lot-unknown"))?;
+    // With these rows the sheet adds up to what is on the shelf.
+    let mut others = Vec::new();
+    for product in &list.products {
+        others.extend(product.items.iter().map(|items| (product, items.clone(), "items")));
+        let gone = product.gone.iter().map(|gone| Quantity {
+            value: -gone.value,
+            ..gone.clone()
+        });
+        others.extend(gone.map(|gone| (product, gone, "lot-unknown")));
+    }
+    for ((product, quantity, label), row) in others.into_iter().zip(rows) {
+        begin_row(sheet, row, product, &quantity)?;
+        sheet.write_string(row, 5, text(label))?;
     }
     sheet.set_freeze_panes(1, 0)?.autofit();
 
@@ -454,8 +414,14 @@ fn workbook(
         .flat_map(|product| product.on_hand.iter().map(move |sum| (product, sum)));
     for (row, (product, sum)) in (1_u32..).zip(sums) {
         begin_row(sheet, row, product, sum)?;
-        sheet.write_row(row, 5, deduction(sum, lot_unknown.get(&product.product).copied()))?;
-        write_beside_lots(sheet, row, product, sum, language)?;
+        let figures = [product.gone.as_slice(), &product.remaining];
+        sheet.write_row(row, 5, figures.map(|all| number_in(all, sum.unit)))?;
+        // These columns appear only if a product needs them.
+        if !(product.items.is_empty() && product.shipped_by_events.is_empty()) {
+            sheet.write_row_with_format(0, 7, ["items", "shipped-by-events"].map(text), &bold)?;
+            let figures = [&product.items, &product.shipped_by_events];
+            sheet.write_row(row, 7, figures.map(|all| number_in(all, sum.unit)))?;
+        }
     }
     sheet.set_freeze_panes(1, 0)?.autofit();
     book.save_to_buffer()

@@ -1,22 +1,86 @@
-//! Adds up the stock of whole products.
+//! Adds up what is on the shelf of whole products: the loose goods of their lots and their single items, less what has
+//! left without being taken from a lot.
 
-use super::beside_lots::items_held;
-use super::counts::stock_model;
+use super::counts::{stock_model, whole_model};
+use super::without_lot::Departures;
+use super::{event_shipments, items};
+use crate::supply_chain::products::articles::units_fit;
 use crate::supply_chain::recalls::blocking::blocked_now;
 use base::error::Result;
+use chrono::NaiveDate;
 use ledger::Subject;
 use node::model::StockBalance;
 use std::collections::BTreeMap;
 use systems::shared::goods::{Quantity, Unit};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::read_model::without_collecting;
+
+/// The sums of a product's or lot's moves apart from its stocks of loose goods.
+#[derive(Default)]
+pub(crate) struct OtherSums {
+    pub items: Option<Quantity>,
+    /// What has certainly left, and is still included in the stocks and items.
+    pub gone: Option<Quantity>,
+    /// The most that EPCIS events have shipped of each lot.
+    pub shipped_by_events: Vec<Quantity>,
+}
+
+impl OtherSums {
+    /// By product, for one product or lot or else for all. `gone` is read only for those that are wanted.
+    pub(crate) fn read(
+        workspace: &Workspace,
+        goods: Option<&Subject>,
+        past_day: Option<NaiveDate>,
+        is_wanted: impl Fn(&Subject) -> bool,
+    ) -> Result<BTreeMap<Subject, Self>> {
+        let mut found = BTreeMap::<Subject, Self>::new();
+        let is_lot = goods.is_some_and(|goods| goods.type_name() == "lot");
+        let by_events = if is_lot {
+            event_shipments::read(workspace, goods, past_day)?
+        } else {
+            let departures = Departures::read(workspace, goods, past_day)?;
+            let is_wanted = |product: &Subject| goods.is_none_or(|goods| goods == product) && is_wanted(product);
+            for (product, gone) in departures.totals(is_wanted)? {
+                found.entry(product).or_default().gone = Some(gone);
+            }
+            departures.by_events
+        };
+        for shipped in by_events {
+            let sums = found.entry(shipped.product).or_default();
+            sums.shipped_by_events.push(shipped.at_most);
+            // What was sold without a lot is missing from no lot in particular.
+            if is_lot && shipped.at_least.value > 0 {
+                sums.gone = Some(shipped.at_least);
+            }
+        }
+        for (product, held) in items::held(stock_model(workspace)?, goods, past_day.unwrap_or(NaiveDate::MAX))? {
+            found.entry(product).or_default().items = Some(held);
+        }
+        Ok(found)
+    }
+
+    /// What is on the shelf, given the loose goods. It is negative if more was sold than the books had.
+    pub(crate) fn remaining(&self, loose: &[Quantity]) -> Vec<Quantity> {
+        let zero = self.gone.iter().map(|gone| Quantity::from_millionths(0, gone.unit));
+        let mut sums = sum_by_unit(loose.iter().cloned().chain(self.items.clone()).chain(zero));
+        if let Some(gone) = &self.gone
+            && let Some(sum) = sums.iter_mut().find(|sum| units_fit(sum.unit, gone.unit))
+        {
+            *sum = Quantity::from_millionths(sum.millionths_in(sum.unit) - gone.millionths_in(sum.unit), sum.unit);
+        }
+        sums
+    }
+}
 
 /// The stock of a product, with one sum for each unit that cannot be converted.
 pub struct ProductTotals {
-    /// Single items included.
-    pub on_hand: Vec<Quantity>,
-    /// The part of it that a recall blocks.
+    /// What is on the shelf.
+    pub remaining: Vec<Quantity>,
+    /// The stocks of its lots and its single items.
+    pub booked: Vec<Quantity>,
+    /// The part of `booked` that has left.
+    pub gone: Option<Quantity>,
+    /// The part of `booked` that a recall blocks.
     pub recalled: Vec<Quantity>,
     pub in_transit: Vec<Quantity>,
 }
@@ -48,7 +112,7 @@ fn total(balances: &[StockBalance], part: impl Fn(&StockBalance) -> i64) -> Vec<
 
 /// The totals of each product. A member's product that is one of our articles counts only as that.
 pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<ProductTotals>> {
-    let model = stock_model(workspace)?;
+    let model = whole_model(workspace)?;
     let mut stocks = Vec::new();
     for product in products {
         let mut balances = model.stock_balances(product, false)?;
@@ -63,19 +127,21 @@ pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<Pr
             0
         }
     };
+    let mut others = without_collecting(|| OtherSums::read(workspace, None, None, |one| products.contains(one)))?;
     let mut totals = Vec::new();
     for (product, balances) in products.iter().zip(&stocks) {
-        let held = without_collecting(|| items_held(workspace, Some(product), None))?;
-        let items = Vec::from_iter(held.into_values().flatten());
+        let others = others.remove(product).unwrap_or_default();
         let mut under_recall = total(balances, recalled);
-        if let Some(first) = items.first() {
-            let own = without_collecting(|| super::items::recalled(&PendingView::new(workspace), product))?;
-            let amount = own
-                + without_collecting(|| crate::supply_chain::receiving::received_items::recalled(workspace, product))?;
-            under_recall.extend((amount > 0).then(|| Quantity::from_millionths(amount, first.unit)));
+        if let Some(held) = &others.items {
+            // In doubt, the recalled items are the accepted ones.
+            let amount = without_collecting(|| items::recalled(workspace, product))?.min(held.millionths_in(held.unit));
+            under_recall.extend((amount > 0).then(|| Quantity::from_millionths(amount, held.unit)));
         }
+        let loose = total(balances, |balance| balance.millionths);
         totals.push(ProductTotals {
-            on_hand: sum_by_unit(items.into_iter().chain(total(balances, |balance| balance.millionths))),
+            remaining: others.remaining(&loose),
+            booked: sum_by_unit(loose.into_iter().chain(others.items)),
+            gone: others.gone,
             recalled: sum_by_unit(under_recall),
             in_transit: total(balances, |balance| balance.in_transit),
         });
@@ -83,23 +149,20 @@ pub fn of_products(workspace: &Workspace, products: &[Subject]) -> Result<Vec<Pr
     Ok(totals)
 }
 
-/// Whether any of a product's stock is single items.
-pub fn has_items(workspace: &Workspace, product: &Subject) -> Result<bool> {
-    Ok(!items_held(workspace, Some(product), None)?.is_empty())
-}
-
-/// What is on hand of all products that have any stock.
+/// What is on the shelf of all products that have any stock.
 pub fn all_on_hand(workspace: &Workspace) -> Result<Vec<(Subject, Vec<Quantity>)>> {
-    let mut all = items_held(workspace, None, None)?;
+    let mut others = OtherSums::read(workspace, None, None, |_| true)?;
+    let mut loose = BTreeMap::from_iter(others.keys().map(|product| (product.clone(), Vec::new())));
     for balance in stock_model(workspace)?.held_stock_balances()? {
-        if balance.millionths > 0 {
-            let quantity = Quantity::from_millionths(balance.millionths, balance.unit);
-            all.entry(balance.product).or_default().push(quantity);
-        }
+        let quantity = Quantity::from_millionths(balance.millionths, balance.unit);
+        loose.entry(balance.product).or_default().push(quantity);
     }
-    Ok(Vec::from_iter(
-        all.into_iter().map(|(product, parts)| (product, sum_by_unit(parts))),
-    ))
+    let all = loose.into_iter().map(|(product, loose)| {
+        let mut sums = others.remove(&product).unwrap_or_default().remaining(&loose);
+        sums.retain(|sum| sum.value > 0);
+        (product, sums)
+    });
+    Ok(all.collect())
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use super::recount::is_count_move;
 use crate::supply_chain::inventory::booking::entry_order;
 use crate::supply_chain::inventory::counts::{Count, Stock};
-use crate::supply_chain::inventory::stock;
+use crate::supply_chain::inventory::{packings, stock};
 use crate::supply_chain::lots::lot_records::LotRecords;
 use crate::supply_chain::receiving::receipts;
 use base::error::Result;
@@ -73,7 +73,7 @@ pub(super) fn sources(workspace: &Workspace, payload: &Payload) -> Vec<Subject> 
     subjects
 }
 
-fn moves_of(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<StockMove>> {
+fn moves_of(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<(Stock, StockMove)>> {
     let pending = PendingView::new(workspace);
     let mut all = Vec::new();
     for subject in subjects {
@@ -83,10 +83,10 @@ fn moves_of(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<S
             Some(State::Lot(lot)) if derivation.is_ours() => {
                 stock::derive_lot(&derivation, lot, LotRecords::read(&pending, subject)?.as_ref())?;
             }
-            Some(State::Shipment(_)) => stock::derive_shipment(&derivation)?,
+            Some(State::Shipment(_)) => packings::derive_shipment(&derivation)?,
             _ => {}
         }
-        all.extend(derivation.stock_moves());
+        all.extend(Stock::derived_moves(&derivation));
     }
     Ok(all)
 }
@@ -109,29 +109,33 @@ fn received_lots(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<
     Ok(lots)
 }
 
-fn stock_of(moved: &StockMove) -> Stock {
-    Stock::new(&moved.lot, moved.received_in.as_ref())
-}
-
 /// The differences between two derivations.
 fn compare(
     pending: &PendingView<'_>,
-    mut old: Vec<StockMove>,
-    mut new: Vec<StockMove>,
+    mut old: Vec<(Stock, StockMove)>,
+    mut new: Vec<(Stock, StockMove)>,
 ) -> Result<BTreeMap<Stock, StockChanges>> {
     let mut changes = BTreeMap::<Stock, StockChanges>::new();
     let opened = new
         .iter()
-        .filter_map(|moved| Some((stock_of(moved), moved.product.clone()?.0)));
+        .filter_map(|(stock, moved)| Some((stock.clone(), moved.product.clone()?)));
     let mut products: BTreeMap<Stock, Subject> = opened.collect();
     for moves in [&mut old, &mut new] {
-        moves.retain(|moved| moved.place == StockPlace::OnHand && !is_count_move(moved.kind));
+        moves.retain(|(_, moved)| moved.place == StockPlace::OnHand && !is_count_move(&moved.kind));
     }
-    let identity = |moved: &StockMove| (stock_of(moved), moved.kind, moved.day, moved.record, moved.millionths);
+    let identity = |(stock, moved): &(Stock, StockMove)| {
+        (
+            stock.clone(),
+            moved.kind.clone(),
+            moved.day,
+            moved.record,
+            moved.millionths,
+        )
+    };
     let [old_ones, new_ones] = [&old, &new].map(|moves| BTreeSet::from_iter(moves.iter().map(identity)));
     let mut places = BTreeMap::new();
-    let mut add = |moved: &StockMove, order, millionths, new_of: Option<Subject>| -> Result<()> {
-        let entry = changes.entry(stock_of(moved).counted_with(pending)?).or_default();
+    let mut add = |stock: &Stock, moved: &StockMove, order, millionths, new_of: Option<Subject>| -> Result<()> {
+        let entry = changes.entry(stock.clone().counted_with(pending)?).or_default();
         entry.moves.push(MoveChange {
             day: moved.day,
             order,
@@ -140,26 +144,26 @@ fn compare(
         entry.new_of = entry.new_of.take().or(new_of);
         Ok(())
     };
-    for moved in &old {
-        products.remove(&stock_of(moved));
-        if !new_ones.contains(&identity(moved)) {
+    for entry @ (stock, moved) in &old {
+        products.remove(stock);
+        if !new_ones.contains(&identity(entry)) {
             let order = (day_of(moved.signed) <= moved.day).then_some(moved.signed);
             // A replacement of the same day takes the place of its original, whichever lots it names.
-            places.insert((moved.kind, moved.day), order);
-            add(moved, order, -moved.millionths, None)?;
+            places.insert((moved.kind.clone(), moved.day), order);
+            add(stock, moved, order, -moved.millionths, None)?;
         }
     }
     let today = today(pending.workspace);
-    for moved in new.iter().filter(|moved| !old_ones.contains(&identity(moved))) {
-        let order = match places.get(&(moved.kind, moved.day)) {
+    for (stock, moved) in new.iter().filter(|entry| !old_ones.contains(&identity(entry))) {
+        let order = match places.get(&(moved.kind.clone(), moved.day)) {
             Some(order) => *order,
             None if moved.day < today => None,
             // The findings of a corrected receipt keep the place of its first version.
-            None if matches!(moved.kind, "missing" | "rejected") => Some(moved.signed),
+            None if matches!(&*moved.kind, "missing" | "rejected") => Some(moved.signed),
             // What happens today follows the counts that are entered already.
             None => continue,
         };
-        add(moved, order, moved.millionths, products.remove(&stock_of(moved)))?;
+        add(stock, moved, order, moved.millionths, products.remove(stock))?;
     }
     Ok(changes)
 }

@@ -46,25 +46,22 @@ struct Addition {
 /// Notes the surpluses and the late arrivals among the moves of a subject.
 pub(in crate::supply_chain) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let mut stocks = BTreeMap::<Stock, Vec<StockMove>>::new();
-    for moved in derivation.stock_moves() {
-        stocks
-            .entry(Stock::new(&moved.lot, moved.received_in.as_ref()))
-            .or_default()
-            .push(moved);
+    for (stock, moved) in Stock::derived_moves(derivation) {
+        stocks.entry(stock).or_default().push(moved);
     }
     let record_of = |moved: &StockMove| {
         moved
             .record
             .map_or(Ok(None), |id| find_record(derivation.workspace, &id))
     };
-    for moves in stocks.values() {
-        let Some((product, _)) = moves.iter().find_map(|moved| moved.product.as_ref()) else {
+    for (stock, moves) in &stocks {
+        let Some(product) = moves.iter().find_map(|moved| moved.product.as_ref()) else {
             continue;
         };
         let note = |role, moved: &StockMove, entered, millionths| {
             let addition = Addition {
-                lot: moved.lot.clone(),
-                received_in: moved.received_in.clone(),
+                lot: stock.lot.clone(),
+                received_in: stock.received_in.clone(),
                 day: moved.day.num_days_from_ce(),
                 entered,
                 millionths,
@@ -79,7 +76,7 @@ pub(in crate::supply_chain) fn derive(derivation: &Derivation<'_>) -> Result<()>
                 note(SURPLUS, moved, record.claimed(), count.difference());
             }
         }
-        if !moves.iter().any(|moved| is_count_move(moved.kind))
+        if !moves.iter().any(|moved| is_count_move(&moved.kind))
             && let Some(arrival) = moves
                 .iter()
                 .find(|moved| moved.place == StockPlace::OnHand && moved.millionths > 0 && moved.kind != "unblocked")

@@ -1,6 +1,7 @@
 //! The last day on which the goods of a lot may be used. It is a publication, so buyers and passports read it too.
 
 use crate::publications::{self, Publication};
+use crate::supply_chain::inventory::counts::Stock;
 use crate::supply_chain::lot_identity::carton_number;
 use crate::supply_chain::receiving::suppliers::foreign_key;
 use base::convert::parse_subject;
@@ -131,7 +132,8 @@ pub fn effect(pending: &PendingView<'_>, code: &str, lot: &Subject, day: NaiveDa
 /// Notes the expired lots among the stocks that a subject has opened.
 pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let pending = derivation.pending;
-    for opening in derivation.stock_moves().iter().filter(|moved| moved.product.is_some()) {
+    let moves = Stock::derived_moves(derivation).into_iter();
+    for (opening, _) in moves.filter(|(_, moved)| moved.product.is_some()) {
         let is_spent = opening.received_in.is_none()
             && matches!(pending.state_with_outbox(&opening.lot)?.as_deref(), Some(State::Lot(lot)) if lot.left == 0);
         if !is_spent && of(pending, &opening.lot)?.is_some_and(|day| derivation.is_day_past(day)) {

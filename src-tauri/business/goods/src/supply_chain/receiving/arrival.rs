@@ -5,12 +5,13 @@ use super::receipts::{Finding, Receipts};
 use super::{overdrawn, rejected};
 use crate::supply_chain::inventory::booking::booking_day;
 use crate::supply_chain::inventory::counts::Stock;
+use crate::supply_chain::inventory::loss::lost_on;
+use crate::supply_chain::inventory::stock::or_incomplete;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Hash, Record, Subject, Time};
 use node::model::{StockMove, StockPlace};
 use systems::shared::corrections::Corrections;
-use systems::shared::goods::Unit;
 use systems::view::Stage;
 use systems::{Payload, State};
 use workspace::query::days::{day_of, signed_at};
@@ -32,6 +33,7 @@ pub(crate) struct Delivery<'a> {
     /// From then on the rules let us take what is packed in it.
     handed_over: Option<Event>,
     is_cancelled: bool,
+    lost: Option<NaiveDate>,
     receipts: Receipts,
 }
 
@@ -46,12 +48,13 @@ pub(crate) struct Entered {
 
 impl<'a> Delivery<'a> {
     pub(crate) fn read(derivation: &Derivation<'_>, shipment: &'a Subject, found: &PendingSubject) -> Result<Self> {
-        let receipts = derivation.or_mark(Receipts::read(derivation.pending, shipment))?;
+        let receipts = or_incomplete(derivation, Receipts::read(derivation.pending, shipment))?;
         let mut delivery = Self {
             shipment,
             departed: None,
             handed_over: None,
             is_cancelled: false,
+            lost: or_incomplete(derivation, lost_on(derivation.pending, shipment))?.flatten(),
             receipts: receipts.unwrap_or_default(),
         };
         let corrections = Corrections::among(found.records.iter().map(|decoded| &decoded.payload));
@@ -105,14 +108,17 @@ impl<'a> Delivery<'a> {
     }
 
     /// Adds the moves of a stock. `opening` are those with which the ledger opens it; they get their place and day here.
+    /// What is `sold_afloat` is not lost with the shipment, since it has left our books.
     pub(crate) fn enter(
         &self,
         derivation: &Derivation<'_>,
         opening: &[StockMove],
-        unit: Unit,
+        sold_afloat: i64,
     ) -> Result<Option<Entered>> {
         let Some(first) = opening.first() else { return Ok(None) };
-        let stock = Stock::new(&first.lot, first.received_in.as_ref());
+        let Some((stock, unit)) = Stock::of_move(first).zip(first.unit) else {
+            return Ok(None);
+        };
         let sent = opening
             .iter()
             .map(|moved| moved.millionths)
@@ -138,7 +144,7 @@ impl<'a> Delivery<'a> {
                 ..moved.clone()
             };
             if let Some(arrival) = direct.filter(|_| stock.received_in.is_some()) {
-                moved.kind = "received";
+                moved.kind = "received".into();
                 moved.record = arrival.record;
                 moved.signed = arrival.signed;
             } else if let Some(arrival) = direct.filter(|arrival| finding.is_none() && day_of(arrival.signed) > day) {
@@ -153,8 +159,8 @@ impl<'a> Delivery<'a> {
                 product: None,
                 supplier_product: None,
                 place,
-                counterpart: Some(StockPlace::InTransit),
-                kind: "received",
+                counterpart: StockPlace::InTransit,
+                kind: "received".into(),
                 day: arrival.day,
                 signed: arrival.signed,
                 millionths: sent,
@@ -166,12 +172,32 @@ impl<'a> Delivery<'a> {
             if direct.is_none() {
                 derivation.add_stock(arrived);
             }
+        } else {
+            self.add_loss(derivation, first, day, sent - sold_afloat);
         }
         let is_reduced = finding.is_some_and(|finding| finding.missing > 0 || finding.rejected > 0);
         if is_reduced && matches!(place, StockPlace::OnHand) {
             derivation.or_mark(overdrawn::derive(derivation, &stock, self.shipment, unit))?;
         }
         Ok(Some(Entered { day, place, is_reduced }))
+    }
+
+    fn add_loss(&self, derivation: &Derivation<'_>, opening: &StockMove, sent_on: NaiveDate, millionths: i64) {
+        if let Some(day) = self.lost.filter(|_| millionths > 0) {
+            let signed = opening.signed.plus_millis(1);
+            derivation.add_stock(StockMove {
+                lot: opening.lot.clone(),
+                received_in: opening.received_in.clone(),
+                ..StockMove::new(
+                    "lost",
+                    StockPlace::InTransit,
+                    StockPlace::Lost,
+                    day.max(sent_on),
+                    signed,
+                    -millionths,
+                )
+            });
+        }
     }
 
     fn add_finding(
@@ -181,19 +207,19 @@ impl<'a> Delivery<'a> {
         finding: &Finding,
         arrived: &StockMove,
     ) -> Result<()> {
-        let new_move = |kind, counterpart, millionths| StockMove {
+        let new_move = |kind: &'static str, counterpart, millionths| StockMove {
             record: None,
-            kind,
+            kind: kind.into(),
             counterpart,
             signed: arrived.signed.max(finding.entered),
             millionths,
             ..arrived.clone()
         };
         if finding.missing > 0 {
-            derivation.add_stock(new_move("missing", None, -finding.missing));
+            derivation.add_stock(new_move("missing", StockPlace::Origin, -finding.missing));
         }
         if finding.rejected > 0 {
-            derivation.add_stock(new_move("rejected", Some(StockPlace::Blocked), -finding.rejected));
+            derivation.add_stock(new_move("rejected", StockPlace::Blocked, -finding.rejected));
         }
         let gone = rejected::departures(derivation.pending, self.shipment, stock, finding.rejected);
         // The packing or scrap takes them from what is on hand, as it takes any goods.
@@ -201,7 +227,7 @@ impl<'a> Delivery<'a> {
             derivation.add_stock(StockMove {
                 day: booking_day(&departure.at),
                 signed: departure.signed,
-                ..new_move("unblocked", Some(StockPlace::Blocked), departure.millionths)
+                ..new_move("unblocked", StockPlace::Blocked, departure.millionths)
             });
         }
         Ok(())

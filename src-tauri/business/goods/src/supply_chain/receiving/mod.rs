@@ -4,6 +4,5 @@ pub(super) mod arrival;
 pub mod inbound;
 pub mod overdrawn;
 pub mod receipts;
-pub mod received_items;
 pub mod rejected;
 pub mod suppliers;

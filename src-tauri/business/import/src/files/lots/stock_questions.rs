@@ -10,10 +10,10 @@ use formats::decimal::Decimal;
 use formats::fields::SheetKind;
 use formats::table;
 use goods::supply_chain::inventory::booking::booking_day;
+use goods::supply_chain::inventory::without_lot;
 use goods::supply_chain::late_entries;
 use goods::supply_chain::lot_identity::carton_number;
 use node::model::ReadModel;
-use parcels::unknown_lots::in_stock;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use trade::packing::{self, Doubt, StockDraw, Unreviewed, types::PackingInput};
@@ -119,7 +119,7 @@ fn warn_of_stock(
         warnings.entry("import.items-left").or_default().insert(lot.clone());
     }
     // The file's other packings take stock too, so the quantity of this one decides nothing.
-    let gone = in_stock::totals(workspace, None, |product| {
+    let gone = without_lot::totals(workspace, |product| {
         input.rows.iter().any(|packed| packed.product == *product)
     });
     for product in if_here(gone)?.unwrap_or_default().keys() {
