@@ -11,12 +11,11 @@ use crate::billing::types::InvoiceSheet;
 use crate::packing::query::catalogue::plus;
 use crate::packing::query::shipped_of;
 use base::convert::parse_subject;
-use base::error::{Result, UserError};
+use base::error::Result;
 use goods::supply_chain::inventory::stock::on_hand;
-use goods::supply_chain::products::articles::our_product;
+use goods::supply_chain::inventory::without_lot::INVOICED;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 use std::collections::BTreeMap;
 use systems::logistics::state::Stage;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
@@ -24,15 +23,11 @@ use systems::view::{OrderView, Row};
 use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
-use workspace::open_ledger::Workspace;
 use workspace::query::days::{self, day_of, day_of_text, signed_at};
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::read_model::{Derivation, Role};
+use workspace::read_model::Derivation;
 use workspace::signing::types::SigningEffect;
-
-/// Such sales by product, ranked by their line.
-const SOLD_UNPACKED: Role = Role::new("sold-unpacked", &["order", "invoice"]);
 
 /// The most that a customer can have got of one product in this way.
 #[derive(Serialize, Deserialize)]
@@ -44,14 +39,6 @@ pub struct UnpackedSale {
     /// The days around which it may have left, such as `2026-11-03`.
     #[serde(default)]
     pub days: Vec<String>,
-}
-
-fn relate(derivation: &Derivation<'_>, product: &Subject, position: i64, sale: &UnpackedSale) -> Result<()> {
-    if sale.quantity.value > 0 {
-        let product = our_product(derivation.pending, product)?;
-        derivation.relate_ranked(SOLD_UNPACKED, product.as_str(), position, Some(json!(sale).to_string()));
-    }
-    Ok(())
 }
 
 /// One product of an order, or of an invoice that has none. Amounts are in millionths of `unit`.
@@ -256,16 +243,16 @@ impl Sale {
     }
 
     fn derive(&self, derivation: &Derivation<'_>, days: &[String]) -> Result<()> {
-        for (position, line) in (0_i64..).zip(&self.lines) {
+        for line in &self.lines {
             let part = |amount: i64| UnpackedSale {
                 subject: self.subject.clone(),
                 holder: self.holder.clone(),
                 days: days.to_vec(),
                 quantity: Quantity::from_millionths(amount, line.unit),
             };
-            relate(derivation, &line.product, position, &part(line.unpacked()))?;
+            unknown::derive_possible_sale(derivation, &line.product, &part(line.unpacked()))?;
             for (at, amount) in line.left() {
-                unknown::derive_sale(derivation, line.product.clone(), position, part(amount), at);
+                unknown::derive_sale(derivation, line.product.clone(), part(amount), at)?;
             }
         }
         Ok(())
@@ -283,16 +270,16 @@ fn days_of(derivation: &Derivation<'_>, book: &OrderBook, has_ended: bool) -> Re
     Ok(days)
 }
 
-/// The goods that were delivered before their order was imported. Their ranks follow those of its lines.
+/// The goods that were delivered before their order was imported.
 fn derive_opening(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()> {
-    for (position, line) in (0_i64..).skip(book.view.lines.len()).zip(&book.opening.lines) {
+    for line in &book.opening.lines {
         let sale = UnpackedSale {
             subject: book.subject.clone(),
             holder: book.view.buyer.clone(),
             days: Vec::from_iter(line.day.clone()),
             quantity: line.delivered.clone(),
         };
-        relate(derivation, &line.product, position, &sale)?;
+        unknown::derive_possible_sale(derivation, &line.product, &sale)?;
     }
     Ok(())
 }
@@ -312,16 +299,13 @@ pub(crate) fn derive_invoice(derivation: &Derivation<'_>, sheet: &InvoiceSheet) 
     if !derivation.is_ours() {
         return Ok(());
     }
-    Sale::of_invoice(derivation.pending, sheet)?.derive(derivation, std::slice::from_ref(&sheet.day))
-}
-
-/// All such sales of a product.
-pub fn of_product(workspace: &Workspace, product: &Subject) -> Result<Vec<UnpackedSale>> {
-    let mut sales = Vec::new();
-    for related in SOLD_UNPACKED.page(workspace, product.as_str(), 0, u32::MAX)?.rows {
-        sales.push(serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?);
+    if let Some(shipment) = sheet.billed.as_ref().and_then(|billed| billed.shipment.as_ref())
+        && sheet.order.is_empty()
+        && stands(sheet)
+    {
+        derivation.relate(INVOICED, shipment);
     }
-    Ok(sales)
+    Sale::of_invoice(derivation.pending, sheet)?.derive(derivation, std::slice::from_ref(&sheet.day))
 }
 
 /// Warns of a shipment that only describes the goods of a sale, although we keep them in stock.
