@@ -244,11 +244,20 @@ fn imported_and_unpacked_goods_keep_their_stock_and_debts() {
         ("imported", "stock-on-hand", "/totals"),
         ("imported", "billing", "/invoices/0/balance/paid"),
         ("unpacked", "stock-on-hand", "/totals"),
-        ("unpacked", "unknown-lots-total", "/value"),
         ("unpacked", "customer-account", "/balances/0/open"),
     ] {
         assert_same(&scratch, &open_workspace(&scratch, folder), folder, call, pointer);
     }
+
+    // Corrected: the release had 10 for LATER, which was packed afterwards, and 0 for PART and CREDITED.
+    let app = open_workspace(&scratch, "unpacked");
+    let listed = app.call(json!({ "call": "unknown-lots" })).unwrap();
+    let rows = listed["rows"].as_array().unwrap().iter();
+    let gone = rows.map(|row| (row["number"].as_str().unwrap(), row["quantity"]["value"].clone()));
+    assert_eq!(
+        Value::from_iter(gone),
+        json!({ "DIRECT": 10, "PART": 20, "CLOSED": 50, "CREDITED": 50 })
+    );
 }
 
 #[test]

@@ -12,7 +12,7 @@ use systems::Payload;
 use systems::shared::goods::Quantity;
 use systems::shared::stock::uses;
 use trade::consumers::is_shop_subject;
-use trade::dispatches;
+use trade::dispatches::{self, goods_issue::sale_of};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::ReviewHooks;
@@ -110,13 +110,13 @@ fn warnings(pending: &PendingView<'_>, payload: &Payload) -> Result<Vec<SigningE
             found.push(effect_message("consequence.stock-left-by-events", []).with_value("lot", number));
         }
     }
-    // A packing settles its own shipment's dispatch.
+    // A packing settles its own shipment's dispatch, or the sale whose goods issue it is.
     let settled = match payload {
-        Payload::Packed(packed) => Some(&packed.shipment),
+        Payload::Packed(packed) => sale_of(workspace, &packed.shipment)?.or_else(|| Some(packed.shipment.clone())),
         _ => None,
     };
     for product in products.intersection(&articles) {
-        let gone = departures.of_product(product, settled)?;
+        let gone = departures.of_product(product, settled.as_ref())?;
         if gone.value > 0 {
             found.extend(warning(pending, product, &gone, &taken)?);
         }

@@ -1,12 +1,14 @@
 //! Lists our shipments by consignee, so that a packing continues from the last one without a search.
 
+use crate::dispatches::goods_issue::is_issue_number;
 use crate::dispatches::{unknown, unpacked};
 use base::error::Result;
+use goods::supply_chain::inventory::without_lot::INVOICED;
 use systems::State;
 use systems::shared::goods::PartyRef;
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{DerivationHooks, ReviewHooks};
-use workspace::query::names::subject_of;
+use workspace::query::names::{number_of, subject_of};
 use workspace::read_model::{Derivation, Role};
 use workspace::signing::types::SigningEffect;
 
@@ -32,6 +34,9 @@ impl DerivationHooks for Packings {
         {
             derivation.relate(SHIPPED_TO, subject_of(shipment.consignee).as_str());
             derivation.relate(SHIPPED_TO, ANYBODY);
+            if is_issue_number(&number_of(derivation.subject)) {
+                derivation.relate(INVOICED, derivation.subject.as_str());
+            }
             unknown::derive_shipment(derivation)?;
         }
         Ok(())

@@ -9,7 +9,7 @@ import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { joinParts, shortId, useLocale } from "../../../shared/format/format";
 import { Pager } from "../../../shared/list/Pager";
 import { HelpTopic } from "../../../shared/navigation/help";
-import { subjectUrl, useRoute } from "../../../shared/navigation/route";
+import { routeUrl, subjectUrl, useRoute } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { Answer } from "./Answer";
 
@@ -66,6 +66,9 @@ function Rows({ rows, unticked, setUnticked }: RowsProps) {
               row.cause === "unexplained" && t("unknown-lots.unexplained"),
             )}
           </span>
+          {row.cause === "unpacked" && (
+            <Link href={routeUrl(["orders", "goods-issue"], { subject: row.subject })}>{t("unknown-lots.open")}</Link>
+          )}
         </Group>
       ))}
       <Pager offset={offset} size={PAGE_SIZE} total={rows.length} onTurn={setOffset} />

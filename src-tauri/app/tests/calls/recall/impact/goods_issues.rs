@@ -211,6 +211,29 @@ fn a_scripted_sale_gets_its_lot_later_and_can_then_come_back() {
 }
 
 #[test]
+fn a_later_packing_for_the_customer_is_the_sale_unless_it_has_an_invoice_of_its_own() {
+    let mut firm = Firm::with_lots(&[("L1", 20)]);
+    firm.sign_call(firm.invoice("I-1", 10));
+    firm.sign_call(answered(firm.invoice("I-2", 3), yes()));
+    for (number, count) in [("S1", 4), ("S2", 2)] {
+        firm.ship(
+            number,
+            [US, "A"],
+            &[firm.take("subject", &firm.own("lot", "L1"), count, None)],
+            3,
+        );
+    }
+    firm.sign();
+    firm.sign_call(invoice_of(&firm.machine, &firm.own("shipment", "S2"), "I-3", 2));
+    assert_eq!(firm.whereabouts("L1"), json!([{ "A": 9 }, { "A": 6 }, [6]]));
+
+    let review = firm.machine.call(firm.later(&firm.own("invoice", "I-1"), yes()));
+    assert!(!review.to_string().contains("consequence.stock-lot-unknown"));
+    sign_review(&firm.machine, &review);
+    assert_eq!(firm.whereabouts("L1"), json!([{ "A": 15 }, {}, []]));
+}
+
+#[test]
 fn a_count_since_the_sale_stands_when_its_lot_is_named() {
     let mut firm = Firm::with_lots(&[("L1", 50)]);
     let mut request = firm.invoice("I-1", 10);

@@ -14,7 +14,7 @@ calls!(
         #[ts(type = "string")]
         subject: ledger::Subject,
     ) -> Result<UnshippedGoods> {
-        super::unshipped(workspace, &super::read_sale(workspace, &subject, false)?)
+        super::still_unshipped(workspace, &super::read_sale(workspace, &subject, false)?)
     }
 
     /// The lots from which a goods issue would take these goods. What the stock lacks has none.

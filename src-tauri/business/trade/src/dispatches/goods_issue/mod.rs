@@ -5,9 +5,10 @@ mod shipment;
 pub(crate) mod stored;
 pub mod types;
 
-pub use shipment::is_issue_number;
 pub(crate) use shipment::plain_plan;
+pub use shipment::{is_issue_number, sale_of};
 
+use super::unknown::possible_sales;
 use super::unpacked::Sale;
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::read_invoice;
@@ -79,6 +80,20 @@ fn unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
     })
 }
 
+/// Like [`unshipped`], without what the book of moves has found packed for the customer of an invoice since.
+fn still_unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
+    let pending = PendingView::new(workspace);
+    let mut open = unshipped(workspace, sale)?;
+    for line in open.lines.iter_mut().filter(|_| sale.subject.type_name() == "invoice") {
+        let sold = possible_sales(workspace, &our_product(&pending, &line.product)?)?;
+        let rest = sold.into_iter().find(|sold| sold.subject == sale.subject);
+        line.quantity = rest.map_or(Quantity::from_millionths(0, line.quantity.unit), |rest| rest.quantity);
+    }
+    open.lines.retain(|line| line.quantity.value > 0);
+    open.has_left &= !open.lines.is_empty();
+    Ok(open)
+}
+
 /// Refuses lines that hold more than is unshipped.
 fn check_lines(lines: &[IssueLine], unshipped: &[IssueLine]) -> Result<()> {
     for (at, line) in lines.iter().enumerate() {
@@ -118,13 +133,7 @@ fn add_answer(
         let lines = answer.lines.as_deref().unwrap_or(&open.lines);
         check_lines(lines, &open.lines)?;
         let day = answer.day.as_deref().unwrap_or(&open.day);
-        let (shipment, about_lots) = shipment::book(workspace, steps, sale, (lines, day), answer)?;
-        warnings = about_lots;
-        if sale.subject.type_name() == "invoice" {
-            let goods = lines.iter().map(|line| (line.product.clone(), line.quantity.clone()));
-            let issue = Issues([(shipment, goods.collect())].into());
-            steps.add(workspace, stored::link(workspace, &sale.subject, issue)?)?;
-        }
+        warnings = shipment::book(workspace, steps, sale, (lines, day), answer)?;
     } else {
         // They count as gone with their lot unknown, until a colleague names it.
         answered.0.clear();
@@ -179,7 +188,7 @@ pub(crate) fn staying(workspace: &Workspace, invoice: &Subject) -> Result<Vec<Si
 
 fn review(workspace: &Workspace, subject: &Subject, answer: &GoodsIssue) -> Result<Review> {
     let sale = read_sale(workspace, subject, false)?;
-    let open = unshipped(workspace, &sale)?;
+    let open = still_unshipped(workspace, &sale)?;
     if open.lines.is_empty() {
         return Err(ErrorCode::GoodsIssueNothing.into());
     }

@@ -1,8 +1,10 @@
 //! Books a goods issue. It is an ordinary shipment, so stock, returns, recalls and corrections follow it.
 
+use super::stored::{IssuedFor, Issues, link};
 use super::types::{GoodsIssue, IssueLine};
 use crate::dispatches::unpacked::Sale;
 use crate::packing::loose::{self, Loose};
+use crate::packing::query::orders_of;
 use crate::purchases::arrival::route;
 use crate::returns::shipment::{delivery, now};
 use crate::sales::order::load_order;
@@ -19,7 +21,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::{end_of, parse_day, start_of, today};
 use workspace::query::names::{self, number_of};
 use workspace::records::compose::PrivateValues;
-use workspace::records::details;
+use workspace::records::details::{self, Change};
 use workspace::signing::correction::Correction;
 use workspace::signing::types::SigningEffect;
 
@@ -43,6 +45,15 @@ pub fn is_issue_number(number: &str) -> bool {
     number
         .rsplit_once(INFIX)
         .is_some_and(|(_, count)| count.parse::<u16>().is_ok())
+}
+
+/// The order or invoice whose goods issue a shipment is, if it is one.
+pub fn sale_of(workspace: &Workspace, shipment: &Subject) -> Result<Option<Subject>> {
+    if !is_issue_number(&number_of(shipment)) {
+        return Ok(None);
+    }
+    let invoice = details::read::<IssuedFor>(workspace, shipment)?.map(|issued| issued.0);
+    Ok(invoice.or(orders_of(workspace, shipment)?.pop()))
 }
 
 /// When goods left on a day, and by when their lots were made.
@@ -108,14 +119,24 @@ fn journey(workspace: &Workspace, customer: &PartyRef, leg: &Leg, packed: &Packe
     Ok(movements)
 }
 
-/// Adds the records of a goods issue, and returns its shipment with the warnings about its lots.
+/// A recalled lot that is named has left, which its recall must learn.
+fn admitting_recalled(workspace: &Workspace, packed: &Packed, mut changes: Vec<Change>) -> Result<Vec<Change>> {
+    let contents = packed.packages.iter().flat_map(|package| &package.contents);
+    if !recalled_at(workspace, contents.map(|content| &content.subject), packed.at.time)?.is_empty() {
+        changes.insert(0, details::change(workspace, &packed.shipment, &CarriesRecalled(true))?);
+        changes.push(details::change(workspace, &packed.shipment, &CarriesRecalled(false))?);
+    }
+    Ok(changes)
+}
+
+/// Adds the records of a goods issue, and returns the warnings about its lots.
 pub(super) fn book(
     workspace: &Workspace,
     steps: &mut Correction,
     sale: &Sale,
     (lines, day): (&[IssueLine], &str),
     answer: &GoodsIssue,
-) -> Result<(Subject, Vec<SigningEffect>)> {
+) -> Result<Vec<SigningEffect>> {
     let (at, made_by) = times_on(workspace, day)?;
     let order = Some(&sale.subject).filter(|subject| subject.type_name() == "order");
     let view = order.map(|order| load_order(workspace, order)).transpose()?;
@@ -131,6 +152,11 @@ pub(super) fn book(
         ..plain_plan(number_of(&shipment), sides, leg.clone())
     };
     steps.add(workspace, vec![(Payload::ShipmentPlanned(plan), PrivateValues::new())])?;
+    if order.is_none() {
+        let booked = lines.iter().map(|line| (line.product.clone(), line.quantity.clone()));
+        let issue = Issues([(shipment.clone(), booked.collect())].into());
+        steps.add(workspace, link(workspace, &sale.subject, issue)?)?;
+    }
     let earlier = steps.added.iter().filter_map(|step| match &step.payload {
         Payload::Packed(packed) => Some(packed.packages.clone()),
         _ => None,
@@ -142,20 +168,11 @@ pub(super) fn book(
         made_by,
         taken: earlier.flatten().collect(),
     };
-    let mut packing = loose::pack(workspace, &shipment, &leg.from, goods)?;
+    let packing = loose::pack(workspace, &shipment, &leg.from, goods)?;
     let movements = journey(workspace, &sale.holder, &leg, &packing.packed)?;
-    let contents = packing.packed.packages.iter().flat_map(|package| &package.contents);
-    let recalled = recalled_at(workspace, contents.map(|content| &content.subject), made_by)?;
-    packing
-        .changes
-        .extend(movements.into_iter().map(|movement| (movement, PrivateValues::new())));
-    // A recalled lot that is named has left, which its recall must learn.
-    if !recalled.is_empty() {
-        let permission = |is_given| details::change(workspace, &shipment, &CarriesRecalled(is_given));
-        packing.changes.insert(0, permission(true)?);
-        packing.changes.push(permission(false)?);
-    }
-    for change in packing.changes {
+    let mut changes = packing.changes;
+    changes.extend(movements.into_iter().map(|movement| (movement, PrivateValues::new())));
+    for change in admitting_recalled(workspace, &packing.packed, changes)? {
         steps.add(workspace, vec![change])?;
     }
     let booked = effect_message("consequence.goods-issue", []).with_value("number", number_of(&shipment));
@@ -164,5 +181,5 @@ pub(super) fn book(
         let made = effect_message("consequence.goods-issue-made", []).with_value("lot", lot.number);
         steps.explain(made.with_value("article", number_of(&lot.product)));
     }
-    Ok((shipment, packing.warnings))
+    Ok(packing.warnings)
 }
