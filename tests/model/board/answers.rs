@@ -1,6 +1,7 @@
 //! Compares the board, the shipments' pages, Home, the customers' reports and the free time with the book.
 
 use super::book::{Book, CUSTOMERS, Container, Day, EUROS_A_DAY, Fact, Period, Status, VESSELS};
+use super::clerk::destination;
 use super::days::{date, today};
 use crate::office::{Office, Outcome, items};
 use serde_json::{Value, json};
@@ -28,8 +29,9 @@ const fn names(status: Status) -> (&'static str, &'static str) {
         Status::BackLaden => ("back-in-terminal", "Back in terminal"),
         Status::Discharged => ("discharged", "Discharged"),
         Status::PickedUp => ("picked-up", "Picked up"),
+        Status::AtDestination => ("at-destination", "At the destination"),
+        Status::Returned => ("returned", "Returned"),
         Status::Delivered => ("delivered", "Delivered"),
-        Status::EmptyReturned => ("empty-returned", "Empty returned"),
     }
 }
 
@@ -157,7 +159,7 @@ impl<'a> Comparison<'a> {
         let mut rows = Vec::new();
         for entry in items(&home["now"]).chain(items(&home["watch"])) {
             let code = text(&entry["code"]);
-            if CHIPS.iter().any(|(_, codes)| codes.contains(&code)) {
+            if code == "diverted" || CHIPS.iter().any(|(_, codes)| codes.contains(&code)) {
                 let container = entry["values"]["container"].as_str().filter(|_| code != "eta-slipped");
                 found.insert([code, text(&entry["row"]["number"]), container.unwrap_or_default()]);
                 if !rows.contains(&&entry["row"]) {
@@ -192,7 +194,7 @@ impl<'a> Comparison<'a> {
             self.row("the board", row);
         }
         let is_travelling = |container: &&Container| {
-            container.status() < Status::Arrived
+            !container.is_at_end()
                 && book
                     .of_job(container.job)
                     .any(|other| other.status() >= Status::InTransit)
@@ -214,27 +216,43 @@ impl<'a> Comparison<'a> {
         Ok(())
     }
 
+    /// A job arrives and is delivered with its last container.
+    fn ledger(&mut self, job: usize, view: &Value) {
+        let containers = Vec::from_iter(self.book.of_job(job));
+        if containers.iter().any(|container| !container.knows(Fact::Delivered)) {
+            let is_signed = json!(view["stage"] == "delivered");
+            self.expect(&format!("delivery of N{job}"), &is_signed, &json!(false));
+        }
+        let end = destination(containers[0]);
+        let mut movements = items(&view["movements"]);
+        let is_signed = movements.any(|moved| moved["event"] == "arrived" && moved["place"]["name"] == end);
+        let is_complete = containers.iter().all(|container| container.has_arrival());
+        // A rollover that is reported late takes back no arrival.
+        if is_complete || !self.book.jobs[job].was_complete {
+            self.expect(&format!("arrival of N{job}"), &json!(is_signed), &json!(is_complete));
+        }
+    }
+
     fn page(&mut self, job: usize) -> Outcome {
         let book = self.book;
         let shipment = self.office.subject("shipment", job);
         let page = self.office.call(json!({ "call": "open", "subject": shipment }))?;
         self.row("its page", &page["row"]);
-        if book.of_job(job).any(|container| container.status() < Status::Delivered) {
-            let is_signed = json!(page["view"]["stage"] == "delivered");
-            self.expect(&format!("delivery of N{job}"), &is_signed, &json!(false));
-        }
+        self.ledger(job, &page["view"]);
         let progress = self
             .office
             .call(json!({ "call": "shipment-progress", "shipment": shipment }))?;
         let times = self.office.call(json!({ "call": "free-time", "shipment": shipment }))?;
         for container in book.of_job(job) {
             let cargo = entry_of(&progress["containers"], container);
-            // The released field has no status for a container that is back.
+            // The released field is that of the box, and has no status for one that is back laden.
             let status = match container.status() {
-                Status::BackLaden => Status::Discharged,
-                other => other,
+                _ if container.knows(Fact::EmptyReturned) => "empty-returned",
+                Status::BackLaden => "discharged",
+                other => names(other).0,
             };
-            let eta = text(&cargo["eta"]["time"]).get(..10);
+            let etas = ["final_eta", "eta"].map(|name| text(&cargo[name]["time"]).get(..10));
+            let eta = etas.into_iter().flatten().next();
             let vessel = VESSELS[container.vessel()].name;
             self.expect(
                 &format!("{} on the page of N{job}", container.number),
@@ -246,7 +264,7 @@ impl<'a> Comparison<'a> {
                     cargo["holds"][0].is_object()
                 ]),
                 &json!([
-                    names(status).0,
+                    status,
                     vessel,
                     container.open_eta().map(date),
                     container.slip(),
@@ -284,7 +302,8 @@ impl<'a> Comparison<'a> {
         let html = String::from_utf8(base::convert::decode_base64(text(&file["content"]), "file").unwrap()).unwrap();
         for container in &book.containers {
             let job = &book.jobs[container.job];
-            let cards = Vec::from_iter(html.split("<article>").filter(|card| card.contains(container.number)));
+            let is_its = |card: &&str| card.contains(container.number) && card.contains(&job.reference);
+            let cards = Vec::from_iter(html.split("<article>").filter(is_its));
             let what = format!("{} in the report for {customer}", container.number);
             self.expect(
                 &what,
@@ -310,7 +329,7 @@ impl<'a> Comparison<'a> {
             let waiting = book
                 .containers
                 .iter()
-                .filter(|other| card.contains(other.number) && other.status() < Status::PickedUp);
+                .filter(|other| card.contains(other.number) && other.is_in_terminal());
             let days = waiting
                 .filter_map(|other| Some((other.demurrage(job, self.today)?.last, other.knows(Fact::Discharged))));
             let earliest = days

@@ -59,7 +59,10 @@ pub enum Fact {
     GateOut,
     BackLaden,
     SecondGateOut,
+    /// At an inland destination.
+    Unloaded,
     Delivered,
+    Returned,
     EmptyReturned,
 }
 
@@ -73,8 +76,18 @@ pub enum Status {
     BackLaden,
     Discharged,
     PickedUp,
+    AtDestination,
+    Returned,
     Delivered,
-    EmptyReturned,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Service {
+    ToPort,
+    /// To Munich, by a job that names no port.
+    Inland,
+    /// It shares its container with another job.
+    Groupage,
 }
 
 #[derive(Clone)]
@@ -84,6 +97,8 @@ pub struct Job {
     pub reference: String,
     pub free_days: i64,
     pub agreed: Option<Day>,
+    /// At some time, all its containers were known to have arrived.
+    pub was_complete: bool,
 }
 
 #[derive(Clone)]
@@ -93,6 +108,7 @@ pub struct Container {
     /// Its job in the job sheet, which knows of no split.
     pub listed_job: usize,
     pub booked_vessel: usize,
+    pub service: Service,
     /// All that happens to it.
     pub story: Vec<Fact>,
     pub known: BTreeSet<Fact>,
@@ -126,7 +142,8 @@ impl Container {
             Fact::Rolled => VESSELS[self.booked_vessel].departs + 1,
             Fact::Departed => vessel.departs,
             Fact::Delivered => DELIVERY_DAY.max(vessel.arrives),
-            Fact::EmptyReturned => self.day_of(Fact::Delivered) + 1,
+            Fact::EmptyReturned if self.service == Service::Groupage => vessel.arrives + 3,
+            Fact::Returned | Fact::EmptyReturned => self.day_of(Fact::Delivered) + 1,
             // One a day, from the arrival on.
             _ => vessel.arrives + fact as i64 - Fact::Arrived as i64,
         }
@@ -145,13 +162,44 @@ impl Container {
             Fact::Departed => Some(Status::InTransit),
             Fact::Arrived => Some(Status::Arrived),
             Fact::Discharged => Some(Status::Discharged),
-            Fact::Held | Fact::Released => None,
+            Fact::Held | Fact::Released | Fact::EmptyReturned => None,
             Fact::GateOut | Fact::SecondGateOut => Some(Status::PickedUp),
+            Fact::BackLaden if self.knows(Fact::EmptyReturned) => Some(Status::Discharged),
             Fact::BackLaden => self.knows(Fact::GateOut).then_some(Status::BackLaden),
+            Fact::Unloaded => Some(Status::AtDestination),
             Fact::Delivered => Some(Status::Delivered),
-            Fact::EmptyReturned => Some(Status::EmptyReturned),
+            Fact::Returned => Some(Status::Returned),
         });
         latest.unwrap_or(Status::Booked)
+    }
+
+    pub fn is_open(&self) -> bool {
+        self.status() < Status::Returned
+    }
+
+    pub fn is_at_end(&self) -> bool {
+        match self.service {
+            Service::Inland => self.status() >= Status::AtDestination,
+            _ => self.status() >= Status::Arrived,
+        }
+    }
+
+    /// Whether a report dates its arrival at the destination.
+    pub fn has_arrival(&self) -> bool {
+        let proofs: &[Fact] = match self.service {
+            Service::Inland => &[Fact::Unloaded, Fact::Delivered],
+            _ => &[Fact::Arrived, Fact::Discharged, Fact::Delivered],
+        };
+        self.first_known(proofs).is_some()
+    }
+
+    /// The consolidator answers for a shared container.
+    fn has_free_time(&self) -> bool {
+        self.service != Service::Groupage
+    }
+
+    pub fn is_in_terminal(&self) -> bool {
+        self.status() < Status::PickedUp && !self.knows(Fact::EmptyReturned)
     }
 
     pub fn is_held(&self) -> bool {
@@ -159,7 +207,7 @@ impl Container {
     }
 
     pub fn open_eta(&self) -> Option<Day> {
-        (self.status() < Status::Arrived).then_some(self.eta)
+        (!self.is_at_end()).then_some(self.eta)
     }
 
     pub fn slip(&self) -> Option<i64> {
@@ -172,7 +220,7 @@ impl Container {
 
     pub fn is_late(&self, job: &Job, today: Day) -> bool {
         match job.agreed {
-            Some(agreed) => agreed < today && self.status() < Status::Delivered,
+            Some(agreed) => agreed < today && self.is_open(),
             None => self.open_eta().is_some_and(|eta| eta < today),
         }
     }
@@ -189,11 +237,12 @@ impl Container {
     pub fn demurrage(&self, job: &Job, today: Day) -> Option<Period> {
         let first = self
             .first_known(&[Fact::Discharged, Fact::Arrived])
-            .or(self.open_eta())?;
+            .or(self.open_eta())
+            .filter(|_| self.has_free_time())?;
         let last = first + job.free_days - 1;
         let delivered_in_time = self.first_known(&[Fact::Delivered]).filter(|day| *day <= last);
         let until = match self.status() {
-            Status::Arrived | Status::BackLaden | Status::Discharged => Some(today),
+            Status::Arrived | Status::BackLaden | Status::Discharged if self.is_in_terminal() => Some(today),
             _ => self.gate_out().or(delivered_in_time),
         };
         Some(Period {
@@ -203,7 +252,8 @@ impl Container {
     }
 
     pub fn detention(&self, today: Day) -> Option<Period> {
-        let last = self.gate_out().or(self.first_known(&[Fact::Delivered]))? + DETENTION_DAYS - 1;
+        let first = self.gate_out().or(self.first_known(&[Fact::Delivered]));
+        let last = first.filter(|_| self.has_free_time())? + DETENTION_DAYS - 1;
         let until = self.first_known(&[Fact::EmptyReturned]).unwrap_or(today);
         Some(Period {
             last,
@@ -213,9 +263,9 @@ impl Container {
 
     pub fn free_time_alert(&self, job: &Job, today: Day) -> Option<&'static str> {
         match self.status() {
-            Status::EmptyReturned => None,
-            Status::PickedUp | Status::Delivered if self.detention(today)?.last < today => Some("detention"),
-            Status::PickedUp | Status::Delivered => Some("empty-to-return"),
+            _ if self.knows(Fact::EmptyReturned) => None,
+            _ if !self.is_in_terminal() && self.detention(today)?.last < today => Some("detention"),
+            _ if !self.is_in_terminal() => Some("empty-to-return"),
             status => match self.demurrage(job, today)?.last - today {
                 0..=6 => Some("last-free-day"),
                 ..0 if status >= Status::Arrived => Some("demurrage"),
@@ -251,7 +301,9 @@ impl Book {
 
     pub fn can_deliver(&self, job: usize) -> bool {
         self.of_job(job).all(|container| {
-            container.status() >= Status::Arrived && container.status() != Status::BackLaden && !container.is_held()
+            container.is_at_end()
+                && !matches!(container.status(), Status::BackLaden | Status::Returned)
+                && !container.is_held()
         })
     }
 }

@@ -1,6 +1,8 @@
 //! Takes a forwarder's steps with the window's calls.
 
-use super::book::{Book, Container, DELIVERY_DAY, DETENTION_DAYS, Day, EUROS_A_DAY, Fact, PACKAGES_EACH, VESSELS};
+use super::book::{
+    Book, Container, DELIVERY_DAY, DETENTION_DAYS, Day, EUROS_A_DAY, Fact, PACKAGES_EACH, Service, VESSELS,
+};
 use super::days::{date, end_of};
 use super::steps::Step;
 use crate::answers::same;
@@ -14,7 +16,7 @@ pub struct Clerk {
 }
 
 /// The kind in the form, and the carrier's words.
-const fn wording(fact: Fact) -> (&'static str, &'static str) {
+fn wording(container: &Container, fact: Fact) -> (&'static str, &'static str) {
     match fact {
         Fact::Rolled => ("rolled", "Rolled"),
         Fact::Departed => ("departed", "Departed"),
@@ -22,15 +24,30 @@ const fn wording(fact: Fact) -> (&'static str, &'static str) {
         Fact::Discharged => ("discharged", "Discharged"),
         Fact::Held => ("held", "Customs hold"),
         Fact::Released => ("released", "Customs released"),
+        Fact::GateOut if container.service == Service::Inland => ("gate-out", "Loaded on rail"),
         Fact::GateOut | Fact::SecondGateOut => ("gate-out", "Gate out"),
         Fact::BackLaden => ("gate-in", "Gate in full"),
+        Fact::Unloaded => ("discharged", "Unloaded"),
         Fact::Delivered => ("delivered", "Delivered"),
+        Fact::Returned => ("returned", "Returned to sender"),
         Fact::EmptyReturned => ("empty-returned", "Empty returned"),
     }
 }
 
-fn place(fact: Fact) -> &'static str {
-    if fact < Fact::Arrived { "Yantian" } else { "Hamburg" }
+pub fn destination(container: &Container) -> &'static str {
+    if container.service == Service::Inland {
+        "Munich"
+    } else {
+        "Hamburg"
+    }
+}
+
+fn place(container: &Container, fact: Fact) -> &'static str {
+    match fact {
+        Fact::Rolled | Fact::Departed => "Yantian",
+        Fact::Unloaded | Fact::Delivered | Fact::Returned => destination(container),
+        _ => "Hamburg",
+    }
 }
 
 fn vessel(container: &Container, fact: Fact) -> Option<&'static str> {
@@ -48,8 +65,9 @@ fn event_time(day: Day) -> Value {
 
 fn eta_row(container: &Container, day: Day) -> String {
     format!(
-        "{},ETA,Hamburg,{},{}\n",
+        "{},ETA,{},{},{}\n",
         container.number,
+        destination(container),
         date(day),
         VESSELS[container.vessel()].name
     )
@@ -58,8 +76,8 @@ fn eta_row(container: &Container, day: Day) -> String {
 fn status_rows(container: &Container, fact: Fact) -> String {
     let row = [
         container.number,
-        wording(fact).1,
-        place(fact),
+        wording(container, fact).1,
+        place(container, fact),
         &time(container.day_of(fact)),
         vessel(container, fact).unwrap_or_default(),
     ]
@@ -89,7 +107,13 @@ fn job_sheet(book: &Book) -> String {
         .join(",");
         let terms = format!("{}+{DETENTION_DAYS},EUR {EUROS_A_DAY}", job.free_days);
         let bill = format!("QDH{}", container.listed_job);
-        format!("{names},{dates},{terms},{PACKAGES_EACH},FCL,Lux,Yantian,Hamburg,Lamps,{bill}")
+        let load = if container.service == Service::Groupage {
+            "LCL"
+        } else {
+            "FCL"
+        };
+        let end = destination(container);
+        format!("{names},{dates},{terms},{PACKAGES_EACH},{load},Lux,Yantian,{end},Lamps,{bill}")
     });
     format!("{header}\n{}\n", Vec::from_iter(rows).join("\n"))
 }
@@ -119,7 +143,8 @@ impl Clerk {
             Step::Typed(at, fact) => {
                 let container = &book.containers[*at];
                 let entry = json!({
-                    "containers": [container.number], "kind": wording(*fact).0, "place": place(*fact),
+                    "containers": [container.number], "kind": wording(container, *fact).0,
+                    "place": place(container, *fact),
                     "time": time(container.day_of(*fact)), "conveyance": vessel(container, *fact),
                     "eta": (*fact == Fact::Rolled).then(|| date(container.eta)),
                 });
@@ -147,6 +172,11 @@ impl Clerk {
                 &json!({ "arrive": { "at": event_time(vessel_of(jobs).arrives) } }),
             ),
             Step::BulkNextVessel(at, fact) => self.move_vessel_of(&book.containers[*at], *fact),
+            Step::BulkMissedVessel(job) => {
+                let missed = &VESSELS[book.vessel_of(*job) - 1];
+                let arrival = json!({ "at": event_time(missed.arrives.min(-1)), "reported": true });
+                self.bulk(&[*job], &json!({ "arrive": arrival }))
+            }
             Step::BulkEta(jobs, day) => self.bulk(jobs, &json!({ "edit": { "eta": end_of(*day) } })),
             Step::BulkDelivery(jobs) => self.bulk(
                 jobs,
@@ -208,8 +238,9 @@ impl Clerk {
 
     /// Returns the preview and the final report.
     fn import(&self, kind: &str, sheet: &str) -> Outcome<(Value, Value)> {
-        self.office
-            .import(kind, sheet, &json!({ "eta_only": true, "language": "en" }))
+        let answers = json!({ "status:returned to sender": "returned" });
+        let options = json!({ "eta_only": true, "language": "en", "answers": answers });
+        self.office.import(kind, sheet, &options)
     }
 
     fn import_statuses(&mut self, rows: impl Iterator<Item = String>) -> Outcome {

@@ -1,33 +1,38 @@
 //! Draws a forwarder's jobs, and the steps that may come next.
 
-use super::book::{Book, CUSTOMERS, Container, Fact, Job, Status, VESSELS};
+use super::book::{Book, CUSTOMERS, Container, Fact, Job, Service, Status, VESSELS};
 use super::steps::Step;
 use crate::dice::{Choice, Dice};
 use std::collections::BTreeSet;
 
-/// The vessel and containers of each job.
-const JOBS: [(usize, &[&str]); 4] = [
-    (0, &["CSNU6101003", "CSNU6101019", "CSNU6101024"]),
-    (0, &["TGHU4810373", "TGHU4810748"]),
-    (0, &["TGHU4811111"]),
-    (2, &["TGHU4811488", "CSNU7022146"]),
+/// The vessel, service and containers of each job.
+const JOBS: [(usize, Service, &[&str]); 7] = [
+    (0, Service::ToPort, &["CSNU6101003", "CSNU6101019", "CSNU6101024"]),
+    (0, Service::ToPort, &["TGHU4810373", "TGHU4810748"]),
+    (0, Service::ToPort, &["TGHU4811111"]),
+    (2, Service::ToPort, &["TGHU4811488", "CSNU7022146"]),
+    (0, Service::Inland, &["TSTU1000019"]),
+    (0, Service::Groupage, &["TSTU1000024"]),
+    (0, Service::Groupage, &["TSTU1000024"]),
 ];
 
-fn story(dice: &mut Dice, is_rolled: bool) -> Vec<Fact> {
-    let mut facts = vec![
-        Fact::Departed,
-        Fact::Arrived,
-        Fact::Discharged,
-        Fact::GateOut,
-        Fact::Delivered,
-        Fact::EmptyReturned,
-    ];
-    facts.extend(is_rolled.then_some(Fact::Rolled));
-    if dice.below(2) == Some(0) {
-        facts.extend([Fact::Held, Fact::Released]);
-    }
-    if dice.below(2) == Some(0) {
-        facts.extend([Fact::BackLaden, Fact::SecondGateOut]);
+fn story(dice: &mut Dice, service: Service, is_rolled: bool) -> Vec<Fact> {
+    let mut facts = vec![Fact::Departed, Fact::Discharged, Fact::EmptyReturned];
+    let is_refused = dice.below(4) == Some(3);
+    facts.push(if is_refused { Fact::Returned } else { Fact::Delivered });
+    match service {
+        Service::Groupage => facts.push(Fact::Arrived),
+        Service::Inland => facts.extend([Fact::GateOut, Fact::Unloaded]),
+        Service::ToPort => {
+            facts.extend([Fact::Arrived, Fact::GateOut]);
+            facts.extend(is_rolled.then_some(Fact::Rolled));
+            if dice.below(2) == Some(0) {
+                facts.extend([Fact::Held, Fact::Released]);
+            }
+            if dice.below(2) == Some(0) {
+                facts.extend([Fact::BackLaden, Fact::SecondGateOut]);
+            }
+        }
     }
     facts.sort();
     facts
@@ -35,7 +40,7 @@ fn story(dice: &mut Dice, is_rolled: bool) -> Vec<Fact> {
 
 pub fn jobs(choices: &[Choice]) -> Book {
     let mut book = Book::default();
-    for (job, ((vessel, numbers), choice)) in JOBS.into_iter().zip(choices.iter().rev()).enumerate() {
+    for (job, ((vessel, service, numbers), choice)) in JOBS.into_iter().zip(choices.iter().rev()).enumerate() {
         let mut dice = Dice::new(*choice);
         let eta = VESSELS[vessel].first_eta;
         book.jobs.push(Job {
@@ -44,6 +49,7 @@ pub fn jobs(choices: &[Choice]) -> Book {
             reference: format!("PO7{job}"),
             free_days: dice.among(&[3, 9, 16]).unwrap(),
             agreed: (dice.below(3) == Some(0)).then_some(eta + 10),
+            was_complete: false,
         });
         let rolled = dice.below(3);
         for (position, number) in numbers.iter().copied().enumerate() {
@@ -52,7 +58,8 @@ pub fn jobs(choices: &[Choice]) -> Book {
                 job,
                 listed_job: job,
                 booked_vessel: vessel,
-                story: story(&mut dice, rolled == Some(position)),
+                service,
+                story: story(&mut dice, service, rolled == Some(position)),
                 known: BTreeSet::new(),
                 eta,
                 accepted_eta: eta,
@@ -68,8 +75,10 @@ fn can_report(container: &Container, fact: Fact) -> bool {
     let is_clear = match fact {
         Fact::Rolled => true,
         _ if container.hides_rollover() => false,
-        Fact::Held | Fact::Released => (Status::Arrived..Status::Delivered).contains(&container.status()),
+        Fact::Held | Fact::Released => container.is_at_end() && container.is_open(),
         _ if fact > Fact::Released && awaits_release => false,
+        Fact::Unloaded => container.knows(Fact::GateOut),
+        _ if fact > Fact::Discharged && container.service == Service::Inland => container.knows(Fact::Discharged),
         Fact::SecondGateOut => container.knows(Fact::BackLaden) || !container.knows(Fact::GateOut),
         Fact::BackLaden => container.knows(Fact::Discharged),
         _ => true,
@@ -92,7 +101,11 @@ fn sheet(book: &Book, dice: &mut Dice) -> Option<Step> {
     let mut book = book.clone();
     let mut rows = Vec::new();
     for _ in 0..5 {
-        if let Some((container, fact)) = report(&book, dice) {
+        // The line knows nothing of the consignees of a shared container.
+        let is_known_to_line = |(at, fact): &(usize, Fact)| {
+            book.containers[*at].service != Service::Groupage || !matches!(fact, Fact::Delivered | Fact::Returned)
+        };
+        if let Some((container, fact)) = report(&book, dice).filter(is_known_to_line) {
             book.apply(&Step::Typed(container, fact));
             rows.push((container, fact));
         }
@@ -111,7 +124,10 @@ fn eta(book: &Book, dice: &mut Dice) -> Option<Step> {
     let first = dice.such(all.len(), |at| all[at].open_eta().is_some())?;
     let ticks_all = dice.below(3)? > 0;
     let delay = dice.among(&[1, 3, 12])?;
-    let is_typed = dice.below(2)? == 0;
+    let is_typed = match all[first].service {
+        Service::ToPort => dice.below(2)? == 0,
+        service => service == Service::Groupage,
+    };
     let is_of_all = ticks_all || !is_typed;
     let travels_along = |other: &Container| {
         other.job == all[first].job && other.vessel() == all[first].vessel() && other.open_eta().is_some()
@@ -145,7 +161,9 @@ fn bulk_arrival(book: &Book, dice: &mut Dice) -> Option<Step> {
     let is_due = |job| {
         let mut aboard = book.aboard(job);
         VESSELS[book.vessel_of(job)].arrives < 0
-            && aboard.any(|container| container.open_eta().is_some() && !container.hides_rollover())
+            && aboard.any(|container| {
+                container.service != Service::Inland && container.open_eta().is_some() && !container.hides_rollover()
+            })
     };
     of_a_vessel(book, dice, is_due).map(Step::BulkArrival)
 }
@@ -159,6 +177,11 @@ fn bulk_next_vessel(book: &Book, dice: &mut Dice) -> Option<Step> {
         _ => return None,
     };
     can_report(&all[at], fact).then_some(Step::BulkNextVessel(at, fact))
+}
+
+fn bulk_missed_vessel(book: &Book, dice: &mut Dice) -> Option<Step> {
+    let is_left_behind = |job| book.of_job(job).all(|container| container.status() == Status::Rolled);
+    dice.such(book.jobs.len(), is_left_behind).map(Step::BulkMissedVessel)
 }
 
 fn bulk_eta(book: &Book, dice: &mut Dice) -> Option<Step> {
@@ -175,10 +198,7 @@ fn bulk_eta(book: &Book, dice: &mut Dice) -> Option<Step> {
 
 /// The clerk ticks the jobs whether or not they can be delivered.
 fn bulk_delivery(book: &Book, dice: &mut Dice) -> Option<Step> {
-    let is_ticked = |job| {
-        !book.of_job(job).any(Container::hides_rollover)
-            && book.of_job(job).any(|container| container.status() < Status::Delivered)
-    };
+    let is_ticked = |job| !book.of_job(job).any(Container::hides_rollover) && book.of_job(job).any(Container::is_open);
     of_a_vessel(book, dice, is_ticked).map(Step::BulkDelivery)
 }
 
@@ -186,7 +206,7 @@ fn split(book: &Book, dice: &mut Dice) -> Option<Step> {
     let is_in_trouble = |at: usize| {
         let container = &book.containers[at];
         (container.knows(Fact::Rolled) || container.is_held() || container.status() == Status::BackLaden)
-            && container.status() < Status::Delivered
+            && container.is_open()
             && book.of_job(container.job).count() > 1
             && !book.of_job(container.job).any(Container::hides_rollover)
     };
@@ -199,7 +219,7 @@ fn accept_slip(book: &Book, dice: &mut Dice) -> Option<Step> {
 }
 
 fn job_sheet(book: &Book, dice: &mut Dice) -> Option<Step> {
-    let is_open = |job| book.of_job(job).any(|container| container.status() < Status::Delivered);
+    let is_open = |job| book.of_job(job).any(Container::is_open);
     dice.such(JOBS.len(), is_open).map(Step::JobSheet)
 }
 
@@ -209,13 +229,14 @@ fn old_sheet(book: &Book, dice: &mut Dice) -> Option<Step> {
 
 pub fn choose(book: &Book, choice: Choice) -> Option<Step> {
     type Draw = fn(&Book, &mut Dice) -> Option<Step>;
-    let draws: [(usize, Draw); 12] = [
+    let draws: [(usize, Draw); 13] = [
         (9, sheet),
         (7, typed),
         (3, eta),
         (4, bulk_departure),
         (3, bulk_arrival),
         (2, bulk_next_vessel),
+        (1, bulk_missed_vessel),
         (2, bulk_eta),
         (2, bulk_delivery),
         (1, split),

@@ -49,6 +49,8 @@ fn the_board_equals_the_model_after_every_step() {
         "BulkNextVessel",
         "BulkEta",
         "BulkDelivery",
+        "Unloaded",
+        " Returned",
     ];
     play_firms(1, 9, |choices, counts| play(Story::new(40, &required), choices, counts));
 }
@@ -77,6 +79,68 @@ fn rare_orders_of_reports_give_the_same_board() {
         clerk.take(&step, &book).unwrap();
     }
     Outcome::<()>::from_iter(answers::compare(&clerk.office, &book)).unwrap();
+}
+
+/// Compares after each step. The jobs of the first vessel have an agreed date that has passed.
+fn tell(steps: &[Step]) -> Outcome {
+    let mut story = Story::new(0, &[]);
+    let mut book = draw::jobs(&[Choice::default(); 7]);
+    let mut clerk = Clerk::new(&book)?;
+    for step in steps {
+        println!("  {step:?}");
+        book.apply(step);
+        let taken = clerk.take(step, &book);
+        story.expect(false, || {
+            [vec![taken.clone()], answers::compare(&clerk.office, &book)].concat()
+        })?;
+    }
+    story.finish()
+}
+
+#[test]
+fn a_job_arrives_with_its_last_container() -> Outcome {
+    tell(&[
+        Step::Sheet(vec![(3, Fact::Rolled), (4, Fact::Departed), (4, Fact::Arrived)]),
+        Step::BulkNextVessel(3, Fact::Departed),
+        Step::BulkNextVessel(3, Fact::Arrived),
+    ])
+}
+
+#[test]
+fn a_single_container_that_was_rolled_stays_behind() -> Outcome {
+    tell(&[Step::Typed(5, Fact::Rolled), Step::BulkMissedVessel(2)])
+}
+
+#[test]
+fn groupage_is_awaited_after_its_box_has_gone_back() -> Outcome {
+    tell(&[
+        Step::Sheet(vec![(9, Fact::Discharged), (9, Fact::EmptyReturned)]),
+        Step::BulkDelivery(vec![5]),
+    ])
+}
+
+#[test]
+fn an_inland_destination_is_not_the_port() -> Outcome {
+    tell(&[
+        Step::Sheet(vec![(8, Fact::Departed), (8, Fact::Discharged)]),
+        Step::Eta {
+            containers: vec![8],
+            day: -7,
+            is_typed: false,
+        },
+        Step::Sheet(vec![(8, Fact::GateOut), (8, Fact::Unloaded)]),
+        Step::BulkDelivery(vec![4]),
+    ])
+}
+
+#[test]
+fn returned_freight_is_neither_awaited_nor_delivered() -> Outcome {
+    tell(&[
+        Step::Sheet(vec![(5, Fact::Discharged), (5, Fact::Returned)]),
+        Step::Sheet(vec![(3, Fact::Discharged), (4, Fact::Discharged)]),
+        Step::Typed(3, Fact::Returned),
+        Step::BulkDelivery(vec![1, 2]),
+    ])
 }
 
 #[test]

@@ -19,6 +19,8 @@ pub enum Step {
     BulkArrival(Vec<usize>),
     /// A bulk departure or arrival of the vessel to which this container alone was rolled.
     BulkNextVessel(usize, Fact),
+    /// The carrier reports the arrival of the vessel that this job's only container has missed.
+    BulkMissedVessel(usize),
     BulkEta(Vec<usize>, Day),
     BulkDelivery(Vec<usize>),
     Split(usize),
@@ -42,11 +44,13 @@ impl Book {
         match step {
             Step::Sheet(rows) => {
                 self.sheets += 1;
-                for (container, fact) in rows {
-                    self.containers[*container].learn(*fact);
+                for (at, fact) in rows {
+                    let number = self.containers[*at].number;
+                    let named = self.containers.iter_mut().filter(|other| other.number == number);
+                    named.for_each(|container| container.learn(*fact));
                 }
             }
-            Step::OldSheet(_) => {}
+            Step::OldSheet(_) | Step::BulkMissedVessel(_) => {}
             Step::Typed(container, fact) | Step::BulkNextVessel(container, fact) => {
                 self.containers[*container].learn(*fact)
             }
@@ -87,6 +91,10 @@ impl Book {
             Step::JobSheet(job) => self.jobs[*job].reference.push('A'),
         }
         self.arrive_together();
+        for job in 0..self.jobs.len() {
+            let is_complete = self.of_job(job).all(Container::has_arrival);
+            self.jobs[job].was_complete |= is_complete;
+        }
     }
 
     fn change_all(&mut self, job: usize, change: impl Fn(&mut Container)) {

@@ -4,6 +4,7 @@ mod bulk;
 mod crowded;
 mod eta;
 mod freight;
+mod journey;
 mod logistics;
 mod receiving;
 mod temperature;

@@ -10,7 +10,7 @@ use crate::testing::{product_payload, read_model, test_profile};
 use serde_json::{Value, json};
 
 /// Imports jobs, each a number and its containers, that left 30 days ago and are expected in `eta` days.
-fn book(firm: &Machine, jobs: &[&str], eta: i64) {
+pub(super) fn book(firm: &Machine, jobs: &[&str], eta: i64) {
     let [sailed, eta] = [-30, eta].map(|days| day(firm, days));
     let mut sheet = "Job No,Container,Mode,Shipper,Consignee,POL,POD,Vessel,Goods,Pkgs,Free days,ETD,ETA\n".to_owned();
     let rest = format!("FCL,Lux,Weber,Yantian,Hamburg,MOON 1W,Lamps,900,7,{sailed},{eta}");
@@ -19,7 +19,7 @@ fn book(firm: &Machine, jobs: &[&str], eta: i64) {
 }
 
 /// A status sheet. Each row has its day, counted from today.
-fn statuses(firm: &Machine, rows: &[(&str, i64)]) -> String {
+pub(super) fn statuses(firm: &Machine, rows: &[(&str, i64)]) -> String {
     let mut sheet = "Container,Status,Location,Vessel,Date\n".to_owned();
     sheet.extend(rows.iter().map(|(row, days)| format!("{row},{}\n", day(firm, *days))));
     sheet
@@ -27,7 +27,7 @@ fn statuses(firm: &Machine, rows: &[(&str, i64)]) -> String {
 
 /// The working status of a job, on which the board, its page and the search agree.
 #[track_caller]
-fn working(firm: &Machine, number: &str) -> Value {
+pub(super) fn working(firm: &Machine, number: &str) -> Value {
     let of = |row: &Value| row["transport"]["working"].clone();
     let listed = of(&board(firm, number, "all", "number")["rows"][0]);
     let page = firm.call(json!({ "call": "open", "subject": firm.subject("shipment", number) }));
@@ -37,11 +37,11 @@ fn working(firm: &Machine, number: &str) -> Value {
     listed
 }
 
-fn morning(firm: &Machine, days: i64) -> Value {
+pub(super) fn morning(firm: &Machine, days: i64) -> Value {
     json!({ "time": format!("{}T09:00:00.000Z", day(firm, days)), "zone": "+01:00" })
 }
 
-fn under(firm: &Machine, chip: &str) -> String {
+pub(super) fn under(firm: &Machine, chip: &str) -> String {
     let page = board(firm, "", chip, "number");
     assert_eq!(page["total"], page["rows"].as_array().unwrap().len(), "{chip}");
     texts(&page["rows"], "/number")

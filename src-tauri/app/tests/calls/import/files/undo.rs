@@ -52,7 +52,7 @@ pub(super) fn active(app: &App, table: &str) -> Vec<Value> {
 }
 
 /// Returns the id of the first record.
-pub(super) fn sign_review(app: &App, request: Value) -> Value {
+pub(crate) fn sign_review(app: &App, request: Value) -> Value {
     let review = call_ok(app, request)["review"].take();
     call_ok(app, json!({ "call": "sign", "review": review, "draft": null }))["records"][0][0].take()
 }

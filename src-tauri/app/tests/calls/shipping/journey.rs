@@ -1,0 +1,150 @@
+//! Tests that the ledger's movements, the port and the free time follow from the reports about cargo.
+
+use super::freight::{day, forwarder, on_home, take, texts};
+use super::working_status::{book, morning, statuses, under, working};
+use crate::import::files::undo::sign_review;
+use crate::testing::network::Machine;
+use serde_json::{Value, json};
+
+/// Why the job is passed over, if it is.
+fn in_bulk(firm: &Machine, number: &str, action: &Value) -> String {
+    let input = json!({ "shipments": [firm.subject("shipment", number)], "action": action });
+    let result = firm.call(json!({ "call": "bulk-sign", "input": input }));
+    texts(&result["passed_over"], "/passed_over/code")
+}
+
+fn progress(firm: &Machine, number: &str) -> Value {
+    firm.call(json!({ "call": "shipment-progress", "shipment": firm.subject("shipment", number) }))
+}
+
+/// The days of the arrivals on the ledger.
+fn arrivals(firm: &Machine, number: &str) -> Vec<String> {
+    let page = firm.call(json!({ "call": "open", "subject": firm.subject("shipment", number) }));
+    let movements = page["view"]["movements"].as_array().unwrap().iter();
+    let arrivals = movements.filter(|moved| moved["event"] == "arrived");
+    Vec::from_iter(arrivals.map(|moved| moved["at"]["time"].as_str().unwrap()[..10].to_owned()))
+}
+
+#[test]
+fn a_rolled_container_does_not_go_with_its_train() {
+    let firm = forwarder();
+    let rest = "rail,Lux,Weber,Chengdu,Duisburg,X8001,Lamps,900";
+    take(
+        &firm,
+        format!("Job No,Container,Mode,Shipper,Consignee,From,To,Train No,Goods,Pkgs\nJOB1,TGHU4810373,{rest}\n"),
+    );
+    let rows = [
+        ("TGHU4810373,Departed,Chengdu,X8001", -20),
+        ("TGHU4810373,Rolled,Dostyk,", -15),
+    ];
+    take(&firm, statuses(&firm, &rows));
+    let at = |days: i64| morning(&firm, days);
+    for action in [
+        json!({ "depart": { "at": at(-14), "conveyance": "X8001" } }),
+        json!({ "arrive": { "at": at(-6) } }),
+        json!({ "arrive": { "at": at(-6), "reported": true } }),
+        json!({ "deliver": { "at": at(-5) } }),
+    ] {
+        assert_eq!(in_bulk(&firm, "JOB1", &action), "bulk.cargo-rolled", "{action}");
+    }
+    assert_eq!(on_home(&firm, "rolled"), "TGHU4810373");
+    for action in [
+        json!({ "depart": { "at": at(-12), "conveyance": "X8002" } }),
+        json!({ "arrive": { "at": at(-3) } }),
+        json!({ "deliver": { "at": at(-2) } }),
+    ] {
+        assert_eq!(in_bulk(&firm, "JOB1", &action), "", "{action}");
+    }
+    assert_eq!(working(&firm, "JOB1")["code"], "delivered");
+}
+
+#[test]
+fn the_arrival_has_the_time_of_the_last_container_in_any_order() {
+    let firm = forwarder();
+    book(&firm, &["JOB1,CSNU6101003 / CSNU6101019"], -9);
+    take(&firm, statuses(&firm, &[("CSNU6101019,Discharged,Hamburg,", -2)]));
+    assert_eq!(arrivals(&firm, "JOB1"), [""; 0]);
+    take(&firm, statuses(&firm, &[("CSNU6101003,Arrived,Hamburg,", -9)]));
+    assert_eq!(arrivals(&firm, "JOB1"), [day(&firm, -2)]);
+    take(&firm, statuses(&firm, &[("CSNU6101019,Arrived,Hamburg,", -3)]));
+    assert_eq!(arrivals(&firm, "JOB1"), [day(&firm, -3)]);
+
+    let wrong = progress(&firm, "JOB1")["containers"][0]["history"][0]["id"].take();
+    let shipment = firm.subject("shipment", "JOB1");
+    sign_review(
+        firm.app(),
+        json!({ "call": "review-status", "shipment": shipment, "removes": wrong }),
+    );
+    assert_eq!(arrivals(&firm, "JOB1"), [""; 0]);
+    assert_eq!(
+        texts(&progress(&firm, "JOB1")["containers"], "/status"),
+        "booked discharged"
+    );
+}
+
+#[test]
+fn a_typed_arrival_is_signed_at_once_and_stays() {
+    let firm = forwarder();
+    book(&firm, &["JOB1,CSNU6101003 / CSNU6101019"], -9);
+    let rows = [
+        ("CSNU6101003,Departed,Yantian,MOON 1W", -30),
+        ("CSNU6101019,Rolled,Yantian,STAR 2W", -30),
+    ];
+    take(&firm, statuses(&firm, &rows));
+    let arrival = json!({ "shipment": firm.subject("shipment", "JOB1"), "at": morning(&firm, -9), "mode": "vessel",
+        "place": { "name": "Hamburg", "locode": "DEHAM" } });
+    firm.sign("logistics.arrived.1", arrival, json!({}));
+    take(&firm, statuses(&firm, &[("CSNU6101019,Arrived,Hamburg,STAR 2W", -2)]));
+    assert_eq!(arrivals(&firm, "JOB1"), [day(&firm, -9)]);
+    assert_eq!(working(&firm, "JOB1")["code"], "arrived");
+}
+
+#[test]
+fn the_port_is_where_the_cargo_goes_on_by_land() {
+    let firm = forwarder();
+    let rest = "FCL,Lux,Weber,Ningbo,Munich,Lamps,900,7";
+    take(
+        &firm,
+        format!("Job No,Container,Mode,Shipper,Consignee,From,To,Goods,Pkgs,Free days\nJOB1,TGHU4810373,{rest}\n"),
+    );
+    for (row, days, status, port) in [
+        ("Discharged,Singapore", -30, "at-transshipment", "DEMUC"),
+        ("Loaded on vessel,Singapore", -28, "on-board", "DEMUC"),
+        ("Discharged,Rotterdam", -9, "at-transshipment", "DEMUC"),
+        ("Loaded on rail,Rotterdam", -7, "picked-up", "NLRTM"),
+        ("Unloaded,Munich", -5, "at-destination", "NLRTM"),
+    ] {
+        take(&firm, statuses(&firm, &[(&format!("TGHU4810373,{row},"), days)]));
+        let progress = progress(&firm, "JOB1");
+        let found = [&progress["status"], &progress["port_of_discharge"]["locode"]];
+        assert_eq!(found, [status, port], "{row}");
+        assert_eq!(on_home(&firm, "diverted"), "");
+    }
+    let times = firm.call(json!({ "call": "free-time", "shipment": firm.subject("shipment", "JOB1") }));
+    assert_eq!(times[0]["demurrage"]["last_day"], day(&firm, -3));
+}
+
+#[test]
+fn the_later_entry_decides_the_last_free_day() {
+    let firm = forwarder();
+    book(&firm, &["JOB1,TGHU4810373"], -10);
+    let edit = |freight: Value| assert_eq!(in_bulk(&firm, "JOB1", &json!({ "edit": { "freight": freight } })), "");
+    let last_free_day = || {
+        let mut times = firm.call(json!({ "call": "free-time", "shipment": firm.subject("shipment", "JOB1") }));
+        times[0]["demurrage"]["last_day"].take()
+    };
+    let rows = [
+        ("TGHU4810373,Discharged,Hamburg,", -10),
+        ("TGHU4810373,Last free day,Hamburg,", -5),
+    ];
+    take(&firm, statuses(&firm, &rows));
+    edit(json!({ "detention_days": 5 }));
+    assert_eq!(last_free_day(), day(&firm, -5));
+    edit(json!({ "free_days": 14 }));
+    assert_eq!(last_free_day(), day(&firm, 3));
+    assert_eq!(under(&firm, "demurrage"), "");
+    edit(json!({ "last_free_day": morning(&firm, 5)["time"] }));
+    assert_eq!(last_free_day(), day(&firm, 5));
+    take(&firm, statuses(&firm, &[("TGHU4810373,Last free day,Hamburg,", 1)]));
+    assert_eq!(last_free_day(), day(&firm, 1));
+}
