@@ -1,6 +1,7 @@
 //! Types of a shipment's progress, container by container.
 
 use formats::status_words::StatusKind;
+use ledger::Time;
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::{EventTime, Place};
 use systems::shared::working_status::EtaSlip;
@@ -137,6 +138,10 @@ pub struct ContainerProgress {
     pub empty_returned: Option<EventTime>,
     /// As the carrier states it.
     pub last_free_day: Option<EventTime>,
+    /// When we learnt of that day.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub last_free_day_noted: Option<Time>,
     /// The open holds.
     pub holds: Vec<ContainerEvent>,
     /// Its latest rollover.

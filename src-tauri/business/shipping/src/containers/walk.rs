@@ -399,6 +399,7 @@ impl<'a> Walk<'a> {
         let is_apart = self.progress.is_apart(journey);
         let progress = &mut self.progress;
         progress.last_free_day = last_free_day.map(|report| report.status.at.clone());
+        progress.last_free_day_noted = last_free_day.and_then(|report| report.noted);
         if let [_, .., (assigned, noted)] = journey.conveyances.as_slice() {
             // A person has named a vessel since, which no report knows.
             let is_past =

@@ -7,6 +7,7 @@ use crate::containers::types::{CargoStatus, ContainerProgress};
 use chrono::{NaiveDate, TimeDelta};
 use formats::decimal::Decimal;
 use formats::gazetteer::days::day_at;
+use ledger::Time;
 use systems::shared::goods::{EventTime, Place};
 use systems::shared::money::{Money, minor_digits};
 use workspace::query::freight_types::{FreePeriod, FreeTime};
@@ -26,7 +27,10 @@ pub(super) struct Terms {
     detention_days: Option<u16>,
     /// One period from the discharge to the return.
     combined_days: Option<u16>,
+    /// When the days in the terminal were edited.
+    days_changed: Option<Time>,
     last_free_day: Option<NaiveDate>,
+    last_free_day_changed: Option<Time>,
     demurrage_rate: Option<Money>,
     detention_rate: Option<Money>,
 }
@@ -42,16 +46,40 @@ fn parse_rate(text: &str) -> Option<Money> {
 
 impl Terms {
     pub(super) fn read(fields: &PlanFields, port: &Place) -> Self {
-        let days = |name: &str| fields.text(name)?.parse().ok();
+        let days = |name: &str| fields.text(name)?.parse::<u16>().ok();
         let stated = fields.text("last_free_day").and_then(|time| time.parse().ok());
         Self {
             free_days: days("free_days"),
             detention_days: days("detention_days"),
             combined_days: days("combined_days"),
+            days_changed: fields.changed_at(if days("free_days").is_some() {
+                "free_days"
+            } else {
+                "combined_days"
+            }),
             last_free_day: stated.map(|time| day_at(time, port)),
+            last_free_day_changed: fields.changed_at("last_free_day"),
             demurrage_rate: fields.text("demurrage_rate").and_then(|text| parse_rate(&text)),
             detention_rate: fields.text("detention_rate").and_then(|text| parse_rate(&text)),
         }
+    }
+
+    /// Of the carrier's last free day, that of the job and the free days, the one that was entered last counts.
+    fn stated_day(
+        &self,
+        cargo: &ContainerProgress,
+        port: &Place,
+        is_current: impl Fn(&NaiveDate) -> bool,
+    ) -> Option<NaiveDate> {
+        let reported = cargo.last_free_day.as_ref().map(|at| day_at(at.time, port));
+        let entries = [
+            (self.last_free_day_changed, self.last_free_day),
+            (cargo.last_free_day_noted, reported),
+        ];
+        let standing = entries
+            .into_iter()
+            .filter(|(entered, day)| *entered >= self.days_changed && day.as_ref().is_some_and(&is_current));
+        standing.max_by_key(|(entered, _)| *entered)?.1
     }
 }
 
@@ -104,7 +132,7 @@ pub(super) fn of_container(
         .or(day(&cargo.eta));
     // A day before the arrival was given for an earlier ETA or vessel.
     let is_current = |stated: &NaiveDate| Some(*stated) >= start && cargo.status != CargoStatus::Rolled;
-    let stated = (day(&cargo.last_free_day).filter(is_current)).or(terms.last_free_day.filter(is_current));
+    let stated = terms.stated_day(cargo, port, is_current);
     let last_free = stated.or(last_of(start, terms.free_days.or(terms.combined_days)));
     let picked_up = day(&cargo.picked_up);
     let is_gate_out = cargo.picked_up != cargo.delivered;

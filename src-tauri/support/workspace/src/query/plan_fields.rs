@@ -4,6 +4,7 @@ use super::timeline::DecodedRecord;
 use crate::open_ledger::Workspace;
 use crate::records::private::readable_fields;
 use base::error::Result;
+use ledger::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use systems::Payload;
@@ -46,6 +47,7 @@ pub struct PackedContainer {
 #[derive(Default)]
 pub struct PlanFields {
     texts: BTreeMap<String, String>,
+    changed: BTreeMap<String, Time>,
     /// Those of the last departure that names any, unless an edit has replaced them.
     pub departure_seals: Vec<String>,
 }
@@ -66,7 +68,13 @@ impl PlanFields {
                     let old = fields.list("seal");
                     let values = readable_fields(workspace, &record.stored.record.id())?.into_iter();
                     let texts = values.filter_map(|(name, value)| Some((name, value.as_str()?.to_owned())));
-                    fields.texts.extend(texts);
+                    let is_amendment = matches!(version, Payload::ShipmentAmended(_));
+                    for (name, text) in texts {
+                        if is_amendment && fields.texts.get(&name) != Some(&text) {
+                            fields.changed.insert(name.clone(), record.stored.record.claimed());
+                        }
+                        fields.texts.insert(name, text);
+                    }
                     // A departure repeats the plan's seals, so correcting them corrects it too.
                     fields.departure_seals.retain(|seal| !old.contains(seal));
                 }
@@ -78,6 +86,11 @@ impl PlanFields {
 
     pub fn text(&self, name: &str) -> Option<String> {
         self.texts.get(name).filter(|text| !text.is_empty()).cloned()
+    }
+
+    /// When an amendment gave a field its present value.
+    pub fn changed_at(&self, name: &str) -> Option<Time> {
+        self.text(name).and(self.changed.get(name).copied())
     }
 
     /// Every field, the cleared ones too.
