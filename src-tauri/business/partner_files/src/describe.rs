@@ -109,7 +109,11 @@ fn events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<StatusEve
             ..StatusEvent::default()
         };
         for line in &container.history {
-            if !matches!(line.kind, StatusKind::Packed | StatusKind::Other | StatusKind::Eta) {
+            // Released programs refuse a file with a return.
+            if !matches!(
+                line.kind,
+                StatusKind::Packed | StatusKind::Other | StatusKind::Eta | StatusKind::Returned
+            ) {
                 events.push(StatusEvent {
                     conveyance: line.conveyance.clone(),
                     ..event(line.kind, &line.place, &line.at)

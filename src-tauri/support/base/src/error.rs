@@ -151,6 +151,7 @@ error_codes! {
     BulkAtDestination = "bulk.at-destination",
     BulkCancelled = "bulk.cancelled",
     BulkCargoBack = "bulk.cargo-back",
+    BulkCargoGone = "bulk.cargo-gone",
     BulkCargoHeld = "bulk.cargo-held",
     BulkCargoRolled = "bulk.cargo-rolled",
     BulkCargoUnderWay = "bulk.cargo-under-way",

@@ -25,7 +25,7 @@ const STYLES: Record<string, [Tone, Icon]> = {
   "at-place": ["agreed", IconMapPin],
   "back-in-terminal": ["refused", IconAlertTriangle],
   delivered: ["confirmed", IconCircleCheck],
-  "empty-returned": ["confirmed", IconCircleCheck],
+  lost: ["refused", IconAlertTriangle],
   returned: ["draft", IconPackage],
   cancelled: ["draft", IconCircleX],
 };

@@ -286,22 +286,20 @@ fn home_board_cards_and_report_agree_on_what_is_late() {
     let mut watched = firm.call(json!({ "call": "home" }))["watch"].take();
     watched.as_array_mut().unwrap().retain(|entry| entry["code"] == "late");
     let numbers = texts(&watched, "/row/number");
-    assert!(numbers.contains("J1") && !numbers.contains("J2"), "{watched}");
-    let page = firm.call(json!({ "call": "open", "subject": firm.subject("shipment", "J2") }));
-    assert_eq!(page["row"]["due"], Value::Null);
+    assert!(numbers.contains("J1") && numbers.contains("J2"), "{watched}");
     let late = board(&firm, "qinling", "late", "number");
-    assert_eq!(texts(&late["rows"], "/number"), "J1 J3");
-    assert_eq!(late["chips"]["late"], 2);
-    assert_eq!(texts(&late["trade"], "/freight/customer"), "Qinling Qinling");
+    assert_eq!(texts(&late["rows"], "/number"), "J1 J2 J3");
+    assert_eq!(late["chips"]["late"], 3);
+    assert_eq!(texts(&late["trade"], "/freight/customer"), "Qinling Qinling Qinling");
     let query = json!({ "table": "shipments", "text": "PO72", "chip": "all", "sort": "number", "descending": false });
     let cards = firm.call(json!({ "call": "train-page", "offset": 0, "limit": 8, "query": query }));
     assert_eq!(texts(&cards["trains"], "/run/conveyance"), "MOON 1W");
-    assert_eq!(json!([cards["total"], cards["trains"][0]["late"]]), json!([1, 1]));
+    assert_eq!(json!([cards["total"], cards["trains"][0]["late"]]), json!([1, 2]));
     let report = json!({ "call": "status-report", "customer": "Qinling", "language": "en", "format": "html" });
     let html = String::from_utf8(make(&firm, report)).unwrap();
     for (container, expected, is_late) in [
         ("TGHU4810373", ["PO71", "<dd>200<", free.as_str()], true),
-        ("TGHU4810748", ["PO71", "<dd>400<", "<b>Empty returned"], false),
+        ("TGHU4810748", ["PO71", "<dd>400<", "<b>Discharged"], true),
         ("TGHU4811488", ["PO73", "<dd>6<", "<b>Packed"], true),
     ] {
         let card = html.split("<article>").find(|card| card.contains(container)).unwrap();

@@ -89,8 +89,8 @@ fn only_what_has_arrived_and_is_free_is_delivered_in_bulk() {
     assert_eq!(under(&firm, "working-in-house"), "", "they stand on the quay");
     assert_eq!(under(&firm, "working-arriving"), "JOB1 JOB2");
     assert_eq!(under(&firm, "working-in-transit"), "JOB1");
-    assert_eq!(under(&firm, "in-house"), "JOB1 JOB2", "as scripts know it");
-    assert_eq!(under(&firm, "in-transit"), "");
+    assert_eq!(under(&firm, "in-house"), "JOB2", "as scripts know it");
+    assert_eq!(under(&firm, "in-transit"), "JOB1");
     let sorted = board(&firm, "", "all", "working_status");
     assert_eq!(
         texts(&sorted["rows"], "/transport/working/code"),
@@ -182,6 +182,7 @@ fn cargo_that_stops_elsewhere_is_shown_there() {
     take(&firm, sheet);
     let rows = [
         ("TGHU4810373,Discharged,Antwerp,", -3),
+        ("TGHU4810373,Available for pickup,Antwerp,", -2),
         ("TGHU4810748,Arrived,Alashankou,", -5),
         ("TGHU4810748,Carrier hold,Dostyk,", -3),
     ];
@@ -277,7 +278,7 @@ fn a_container_back_in_the_terminal_alerts_and_keeps_its_free_time() {
     assert_eq!(working(&firm, "JOB1")["code"], "picked-up");
     assert_eq!(demurrage(), json!([day(&firm, -4), 2]));
     take(&firm, statuses(&firm, &[("TGHU4810373,Empty returned,Hamburg,", -1)]));
-    assert_eq!(under(&firm, "working-arriving"), "JOB2");
+    assert_eq!(under(&firm, "working-arriving"), "JOB1 JOB2", "nothing is delivered");
 }
 
 #[test]

@@ -1,12 +1,11 @@
 //! Finds what the shipments of a bulk action have in common, to prefill it.
 
-use super::containers::rollover_vessels;
 use super::parse_shipments;
+use super::rolled_etas::rolled_apart;
 use super::route::{MAX_STOPS, place_key};
 use super::shipment::Shipment;
 use super::trains::shipments_of;
 use super::types::{BulkDraft, TrainRun};
-use crate::tracking::positions::Positions;
 use base::error::Result;
 use formats::gazetteer::is_same_place;
 use std::collections::{BTreeMap, BTreeSet};
@@ -34,13 +33,8 @@ pub(crate) fn draft(
     if let Some(train) = train {
         shipments.extend(shipments_of(workspace, train)?);
     }
-    let pending = PendingView::new(workspace);
-    let positions = Positions::new(&pending)?;
-    let found = pending.find_shipments(&parse_shipments(&shipments)?)?;
-    let all = found
-        .into_iter()
-        .filter_map(|(subject, found)| Shipment::new(&subject, found, &positions).transpose());
-    let mut open = all.collect::<Result<Vec<Shipment>>>()?;
+    let found = Shipment::load_all(&PendingView::new(workspace), &parse_shipments(&shipments)?)?;
+    let mut open = Vec::from_iter(found.into_values());
     open.retain(|shipment| shipment.require_open().is_ok());
     let mut stops: Vec<Place> = Vec::new();
     for stop in open.iter().flat_map(Shipment::stops_ahead) {
@@ -50,13 +44,15 @@ pub(crate) fn draft(
     }
     let travelling = || open.iter().filter(|shipment| !shipment.is_at_destination());
     let is_under_way = |shipment: &&Shipment| shipment.view.stage == Stage::UnderWay;
-    let waiting = travelling().filter(|shipment| !is_under_way(shipment) || shipment.reported_at.is_some());
+    let waiting = travelling()
+        .filter(|shipment| !is_under_way(shipment) || !is_same_place(shipment.present_place(), shipment.place()));
     let conveyance = open.first().and_then(Shipment::conveyance);
     let is_shared = open.iter().all(|shipment| shipment.conveyance() == conveyance);
-    let mut rolled_onto = BTreeSet::new();
-    for shipment in &open {
-        rolled_onto.extend(rollover_vessels(workspace, shipment)?);
-    }
+    let rolled_onto = BTreeSet::from_iter(
+        open.iter()
+            .flat_map(rolled_apart)
+            .filter_map(|cargo| cargo.conveyance.clone()),
+    );
     Ok(BulkDraft {
         shipments,
         departs_from: most_common(waiting.map(Shipment::present_place)),

@@ -1,10 +1,11 @@
 //! Applies one action to many shipments: previewed and confirmed once, signed as ordinary records of each shipment.
 
 pub mod calls;
-mod containers;
+mod cargo_moves;
 mod draft;
 mod movements;
 mod plan;
+mod reports;
 mod rolled_etas;
 pub mod route;
 mod shipment;
@@ -12,10 +13,10 @@ mod trains;
 pub mod types;
 
 use crate::eta::contracts::contracts_at_risk;
-use crate::tracking::positions::Positions;
 use base::convert::{parse_subject, saturating_u32, short_hash};
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
+use cargo_moves::move_cargo;
 use draft::draft;
 use formats::status_words::StatusKind;
 use ledger::{Record, Subject, Time};
@@ -27,7 +28,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::goods::Place;
 use trains::trains;
-use types::{BulkAction, BulkChange, BulkInput, BulkLine, BulkMovement, BulkPreview, BulkResult, BulkValue};
+use types::{BulkAction, BulkChange, BulkInput, BulkLine, BulkPreview, BulkResult, BulkValue};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -123,18 +124,6 @@ fn check_action(action: &BulkAction) -> Result<()> {
     }
 }
 
-/// A departure or an arrival, of the whole shipment or of the containers that it concerns.
-fn move_cargo(workspace: &Workspace, shipment: &Shipment, kind: StatusKind, movement: &BulkMovement) -> Result<Step> {
-    if let Some(step) = containers::move_rolled(workspace, shipment, kind, movement)? {
-        return Ok(step);
-    }
-    let whole = match kind {
-        StatusKind::Departed => movements::depart(workspace, shipment, movement),
-        _ => movements::arrive(shipment, movement),
-    };
-    whole.or_else(|refusal| containers::catch_up(workspace, shipment, kind, movement, refusal))
-}
-
 /// The records for one shipment; the error says why it is passed over.
 fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> Result<Step> {
     let workspace = pending.workspace;
@@ -153,7 +142,7 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
         BulkAction::Delay(delay) => rolled_etas::delay(workspace, shipment, delay)?,
         BulkAction::EndDelay { note } => movements::end_delay(shipment, note),
         BulkAction::Undo { note } => {
-            containers::undo(workspace, shipment)?.unwrap_or_else(|| movements::undo(shipment, note))
+            reports::undo(workspace, shipment)?.unwrap_or_else(|| movements::undo(shipment, note))
         }
         BulkAction::Edit(edit) => {
             let mut step = rolled_etas::edit(workspace, shipment, edit)?;
@@ -172,7 +161,7 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
         }
     }
     if let Some(eta) = step.eta {
-        containers::align_etas(workspace, shipment, eta, &mut step)?;
+        rolled_etas::align_etas(workspace, shipment, eta, &mut step)?;
     }
     if step.changes.is_empty() {
         Err(ErrorCode::BulkUnchanged.into())
@@ -185,7 +174,7 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
     let subjects = parse_shipments(&input.shipments)?;
     check_action(&input.action)?;
     let (identity, pending) = (workspace.identity(), PendingView::new(workspace));
-    let (mut found, positions) = (pending.find_shipments(&subjects)?, Positions::new(&pending)?);
+    let mut found = Shipment::load_all(&pending, &subjects)?;
     let (mut composer, mut consignees) = (Composer::new(workspace), BTreeMap::new());
     let (mut lines, mut owners, mut drafts, mut content) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     for (index, subject) in subjects.iter().enumerate() {
@@ -194,10 +183,7 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
             number: systems::view::Row::from_subject(subject).number,
             ..BulkLine::default()
         };
-        let Some(shipment) = found
-            .remove(subject)
-            .map_or(Ok(None), |found| Shipment::new(subject, found, &positions))?
-        else {
+        let Some(shipment) = found.remove(subject) else {
             line.passed_over = Some(ErrorCode::UnknownSubject.with("value", &line.number));
             lines.push(line);
             continue;

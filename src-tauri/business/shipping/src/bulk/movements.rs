@@ -2,13 +2,14 @@
 
 use super::route::resolve;
 use super::shipment::Shipment;
-use super::types::{BulkDelay, BulkMovement, BulkValue};
-use super::{Step, time_at};
-use crate::containers::by_hand;
+use super::types::{BulkDelay, BulkValue};
+use super::{Step, reports, time_at};
+use crate::tracking::log::Report;
 use crate::working_status::delivery::require_deliverable;
 use base::convert::parse_time;
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
+use formats::status_words::StatusKind;
 use ledger::{DAY_MILLIS, Time};
 use systems::logistics::records::{
     Arrived, Corrected, CorrectionReason, Delivered, Departed, ExceptionCode, ExceptionRaised, ExceptionResolved,
@@ -32,33 +33,8 @@ fn movement_step(event: &str, place: &Place, at: Time, payload: Payload) -> Step
 }
 
 /// The given place as the shipment names it, or else `usual`.
-fn place_or(shipment: &Shipment, given: Option<&Place>, usual: &Place) -> Place {
+pub(super) fn place_or(shipment: &Shipment, given: Option<&Place>, usual: &Place) -> Place {
     given.map_or_else(|| usual.clone(), |given| shipment.own_spelling(&resolve(given)))
-}
-
-/// A departure from such a place has no arrival before it, so it is signed as reported.
-fn is_reported_at(shipment: &Shipment, place: &Place) -> bool {
-    shipment.reported_at.as_ref().is_some_and(|at| is_same_place(at, place))
-}
-
-/// Refuses a repeat, which the rules would take from a carrier, and a stage that only a reported movement may skip.
-fn require_new(shipment: &Shipment, event: &str, place: &Place, movement: &BulkMovement) -> Result<()> {
-    let mut same = shipment.view.movements.iter().filter(|known| known.event == event);
-    if same.any(|known| is_same_place(&known.place, place)) {
-        return Err(ErrorCode::BulkRecorded.into());
-    }
-    match (event, shipment.view.stage) {
-        (_, Stage::Planned) => Err(ErrorCode::BulkNoCargo.into()),
-        _ if movement.reported == Some(true) => Ok(()),
-        ("departed", _) if shipment.is_held() => Err(ErrorCode::BulkHeld.into()),
-        ("departed", _) if is_reported_at(shipment, place) => Ok(()),
-        ("departed", Stage::UnderWay) => Err(ErrorCode::BulkUnderWay.into()),
-        ("departed", _) if !is_same_place(shipment.place(), place) => {
-            Err(ErrorCode::BulkElsewhere.with("place", &shipment.present_place().name))
-        }
-        ("arrived", Stage::Packed | Stage::AtPlace) => Err(ErrorCode::BulkNotDeparted.into()),
-        _ => Ok(()),
-    }
 }
 
 /// The seals that an import stored with the plan. Later departures do not repeat them, as nobody has checked them.
@@ -78,30 +54,53 @@ fn seals(workspace: &Workspace, shipment: &Shipment) -> Result<Vec<String>> {
     Ok(if fits { seals } else { Vec::new() })
 }
 
-pub(super) fn depart(workspace: &Workspace, shipment: &Shipment, movement: &BulkMovement) -> Result<Step> {
-    let place = place_or(shipment, movement.place.as_ref(), shipment.present_place());
-    require_new(shipment, "departed", &place, movement)?;
-    if movement.place.is_none() && shipment.is_at_destination() {
-        return Err(ErrorCode::BulkAtDestination.into());
+/// The ledger's record of a departure or an arrival. `reported` lets it skip a stage.
+pub(super) fn record(
+    workspace: &Workspace,
+    shipment: &Shipment,
+    report: &Report,
+    place: &Place,
+    reported: bool,
+) -> Result<Step> {
+    let at = report.status.at.clone();
+    let reported = reported.then_some(true);
+    let departs = report.kind() == StatusKind::Departed;
+    let mut legs = shipment.journey()?.legs().iter();
+    let leg = legs.find(|leg| is_same_place(if departs { &leg.from } else { &leg.to }, place));
+    let planned_mode = leg.unwrap_or(&shipment.leg).mode;
+    if !departs {
+        let under_way = shipment
+            .last_departure()
+            .filter(|_| shipment.view.stage == Stage::UnderWay);
+        let mode = report.mode.or(under_way.and_then(|departure| departure.mode));
+        let arrived = Arrived {
+            shipment: shipment.subject.clone(),
+            place: place.clone(),
+            at,
+            mode: mode.unwrap_or(planned_mode),
+            reported,
+        };
+        return Ok(movement_step(
+            "arrived",
+            place,
+            report.time(),
+            Payload::Arrived(arrived),
+        ));
     }
-    let mut legs = shipment.view.legs.iter();
-    let leg = legs
-        .find(|leg| is_same_place(&leg.from, &place))
-        .unwrap_or(&shipment.leg);
     let own = shipment.conveyance();
-    let conveyance = movement.conveyance.as_ref().or(own).cloned();
+    let conveyance = report.conveyance.as_ref().or(own).cloned();
     let seals = seals(workspace, shipment)?;
     let shown = (!seals.is_empty()).then(|| BulkValue::Text(seals.join(", ")));
     let departed = Departed {
         shipment: shipment.subject.clone(),
         place: place.clone(),
-        at: movement.at.clone(),
-        mode: movement.mode.unwrap_or(leg.mode),
+        at,
+        mode: report.mode.unwrap_or(planned_mode),
         conveyance: conveyance.clone(),
         seals,
-        reported: (movement.reported == Some(true) || is_reported_at(shipment, &place)).then_some(true),
+        reported,
     };
-    let mut step = movement_step("departed", &place, movement.at.time, Payload::Departed(departed));
+    let mut step = movement_step("departed", place, report.time(), Payload::Departed(departed));
     let own = own.filter(|own| Some(*own) != conveyance.as_ref());
     step.show(
         "conveyance",
@@ -112,48 +111,36 @@ pub(super) fn depart(workspace: &Workspace, shipment: &Shipment, movement: &Bulk
     Ok(step)
 }
 
-pub(super) fn arrive(shipment: &Shipment, movement: &BulkMovement) -> Result<Step> {
-    let place = place_or(shipment, movement.place.as_ref(), &shipment.leg.to);
-    require_new(shipment, "arrived", &place, movement)?;
-    let under_way = shipment
-        .last_departure()
-        .filter(|_| shipment.view.stage == Stage::UnderWay);
-    let mode = movement.mode.or(under_way.and_then(|departure| departure.mode));
-    let arrived = Arrived {
-        shipment: shipment.subject.clone(),
-        place: place.clone(),
-        at: movement.at.clone(),
-        mode: mode.unwrap_or(shipment.leg.mode),
-        reported: movement.reported.filter(|reported| *reported),
-    };
-    Ok(movement_step(
-        "arrived",
-        &place,
-        movement.at.time,
-        Payload::Arrived(arrived),
-    ))
+/// The delivery of cargo whose arrival no report has dated. It stands in for that.
+fn report_delivery(workspace: &Workspace, shipment: &Shipment, at: &EventTime) -> Result<Step> {
+    let journey = shipment.journey()?;
+    let is_there = shipment.containers.iter().all(|cargo| cargo.is_at_end);
+    if shipment.view.stage == Stage::Planned && journey.log.entries.iter().any(|report| report.awaits_cargo) {
+        return Err(ErrorCode::StatusNoCargo.into());
+    }
+    if shipment.view.stage == Stage::Planned || !is_there {
+        return Err(ErrorCode::BulkNotArrived.into());
+    }
+    let place = &shipment.destination;
+    let report = reports::newest_report(journey, StatusKind::Delivered, place, at.clone());
+    let mut step = Step::default();
+    step.show("delivered", None, one_place(place));
+    step.show("at", None, Some(time_at(at.time, place)));
+    reports::take_in(workspace, journey, vec![report], &mut step)?;
+    Ok(step)
 }
 
 pub(super) fn deliver(pending: &PendingView<'_>, shipment: &Shipment, at: &EventTime, skip_held: bool) -> Result<Step> {
     let view = &shipment.view;
-    let (State::Shipment(state), Stage::AtPlace) = (&*shipment.entry.state, view.stage) else {
-        let journey = by_hand::load(pending.workspace, &shipment.subject)?;
-        let is_unsigned = journey.log.entries.iter().any(|report| report.awaits_cargo);
-        let code = if is_unsigned {
-            ErrorCode::StatusNoCargo
-        } else {
-            ErrorCode::BulkNotArrived
-        };
-        return Err(code.into());
-    };
-    // The rules take any place for the destination if either lacks a code.
-    if !shipment.is_at_destination() && view.holder != view.consignee {
-        return Err(ErrorCode::BulkNotArrived.into());
-    }
     require_deliverable(pending, &shipment.subject, at, skip_held)?;
     if view.exceptions.iter().any(|open| open.code == ExceptionCode::Shortage) {
         return Err(ErrorCode::BulkShort.into());
     }
+    // The rules take any place for the destination if either lacks a code.
+    let may_end_here = shipment.is_at_destination() || view.holder == view.consignee;
+    let (State::Shipment(state), Stage::AtPlace, true) = (&*shipment.entry.state, view.stage, may_end_here) else {
+        return report_delivery(pending.workspace, shipment, at);
+    };
     // The first link is the plan, which counts nothing.
     let counted = view.custody.iter().skip(1).next_back();
     let packages = counted.map_or(state.packages, |link| link.packages.min(state.packages));

@@ -1,12 +1,11 @@
 //! Gives a new ETA or a delay to the containers that were rolled onto its vessel, or else to the whole shipment.
 
-use super::containers::{load, log, newest_report};
+use super::reports::{log, newest_report};
 use super::shipment::Shipment;
 use super::types::{BulkDelay, BulkEdit, BulkValue};
 use super::{Step, movements, plan, time_at};
 use crate::containers::route::Section;
 use crate::containers::types::{CargoStatus, ContainerProgress};
-use crate::containers::walk;
 use crate::freight::port_of_discharge;
 use crate::tracking::journey::Journey;
 use crate::tracking::log::{Report, is_same_conveyance};
@@ -16,25 +15,27 @@ use formats::status_words::StatusKind;
 use ledger::{DAY_MILLIS, Time};
 use workspace::open_ledger::Workspace;
 
-/// The containers of a shipment that travel apart on one vessel.
-struct Rolled {
-    journey: Journey,
-    containers: Vec<ContainerProgress>,
+/// The containers that were rolled on their own and have yet to arrive.
+pub(super) fn rolled_apart(shipment: &Shipment) -> impl Iterator<Item = &ContainerProgress> {
+    let containers = shipment.containers.iter();
+    containers.filter(|cargo| shipment.is_apart(cargo) && cargo.status < CargoStatus::Arrived)
 }
 
-impl Rolled {
+/// The containers of a shipment that travel apart on one vessel.
+struct Rolled<'a> {
+    journey: &'a Journey,
+    containers: Vec<&'a ContainerProgress>,
+}
+
+impl<'a> Rolled<'a> {
     /// None if the action is for the whole shipment. One with nothing on the named vessel is passed over.
-    fn find(workspace: &Workspace, shipment: &Shipment, vessel: Option<&String>) -> Result<Option<Self>> {
+    fn find(shipment: &'a Shipment, vessel: Option<&String>) -> Result<Option<Self>> {
         let Some(vessel) = vessel else { return Ok(None) };
         let is_aboard = |own: Option<&String>| own.is_some_and(|own| is_same_conveyance(own, vessel));
-        if let Some(journey) = load(workspace, shipment)? {
-            let mut containers = walk::all(&journey);
-            containers.retain(|cargo| {
-                cargo.is_apart(&journey) && cargo.status < CargoStatus::Arrived && is_aboard(cargo.conveyance.as_ref())
-            });
-            if !containers.is_empty() {
-                return Ok(Some(Self { journey, containers }));
-            }
+        let journey = shipment.journey()?;
+        let containers = Vec::from_iter(rolled_apart(shipment).filter(|cargo| is_aboard(cargo.conveyance.as_ref())));
+        if !containers.is_empty() {
+            return Ok(Some(Self { journey, containers }));
         }
         if is_aboard(shipment.conveyance()) {
             return Ok(None);
@@ -73,12 +74,12 @@ impl Rolled {
                 );
                 reports.push(Report {
                     container: cargo.container.clone(),
-                    ..newest_report(&self.journey, StatusKind::Eta, place, times::at_place(eta, place))
+                    ..newest_report(self.journey, StatusKind::Eta, place, times::at_place(eta, place))
                 });
             }
         }
         if !reports.is_empty() {
-            step.log = Some(log(workspace, &self.journey, reports)?);
+            step.log = Some(log(workspace, self.journey, reports)?);
         }
         Ok(())
     }
@@ -86,7 +87,7 @@ impl Rolled {
 
 pub(super) fn edit(workspace: &Workspace, shipment: &Shipment, edit: &BulkEdit) -> Result<Step> {
     let us = workspace.party();
-    let Some(rolled) = Rolled::find(workspace, shipment, edit.rolled_onto.as_ref())? else {
+    let Some(rolled) = Rolled::find(shipment, edit.rolled_onto.as_ref())? else {
         return plan::edit(shipment, &us, edit);
     };
     let mut rest = edit.clone();
@@ -103,7 +104,7 @@ pub(super) fn edit(workspace: &Workspace, shipment: &Shipment, edit: &BulkEdit) 
 }
 
 pub(super) fn delay(workspace: &Workspace, shipment: &Shipment, delay: &BulkDelay) -> Result<Step> {
-    let Some(rolled) = Rolled::find(workspace, shipment, delay.rolled_onto.as_ref())? else {
+    let Some(rolled) = Rolled::find(shipment, delay.rolled_onto.as_ref())? else {
         return movements::delay(shipment, delay);
     };
     let mut rest = delay.clone();
@@ -113,4 +114,29 @@ pub(super) fn delay(workspace: &Workspace, shipment: &Shipment, delay: &BulkDela
         before.map(|eta| eta.plus_millis(days * DAY_MILLIS))
     })?;
     Ok(step)
+}
+
+/// A new ETA of the shipment outdates those of its containers only if it is new to them all. Otherwise it is logged.
+pub(super) fn align_etas(workspace: &Workspace, shipment: &Shipment, eta: Time, step: &mut Step) -> Result<()> {
+    let journey = shipment.journey()?;
+    let is_final = journey.eta_section() == Section::Beyond;
+    let together = shipment.containers.iter().filter(|cargo| !shipment.is_apart(cargo));
+    let mut etas = together.filter_map(|cargo| if is_final { &cargo.final_eta } else { &cargo.eta }.as_ref());
+    let is_known = journey.etas.last() == Some(&Some(eta))
+        || journey
+            .logged()
+            .any(|report| report.kind() == StatusKind::Eta && report.time() == eta);
+    let Some(other) = etas.find(|own| is_known && own.time != eta) else {
+        return Ok(());
+    };
+    let place = port_of_discharge(&journey.plan.legs)
+        .filter(|_| !is_final)
+        .unwrap_or(&shipment.destination);
+    let report = newest_report(journey, StatusKind::Eta, place, times::at_place(eta, place));
+    step.log = Some(log(workspace, journey, [report])?);
+    if step.changes.is_empty() {
+        step.payloads.clear();
+        step.show("eta", Some(time_at(other.time, place)), Some(time_at(eta, place)));
+    }
+    Ok(())
 }

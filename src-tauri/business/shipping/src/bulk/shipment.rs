@@ -1,16 +1,23 @@
-//! Says where on its route a shipment is, unconfirmed records included.
+//! Loads the shipments of a bulk action and says where their cargo is, unconfirmed records included.
 
-use crate::tracking::positions::Positions;
+use crate::containers::types::{CargoStatus, ContainerEvent, ContainerProgress};
+use crate::containers::walk;
+use crate::freight::port_of_loading;
+use crate::tracking::journey::Journey;
 use base::error::{ErrorCode, Result};
 use formats::gazetteer::is_same_place;
+use formats::status_words::StatusKind;
 use ledger::Subject;
+use std::collections::BTreeMap;
 use systems::logistics::plan::plan_of;
-use systems::logistics::records::{ExceptionCode, Leg};
+use systems::logistics::records::Leg;
 use systems::logistics::view::{MovementView, ShipmentView, Stage, shipment_view};
 use systems::shared::goods::Place;
 use systems::{Entry, Payload};
-use workspace::query::pending::PendingSubject;
+use workspace::query::parallel::read_each;
+use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
+use workspace::records::details::DetailsReader;
 
 /// A shipment as it will be once the outbox is confirmed.
 pub(super) struct Shipment {
@@ -23,18 +30,37 @@ pub(super) struct Shipment {
     /// How many legs it has completed.
     pub(super) legs_done: usize,
     pub(super) destination: Place,
-    /// Where it was last reported, if that is not where it last moved.
-    pub(super) reported_at: Option<Place>,
+    /// None if it is cancelled.
+    journey: Option<Journey>,
+    pub(super) containers: Vec<ContainerProgress>,
 }
 
 impl Shipment {
-    /// None if its plan is missing.
-    pub(super) fn new(subject: &Subject, found: PendingSubject, positions: &Positions<'_>) -> Result<Option<Self>> {
-        let reported_at = positions.of(subject)?.map(|position| position.place);
-        Ok(Self::on_route(subject, found, reported_at))
+    /// Leaves out those that are unknown or lack their plan.
+    pub(super) fn load_all(pending: &PendingView<'_>, subjects: &[Subject]) -> Result<BTreeMap<Subject, Self>> {
+        let all = Vec::from_iter(pending.find_shipments(subjects)?);
+        let journeys = read_each(&all, |(subject, found)| {
+            let journey = Journey::of(pending, &DetailsReader::sharing(pending)?, subject, found)?;
+            let journey = journey.map(|journey| journey.with_loss(pending)).transpose()?;
+            let containers = journey.as_ref().map(walk::all).unwrap_or_default();
+            Ok((journey, containers))
+        })?;
+        let shipments = all
+            .into_iter()
+            .zip(journeys)
+            .filter_map(|((subject, found), (journey, containers))| {
+                let shipment = Self::new(&subject, found, journey, containers)?;
+                Some((subject, shipment))
+            });
+        Ok(shipments.collect())
     }
 
-    fn on_route(subject: &Subject, found: PendingSubject, reported_at: Option<Place>) -> Option<Self> {
+    fn new(
+        subject: &Subject,
+        found: PendingSubject,
+        journey: Option<Journey>,
+        containers: Vec<ContainerProgress>,
+    ) -> Option<Self> {
         let committed: Vec<_> = found.records.iter().map(DecodedRecord::as_committed).collect();
         let view = shipment_view(subject, &found.entry, &committed)?;
         let moved = || view.movements.iter().filter(|movement| movement.event != "packed");
@@ -45,7 +71,8 @@ impl Shipment {
             subject: subject.clone(),
             leg: view.legs.get(legs_done).unwrap_or(last).clone(),
             legs_done,
-            reported_at,
+            journey,
+            containers,
             destination: last.to.clone(),
             view,
             entry: found.entry,
@@ -66,14 +93,46 @@ impl Shipment {
         self.view.movements.last().map_or(&self.leg.from, |last| &last.place)
     }
 
-    /// Where it is, as the board shows it.
-    pub(super) fn present_place(&self) -> &Place {
-        self.reported_at.as_ref().unwrap_or_else(|| self.place())
+    pub(super) fn journey(&self) -> Result<&Journey> {
+        match &self.journey {
+            None => Err(ErrorCode::BulkCancelled.into()),
+            Some(journey) if journey.is_log_missing => Err(ErrorCode::DetailsNotHere.into()),
+            Some(journey) => Ok(journey),
+        }
     }
 
-    pub(super) fn is_held(&self) -> bool {
-        self.view.exceptions.iter().any(|open| open.code == ExceptionCode::Held)
-            || self.view.filings.iter().any(|filing| filing.held.is_some())
+    /// Whether a container was rolled and others were not.
+    pub(super) fn is_apart(&self, cargo: &ContainerProgress) -> bool {
+        self.journey.as_ref().is_some_and(|journey| cargo.is_apart(journey))
+    }
+
+    /// Where a container was last reported with its cargo.
+    pub(super) fn place_of<'a>(&'a self, cargo: &'a ContainerProgress) -> &'a Place {
+        use StatusKind::{Booked, EmptyPickedUp, EmptyReturned, Other};
+        let is_later = |event: &&ContainerEvent| {
+            event.place.is_some()
+                && !event.kind.is_forecast()
+                && !matches!(event.kind, Booked | EmptyPickedUp | EmptyReturned | Other)
+                && Some(event.at.time) > cargo.at.as_ref().map(|at| at.time)
+        };
+        let reported = match (self.view.stage, cargo.status) {
+            (Stage::Planned | Stage::Packed, _) => None,
+            (_, CargoStatus::Booked | CargoStatus::EmptyPickedUp) => port_of_loading(&self.view.legs),
+            _ => cargo
+                .history
+                .iter()
+                .rfind(is_later)
+                .map_or(&cargo.place, |event| &event.place)
+                .as_ref(),
+        };
+        reported.unwrap_or_else(|| self.place())
+    }
+
+    /// That of the container that is furthest behind on its train or vessel.
+    pub(super) fn present_place(&self) -> &Place {
+        let together = self.containers.iter().filter(|cargo| !self.is_apart(cargo));
+        let last = together.min_by_key(|cargo| cargo.status);
+        last.map_or_else(|| self.place(), |cargo| self.place_of(cargo))
     }
 
     pub(super) fn last_departure(&self) -> Option<&MovementView> {

@@ -245,9 +245,16 @@ fn remove(
         .entries
         .retain(|known| known.container != wrong.container || !wrong.covers(known));
     journey.log.removed_entries.push(wrong.clone());
+    let has_waited = |step: &Step| {
+        journey.is_shared_end(&wrong)
+            && wrong.is_like(&step.status)
+            && wrong.time() <= step.status.at.time
+            && journey.is_logged(step)
+    };
     let rests = |step: &&Step| match step.status.kind {
         StatusKind::Delivered => wrong.kind() == StatusKind::Delivered,
         StatusKind::Packed => false,
+        _ if has_waited(step) => true,
         _ => {
             step.rests_on(&wrong) || (step.is_told_by(&wrong) && !journey.logged().any(|other| step.is_told_by(other)))
         }
@@ -258,11 +265,16 @@ fn remove(
         .rev()
         .chain(journey.holds.iter().map(|(hold, _)| hold));
     let mut records = Vec::from_iter(steps.filter(rests).map(|step| step.record));
-    journey.movements.retain(|step| !records.contains(&step.record));
+    for step in journey.movements.extract_if(.., |step| records.contains(&step.record)) {
+        for known in &mut journey.log.entries {
+            known.stands_in &= !step.rests_on(known);
+        }
+    }
     for index in (0..journey.log.entries.len()).rev() {
         let known = &journey.log.entries[index];
         let is_unproved = match known.kind() {
             StatusKind::Delivered => wrong.kind() == StatusKind::Delivered,
+            _ if journey.is_destination(known.place()) => false,
             _ => known.stands_in && journey.proved_by(known).is_none(),
         };
         if is_unproved {

@@ -16,7 +16,8 @@ calls!(
         /// The shipment.
         shipment: String,
     ) -> Result<Option<ShipmentProgress>> {
-        super::progress(&PendingView::new(workspace), &parse_subject(&shipment)?)
+        let progress = super::progress(&PendingView::new(workspace), &parse_subject(&shipment)?)?;
+        Ok(progress.map(ShipmentProgress::of_boxes))
     }
 
     /// Review entering a status, vessel or ETA by hand, removing a wrong one, or both.

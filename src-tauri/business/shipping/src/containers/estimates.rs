@@ -11,7 +11,7 @@ use systems::shared::goods::EventTime;
 
 impl Journey {
     fn planned_discharge(&self) -> Option<Time> {
-        main_carriage(&self.plan.legs).last()?.arrives
+        main_carriage(self.legs()).last()?.arrives
     }
 
     pub(super) fn logged_etas(&self, section: Section) -> impl Iterator<Item = &Report> {
@@ -19,10 +19,10 @@ impl Journey {
         etas.filter(move |report| self.section_of(report) == Some(section))
     }
 
-    /// What the shipment's own ETA is for. A job's only ETA is that at the port of discharge.
+    /// What the shipment's own ETA is for. A job's only ETA is that at the port of discharge, if it names one.
     pub(crate) fn eta_section(&self) -> Section {
         let has_both = || self.planned_discharge().is_some() || self.logged_etas(Section::Beyond).next().is_some();
-        if self.has_on_carriage() && (self.is_overland() || has_both()) {
+        if self.has_on_carriage() && (self.is_overland() || self.is_planned_direct() || has_both()) {
             Section::Beyond
         } else {
             Section::Discharge
@@ -65,9 +65,9 @@ impl Journey {
             (_, Section::Beyond) if self.is_overland() => return None,
             (_, Section::Beyond) => (
                 self.planned_discharge().or_else(earlier),
-                port_of_discharge(&self.plan.legs),
+                port_of_discharge(self.legs()),
             ),
-            _ => (own, port_of_discharge(&self.plan.legs)),
+            _ => (own, port_of_discharge(self.legs())),
         };
         Some(times::at_place(time?, place?))
     }

@@ -105,7 +105,7 @@ impl Journey {
 
     fn slip_to(&self, eta: &EventTime, container: Option<&String>, section: Section) -> Option<EtaSlip> {
         let place = match section {
-            Section::Discharge => port_of_discharge(&self.plan.legs)?,
+            Section::Discharge => port_of_discharge(self.legs())?,
             Section::Beyond => &self.plan.legs.last()?.to,
             _ => return None,
         };

@@ -9,7 +9,7 @@ use workspace::query::days::day_of_event;
 
 /// Whether a gate in the port's town may be that of the terminal from which a train or barge takes the container on.
 fn may_be_transfer(journey: &Journey, report: &Report) -> bool {
-    let onward = journey.plan.legs.iter().filter(|leg| report.is_at(Some(&leg.from)));
+    let onward = journey.legs().iter().filter(|leg| report.is_at(Some(&leg.from)));
     let mut modes = onward.map(|leg| leg.mode).chain(report.mode);
     journey.has_on_carriage()
         && (report.place().is_none() || modes.any(|mode| matches!(mode, Mode::Rail | Mode::Barge)))
@@ -19,6 +19,7 @@ impl ContainerProgress {
     /// Whether a report from the port of discharge, the last of its history so far, shows it back in the terminal.
     pub(super) fn comes_back_with(&self, journey: &Journey, report: &Report) -> bool {
         match (report.kind(), self.status) {
+            _ if self.empty_returned.is_some() => false,
             (StatusKind::GateIn, CargoStatus::AtDestination) => report.place().is_some(),
             (StatusKind::GateIn, CargoStatus::PickedUp) => !may_be_transfer(journey, report),
             (StatusKind::GateOut, CargoStatus::Discharged | CargoStatus::Available) => {

@@ -1,12 +1,14 @@
 //! A shipment's progress container by container, from its signed movements and its sealed log.
 //!
-//! The ledger knows one journey for a shipment: it moves with its first container and is delivered with its last.
+//! The ledger knows one journey for a shipment: it moves with its first container, and arrives at its destination and is
+//! delivered with its last.
 
 pub(crate) mod by_hand;
 pub mod calls;
 pub(crate) mod estimates;
 pub(crate) mod eta_slips;
 mod laden_returns;
+mod ports;
 pub mod replaced;
 pub(crate) mod reports;
 pub(crate) mod route;
@@ -21,6 +23,7 @@ use crate::tracking::log::is_same_conveyance;
 use base::error::Result;
 use formats::gazetteer::is_same_place;
 use formats::incoterms::names_origin;
+use formats::status_words::StatusKind;
 use ledger::Subject;
 use systems::marketplace::records::Delivery;
 use systems::shared::order_terms::Incoterm;
@@ -31,10 +34,35 @@ use workspace::records::details::DetailsReader;
 /// None for a cancelled shipment. It reads neither the clock nor the read model, so a derivation may call it.
 pub fn progress(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<ShipmentProgress>> {
     let reader = DetailsReader::sharing(pending)?;
-    Ok(Journey::load(pending, &reader, shipment)?.as_ref().map(summarise))
+    let Some(journey) = Journey::load(pending, &reader, shipment)? else {
+        return Ok(None);
+    };
+    Ok(Some(summarise(&journey.with_loss(pending)?)))
 }
 
 impl ShipmentProgress {
+    /// Takes the status and place of the container that is furthest behind.
+    fn led_by_last(mut self) -> Self {
+        let last = self.containers.iter().min_by_key(|container| container.status);
+        self.status = last.map(|container| container.status).unwrap_or_default();
+        self.place = last.and_then(|container| container.place.clone());
+        self.is_mixed = self.conveyances.len() > 1 || self.containers.iter().any(|other| other.status != self.status);
+        self
+    }
+
+    /// Follows each box beyond its cargo to its empty return, as scripts expect.
+    fn of_boxes(mut self) -> Self {
+        for container in self.containers.iter_mut().filter(|one| one.empty_returned.is_some()) {
+            let mut events = container.history.iter();
+            let event = events.rfind(|event| event.kind == StatusKind::EmptyReturned);
+            container.place = event.and_then(|event| event.place.clone());
+            container.at.clone_from(&container.empty_returned);
+            container.cargo_status = Some(container.status);
+            container.status = container.box_status();
+        }
+        self.led_by_last()
+    }
+
     /// Whether some containers have reached an order's place of delivery, and others have not.
     pub(crate) fn is_part_delivered(&self, delivery: &Delivery) -> bool {
         let is_at_port = self
@@ -53,17 +81,9 @@ impl ShipmentProgress {
 
 pub(crate) fn summarise(journey: &Journey) -> ShipmentProgress {
     let mut containers = walk::all(journey);
-    let end = if journey.has_on_carriage() {
-        CargoStatus::AtDestination
-    } else {
-        CargoStatus::Arrived
-    };
     for cargo in &mut containers {
-        cargo.eta_slip = journey.eta_slip(cargo);
-        cargo.is_at_end = cargo.status >= end;
+        cargo.eta_slip = journey.of_container(cargo.container.as_ref()).eta_slip(cargo);
     }
-    let last = containers.iter().min_by_key(|container| container.status);
-    let status = last.map(|container| container.status).unwrap_or_default();
     let mut conveyances: Vec<String> = Vec::new();
     for name in containers.iter().filter_map(|container| container.conveyance.as_ref()) {
         if !conveyances.iter().any(|known| is_same_conveyance(known, name)) {
@@ -73,15 +93,13 @@ pub(crate) fn summarise(journey: &Journey) -> ShipmentProgress {
     let latest = |eta: fn(&ContainerProgress) -> Option<systems::shared::goods::EventTime>| {
         containers.iter().filter_map(eta).max_by_key(|at| at.time)
     };
-    ShipmentProgress {
-        status,
-        place: last.and_then(|container| container.place.clone()),
-        is_mixed: conveyances.len() > 1 || containers.iter().any(|container| container.status != status),
+    let progress = ShipmentProgress {
         conveyances,
         eta: latest(|container| container.eta.clone()),
         final_eta: latest(|container| container.final_eta.clone()),
         mistaken_etas: Some(journey.log.mistaken_etas.clone()).filter(|days| !days.is_empty()),
-        port_of_discharge: port_of_discharge(&journey.plan.legs).cloned(),
+        port_of_discharge: port_of_discharge(journey.legs()).cloned(),
+        booked_port: journey.booked_port().cloned(),
         split_into: journey
             .log
             .split_into
@@ -90,5 +108,7 @@ pub(crate) fn summarise(journey: &Journey) -> ShipmentProgress {
             .collect(),
         split_from: journey.log.split_from.clone(),
         containers,
-    }
+        ..ShipmentProgress::default()
+    };
+    progress.led_by_last()
 }

@@ -18,7 +18,7 @@ const fn rank(kind: StatusKind) -> u8 {
         StatusKind::Loaded | StatusKind::Transloaded => 6,
         StatusKind::Departed | StatusKind::GateOut => 7,
         StatusKind::Delivered => 8,
-        StatusKind::EmptyReturned => 9,
+        StatusKind::Returned | StatusKind::EmptyReturned => 9,
         _ => 5,
     }
 }
@@ -76,7 +76,7 @@ impl Journey {
                 .all(|removed| removed.kind() != report.kind())
     }
 
-    /// Whether the log says all that a signed step does. The first container moves a shipment, but a delivery is of all.
+    /// Whether the log says all that a signed step does. One container dates a movement, but a delivery is of all.
     pub(crate) fn is_logged(&self, step: &Step) -> bool {
         let is_delivered = |container: Option<&String>| {
             self.logged().any(|report| {

@@ -3,13 +3,9 @@
 use crate::freight::{main_carriage, port_of_discharge, port_of_loading};
 use crate::tracking::journey::Journey;
 use crate::tracking::log::Report;
-use formats::gazetteer::{flat_distance, is_same_place};
+use formats::gazetteer::is_same_place;
 use formats::status_words::{PlaceRole, StatusKind};
-use ledger::DAY_MILLIS;
 use systems::shared::goods::{Mode, Place};
-
-/// Ports within seven degrees serve the same hinterland, as Antwerp and Hamburg do.
-const PORT_RANGE_E6: i64 = 7_000_000;
 
 /// Relative to the main carriage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -39,7 +35,7 @@ impl Journey {
 
     /// Whether the route goes on after the port of discharge.
     pub(crate) fn has_on_carriage(&self) -> bool {
-        !self.is_destination(port_of_discharge(&self.plan.legs))
+        !self.is_destination(port_of_discharge(self.legs()))
     }
 
     /// Whether a report is of a truck, train or barge that only serves the main carriage.
@@ -53,31 +49,9 @@ impl Journey {
         })
     }
 
-    /// Whether a vessel may have ended the carriage at this place in place of the planned port.
-    pub(crate) fn is_alternative_port(&self, place: Option<&Place>) -> bool {
-        let is_near = |port: Option<&Place>| {
-            let points = place.zip(port).and_then(|(place, port)| place.point.zip(port.point));
-            is_same_country(place, port)
-                || points.is_some_and(|(here, there)| flat_distance(here, there) < PORT_RANGE_E6)
-        };
-        self.main_mode() == Mode::Vessel
-            && is_near(port_of_discharge(&self.plan.legs))
-            && !is_near(port_of_loading(&self.plan.legs))
-    }
-
-    /// Whether a report is the ETA of a feeder after a discharge abroad.
-    pub(crate) fn is_onward_eta(&self, report: &Report, place: Option<&Place>, discharged: ledger::Time) -> bool {
-        report.kind() == StatusKind::Eta
-            && self.section_of(report) == Some(Section::Discharge)
-            && report.time() > discharged.plus_millis(DAY_MILLIS)
-            && self.is_alternative_port(place)
-            && !report.is_at(place)
-            && !is_same_country(place, port_of_discharge(&self.plan.legs))
-    }
-
     /// None if neither the route nor the source tells.
     pub(crate) fn section_of(&self, report: &Report) -> Option<Section> {
-        let legs = &self.plan.legs;
+        let legs = self.legs();
         let stops = self.stops();
         let index =
             |place: Option<&Place>| place.and_then(|place| stops.iter().position(|stop| is_same_place(stop, place)));

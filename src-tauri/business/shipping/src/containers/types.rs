@@ -7,7 +7,7 @@ use systems::shared::goods::{EventTime, Place};
 use systems::shared::working_status::EtaSlip;
 use ts_rs::TS;
 
-/// How far a container has come, in the order of a journey.
+/// How far the cargo of a container has come, in the order of a journey. From `Delivered` on, that is over.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum CargoStatus {
@@ -38,7 +38,11 @@ pub enum CargoStatus {
     AtDestination,
     /// With the consignee.
     Delivered,
-    /// The empty container is back.
+    /// Sent back instead.
+    Returned,
+    /// Stated as lost.
+    Lost,
+    /// The empty container is back, wherever its cargo is. No working status says so.
     EmptyReturned,
 }
 
@@ -102,6 +106,10 @@ pub struct ContainerProgress {
     pub container: Option<String>,
     /// How far it has come.
     pub status: CargoStatus,
+    /// How far its cargo has come, if `status` is `empty-returned`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub cargo_status: Option<CargoStatus>,
     /// Where it was last reported.
     pub place: Option<Place>,
     /// When.
@@ -122,6 +130,10 @@ pub struct ContainerProgress {
     #[serde(skip)]
     #[ts(skip)]
     pub is_at_end: bool,
+    /// The first arrival, discharge or delivery that shows it there.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub reached_end: Option<Time>,
     /// Its arrival at the port of discharge.
     pub arrived: Option<EventTime>,
     /// Its discharge there.
@@ -153,6 +165,14 @@ pub struct ContainerProgress {
 }
 
 impl ContainerProgress {
+    /// The status of the box, which scripts read.
+    pub(crate) const fn box_status(&self) -> CargoStatus {
+        match self.empty_returned {
+            Some(_) => CargoStatus::EmptyReturned,
+            None => self.status,
+        }
+    }
+
     /// The ETA at the final destination if that is known, or else at the port of discharge.
     pub(crate) fn last_eta(&self) -> Option<&EventTime> {
         self.final_eta.as_ref().or(self.eta.as_ref())
@@ -178,8 +198,12 @@ pub struct ShipmentProgress {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub mistaken_etas: Option<Vec<String>>,
-    /// The end of the main carriage.
+    /// The end of the main carriage: where a vessel has discharged it, or else as planned.
     pub port_of_discharge: Option<Place>,
+    /// The planned one; none if the plan names only a destination that may lie inland.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub booked_port: Option<Place>,
     /// At least one.
     pub containers: Vec<ContainerProgress>,
     /// The numbers of the shipments that were split off this one.

@@ -31,6 +31,7 @@ pub(crate) fn all(journey: &Journey) -> Vec<ContainerProgress> {
 
 /// The progress that some of the shipment's reports give.
 pub(crate) fn follow(journey: &Journey, reports: &[Report], container: Option<&String>) -> ContainerProgress {
+    let journey = &*journey.of_container(container);
     let progress = ContainerProgress {
         container: container.cloned(),
         conveyance: journey.plan.conveyance.clone(),
@@ -140,6 +141,7 @@ impl<'a> Walk<'a> {
             StatusKind::CarrierReleased => progress.holds.retain(|hold| hold.kind != StatusKind::CarrierHeld),
             StatusKind::Booked if report.by_hand => self.board(report),
             StatusKind::Rolled => self.roll(report),
+            StatusKind::EmptyReturned => self.return_empty(report),
             _ => self.advance(report),
         }
         // A railway lists the stations that a train passes.
@@ -192,33 +194,30 @@ impl<'a> Walk<'a> {
         (self.vessel_noted, self.left_behind) = (report.noted, None);
     }
 
-    /// A discharge near the planned port starts the free time, until a report shows that the voyage goes on.
-    fn is_diverted(&self, discharge: &Report) -> bool {
-        let journey = self.journey;
-        let goes_on = |later: &Report| match later.kind() {
-            _ if journey.is_haulage(later) => false,
-            StatusKind::Loaded | StatusKind::Transloaded | StatusKind::Rolled => true,
-            StatusKind::Departed => !later.is_on(self.progress.conveyance.as_ref()),
-            StatusKind::Arrived | StatusKind::Discharged | StatusKind::Available => {
-                later.place().is_some() && !later.is_at(discharge.place())
-            }
-            _ => later.noted >= discharge.noted && journey.is_onward_eta(later, discharge.place(), discharge.time()),
-        };
-        let later = self
-            .reports
-            .iter()
-            .filter(|later| later.time() >= discharge.time() && later.concerns(self.progress.container.as_ref()));
-        journey.is_alternative_port(discharge.place())
-            && !later
-                .take_while(|later| later.kind() != StatusKind::GateOut)
-                .any(goes_on)
+    /// It ends the free time, but says nothing of the cargo: a consolidation's box goes back before that is delivered.
+    fn return_empty(&mut self, report: &Report) {
+        if self.section_of(report) > Section::Loading {
+            self.progress
+                .empty_returned
+                .get_or_insert_with(|| report.status.at.clone());
+            self.progress.back_in_terminal = None;
+        }
+    }
+
+    /// The status from which a container is at the end of its route.
+    fn end(&self) -> CargoStatus {
+        if self.journey.has_on_carriage() {
+            CargoStatus::AtDestination
+        } else {
+            CargoStatus::Arrived
+        }
     }
 
     /// Off the route, what went before tells.
     fn section_of(&self, report: &Report) -> Section {
         use StatusKind::{Available, Departed, Discharged, GateIn, GateOut, Loaded};
         let journey = self.journey;
-        let legs = &self.journey.plan.legs;
+        let legs = journey.legs();
         let place = report.place();
         let has_left = self
             .progress
@@ -235,7 +234,6 @@ impl<'a> Walk<'a> {
             }
             _ if self.progress.status >= CargoStatus::Arrived => place.map_or(Section::Discharge, |_| Section::Beyond),
             Discharged if place.is_none() && main_carriage(legs).len() == 1 => Section::Discharge,
-            Discharged if self.is_diverted(report) => Section::Discharge,
             Available => Section::Discharge,
             GateOut if has_left && is_near(port_of_discharge(legs)) => Section::Discharge,
             _ if !has_left && journey.is_haulage(report) => Section::Before,
@@ -254,7 +252,7 @@ impl<'a> Walk<'a> {
         let is_waiting = now != CargoStatus::Rolled && self.progress.legs.is_empty();
         Some(match (report.kind(), section) {
             (StatusKind::EmptyPickedUp, _) if now == CargoStatus::Booked => CargoStatus::EmptyPickedUp,
-            (StatusKind::EmptyReturned, Between | Discharge | Beyond) => CargoStatus::EmptyReturned,
+            (StatusKind::Returned, _) => CargoStatus::Returned,
             (Delivered, Discharge) if !is_end && journey.delivery().is_none_or(|step| !step.is_told_by(report)) => {
                 CargoStatus::PickedUp
             }
@@ -299,12 +297,20 @@ impl<'a> Walk<'a> {
         if was_there && status == CargoStatus::OnBoard && report.place().is_none() {
             // The discharge before it named no place either, and was a transshipment.
             (self.progress.status, self.progress.arrived, self.progress.discharged) = (status, None, None);
+            self.progress.reached_end = None;
         }
         let is_carriage = (Section::Loading..=Section::Discharge).contains(&section)
             && (CargoStatus::OnBoard..=CargoStatus::Discharged).contains(&status);
         if is_carriage {
             self.board(report);
             self.extend_legs(report);
+        }
+        let is_arrival = matches!(
+            report.kind(),
+            StatusKind::Arrived | StatusKind::Discharged | StatusKind::Delivered
+        );
+        if is_arrival && status >= self.end() {
+            self.progress.reached_end.get_or_insert(report.time());
         }
         let progress = &mut self.progress;
         let at = &report.status.at;
@@ -327,7 +333,6 @@ impl<'a> Walk<'a> {
                 matches!(status, CargoStatus::PickedUp | CargoStatus::Delivered),
             ),
             (&mut progress.delivered, status == CargoStatus::Delivered),
-            (&mut progress.empty_returned, status == CargoStatus::EmptyReturned),
         ] {
             if is_now {
                 time.get_or_insert_with(|| at.clone());
@@ -340,7 +345,9 @@ impl<'a> Walk<'a> {
         // Terminals confirm a loading after the vessel has sailed.
         let is_late = (progress.status, status) == (CargoStatus::InTransit, CargoStatus::OnBoard)
             && report.is_at(progress.place.as_ref());
-        if !is_late && (progress.status < CargoStatus::Arrived || status >= progress.status) {
+        // Of a delivery and a return, the later one counts.
+        if !is_late && (progress.status < CargoStatus::Arrived || status >= progress.status.min(CargoStatus::Delivered))
+        {
             (progress.status, progress.place, progress.at) = (status, report.status.place.clone(), Some(at.clone()));
         }
         self.left_behind = None;
@@ -394,6 +401,10 @@ impl<'a> Walk<'a> {
                 ..Report::of(departure.status.clone())
             });
         }
+        if journey.is_lost && self.progress.status < CargoStatus::Delivered {
+            (self.progress.status, self.progress.back_in_terminal) = (CargoStatus::Lost, None);
+        }
+        self.progress.is_at_end = self.progress.status >= self.end();
         let last_free_day = self.newest(|report| report.kind() == StatusKind::LastFreeDay);
         let named = self.newest(|report| report.conveyance.is_some() && !journey.is_haulage(report));
         let is_apart = self.progress.is_apart(journey);

@@ -88,6 +88,7 @@ fn add_container_alerts(derivation: &Derivation<'_>, cargo: &ContainerProgress) 
 /// Alerts while a container stands in another port than was booked. A place without a code may be a terminal of that one.
 fn add_diversion(derivation: &Derivation<'_>, cargo: &ContainerProgress, port: &Place) {
     if matches!(cargo.status, CargoStatus::Discharged | CargoStatus::Available)
+        && cargo.empty_returned.is_none()
         && let Some(place) = &cargo.place
         && place.locode.is_some()
         && port.locode.is_some()
@@ -168,7 +169,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, freight: &Freight) {
     }
     for cargo in &progress.containers {
         add_container_alerts(derivation, cargo);
-        if let Some(port) = &progress.port_of_discharge {
+        if let Some(port) = &progress.booked_port {
             add_diversion(derivation, cargo, port);
         }
     }

@@ -2,7 +2,7 @@
 
 use super::free_time::{self, Terms};
 use crate::containers::summarise;
-use crate::containers::types::{ContainerProgress, ShipmentProgress};
+use crate::containers::types::{CargoStatus, ContainerProgress, ShipmentProgress};
 use crate::tracking::journey::Journey;
 use crate::tracking::log::is_same_conveyance;
 use crate::working_status::{self, Consignment, is_awaited, rank};
@@ -43,8 +43,8 @@ pub(crate) fn with_voyage(vessel: &str, fields: &PlanFields) -> String {
 fn lines(progress: &ShipmentProgress, fields: &PlanFields, consignment: &Consignment) -> Vec<CargoLine> {
     let line = |cargo: &ContainerProgress| CargoLine {
         containers: Vec::from_iter(cargo.container.clone()),
-        status: (serde_json::json!(cargo.status).as_str().map(str::to_owned))
-            .filter(|_| !consignment.is_told_by_stage(cargo.status)),
+        status: (serde_json::json!(cargo.box_status()).as_str().map(str::to_owned))
+            .filter(|_| !consignment.is_told_by_stage(cargo.box_status())),
         working: consignment.status_of(std::slice::from_ref(cargo)),
         conveyance: cargo.conveyance.as_ref().map(|vessel| {
             // The plan may name the vessel alone, and the carrier its voyage too.
@@ -76,6 +76,7 @@ fn lines(progress: &ShipmentProgress, fields: &PlanFields, consignment: &Consign
     let rest = |line: &CargoLine| {
         (
             line.eta.as_ref().map(|eta| eta.time),
+            line.status.clone(),
             line.working.code.clone(),
             line.working.eta_slip.clone(),
             line.is_held,
@@ -132,6 +133,7 @@ impl Freight {
             return Ok((Self::default(), None));
         };
         let journey = Journey::of(pending, &DetailsReader::sharing(pending)?, shipment, found)?;
+        let journey = journey.map(|journey| journey.with_loss(pending)).transpose()?;
         let progress = journey.as_ref().map(summarise).unwrap_or_default();
         let terms = Terms::read(fields, &main.to);
         let consignment = Consignment {
@@ -149,6 +151,7 @@ impl Freight {
             let is_by_sea = main.mode == Mode::Vessel;
             let is_numbered = cargo.container.is_some();
             !fields.is_lcl()
+                && cargo.status != CargoStatus::Lost
                 && if is_agreed {
                     is_by_sea || is_numbered
                 } else {
@@ -167,6 +170,7 @@ impl Freight {
                 .collect(),
         };
         let parcel = working_status::rows::of_parcel(pending, shipment, plan)?;
+        let parcel = parcel.filter(|_| progress.status != CargoStatus::Lost);
         // Exports print the lines, whose words scripts know. Only a return makes them wrong.
         let returned = parcel.as_ref().filter(|status| status.code == "returned");
         if let Some((line, parcel)) = facts.lines.first_mut().zip(returned) {
@@ -183,6 +187,12 @@ impl Freight {
 
     pub fn lateness(&self) -> Option<&Lateness> {
         self.working.as_ref()?.lateness.as_ref()
+    }
+
+    /// Whether nothing is awaited any more, because some or all of the cargo was returned or lost.
+    pub fn is_called_off(&self) -> bool {
+        let mut containers = self.progress.containers.iter();
+        self.progress.status >= CargoStatus::Delivered && containers.any(|cargo| cargo.status > CargoStatus::Delivered)
     }
 
     /// Whether the containers have come so far that an open row cannot be late, though no delivery is signed.

@@ -102,16 +102,13 @@ fn period(last: NaiveDate, charged_after: NaiveDate, end: Option<NaiveDate>, rat
     }
 }
 
-fn next_status(status: CargoStatus) -> Option<&'static str> {
-    let steps = [
-        (CargoStatus::Discharged, "discharged"),
-        (CargoStatus::PickedUp, "gate-out"),
-        (CargoStatus::EmptyReturned, "empty-returned"),
-    ];
-    steps
-        .into_iter()
-        .find(|(reached, _)| status < *reached)
-        .map(|(_, kind)| kind)
+fn next_status(cargo: &ContainerProgress) -> Option<&'static str> {
+    match cargo.status {
+        _ if cargo.empty_returned.is_some() => None,
+        status if status < CargoStatus::Discharged => Some("discharged"),
+        status if status < CargoStatus::PickedUp => Some("gate-out"),
+        _ => Some("empty-returned"),
+    }
 }
 
 /// None if there is nothing to count or to do.
@@ -124,7 +121,7 @@ pub(super) fn of_container(
     let day = |at: &Option<EventTime>| at.as_ref().map(|at| day_at(at.time, port));
     let since = |day: NaiveDate| (today - day).num_days();
     let has_arrived = cargo.status >= CargoStatus::Arrived;
-    let is_out = cargo.status >= CargoStatus::PickedUp;
+    let is_out = cargo.status >= CargoStatus::PickedUp || cargo.empty_returned.is_some();
     let seen = day(&cargo.at).filter(|_| has_arrived && !is_out);
     let start = day(&cargo.discharged)
         .or(day(&cargo.arrived))
@@ -169,7 +166,7 @@ pub(super) fn of_container(
     let is_lately_out =
         picked_up.is_some_and(|out| since(out) <= REMINDER_DAYS) && (is_gate_out || last_free.is_some());
     let alert = match (is_out, last_free.map(since), over(&demurrage), over(&detention)) {
-        _ if cargo.status == CargoStatus::EmptyReturned => None,
+        _ if cargo.empty_returned.is_some() => None,
         (true, _, _, Some(1..)) => Some("detention"),
         (true, _, _, days) => (days.is_some() || is_lately_out).then_some("empty-to-return"),
         (false, _, Some(1..), _) => Some("demurrage"),
@@ -181,7 +178,7 @@ pub(super) fn of_container(
         container: cargo.container.clone(),
         demurrage,
         detention,
-        next: next_status(cargo.status).map(str::to_owned),
+        next: next_status(cargo).map(str::to_owned),
         alert: alert.map(str::to_owned),
     })
 }
@@ -201,7 +198,7 @@ mod tests {
     #[test]
     #[rustfmt::skip]
     fn days_are_counted_at_the_port() {
-        use CargoStatus::{Delivered, Discharged, EmptyReturned, InTransit, PickedUp};
+        use CargoStatus::{Delivered, Discharged, InTransit, PickedUp};
         let rate = || parse_rate("EUR 72.5");
         let separate = Terms { free_days: Some(7), detention_days: Some(10), demurrage_rate: rate(), ..Terms::default() };
         let combined = Terms { combined_days: Some(7), detention_rate: rate(), ..Terms::default() };
@@ -219,7 +216,7 @@ mod tests {
             (&separate, Discharged, [0, 5, 0, 0, 0, 0], 300, "11+? | | "),
             (&separate, PickedUp, [0, 5, 0, 15, 0, 0], 24, "11+4=29000 |24+0 | empty-to-return"),
             (&separate, Delivered, [0, 5, 0, 15, 15, 0], 26, "11+? |~24+2 | detention"),
-            (&separate, EmptyReturned, [0, 5, 0, 15, 16, 22], 99, "11+4=29000 |24+0 | "),
+            (&separate, Delivered, [0, 5, 0, 15, 16, 22], 99, "11+4=29000 |24+0 | "),
             (&combined, PickedUp, [0, 5, 0, 15, 0, 0], 17, "11+4 |11+2=14500 | detention"),
         ] {
             let [eta, discharged, last_free_day, picked_up, delivered, empty_returned] = days.map(at);

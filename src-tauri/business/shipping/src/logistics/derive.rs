@@ -49,6 +49,9 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         return Ok(());
     }
     derivation.or_mark(carried::derive(derivation, view, &fields))?;
+    if read.as_ref().is_some_and(Freight::is_called_off) {
+        return Ok(());
+    }
     if derivation.is_open() && !derivation.is_dormant() {
         derivation.or_mark(home::add_tasks(derivation, view, found, lateness))?;
     }

@@ -2,7 +2,7 @@
 
 use super::documents::{is_same_document, is_same_series, listed};
 use super::types::StatusEvent;
-use crate::containers::{self, types::CargoStatus};
+use crate::containers;
 use crate::freight::{port_of_discharge, port_of_loading};
 use base::error::{Result, UserError};
 use ledger::{DAY_MILLIS, Time};
@@ -99,7 +99,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, view: &ShipmentView, fields: &
     }
     let progress = containers::progress(derivation.pending, derivation.subject)?;
     let all = progress.into_iter().flat_map(|progress| progress.containers);
-    let returned = all.filter(|container| container.status == CargoStatus::EmptyReturned);
+    let returned = all.filter(|container| container.empty_returned.is_some());
     let returned: Vec<String> = returned.filter_map(|container| container.container).collect();
     containers.retain(|container| !returned.contains(container));
     if containers.is_empty() && !returned.is_empty() {

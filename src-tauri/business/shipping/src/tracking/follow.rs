@@ -1,5 +1,5 @@
-//! Lets the ledger follow the log: departures and arrivals that a carrier skipped, the delivery of the last container,
-//! and the vessel, ETA and containers of the plan.
+//! Lets the ledger follow the log: departures and arrivals that a carrier skipped, the arrival and delivery of the last
+//! container, and the vessel, ETA and containers of the plan.
 
 use super::intake::{Intake, Sink, Taken};
 use super::journey::{Journey, Step};
@@ -14,7 +14,7 @@ use formats::status_words::StatusKind;
 use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
 use systems::shared::amendment::Amendment;
-use systems::shared::goods::Mode;
+use systems::shared::goods::{Mode, Place};
 use workspace::records::compose::PrivateValues;
 
 pub(crate) fn set_containers(plan: &mut ShipmentPlanned, containers: Vec<String>) {
@@ -46,6 +46,37 @@ impl Journey {
 
     pub(crate) fn amendment(&self, plan: ShipmentPlanned) -> Payload {
         Payload::ShipmentAmended(Amendment::following(self.version, plan))
+    }
+
+    /// Whether a report is an arrival at the destination of several containers, which the ledger gets with the last.
+    pub(crate) fn is_shared_end(&self, report: &Report) -> bool {
+        report.kind() == StatusKind::Arrived && self.is_destination(report.place()) && self.units().len() > 1
+    }
+
+    /// The entry of the log that shows the last container at the destination, once all are there.
+    fn last_arrival(&self) -> Option<usize> {
+        let proofs = self
+            .log
+            .entries
+            .iter()
+            .enumerate()
+            .filter(|(_, known)| match known.kind() {
+                StatusKind::Arrived | StatusKind::Discharged => self.is_destination(known.place()),
+                kind => kind == StatusKind::Delivered && self.units().len() > 1,
+            });
+        proofs.clone().next()?;
+        let times: Option<Vec<_>> = walk::all(self).into_iter().map(|cargo| cargo.reached_end).collect();
+        let last = times?.into_iter().max()?;
+        let best = proofs
+            .filter(|(_, known)| known.time() == last)
+            .max_by_key(|(_, known)| {
+                (
+                    known.stands_in,
+                    known.kind() == StatusKind::Arrived,
+                    known.kind() == StatusKind::Discharged,
+                )
+            });
+        best.map(|(index, _)| index)
     }
 
     /// The movement that a loading or discharge proves. A loading does so once its container is reported further on.
@@ -165,43 +196,54 @@ impl<S: Sink> Intake<'_, S> {
         Ok(true)
     }
 
-    pub(super) fn fill_gaps(&mut self) -> Result<()> {
+    /// Signs the movements that the log proves and the ledger lacks.
+    pub(crate) fn fill_gaps(&mut self) -> Result<()> {
         if !self.setting.has_set_2 || self.lacks_cargo() {
             return Ok(());
         }
+        self.journey.find_port();
         for index in 0..self.journey.log.entries.len() {
             let known = &self.journey.log.entries[index];
-            let Some(kind) = self
-                .journey
-                .proved_by(known)
-                .filter(|_| !known.stands_in && !self.is_rolled_since(known))
-            else {
-                continue;
-            };
-            let mut movement = known.clone();
-            (movement.status.kind, movement.status.text) = (kind, None);
-            let signed = self
-                .journey
-                .movements
-                .iter()
-                .find(|step| movement.is_like(&step.status));
-            let is_for_delivery = |step: &Step| {
-                self.journey
-                    .logged()
-                    .any(|known| known.kind() == StatusKind::Delivered && step.rests_on(known))
-            };
-            let is_signed = match (signed.map(is_for_delivery), self.case(&movement).movement()) {
-                (Some(true), _) => self.replace_stand_in(&movement)?,
-                // One that a person took back in the shipment's history still counts as standing in, and is passed over above.
-                (None, Verdict::Sign(record) | Verdict::Conflict(ErrorCode::StatusUndone, _, Some(record))) => {
-                    self.try_sign(*record, PrivateValues::new())?
-                }
-                _ => false,
-            };
-            if is_signed {
-                self.journey.log.entries[index].stands_in = true;
-                self.inferred.push(movement.status);
+            let is_open = !self.journey.is_destination(known.place()) && !self.is_rolled_since(known);
+            if let Some(kind) = self.journey.proved_by(known).filter(|_| is_open) {
+                self.sign_for(index, kind, known.status.place.clone())?;
             }
+        }
+        match self.journey.last_arrival() {
+            Some(index) => self.sign_for(index, StatusKind::Arrived, self.journey.stops().pop().cloned()),
+            None => Ok(()),
+        }
+    }
+
+    /// Signs a movement with the time of an entry of the log. One that is signed already only ever gets an earlier time,
+    /// and only if a delivery or another container stood in for it.
+    fn sign_for(&mut self, index: usize, kind: StatusKind, place: Option<Place>) -> Result<()> {
+        let known = &self.journey.log.entries[index];
+        // Also one whose movement a person took back in the shipment's history.
+        if known.stands_in {
+            return Ok(());
+        }
+        let stands_in = known.kind() != kind;
+        let mut movement = known.clone();
+        (movement.status.kind, movement.status.place, movement.status.text) = (kind, place, None);
+        let is_end = self.journey.is_destination(movement.place());
+        let mut signed = self.journey.movements.iter().map(|step| &step.status);
+        let signed = signed
+            .find(|status| movement.is_like(status))
+            .map(|status| status.at.time);
+        let is_signed = match (signed, self.case(&movement).movement()) {
+            (Some(time), _) if is_end && movement.time() < time => {
+                self.replace_stand_in(&movement)?
+                    && self.journey.movements.iter().any(|step| step.is_told_by(&movement))
+            }
+            (None, Verdict::Sign(record) | Verdict::Conflict(ErrorCode::StatusUndone, _, Some(record))) => {
+                self.try_sign(*record, PrivateValues::new())?
+            }
+            _ => false,
+        };
+        if is_signed && stands_in {
+            self.journey.log.entries[index].stands_in = true;
+            self.inferred.push(movement.status);
         }
         Ok(())
     }

@@ -88,7 +88,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         }
     }
 
-    pub(super) fn sign(&mut self, payload: Payload) -> Result<()> {
+    pub(crate) fn sign(&mut self, payload: Payload) -> Result<()> {
         self.sign_with(payload, PrivateValues::new())
     }
 
@@ -106,11 +106,12 @@ impl<'a, S: Sink> Intake<'a, S> {
         Ok(true)
     }
 
-    pub(super) fn log(&mut self, report: Report) -> Result<Taken> {
+    pub(crate) fn log(&mut self, report: Report) -> Result<Taken> {
         if self.journey.is_log_missing {
             return Err(ErrorCode::DetailsNotHere.into());
         }
         self.journey.log.entries.push(report);
+        self.journey.find_port();
         Ok(Taken::New(None))
     }
 
@@ -163,6 +164,13 @@ impl<'a, S: Sink> Intake<'a, S> {
         report.container.is_some() && self.journey.units().len() > 1
     }
 
+    /// Lets a person enter again what was taken back in the shipment's history.
+    pub(crate) fn forget_taken_back(&mut self) {
+        let mut taken_back = self.journey.log.entries.clone();
+        taken_back.retain(|known| self.journey.is_taken_back(known));
+        self.journey.log.remove(|known| taken_back.contains(known));
+    }
+
     /// `age` compares the source with what is known: only an ETA has no time that would tell.
     pub fn take(&mut self, mut report: Report, age: Ordering) -> Result<Taken> {
         let kind = report.kind();
@@ -180,16 +188,7 @@ impl<'a, S: Sink> Intake<'a, S> {
             return Ok(Taken::conflict(ErrorCode::StatusFuture, None, false));
         }
         if report.by_hand && !kind.is_forecast() {
-            // It may have been taken back in the shipment's history.
-            let taken_back = Vec::from_iter(
-                self.journey
-                    .log
-                    .entries
-                    .iter()
-                    .filter(|known| self.journey.is_taken_back(known))
-                    .cloned(),
-            );
-            self.journey.log.remove(|known| taken_back.contains(known));
+            self.forget_taken_back();
         }
         let is_same_row = |known: &Report| {
             known.status.text.is_some()
@@ -349,7 +348,8 @@ impl<'a, S: Sink> Intake<'a, S> {
         if self.lacks_cargo() {
             return self.await_cargo(report);
         }
-        if self.replace_stand_in(&report)? {
+        let is_shared_end = self.setting.has_set_2 && self.journey.is_shared_end(&report);
+        if !is_shared_end && self.replace_stand_in(&report)? {
             return self.log(report);
         }
         let journey = &self.journey;
@@ -367,7 +367,13 @@ impl<'a, S: Sink> Intake<'a, S> {
         let is_lossy = self.setting.has_set_2 && !journey.is_overland() && (loses_vessel || loses_role);
         let is_partial = self.is_partial(&report);
         let is_untold = |step: &Step| step.is_told_by(&report) && !journey.logged().any(|known| step.is_told_by(known));
+        let is_of_log = |step: &Step| report.is_like(&step.status) && journey.is_logged(step);
         match self.case(&signed).movement() {
+            Verdict::Sign(_) if is_shared_end => {}
+            Verdict::Conflict(ErrorCode::StatusUndone, ..) if is_shared_end && self.overwrite => {
+                self.journey.undone.clear()
+            }
+            _ if is_shared_end && journey.movements.iter().any(is_of_log) => {}
             Verdict::Sign(record) if is_partial || is_lossy => self.sign(*record)?,
             Verdict::Conflict(ErrorCode::StatusUndone, _, Some(record)) if is_partial && self.overwrite => {
                 self.sign(*record)?
@@ -504,14 +510,10 @@ impl<'a, S: Sink> Intake<'a, S> {
         let is_partial = self.is_partial(&report);
         let is_like = |known: &&Report| known.is_like(&report.status) && known.concerns(report.container.as_ref());
         let earlier = Vec::from_iter(journey.log.entries.iter().filter(is_like));
-        let is_diversion = |known: &Report| {
-            known.kind() == StatusKind::Discharged && journey.is_onward_eta(&report, known.place(), known.time())
-        };
         let is_plain = self.is_ours()
-            && !journey.logged().any(is_diversion)
             && !is_partial
             && journey.is_destination(report.place())
-            && (journey.is_overland() || !journey.has_on_carriage())
+            && (journey.is_overland() || journey.is_planned_direct())
             && !journey.log.entries.iter().any(|known| known.is_like(&report.status));
         if is_plain {
             return self.carry_out(self.case(&report).eta(age), report);
@@ -522,14 +524,8 @@ impl<'a, S: Sink> Intake<'a, S> {
             .iter()
             .max_by_key(|known| known.noted)
             .map(|known| known.status.at.clone());
-        let goes_on = progress.status == CargoStatus::Discharged
-            && progress
-                .at
-                .as_ref()
-                .is_some_and(|at| journey.is_onward_eta(&report, progress.place.as_ref(), at.time))
-            && !earlier.iter().any(|known| self.repeats(known, &report));
-        let (current, is_over) = match journey.section_of(&report) {
-            Some(Section::Discharge) => (progress.eta, progress.status >= CargoStatus::Arrived && !goes_on),
+        let (current, is_over) = match journey.of_container(container).section_of(&report) {
+            Some(Section::Discharge) => (progress.eta, progress.status >= CargoStatus::Arrived),
             Some(Section::Beyond) if journey.is_destination(report.place()) => {
                 (progress.final_eta, progress.status >= CargoStatus::AtDestination)
             }

@@ -12,10 +12,11 @@ use base::error::Result;
 use base::sort::IndirectSort;
 use formats::gazetteer::is_same_place;
 use formats::status_words::{PlaceRole, StatusKind};
+use goods::supply_chain::inventory::loss::lost_on;
 use ledger::{DAY_MILLIS, Hash, Subject, Time};
 use std::cmp::Ordering;
 use systems::logistics::plan::plan_of;
-use systems::logistics::records::{Corrected, CorrectionReason, ExceptionCode, ShipmentPlanned};
+use systems::logistics::records::{Corrected, CorrectionReason, ExceptionCode, Leg, ShipmentPlanned};
 use systems::logistics::summary::package_count;
 use systems::shared::amendment::Version;
 use systems::shared::goods::{EventTime, Mode, Place};
@@ -73,6 +74,10 @@ pub(crate) struct Journey {
     pub(crate) is_log_missing: bool,
     /// The reports of the other parties.
     pub(crate) shared: Vec<Report>,
+    /// See [`Self::legs`].
+    pub(crate) reported_legs: Option<Vec<Leg>>,
+    /// False until [`Self::with_loss`] reads it. Reports are taken in all the same.
+    pub(crate) is_lost: bool,
 }
 
 impl Journey {
@@ -120,6 +125,8 @@ impl Journey {
             is_log_missing: log.is_none(),
             log: log.flatten().unwrap_or_default().joined(),
             shared: shared_reports(reader, subject, others)?,
+            reported_legs: None,
+            is_lost: false,
         };
         journey.forget_cancelled_parts(pending)?;
         if found.has_voids {
@@ -144,7 +151,13 @@ impl Journey {
         journey.follow_container_numbers(&Vec::from_iter(
             found.records.iter().filter_map(|one| plan_of(&one.payload)),
         ));
+        journey.find_port();
         Ok((state.stage != Stage::Cancelled).then_some(journey))
+    }
+
+    pub(crate) fn with_loss(mut self, pending: &PendingView<'_>) -> Result<Self> {
+        self.is_lost = self.delivery().is_none() && lost_on(pending, &self.subject)?.is_some();
+        Ok(self)
     }
 
     /// An amendment that replaces container numbers one for one corrects them, so their reports go along.
@@ -331,7 +344,7 @@ impl Journey {
 
     /// The place that an event without one must mean.
     fn implied_place(&self, event: &StatusEvent) -> Option<&Place> {
-        let legs = &self.plan.legs;
+        let legs = self.legs();
         let stops = self.stops();
         match (event.role, event.kind) {
             (Some(PlaceRole::Transshipment), _) => None,
@@ -359,9 +372,9 @@ impl Journey {
         status.at = correction.at.clone().unwrap_or_else(|| status.at.clone());
     }
 
-    /// The places of the plan, from the origin to the destination.
+    /// The places of the route, from the origin to the destination.
     pub(crate) fn stops(&self) -> Vec<&Place> {
-        let legs = &self.plan.legs;
+        let legs = self.legs();
         let origin = legs.first().map(|leg| &leg.from);
         origin.into_iter().chain(legs.iter().map(|leg| &leg.to)).collect()
     }
@@ -423,7 +436,7 @@ impl Journey {
     /// The mode of the leg that begins or ends at the place, else of the latest movement, else of the main leg.
     pub(crate) fn mode_at(&self, status: &ShipmentStatus) -> Mode {
         let is_here = |place: &Place| status.place.as_ref().is_some_and(|here| is_same_place(here, place));
-        let legs = &self.plan.legs;
+        let legs = self.legs();
         let departs = status.kind == StatusKind::Departed;
         let own = legs
             .iter()

@@ -78,6 +78,11 @@ pub struct StatusLog {
     pub(crate) entries: Vec<Report>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     more_entries: Vec<Report>,
+    /// Released programs fail on a return in any list that they know.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    returns: Vec<Report>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    removed_returns: Vec<Report>,
     /// Wrong reports, which their source must not bring back.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) removed_entries: Vec<Report>,
@@ -109,6 +114,8 @@ impl Details for StatusLog {
         ..MergeRules::of(Shape::Group(&[
             ("entries", Shape::Set),
             ("more_entries", Shape::Set),
+            ("returns", Shape::Set),
+            ("removed_returns", Shape::Set),
             ("removed_entries", Shape::Set),
             ("settled_rollovers", Shape::Set),
             ("accepted_slips", Shape::Set),
@@ -123,6 +130,8 @@ impl Details for StatusLog {
 impl StatusLog {
     pub(crate) fn joined(mut self) -> Self {
         self.entries.append(&mut self.more_entries);
+        self.entries.append(&mut self.returns);
+        self.removed_entries.append(&mut self.removed_returns);
         self
     }
 
@@ -141,6 +150,9 @@ impl StatusLog {
             Other,
         ];
         let mut log = self.joined();
+        let is_return = |report: &mut Report| report.kind() == StatusKind::Returned;
+        log.returns = log.entries.extract_if(.., is_return).collect();
+        log.removed_returns = log.removed_entries.extract_if(.., is_return).collect();
         let all = std::mem::take(&mut log.entries).into_iter();
         (log.entries, log.more_entries) = all.partition(|report| old.contains(&report.kind()) && report.is_actual());
         log.entries.order_by_key(Report::time);

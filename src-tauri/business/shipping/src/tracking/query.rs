@@ -16,7 +16,7 @@ use workspace::records::details::{DetailsReader, other_parties};
 /// Our statuses of a shipment and those that its other parties have shared, oldest first, without what its records say.
 /// Kinds that released programs do not know are [`StatusKind::Other`].
 pub fn status_log(workspace: &Workspace, shipment: &Subject) -> Result<Vec<ShipmentStatus>> {
-    use StatusKind::{Available, Booked, CarrierHeld, CarrierReleased, EmptyPickedUp, EmptyReturned, Rolled};
+    use StatusKind::{Available, Booked, CarrierHeld, CarrierReleased, EmptyPickedUp, EmptyReturned, Returned, Rolled};
     let mut reports = read_logs(
         &DetailsReader::new(workspace)?,
         shipment,
@@ -32,6 +32,7 @@ pub fn status_log(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Shipm
             CarrierReleased,
             EmptyPickedUp,
             EmptyReturned,
+            Returned,
             Rolled,
         ]
         .contains(&status.kind)

@@ -30,10 +30,7 @@ impl<S: Sink> Intake<'_, S> {
     fn redated_by(&self, report: &Report) -> Vec<Report> {
         let journey = &self.journey;
         let is_discharge = report.kind() == StatusKind::Discharged;
-        let is_at_port = journey.section_of(report).map_or_else(
-            || journey.is_alternative_port(report.place()),
-            |section| section == Section::Discharge,
-        );
+        let is_at_port = journey.of_container(report.container.as_ref()).section_of(report) == Some(Section::Discharge);
         if !is_at_port || (is_discharge && journey.is_haulage(report)) {
             return Vec::new();
         }

@@ -26,15 +26,6 @@ fn bounds(journey: &Journey, report: &Report) -> Option<(CargoStatus, CargoStatu
         (StatusKind::Arrived, Some(Section::Discharge)) if is_carriage => (Arrived, EmptyReturned),
         (StatusKind::Discharged, Some(Section::Discharge)) if is_carriage => (Discharged, Discharged),
         (StatusKind::GateOut, Some(Section::Discharge)) => (PickedUp, PickedUp),
-        (StatusKind::Discharged, None)
-            if journey.is_alternative_port(report.place())
-                && journey.logged().all(|other| {
-                    other.kind() != StatusKind::Discharged || journey.section_of(other) != Some(Section::Discharge)
-                })
-                && is_carriage =>
-        {
-            (InTransit, Discharged)
-        }
         (StatusKind::Discharged | StatusKind::GateOut, None) => (Booked, Delivered),
         // Goods that were unpacked at the port are delivered after the return.
         (StatusKind::Delivered, _) if journey.is_destination(report.place()) => (Delivered, EmptyReturned),

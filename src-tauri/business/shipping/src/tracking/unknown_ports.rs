@@ -82,7 +82,7 @@ const fn is_unlisted(place: &Place) -> bool {
 /// The planned port of discharge, if this place is unknown and may lie in it.
 fn possible_port<'a>(journey: &'a Journey, place: &Place) -> Option<&'a Place> {
     let is_unknown = is_unlisted(place) && journey.stops().iter().all(|stop| !is_same_place(stop, place));
-    port_of_discharge(&journey.plan.legs)
+    port_of_discharge(journey.legs())
         .filter(|port| is_unknown && (place.country.is_none() || place.country == port.country))
 }
 

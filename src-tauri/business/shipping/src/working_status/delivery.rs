@@ -18,6 +18,7 @@ use workspace::signing::types::SigningEffect;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Obstacle {
+    Gone,
     Rolled,
     UnderWay,
     Held,
@@ -29,7 +30,8 @@ fn obstacle(freight: &Freight, cargo: &ContainerProgress, status: &WorkingStatus
     // A consignee may take over a train or truck at any stop, but not cargo in a port of transshipment.
     let is_transshipped = cargo.status == CargoStatus::AtTransshipment && status.code != super::AT_PLACE;
     match cargo.status {
-        CargoStatus::Delivered | CargoStatus::EmptyReturned => None,
+        CargoStatus::Delivered => None,
+        CargoStatus::Returned | CargoStatus::Lost => Some(Obstacle::Gone),
         CargoStatus::Rolled => Some(Obstacle::Rolled),
         _ if cargo.back_in_terminal.is_some() => Some(Obstacle::BackInTerminal),
         _ if is_behind || is_transshipped => Some(Obstacle::UnderWay),
@@ -85,6 +87,7 @@ pub(crate) fn require_deliverable(
         return require_after_reports(&freight, at);
     };
     let code = match obstacle {
+        Obstacle::Gone => ErrorCode::BulkCargoGone,
         Obstacle::Rolled => ErrorCode::BulkCargoRolled,
         Obstacle::UnderWay => ErrorCode::BulkCargoUnderWay,
         Obstacle::Held => ErrorCode::BulkCargoHeld,
@@ -102,6 +105,7 @@ pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
     let found = obstacles(&freight.unwrap_or_default(), &delivered.shipment);
     let warnings = found.into_iter().map(|(obstacle, containers)| {
         let code = match obstacle {
+            Obstacle::Gone => "consequence.delivers-gone",
             Obstacle::Rolled => "consequence.delivers-rolled",
             Obstacle::UnderWay => "consequence.delivers-under-way",
             Obstacle::Held => "consequence.delivers-held",

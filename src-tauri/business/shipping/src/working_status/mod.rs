@@ -36,9 +36,10 @@ pub(crate) fn is_awaited(cargo: &ContainerProgress, has_agreed_date: bool) -> bo
         || (cargo.status < CargoStatus::Delivered && (has_agreed_date || cargo.final_eta.is_some()))
 }
 
-/// Sorts the container that is furthest behind first.
-pub(crate) const fn rank(cargo: &ContainerProgress) -> (CargoStatus, bool) {
-    (cargo.status, cargo.back_in_terminal.is_none())
+/// Sorts the container that is furthest behind first, and one that went back before those that stayed.
+pub(crate) fn rank(cargo: &ContainerProgress) -> (CargoStatus, bool) {
+    let has_gone_back = cargo.back_in_terminal.is_some() || cargo.status > CargoStatus::Delivered;
+    (cargo.status.min(CargoStatus::Delivered), !has_gone_back)
 }
 
 /// The status of one unit, named by a message of this group.

@@ -186,6 +186,12 @@ pub fn main_code(place: &Place) -> Option<&'static str> {
     listed.map(|listed| listed.code).or_else(|| Some(entry_of(place)?.code))
 }
 
+/// Whether a place is known as one at which seagoing vessels discharge.
+pub fn is_seaport(place: &Place) -> bool {
+    let mut codes = include_str!("../../../../../assets/reference/seaports.txt").split_whitespace();
+    main_code(place).is_some_and(|code| codes.any(|listed| listed == code))
+}
+
 /// Whether two places are the same town, in whatever language and by whichever of its codes they are named.
 pub fn is_same_place(a: &Place, b: &Place) -> bool {
     fn town_code(code: &str) -> &str {

@@ -49,6 +49,8 @@ pub enum StatusKind {
     LastFreeDay,
     /// An estimated departure.
     Etd,
+    /// Sent back instead of delivered.
+    Returned,
     /// Anything else; its text says what.
     #[default]
     Other,

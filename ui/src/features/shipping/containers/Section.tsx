@@ -90,7 +90,8 @@ function ContainerRows({
   const [unfolded, setUnfolded] = useState(isOnly);
   const slipText = useSlipText();
   const last = row.history.at(-1);
-  const label = row.back_in_terminal ? "states.back-in-terminal" : `containers.status.${row.status}`;
+  const status = row.cargo_status ?? row.status;
+  const label = row.back_in_terminal ? "states.back-in-terminal" : `containers.status.${status}`;
   // The core calls all cargo booked that has not moved.
   const isUnreported =
     row.status === "booked" && !row.container && !row.conveyance && row.history.every(({ kind }) => kind === "packed");
@@ -105,6 +106,7 @@ function ContainerRows({
           <strong>
             {joinParts(
               t(isUnreported ? "containers.not-moved" : label),
+              row.empty_returned && t("containers.status.empty-returned"),
               ...new Set(row.holds.map((hold) => t(`tracking.kinds.${hold.kind}`))),
             )}
           </strong>

@@ -28,6 +28,7 @@ const KINDS: StatusKind[] = [
   "available",
   "gate-out",
   "delivered",
+  "returned",
   "empty-returned",
   "held",
   "released",

@@ -240,8 +240,8 @@ function isAtDestination(view: ShipmentView): boolean {
   return last !== undefined && move?.event === "arrived" && isSamePlace(last, move.place);
 }
 
-/** The working statuses of cargo that the main carriage has brought. */
-const LANDED = ["discharged", "available", "back-in-terminal", "picked-up", "delivered", "empty-returned"];
+/** The working statuses of cargo whose main carriage is over. */
+const LANDED = ["discharged", "available", "back-in-terminal", "picked-up", "at-destination", "delivered", "returned", "lost"];
 
 /** The ledger may lag behind the carrier's reports, or stand in a port near the planned one. */
 function hasNoDepartureAhead(view: ShipmentView, row: Row): boolean {

@@ -15,7 +15,7 @@ function useLocation({ stops, current, isUnderWay, cargo }: Journey, isMixed: bo
   const detail = isUnderWay ? cargo?.conveyance : cargo?.at && f.eventDay(cargo.at);
   return {
     label: t(isUnderWay ? "shipments.heading-for" : "goods.now"),
-    value: f.town(isUnderWay ? place : (cargo?.place ?? place)),
+    value: f.town(isUnderWay || cargo?.empty_returned ? place : (cargo?.place ?? place)),
     note: joinParts(isMixed && cargo?.container, detail),
     id: "shipment-location",
   };
@@ -85,6 +85,6 @@ export function ShipmentFigures({ view, row }: { view: ShipmentView; row: Row })
   const holds = useHolds(progress);
   const freeTime = useFreeTime(view.subject);
   if (!progress || row.status === "cancelled") return null;
-  const isOpen = view.stage !== "delivered" && !journey.cargo?.delivered;
+  const isOpen = !["delivered", "returned", "lost"].includes(row.transport?.working?.code ?? view.stage);
   return <KeyFigures figures={[isOpen && location, isOpen && arrival, holds, ...freeTime]} />;
 }

@@ -42,14 +42,6 @@ function DepartureButton({ shipment }: { shipment: string }) {
   );
 }
 
-/** The ledger dates a shipment by its first container. */
-function ContainersApart({ shipment }: { shipment: string }) {
-  const { t } = useLocale();
-  const working = useSubject(shipment).data?.row.transport?.working;
-  if (!working || working.count === working.total) return null;
-  return <Soft>{t("orders.first-container")}</Soft>;
-}
-
 function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShipmentView }) {
   const { t, f } = useLocale();
   const row = detail.names[shipment.subject];
@@ -83,9 +75,6 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
           !isReceivedEarly && isExpected && eta && t("orders.expected", { time: f.zoned(eta, etaZone) }),
         )}
       </Soft>
-      {shipment.arrived && !shipment.counted && row?.transport && row.status !== "delivered" && (
-        <ContainersApart shipment={shipment.subject} />
-      )}
       {awaitsDeparture && <DepartureButton shipment={shipment.subject} />}
       {mayCount && !(isPurchase && shipment.counted) && (
         <WhenUnlocked>

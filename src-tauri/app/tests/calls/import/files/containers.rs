@@ -314,7 +314,7 @@ fn containers_are_rolled_held_split_and_delivered_one_by_one() {
     correct(&app, "S1", "released", Value::Null);
     assert_eq!(shown(&app, "S1", "/holds/0/kind"), "held, -, -");
     report(&app, A, "Customs released,Hamburg,04-15; Delivered,Hamburg,04-16");
-    assert_eq!(listed(&json!([view(&app, "S1")]), "/stage /exceptions"), "at-place []");
+    assert_eq!(listed(&json!([view(&app, "S1")]), "/stage /exceptions"), "under-way []");
     enter(
         &app,
         "S1",
@@ -322,7 +322,7 @@ fn containers_are_rolled_held_split_and_delivered_one_by_one() {
     );
     assert_eq!(
         moves(&app, "S1"),
-        "departed Ningbo 03-05, arrived Hamburg 04-10, delivered Hamburg 04-20"
+        "departed Ningbo 03-05, arrived Hamburg 04-20, delivered Hamburg 04-20"
     );
 }
 
@@ -592,8 +592,7 @@ fn no_wrong_order_other_port_or_other_authority_ends_a_charge_or_hold() {
             "discharged 04-08 Veterinary hold",
         ),
         (B, "S2", "Veterinary released,,04-11", "discharged 04-08 -"),
-        (C, "S3", "Discharged,Rotterdam,04-05", "discharged 04-05 -"),
-        (C, "S3", "ETA,Hamburg,04-12", "at-transshipment - -"),
+        (C, "S3", "Discharged,Rotterdam,04-05", "at-transshipment - -"),
         (
             C,
             "S3",

@@ -7,12 +7,13 @@ use formats::status_words::{Phrase, Statement};
 use shipping::tracking::origin::UsedReading;
 
 /// The answers to an unknown status: its unknown words are a place, or a kind of status.
-pub(super) const CHOICES: [&str; 23] = [
+pub(super) const CHOICES: [&str; 24] = [
     "place",
     "other",
     "departed",
     "arrived",
     "delivered",
+    "returned",
     "eta",
     "etd",
     "held",
