@@ -6,6 +6,7 @@ mod conformity;
 mod crowded;
 mod dates;
 mod labels;
+mod loss;
 mod passport;
 mod read_model;
 mod sightings;

@@ -299,6 +299,94 @@ fn a_wrong_number_takes_its_statuses_along() {
     assert_eq!(shop.read(&orders[0]).stage, ParcelStage::Delivered);
 }
 
+fn rebook(shop: &ShopFixture, order: &Subject, number: &str, keep_statuses: bool) {
+    let entries = json!([{ "order": order, "tracking": number }]);
+    let request =
+        json!({ "call": "parcels-numbers", "entries": entries, "replace": true, "keep_statuses": keep_statuses });
+    assert_eq!(shop.call(request)["problems"], json!([]));
+}
+
+#[test]
+fn the_current_number_decides_after_a_return() {
+    let (shop, orders) = shipped(3);
+    import(
+        &shop,
+        "Tracking number,Status,Time\nYT1,Return to sender,@9\nYT2,Return to sender,@9\n",
+    );
+    shop.call(
+        json!({ "call": "parcels-set-status", "orders": [orders[2]], "status": "returning", "day": day(&shop, 9) }),
+    );
+    rebook(&shop, &orders[0], "DH260001", false);
+    rebook(&shop, &orders[1], "DH260002", true);
+    rebook(&shop, &orders[2], "DH260003", false);
+    assert_eq!(statuses(&shop, &orders), "- returning returning");
+    let sheet = "Tracking number,Status,Time\nDH260001,Delivered,@3\nDH260002,Delivered,@3\nDH260003,Delivered,@3\n";
+    import(&shop, sheet);
+    assert_eq!(statuses(&shop, &orders), "delivered delivered delivered");
+    for order in &orders {
+        assert_eq!(shop.read(order).stage, ParcelStage::Delivered);
+    }
+
+    let late = import(
+        &shop,
+        "Order number,Tracking number,Status,Time\n#1,YT1,Returned to sender,@2\n",
+    );
+    assert_eq!(late["tally"], json!({ "no-status": 1 }));
+    shop.call(json!({ "call": "parcels-erase", "orders": orders }));
+    assert_eq!(statuses(&shop, &orders), "delivered delivered delivered");
+    let all = shop.call(json!({ "call": "parcel-events", "order": orders[0], "with_earlier": true }));
+    let lines = all.as_array().unwrap().iter();
+    assert_eq!(
+        Value::from_iter(lines.map(|line| json!([line["reported"], line["status"], line["is_earlier"]]))),
+        json!([["returning", null, true], ["delivered", "delivered", null]])
+    );
+}
+
+#[test]
+fn an_event_of_an_earlier_release_belongs_to_the_number_of_its_time() {
+    let (shop, orders) = shipped(1);
+    let store = |ago: u64, status: &str| {
+        let events = json!([{ "at": format!("{}T10:00:00.000Z", day(&shop, ago)), "status": status }]);
+        let fields = [(trade::consumers::EVENTS_FIELD.to_owned(), events)];
+        shop.sign(vec![trade::consumers::annotate(&orders[0], fields.into())]);
+    };
+    store(9, "returning");
+    assert_eq!(statuses(&shop, &orders), "returning");
+    rebook(&shop, &orders[0], "DH260001", false);
+    assert_eq!(statuses(&shop, &orders), "-");
+    store(3, "out-for-delivery");
+    assert_eq!(statuses(&shop, &orders), "out-for-delivery");
+}
+
+#[test]
+fn a_parcel_is_lost_by_its_status() {
+    let (shop, orders) = shipped(1);
+    let shipment = shop.read(&orders[0]).shipment.unwrap();
+    let loss = || shop.call(json!({ "call": "cargo-loss", "shipment": shipment }));
+    assert_eq!(loss(), Value::Null);
+    let stated = json!({ "call": "review-cargo-loss", "shipment": shipment, "day": day(&shop, 0), "reason": "Gone" });
+    assert_eq!(crate::testing::call_error_code(&shop.app, stated), "cargo-loss.parcel");
+    shop.call(json!({ "call": "parcels-set-status", "orders": orders, "status": "lost", "day": day(&shop, 4) }));
+    assert_eq!(loss()["day"], day(&shop, 4));
+    import(&shop, "Tracking number,Status,Time\nYT1,In transit,@2\n");
+    assert_eq!(loss(), Value::Null);
+}
+
+#[test]
+fn an_event_names_its_file_until_the_consumer_is_erased() {
+    let (shop, orders) = shipped(1);
+    import(
+        &shop,
+        "Tracking number,Status,Time\nYT1,In transit,@5\nYT1,Delivered,@3\n",
+    );
+    // This takes back the record that holds both reports.
+    shop.call(json!({ "call": "parcels-set-status", "orders": orders, "status": "lost" }));
+    let sources = || Value::from_iter(events(&shop, &orders[0]).iter().map(|line| line["source"].clone()));
+    assert_eq!(sources(), json!(["x", "x", null]));
+    shop.call(json!({ "call": "parcels-erase", "orders": orders }));
+    assert_eq!(sources(), json!([null, null, null]));
+}
+
 #[test]
 fn a_recalled_parcel_is_the_first_task_until_it_arrives_or_turns_back() {
     let (shop, orders) = shipped(3);

@@ -108,6 +108,24 @@ fn correct(app: &App, number: &str, kind: &str, entry: Value) {
     );
 }
 
+#[test]
+fn an_imported_status_names_its_file_and_a_typed_one_names_none() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    jobs(&app, &[&format!("J1,{A},M1,")]);
+    report(&app, A, "Gate in,Ningbo,03-03; Vessel departure,Ningbo,03-05,ONE 1W");
+    enter(&app, "J1", json!({ "containers": [A], "kind": "discharged" }));
+    let history = containers(&app, "J1")[0]["history"].take();
+    let lines = listed(&history, "/kind /source");
+    assert!(lines.contains("gate-in x") && lines.contains("discharged -"), "{lines}");
+    let timeline = call_ok(&app, json!({ "call": "open", "subject": subject(&app, "J1") }))["timeline"].take();
+    let records = listed(&timeline, "/payload/kind /private/status_source");
+    assert!(
+        records.contains("departed.1 x") && records.contains("arrived.1 -"),
+        "{records}"
+    );
+}
+
 /// In the words of Maersk, MSC, CMA CGM and COSCO, with the movements that are signed.
 const HISTORIES: [(&str, &str); 4] = [
     ("Gate out Empty,Ningbo,03-01; Gate in,Ningbo,03-03; Load,Ningbo,03-04,ONE 1W; Vessel departure,Ningbo,03-05,ONE 1W;
