@@ -234,6 +234,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "receipts", "shipment": subject }),
         json!({ "call": "shipment-progress", "shipment": subject }),
         json!({ "call": "free-time", "shipment": subject }),
+        json!({ "call": "cargo-loss", "shipment": subject }),
+        json!({ "call": "review-cargo-loss", "shipment": subject, "found": true }),
         json!({ "call": "review-status", "shipment": subject, "entry": { "containers": [], "kind": "discharged" } }),
         json!({ "call": "review-split", "shipment": subject, "input": { "containers": [], "packages": 1 } }),
         json!({ "call": "review-split-undo", "shipment": subject }),

@@ -70,6 +70,8 @@ export function readableDetails(name: string, value: unknown, names: Names): unk
       return keptStock(membersOf(value));
     case "rejected_disposal":
       return disposal(membersOf(value), names);
+    case "cargo_loss":
+      return pick({ ...membersOf(value), at: membersOf(value).lost }, "at", "reason");
     case "supplier_lots":
       return listOf(membersOf(value).numbers);
     case "status_origin":

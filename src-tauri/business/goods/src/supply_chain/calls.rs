@@ -2,6 +2,7 @@
 
 use super::corrections::details::{self, LotDetails};
 use super::inventory::counts::Stock;
+use super::inventory::loss::{self, LostCargo};
 use super::inventory::movements::{self, StockMovements, StockOnHand};
 use super::inventory::stock_entry::{self, StockEntryLine, parse_stock_day};
 use super::inventory::stock_list::{self, Selection, StockList};
@@ -14,6 +15,7 @@ use base::replies::GeneratedFile;
 use systems::supply_chain::records::AdjustmentReason;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
+use workspace::query::days::parse_day;
 use workspace::signing::types::{Correcting, Review};
 
 calls!(
@@ -111,6 +113,37 @@ calls!(
         product_holds: bool,
     ) -> Result<Review> {
         super::lots::origin_conflicts::review(workspace, product_holds)
+    }
+
+    /// Review stating that the whole cargo of a shipment is lost, or that it is found. Its other parties read this too.
+    fn review_cargo_loss(
+        workspace: &Workspace,
+        /// A shipment that is packed and not delivered. A parcel is lost by its status.
+        shipment: String,
+        /// When it was lost; needed unless it is found.
+        #[ts(optional)]
+        day: Option<String>,
+        /// What has happened.
+        #[ts(optional)]
+        reason: Option<String>,
+        /// Takes the loss back.
+        #[ts(optional)]
+        found: Option<bool>,
+    ) -> Result<Review> {
+        let is_lost = found != Some(true);
+        let day = is_lost
+            .then(|| parse_day(&day.unwrap_or_default(), "day"))
+            .transpose()?;
+        loss::review(workspace, &parse_subject(&shipment)?, day, &reason.unwrap_or_default())
+    }
+
+    /// The loss of a shipment's cargo; null unless it is lost.
+    fn cargo_loss(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+    ) -> Result<Option<LostCargo>> {
+        loss::read(workspace, &parse_subject(&shipment)?)
     }
 
     /// The stock of 20 products by lot.

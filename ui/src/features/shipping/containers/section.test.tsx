@@ -1,9 +1,10 @@
 // Tests entering a status and splitting off a rolled container on a shipment's page.
 
-import { screen, waitFor } from "@testing-library/react";
+import { fireEvent, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { ContainerProgress, Detail, RowTransport, ShipmentProgress } from "../../../api/generated";
+import { findAction } from "../../../test/actions";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { renderPage, requestsOf } from "../../../test/render";
 
@@ -56,6 +57,26 @@ it("enters a discharge in three actions, and offers the rolled container for a s
   await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
   expect(requestsOf(core, "review-split")[0]?.input.containers).toEqual(["B"]);
   expect(requestsOf(core, "sign")).toHaveLength(2);
+});
+
+it("states a loss with its day after showing its effects", async () => {
+  const consequences = [{ code: "consequence.cargo-lost", values: { number: "S-1", day: "2025-03-07" }, names: {} }];
+  const payload = { kind: "logistics.annotated.1" as const, body: { about: SUBJECT } };
+  const record = { payload, text: "t", subjects: [], documents: [], consequences, private: null };
+  const core = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: shipmentDetail,
+    "cargo-loss": () => null,
+    "review-cargo-loss": () => ({ review: "r", records: [record], fingerprint: "f", problems: [] }),
+    sign: () => ({ records: [] }),
+  });
+  fireEvent.click(await findAction("action-cargo-loss"));
+  fireEvent.change(await screen.findByTestId("loss-day"), { target: { value: "2025-03-07" } });
+  await userEvent.type(screen.getByTestId("loss-reason"), "Fire");
+  await userEvent.click(screen.getByTestId("loss-review"));
+  expect(await screen.findByTestId("consequences")).toHaveTextContent("count the goods of S-1 as lost");
+  expect(requestsOf(core, "review-cargo-loss")).toMatchObject([{ day: "2025-03-07", reason: "Fire" }]);
+  await userEvent.click(screen.getByTestId("sign"));
+  await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
 });
 
 it("heads the page with the working status and the slip of the ETA", async () => {

@@ -57,6 +57,7 @@ import { FreeTime } from "../freight/FreeTime";
 import { RouteMap } from "../map/RouteMap";
 import { TemperatureSection } from "../temperature/Section";
 import { BoughtIn } from "./BoughtIn";
+import { CargoLossAction, CargoLossBanner } from "./CargoLoss";
 import { CustodyChain } from "./Custody";
 import { ShipmentDeclarations } from "./Declarations";
 import { ShipmentFigures } from "./Figures";
@@ -355,6 +356,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         detail={{ ...detail, actions }}
         isLoading={isLoading}
         before={<ReceiveButton view={view} timeline={detail.timeline} isMain={isReceivingNext} />}
+        after={<CargoLossAction view={view} />}
         hasMain={isReceivingNext}
         next={needsInvoice ? INVOICE_KIND : suggestedAction(view, row)}
         later={[...secondaryActions(view, row), INVOICE_KIND]}
@@ -369,6 +371,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
         {row.recall_unknown && <RecallUnknown />}
         <ShipmentConcerns view={view} />
+        <CargoLossBanner shipment={view.subject} />
         {delivered && <DeliverySummary move={delivered} due={view.due} />}
         <RouteStrip view={view} row={row} />
         <ContainerAlerts row={row} />
