@@ -26,7 +26,7 @@ pub(crate) fn derive_parcels(derivation: &Derivation<'_>, parcels: usize) -> Res
     Ok(())
 }
 
-/// Whoever packs a single shipment sees its excess. What replaces missing, rejected or returned goods is none.
+/// Whoever packs a single shipment sees its excess. What replaces lost, missing, rejected or returned goods is none.
 pub(crate) fn derive_order(derivation: &Derivation<'_>, order: &OrderView) -> Result<()> {
     if order.shipments.len() < 2 || order.closed || !is_recent(derivation)? {
         return Ok(());
@@ -34,10 +34,9 @@ pub(crate) fn derive_order(derivation: &Derivation<'_>, order: &OrderView) -> Re
     let shipped = shipped_of(derivation.workspace, order)?;
     let has_excess = order.lines.iter().enumerate().any(|(at, line)| {
         let unit = line.ordered.unit;
-        let parts = shipped.shipments.iter().zip(&order.shipments);
+        let parts = shipped.shipments.iter().filter(|part| part.is_expected);
         let gone = parts
-            .filter(|(_, tracked)| !tracked.counted)
-            .filter_map(|(part, _)| part.quantities.get(at))
+            .filter_map(|part| part.quantities.get(at))
             .map(|quantity| quantity.millionths_in(unit))
             .fold(line.received.millionths_in(unit), i64::saturating_add);
         let replaced = line.rejected.millionths_in(unit).max(line.returned.millionths_in(unit));

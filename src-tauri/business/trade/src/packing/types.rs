@@ -415,4 +415,8 @@ pub struct ShippedPart {
     pub shipment: Subject,
     /// One for each order line, in its unit.
     pub quantities: Vec<Quantity>,
+    /// The buyer has not counted it and it is not lost, so its packing stands for what the buyer gets.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub is_expected: bool,
 }

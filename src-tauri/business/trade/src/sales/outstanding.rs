@@ -61,7 +61,7 @@ pub(crate) fn awaiting_departure(workspace: &Workspace, view: &OrderView, shippe
     let pending = PendingView::new(workspace);
     let mut sums = vec![0_i64; view.lines.len()];
     for (tracked, part) in view.shipments.iter().zip(&shipped.shipments) {
-        if !tracked.counted
+        if part.is_expected
             && tracked.arrived.is_none()
             && let Some(State::Shipment(sent)) = pending.state_with_outbox(&part.shipment)?.as_deref()
             && matches!(sent.stage, Stage::Planned | Stage::Packed)

@@ -6,6 +6,7 @@ use crate::packing::types::{Shipped, ShippedLine, ShippedPart};
 use crate::sales::opening::OpeningQuantities;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::inventory::loss::lost_on;
 use ledger::Subject;
 use systems::shared::goods::Quantity;
 use systems::view::OrderView;
@@ -23,12 +24,18 @@ pub fn shipped(workspace: &Workspace, order: &Subject) -> Result<Shipped> {
 
 /// Like [`shipped`], for an order that is loaded.
 pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shipped> {
+    let pending = PendingView::new(workspace);
     let mut shares = Shares::new(workspace);
     let mut shipments = Vec::with_capacity(order.shipments.len());
     for tracked in &order.shipments {
         let shipment = parse_subject(&tracked.subject)?;
         let quantities = shares.of(order, &shipment)?;
-        shipments.push(ShippedPart { shipment, quantities });
+        let is_expected = !tracked.counted && lost_on(&pending, &shipment)?.is_none();
+        shipments.push(ShippedPart {
+            shipment,
+            quantities,
+            is_expected,
+        });
     }
     let opening = OpeningQuantities::of(workspace, order)?;
     let mut lines = Vec::with_capacity(order.lines.len());
@@ -36,9 +43,9 @@ pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shi
         let unit = line.ordered.unit;
         let mut shipped = Quantity::from_millionths(opening.delivered(&line.product), unit);
         let mut gone = plus(&line.received, &shipped);
-        for (part, tracked) in shipments.iter().zip(&order.shipments) {
+        for part in &shipments {
             shipped = plus(&shipped, &part.quantities[at]);
-            if !tracked.counted {
+            if part.is_expected {
                 gone = plus(&gone, &part.quantities[at]);
             }
         }
