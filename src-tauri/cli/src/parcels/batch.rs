@@ -332,7 +332,7 @@ pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {
     let hint = if reply["conflicts"] != 0 {
         Some("parcel-batch.hint-replace")
     } else {
-        (reply["has_statuses"] == true).then_some("parcel-batch.statuses-removed")
+        (reply["has_statuses"] == true).then_some("parcel-batch.statuses-ended")
     };
     report(
         context,

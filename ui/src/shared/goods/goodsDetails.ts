@@ -78,6 +78,8 @@ export function readableDetails(name: string, value: unknown, names: Names): unk
       return membersOf(value).text ?? [];
     case "parcel_events":
       return listOf(value).map((event) => pick(event, "at", "status", "country", "by_hand", "revision"));
+    case "parcel_label":
+      return membersOf(value).current ?? [];
     case "our_article":
       return membersOf(value).number ?? [];
     case "packed_as":

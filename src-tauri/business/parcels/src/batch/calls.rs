@@ -136,7 +136,7 @@ calls!(
         /// The user has seen the order's own number, so it needs `replace` only if it has statuses.
         #[ts(optional)]
         is_edit: Option<bool>,
-        /// The replaced number was of the same parcel, so the carrier's statuses stay.
+        /// The replaced number was of the same parcel, so its status stays until the new number has one.
         #[ts(optional)]
         keep_statuses: Option<bool>,
         /// Orders to one recipient that get the same number are in one box.

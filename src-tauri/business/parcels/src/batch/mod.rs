@@ -6,7 +6,7 @@ mod confirmation_layout;
 mod further;
 pub mod missing_numbers;
 pub mod number_sheet;
-mod numbers;
+pub(crate) mod numbers;
 pub(crate) mod packing;
 pub(crate) mod related;
 pub(crate) mod run;

@@ -1,9 +1,9 @@
 //! Gives orders their tracking numbers. A number belongs to one box, and none is replaced unasked.
 
 use super::number_sheet;
-use super::run::{CHUNK, Exclusive, Run, problem, sign};
+use super::run::{CHUNK, Exclusive, Run, problem};
 use super::types::{NumberedParcels, ParcelNumberEntry, ParcelNumberProblem};
-use crate::tracking::{forget_reports, is_reported};
+use crate::tracking::{is_reported, sign_numbers};
 use base::error::{ErrorCode, Result};
 use formats::table::raw::clean_cell;
 use formats::values::to_half_width;
@@ -117,7 +117,8 @@ pub(super) fn both(numbers: &ParcelNumbers) -> impl Iterator<Item = String> {
         .map(|number| normalise(number))
 }
 
-fn lost_number(order: &ConsumerOrder, numbers: &ParcelNumbers) -> Option<String> {
+/// A number of the order that is not among these.
+pub(crate) fn lost_number(order: &ConsumerOrder, numbers: &ParcelNumbers) -> Option<String> {
     both(&order.numbers).find(|old| both(numbers).all(|new| new != *old))
 }
 
@@ -323,12 +324,7 @@ impl Numbering<'_> {
         let mut ready = Vec::new();
         for (order, numbers) in changed {
             let is_other_parcel = !self.options.keep_statuses && lost_number(order, numbers).is_some();
-            if is_other_parcel && is_reported(&self.pending, order)? {
-                if !forget_reports(&mut self.run, order)? {
-                    continue;
-                }
-                self.report.has_statuses = true;
-            }
+            self.report.has_statuses |= is_other_parcel && is_reported(&self.pending, order)?;
             if order.numbers.tracking != numbers.tracking && crate::declare::is_declared(&self.pending, &order.order)? {
                 self.report.warnings.push(ParcelNumberProblem {
                     number: order.sale.number.clone(),
@@ -341,8 +337,8 @@ impl Numbering<'_> {
             let mut composer = Composer::new(self.run.workspace);
             let mut signed = Vec::new();
             for &(order, numbers) in chunk {
-                let change = consumers::set_numbers(order, numbers);
-                signed.push((order, sign(self.run.workspace, &mut composer, &[change])));
+                let records = sign_numbers(&self.pending, &mut composer, order, numbers, self.options.keep_statuses);
+                signed.push((order, records));
             }
             done.extend(self.run.submit(signed)?);
         }

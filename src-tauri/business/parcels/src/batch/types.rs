@@ -138,7 +138,7 @@ pub struct NumberedParcels {
     pub warnings: Vec<ParcelNumberProblem>,
     /// How many of the problems `replace` resolves.
     pub conflicts: u32,
-    /// Whether `replace` would remove the statuses of an earlier number, or has done so.
+    /// Whether `replace` would end the statuses of an earlier number, or has done so.
     pub has_statuses: bool,
     /// Orders to one recipient were given one number, which `share_box` allows.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -34,9 +34,13 @@ pub struct ParcelEventLine {
     pub place: String,
     pub text: String,
     pub by_hand: bool,
+    /// Set if it was reported for a tracking number that has been replaced.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_earlier: Option<bool>,
 }
 
-pub(super) fn lines(workspace: &Workspace, order: &Subject) -> Result<Vec<ParcelEventLine>> {
+pub(super) fn lines(workspace: &Workspace, order: &Subject, with_earlier: bool) -> Result<Vec<ParcelEventLine>> {
     let pending = PendingView::new(workspace);
     let order = consumers::require(&pending, order)?;
     let history = History::read(&pending, &order, true)?;
@@ -52,9 +56,15 @@ pub(super) fn lines(workspace: &Workspace, order: &Subject) -> Result<Vec<Parcel
             place,
             text,
             by_hand: entry.by_hand,
+            is_earlier: None,
         }
     };
-    Ok(history.interpreted().into_iter().map(line).collect())
+    let earlier = history.standing_earlier().into_iter().filter(|_| with_earlier);
+    let earlier = earlier.map(|entry| ParcelEventLine {
+        is_earlier: Some(true),
+        ..line((entry, None))
+    });
+    Ok(earlier.chain(history.interpreted().into_iter().map(&line)).collect())
 }
 
 /// Signs the entry that `change` makes for each order.
@@ -100,6 +110,7 @@ fn entry(at: Time, status: ParcelStatus, revision: u32) -> Entry {
         needs_attention: false,
         country: None,
         by_hand: true,
+        label: None,
         revision,
         reading: None,
         wording: Default::default(),
@@ -163,20 +174,4 @@ pub(crate) fn is_reported(pending: &PendingView<'_>, order: &ConsumerOrder) -> R
     Ok(History::read(pending, order, false)?
         .standing()
         .any(|known| !known.by_hand))
-}
-
-/// Removes what carriers have reported, since it was of another parcel. Returns whether that was accepted.
-pub(crate) fn forget_reports(run: &mut Run<'_>, order: &ConsumerOrder) -> Result<bool> {
-    let pending = PendingView::new(run.workspace);
-    let mut history = History::read(&pending, order, true)?;
-    let reported = history.standing().filter(|known| !known.by_hand);
-    for removal in Vec::from_iter(reported.map(|known| entry(known.at, known.status, known.revision.saturating_add(1))))
-    {
-        history.insert(Entry {
-            by_hand: false,
-            ..removal
-        });
-    }
-    let signed = records::sign(&pending, &mut Composer::new(run.workspace), order, &history);
-    Ok(!run.submit(vec![(order, signed)])?.is_empty())
 }

@@ -14,8 +14,11 @@ calls!(
         /// The consumer's order.
         #[ts(type = "string")]
         order: Subject,
+        /// Begin with the reports of replaced tracking numbers, which give no status.
+        #[ts(optional)]
+        with_earlier: Option<bool>,
     ) -> Result<Vec<ParcelEventLine>> {
-        by_hand::lines(workspace, &order)
+        by_hand::lines(workspace, &order, with_earlier == Some(true))
     }
 
     /// Sign a status for parcels. The reply lists those that were passed over.

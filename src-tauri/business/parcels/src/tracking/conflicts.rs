@@ -96,6 +96,7 @@ fn is_signed(side: &[&Entry]) -> bool {
 fn first_conflict(order: &Subject, history: &History, rows: &[(u32, Time)], accepted: &[EventKey]) -> Option<Conflict> {
     let mut entries = Vec::from_iter(history.standing());
     entries.retain(|entry| !matches!(entry.status, Notice | Announced | Damaged));
+    entries.retain(|entry| entry.label == Some(history.label.current));
     // Entries on the way back are judged with its start.
     let way_back = entries
         .iter()

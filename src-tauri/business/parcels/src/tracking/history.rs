@@ -14,8 +14,22 @@ use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStatus};
 use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
 use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
+use workspace::query::timeline::DecodedRecord;
 use workspace::reads::if_here;
 use workspace::records::private::read_private_field;
+
+/// The private field that holds a [`Label`], in each record that replaces a tracking number.
+pub(super) const LABEL_FIELD: &str = "parcel_label";
+
+/// Which of a parcel's tracking numbers is the current one. It counts them, since a number is erased with its consumer
+/// and the events are not. A stored form.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub(super) struct Label {
+    /// 0 for the first number.
+    pub(super) current: u32,
+    /// The oldest whose reports still count. It is the current one, unless they were kept.
+    pub(super) oldest: u32,
+}
 
 /// An element of the private field `parcel_events`. A stored form.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -29,6 +43,9 @@ pub(super) struct Entry {
     pub(super) country: Option<String>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(super) by_hand: bool,
+    /// The tracking number that it belongs to. Earlier releases state none, and mean that of their time.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(super) label: Option<u32>,
     /// The highest counts. An odd one removes the event; if by hand, also from the files that repeat it.
     #[serde(default, skip_serializing_if = "is_default")]
     pub(super) revision: u32,
@@ -61,9 +78,27 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
+fn has_field(decoded: &DecodedRecord, name: &str) -> bool {
+    decoded.stored.record.commits().iter().any(|field| field.name == name)
+}
+
+/// The replacements of the tracking number among an order's notes, each with the height of its block.
+fn labels(pending: &PendingView<'_>, notes: &[DecodedRecord]) -> Result<Vec<(u64, Label)>> {
+    let mut labels = Vec::new();
+    for note in notes.iter().filter(|note| has_field(note, LABEL_FIELD)) {
+        let label: Option<Label> = read_private_field(pending.workspace, &note.stored.record.id(), LABEL_FIELD)?;
+        labels.push((note.stored.height, label.ok_or(ErrorCode::DetailsNotHere)?));
+    }
+    Ok(labels)
+}
+
 #[derive(Default)]
 pub(super) struct History {
+    pub(super) label: Label,
+    /// Those that count: the reports of the current number, and all that a person has entered.
     pub(super) entries: BTreeMap<(Time, ParcelStatus), Entry>,
+    /// The reports of replaced numbers, in all their revisions.
+    pub(super) earlier: Vec<Entry>,
     /// The delivery on the ledger, if it was signed for a status.
     pub(super) delivery: Option<Hash>,
 }
@@ -82,12 +117,14 @@ impl History {
         let workspace = pending.workspace;
         let mut history = Self::default();
         let mut records = pending.history(&notes_subject(&workspace.party(), order, false))?;
+        let labels = labels(pending, &records)?;
+        history.label = labels.last().map(|(_, label)| *label).unwrap_or_default();
         if let Some(shipment) = shipment {
             records.extend(pending.history(shipment)?);
         }
         for decoded in &records {
             let record = &decoded.stored.record;
-            if *record.party() != workspace.party() || record.commits().iter().all(|field| field.name != EVENTS_FIELD) {
+            if *record.party() != workspace.party() || !has_field(decoded, EVENTS_FIELD) {
                 continue;
             }
             let id = record.id();
@@ -102,8 +139,10 @@ impl History {
                 None
             };
             let mut wordings = wordings.into_iter().flatten();
+            let then = labels.iter().rfind(|(height, _)| *height < decoded.stored.height);
             for entry in entries {
                 history.insert(Entry {
+                    label: entry.label.or(Some(then.map_or(0, |(_, label)| label.current))),
                     wording: wordings.next().unwrap_or_default(),
                     record: Some(id),
                     ..entry
@@ -114,7 +153,12 @@ impl History {
     }
 
     /// Returns whether it was unknown, or a later revision. Of two notices of one minute, that of trouble counts.
-    pub(super) fn insert(&mut self, entry: Entry) -> bool {
+    pub(super) fn insert(&mut self, mut entry: Entry) -> bool {
+        let label = *entry.label.get_or_insert(self.label.current);
+        if !entry.by_hand && !(self.label.oldest..=self.label.current).contains(&label) {
+            self.earlier.push(entry);
+            return false;
+        }
         let key = (entry.at, entry.status);
         let is_new = self
             .entries
@@ -124,6 +168,36 @@ impl History {
             self.entries.insert(key, entry);
         }
         is_new
+    }
+
+    /// Begins the history of a new tracking number.
+    pub(super) fn replace_number(&mut self, keeps_reports: bool) {
+        let entries = std::mem::take(&mut self.entries);
+        // An undone replacement may have left events behind.
+        let used = entries.values().chain(&self.earlier).filter_map(|entry| entry.label);
+        self.label.current = used.fold(self.label.current, u32::max).saturating_add(1);
+        if !keeps_reports {
+            self.label.oldest = self.label.current;
+        }
+        for entry in entries.into_values() {
+            self.insert(entry);
+        }
+    }
+
+    /// The reports of replaced numbers that were not removed.
+    pub(super) fn standing_earlier(&self) -> Vec<&Entry> {
+        let mut newest = BTreeMap::new();
+        for entry in &self.earlier {
+            let known = newest.entry((entry.at, entry.status, entry.label)).or_insert(entry);
+            if known.revision < entry.revision {
+                *known = entry;
+            }
+        }
+        let is_removed = |entry: &Entry| !entry.revision.is_multiple_of(2);
+        newest.retain(|(at, status, _), entry| {
+            !is_removed(entry) && !self.entries.get(&(*at, *status)).is_some_and(is_removed)
+        });
+        newest.into_values().collect()
     }
 
     /// Removes an event, also from the files that repeat it.
@@ -139,7 +213,7 @@ impl History {
         }
     }
 
-    /// The revision of a reported event. One that went with a wrong tracking number may be reported again.
+    /// The revision of a reported event. One that no person has removed, as after a changed reading, may come again.
     pub(super) fn reported_revision(&self, key: (Time, ParcelStatus)) -> u32 {
         let known = self.entries.get(&key).filter(|known| !known.by_hand);
         known.map_or(0, |known| known.revision.saturating_add(known.revision % 2))
@@ -154,11 +228,17 @@ impl History {
     pub(super) fn interpreted(&self) -> Vec<(&Entry, Option<ParcelStatus>)> {
         use ParcelStatus::{Announced, Damaged, Delivered, Lost, Notice, Returned, Returning};
         let mut current = None;
+        let mut label = None;
         let mut all = Vec::new();
         for entry in self.standing() {
+            // A new number is a new journey.
+            if entry.label > label {
+                (label, current) = (entry.label, None);
+            }
             let meaning = match (current, entry.status) {
                 (_, Notice) | (Some(Delivered), Damaged) => None,
                 (_, status) if entry.by_hand => Some(status),
+                _ if entry.label < label => None,
                 (Some(Returned), _) => None,
                 (_, status @ (Returning | Returned | Lost)) => Some(status),
                 // Carriers report the way back in the words of the way there.
@@ -210,10 +290,10 @@ pub fn lost_on(pending: &PendingView<'_>, shipment: &Subject, orders: &[Subject]
         return Ok(None);
     }
     let order = if_here(consumers::read(pending, subject))?.flatten();
-    let Some(order) = order.filter(|order| order.shipment.as_ref() == Some(shipment)) else {
+    if order.is_none_or(|order| order.shipment.as_ref() != Some(shipment)) {
         return Ok(None);
-    };
-    let events = events(pending, &order)?;
+    }
+    let events = history.events();
     let losses = events
         .iter()
         .rev()

@@ -50,6 +50,7 @@ impl ParcelReport {
             needs_attention: self.needs_attention,
             country: self.country.clone(),
             by_hand: false,
+            label: None,
             revision: history.reported_revision((at, self.status)),
             reading: self.reading.clone(),
             wording: (cut(&self.place), cut(&self.text)),

@@ -10,12 +10,13 @@ pub mod misread;
 pub(crate) mod recalled;
 mod records;
 
-pub(crate) use by_hand::{forget_reports, is_reported};
+pub(crate) use by_hand::is_reported;
 pub(crate) use derive::is_concern;
 pub use derive::{PARCEL_STATUS, ParcelTracking, add_home_entries};
 pub use history::{events, lost_on};
 pub use intake::{ParcelIntake, ParcelReport, take_in};
-pub(crate) use records::sign_movements;
+pub use records::set_numbers;
+pub(crate) use records::{sign_movements, sign_numbers};
 
 use trade::consumers::types::ParcelStatus;
 

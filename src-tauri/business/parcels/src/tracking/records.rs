@@ -1,18 +1,22 @@
 //! Signs a parcel's new entries. They ride on its departure or delivery where one is due, else on one annotation.
 
-use super::history::{Entry, History};
+use super::history::{Entry, History, LABEL_FIELD};
+use crate::batch::numbers::lost_number;
 use crate::batch::run::{self, Signed};
 use base::error::Result;
+use ledger::Hash;
 use serde_json::json;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::{Arrived, Delivered, Departed};
 use systems::logistics::state::Stage;
 use systems::shared::goods::EventTime;
 use systems::{Payload, State};
-use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStage, ParcelStatus};
+use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelNumbers, ParcelStage, ParcelStatus};
 use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
+use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::{Composer, PrivateValues};
+use workspace::records::details::Change;
 use workspace::signing::correction::Correction;
 
 /// An erased consumer gets no new places.
@@ -100,6 +104,26 @@ fn movements(pending: &PendingView<'_>, order: &ConsumerOrder, events: &[ParcelE
     })
 }
 
+/// The delivery on the ledger, if the statuses no longer say so.
+fn wrong_delivery(order: &ConsumerOrder, history: &History) -> Option<Hash> {
+    let is_wrong = order.stage == ParcelStage::Delivered && !is_delivered(&history.events());
+    history.delivery.filter(|_| is_wrong)
+}
+
+/// The fields of the unsigned entries, and of those on a record that is voided.
+fn unsigned_fields(order: &ConsumerOrder, history: &History, voided: Option<Hash>) -> PrivateValues {
+    let all = history.entries.values().chain(&history.earlier);
+    let entries = all.filter(|entry| entry.record.is_none() || entry.record == voided);
+    fields(order, &Vec::from_iter(entries))
+}
+
+fn void_delivery(workspace: &Workspace, delivery: &Hash, note: Change) -> Result<Signed> {
+    let mut correction = Correction::begin(None)?;
+    correction.take_back(workspace, delivery)?;
+    correction.add(workspace, vec![note])?;
+    correction.into_records(workspace)
+}
+
 /// The records of the unsigned entries. A delivery that no longer holds is voided, and its entries are kept.
 pub(super) fn sign(
     pending: &PendingView<'_>,
@@ -108,22 +132,12 @@ pub(super) fn sign(
     history: &History,
 ) -> Result<Signed> {
     let workspace = pending.workspace;
-    let events = history.events();
-    let wrong = history
-        .delivery
-        .filter(|_| order.stage == ParcelStage::Delivered && !is_delivered(&events));
-    let entries = history
-        .entries
-        .values()
-        .filter(|entry| entry.record.is_none() || entry.record == wrong);
-    let private = fields(order, &Vec::from_iter(entries));
+    let wrong = wrong_delivery(order, history);
+    let private = unsigned_fields(order, history, wrong);
     if let Some(delivery) = wrong {
-        let mut correction = Correction::begin(None)?;
-        correction.take_back(workspace, &delivery)?;
-        correction.add(workspace, vec![consumers::annotate(&order.order, private)])?;
-        return correction.into_records(workspace);
+        return void_delivery(workspace, &delivery, consumers::annotate(&order.order, private));
     }
-    let movements = movements(pending, order, &events)?.into_iter();
+    let movements = movements(pending, order, &history.events())?.into_iter();
     let mut changes = Vec::from_iter(movements.map(|payload| (payload, PrivateValues::new())));
     match changes.last_mut() {
         Some(last) => last.1 = private,
@@ -143,4 +157,44 @@ pub(crate) fn sign_movements(
         return Ok(Signed::default());
     }
     sign(pending, composer, order, &history)
+}
+
+/// The note with an order's new numbers. If it replaces one, the history as it is afterwards comes with it.
+fn renumber(
+    pending: &PendingView<'_>,
+    order: &ConsumerOrder,
+    numbers: &ParcelNumbers,
+    keeps_reports: bool,
+) -> Result<(Change, Option<History>)> {
+    let mut note = consumers::set_numbers(order, numbers);
+    if lost_number(order, numbers).is_none() {
+        return Ok((note, None));
+    }
+    let mut history = History::read(pending, order, true)?;
+    history.replace_number(keeps_reports);
+    note.1.insert(LABEL_FIELD.to_owned(), json!(history.label));
+    Ok((note, Some(history)))
+}
+
+/// The note with numbers that a shop reports. The status stays until the new number has one.
+pub fn set_numbers(pending: &PendingView<'_>, order: &ConsumerOrder, numbers: &ParcelNumbers) -> Result<Change> {
+    Ok(renumber(pending, order, numbers, true)?.0)
+}
+
+/// The records of an order's new numbers. A delivery that was reported for a replaced one is voided.
+pub(crate) fn sign_numbers(
+    pending: &PendingView<'_>,
+    composer: &mut Composer<'_>,
+    order: &ConsumerOrder,
+    numbers: &ParcelNumbers,
+    keeps_reports: bool,
+) -> Result<Signed> {
+    let (mut note, history) = renumber(pending, order, numbers, keeps_reports)?;
+    if let Some(history) = history
+        && let Some(delivery) = wrong_delivery(order, &history)
+    {
+        note.1.extend(unsigned_fields(order, &history, Some(delivery)));
+        return void_delivery(pending.workspace, &delivery, note);
+    }
+    run::sign(pending.workspace, composer, &[note])
 }

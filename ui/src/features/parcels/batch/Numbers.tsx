@@ -74,9 +74,7 @@ function Outcomes({ attempts, save }: ReturnType<typeof useAttempts>) {
         </SecondaryButton>
       )}
       {Boolean(reply?.conflicts) && <Paragraph>{t("parcel-batch.replace-why")}</Paragraph>}
-      {reply?.has_statuses && (
-        <Paragraph>{t(reply.conflicts ? "parcel-batch.statuses-ask" : "parcel-batch.statuses-removed")}</Paragraph>
-      )}
+      {reply?.has_statuses && <Paragraph>{t("parcel-batch.statuses-ended")}</Paragraph>}
       {Boolean(reply?.conflicts) && (
         <ButtonRow>
           <SecondaryButton
@@ -84,16 +82,8 @@ function Outcomes({ attempts, save }: ReturnType<typeof useAttempts>) {
             onClick={() => save(name, { ...input, replace: true })}
             data-testid="batch-replace"
           >
-            {t(reply?.has_statuses ? "parcel-batch.replace-remove" : "parcel-batch.replace")}
+            {t("parcel-batch.replace")}
           </SecondaryButton>
-          {reply?.has_statuses && (
-            <SecondaryButton
-              onMouseDown={(event) => event.preventDefault()}
-              onClick={() => save(name, { ...input, replace: true, keep_statuses: true })}
-            >
-              {t("parcel-batch.replace-keep")}
-            </SecondaryButton>
-          )}
         </ButtonRow>
       )}
     </div>

@@ -23,7 +23,7 @@ type StatusEvent = ParcelEventLine & { status: ParcelStatus };
 
 /** The events that changed the parcel's status, oldest first. */
 function useEvents(order: string): StatusEvent[] {
-  const lines = useCall({ call: "parcel-events", order }).data ?? [];
+  const lines = useCall({ call: "parcel-events", order, with_earlier: true }).data ?? [];
   return lines.filter((line): line is StatusEvent => line.status !== null && line.status !== "notice");
 }
 

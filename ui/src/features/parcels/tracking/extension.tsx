@@ -86,7 +86,8 @@ function SelectionActions(props: SelectionProps) {
   );
 }
 
-function eventLabel({ status, needs_attention }: ParcelEventLine): string {
+function eventLabel({ status, needs_attention, is_earlier }: ParcelEventLine): string {
+  if (is_earlier) return "parcel-tracking.earlier";
   if (needs_attention) return "parcels.status.needs-attention";
   return status ? `parcels.status.${status}` : "parcel-tracking.late";
 }
@@ -123,7 +124,7 @@ const COLUMNS = [
 
 function OrderSection({ order }: { order: string }) {
   const { t, f } = useLocale();
-  const query = useCall({ call: "parcel-events", order });
+  const query = useCall({ call: "parcel-events", order, with_earlier: true });
   const [wrong, setWrong] = useState<ParcelEventLine>();
   const lines = [...(query.data ?? [])].reverse();
   if (query.data?.length === 0 && !wrong) return null;
@@ -134,8 +135,8 @@ function OrderSection({ order }: { order: string }) {
         <table className="sr-grid">
           <TableHead columns={COLUMNS.map((key) => t(key))} />
           <tbody>
-            {lines.map((line) => (
-              <tr key={line.at + line.reported}>
+            {lines.map((line, n) => (
+              <tr key={n}>
                 <td>{f.when({ time: line.at, zone: line.zone })}</td>
                 <td>{t(eventLabel(line))}</td>
                 <td>
@@ -144,7 +145,9 @@ function OrderSection({ order }: { order: string }) {
                 </td>
                 <td>
                   <WhenUnlocked>
-                    <SecondaryButton onClick={() => setWrong(line)}>{t("parcel-tracking.remove")}</SecondaryButton>
+                    {!line.is_earlier && (
+                      <SecondaryButton onClick={() => setWrong(line)}>{t("parcel-tracking.remove")}</SecondaryButton>
+                    )}
                   </WhenUnlocked>
                 </td>
               </tr>

@@ -127,7 +127,9 @@ impl<'a> Merge<'a> {
                 &self.sale.country,
             )?);
         }
-        changes.extend(numbers.map(|numbers| consumers::set_numbers(self.known, &numbers)));
+        if let Some(numbers) = numbers {
+            changes.push(parcels::tracking::set_numbers(self.pending, self.known, &numbers)?);
+        }
         Ok(changes)
     }
 

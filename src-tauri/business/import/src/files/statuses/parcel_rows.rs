@@ -20,8 +20,8 @@ use parcels::batch::number_sheet::{self, LAST_MILE, ORDER, TRACKING, WAYBILL};
 use parcels::tracking::misread::{denies, status_of};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
-use trade::consumers::types::{ConsumerOrder, ParcelStatus};
-use trade::consumers::{self, tracking_key};
+use trade::consumers::types::{ConsumerOrder, ParcelNumbers, ParcelStatus};
+use trade::consumers::{self, NUMBERS_FIELD, tracking_key};
 use workspace::context::Strictness;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -56,6 +56,8 @@ enum Match {
     Parcel(Rc<ConsumerOrder>),
     /// Found by its order, which has another tracking number.
     Renumbered(Rc<ConsumerOrder>),
+    /// Found by its order, whose tracking number it was.
+    Replaced,
     Freight,
     /// With the key of the reason.
     None(&'static str),
@@ -76,6 +78,16 @@ pub(in crate::files) fn fits(headers: &[String]) -> bool {
     let names = |lists: &[&str]| headers.iter().any(|header| is_among(header, lists));
     let has_number = names(&[TRACKING, LAST_MILE]) || (names(&[ORDER, WAYBILL]) && headers.len() <= mapped.len() + 1);
     has_number && has("time") && (has("event") || has("code"))
+}
+
+/// Whether an order has had all these tracking numbers.
+fn was_numbered(pending: &PendingView<'_>, order: &ConsumerOrder, tracking: &[String]) -> Result<bool> {
+    let versions: Vec<ParcelNumbers> = consumers::versions(pending, &order.order, NUMBERS_FIELD)?;
+    let former = versions
+        .iter()
+        .flat_map(|numbers| numbers.tracking.iter().chain(&numbers.last_mile_tracking));
+    let former = BTreeSet::from_iter(former.map(|number| tracking_key(number)));
+    Ok(tracking.iter().all(|number| former.contains(&tracking_key(number))))
 }
 
 fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], numbers: &Numbers) -> Result<Match> {
@@ -118,6 +130,7 @@ fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], 
         [] => Match::None("import.parcel-unknown"),
         [order] => match Rc::new(consumers::require(pending, order)?) {
             order if order.numbers.tracking.is_none() || tracking.iter().all(is_rounded) => Match::Parcel(order),
+            order if was_numbered(pending, &order, tracking)? => Match::Replaced,
             order => Match::Renumbered(order),
         },
         _ => Match::None("import.parcel-shops"),
@@ -346,6 +359,7 @@ impl<'a> ParcelRows<'a> {
         };
         let parcel = match self.matches.get(&numbers)?.clone() {
             Match::Freight => return None,
+            Match::Replaced => ParcelRow::Idle,
             Match::None(reason) => ParcelRow::Refused(Remark::new(field, &number, reason)),
             Match::Parcel(order) if self.with_several_numbers.contains(&order.order) => {
                 let question = ("parcel-boxes", number_of(&order.order));
