@@ -210,8 +210,8 @@ export function PrivateFields(props: { entry: TimelineEntry; names: SubjectNames
   const { t, f } = useLocale();
   const { entry } = props;
   const { payload, private: disclosed = {}, private_closed: closed = [], private_awaited: awaited = [] } = entry;
-  // How the signer read a carrier's words withholds nothing about the movement.
-  const undisclosed = closed.filter((name) => name !== "status_origin");
+  // Where and how the signer read a carrier's words withholds nothing about the movement.
+  const undisclosed = closed.filter((name) => name !== "status_origin" && name !== "status_source");
   if (!Object.keys(disclosed).length && !undisclosed.length) return null;
   const kind = kindOf(payload);
   const label = (name: string) => t(labelKeys(kind, name), name);

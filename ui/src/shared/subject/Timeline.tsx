@@ -51,6 +51,17 @@ function summariseEntry(entry: TimelineEntry, f: ReturnType<typeof useFormats>, 
   );
 }
 
+/** Who says so. A firm only records what a carrier reports, and older records do not name their source. */
+function authorOf(entry: TimelineEntry, f: ReturnType<typeof useFormats>, t: TFunction): string {
+  const name = f.local(entry.party_name);
+  const { status_source: source, parcel_events: events } = entry.private ?? {};
+  if (typeof source === "string") return t("records.reported-named", { source, name });
+  const isReported = Array.isArray(events)
+    ? events.some((event) => !event?.by_hand)
+    : bodyOf(entry.payload).reported || entry.committed?.status_origin || entry.committed?.status_source;
+  return isReported ? t("records.reported", { name }) : name;
+}
+
 /** Notes a large gap between claimed and witnessed time, since only the former is the author's own statement. */
 export function ClockGap(props: { entry: TimelineEntry }) {
   const { t } = useLocale();
@@ -122,7 +133,7 @@ function TimelineItem({
       </div>
       <div className="sr-soft sr-entry-under">
         <EntryTime entry={entry} />
-        {` · ${f.local(entry.party_name)}`}
+        {` · ${authorOf(entry, f, t)}`}
         {entry.clerk && ` · ${entry.clerk}`}
         {summariseEntry(entry, f, t) && ` · ${summariseEntry(entry, f, t)}`}
       </div>
@@ -192,7 +203,7 @@ function CollapsedRun({
       </div>
       <div className="sr-soft sr-entry-under">
         <EntryTime entry={entries.at(-1) ?? newest} /> – <EntryTime entry={newest} />
-        {` · ${f.local(newest.party_name)}`}
+        {` · ${[...new Set(entries.map((entry) => authorOf(entry, f, t)))].join("; ")}`}
         {newest.clerk && ` · ${newest.clerk}`}
       </div>
       {open && (

@@ -33,6 +33,10 @@ pub struct ParcelEventLine {
     /// Empty once erased, as is the text.
     pub place: String,
     pub text: String,
+    /// The file that reported it, if that is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub source: Option<String>,
     pub by_hand: bool,
     /// Set if it was reported for a tracking number that has been replaced.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -55,6 +59,7 @@ pub(super) fn lines(workspace: &Workspace, order: &Subject, with_earlier: bool) 
             needs_attention: entry.needs_attention.then_some(true),
             place,
             text,
+            source: Some(entry.source.clone()).filter(|name| !name.is_empty()),
             by_hand: entry.by_hand,
             is_earlier: None,
         }
@@ -114,6 +119,7 @@ fn entry(at: Time, status: ParcelStatus, revision: u32) -> Entry {
         revision,
         reading: None,
         wording: Default::default(),
+        source: String::new(),
         record: None,
     }
 }

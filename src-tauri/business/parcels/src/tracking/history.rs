@@ -54,6 +54,9 @@ pub(super) struct Entry {
     /// The place and the carrier's words: the element of `parcel_places` with the same index.
     #[serde(skip)]
     pub(super) wording: (String, String),
+    /// The file that it came from. After the wordings, `parcel_places` has one for each entry, so every release erases it.
+    #[serde(skip)]
+    pub(super) source: String,
     /// The record that holds it; none until it is signed.
     #[serde(skip)]
     pub(super) record: Option<Hash>,
@@ -138,12 +141,15 @@ impl History {
             } else {
                 None
             };
-            let mut wordings = wordings.into_iter().flatten();
+            let mut wordings = wordings.unwrap_or_default();
+            let mut sources = wordings.split_off(entries.len().min(wordings.len())).into_iter();
+            let mut wordings = wordings.into_iter();
             let then = labels.iter().rfind(|(height, _)| *height < decoded.stored.height);
             for entry in entries {
                 history.insert(Entry {
                     label: entry.label.or(Some(then.map_or(0, |(_, label)| label.current))),
                     wording: wordings.next().unwrap_or_default(),
+                    source: sources.next().unwrap_or_default().1,
                     record: Some(id),
                     ..entry
                 });

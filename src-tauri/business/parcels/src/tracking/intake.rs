@@ -54,6 +54,7 @@ impl ParcelReport {
             revision: history.reported_revision((at, self.status)),
             reading: self.reading.clone(),
             wording: (cut(&self.place), cut(&self.text)),
+            source: String::new(),
             record: None,
         }
     }
@@ -130,6 +131,7 @@ impl ParcelIntake {
         run: &Run<'_>,
         order: &ConsumerOrder,
         history: &mut History,
+        source: &str,
         reports: &[&ParcelReport],
     ) -> Vec<u32> {
         let mut added = Vec::new();
@@ -141,7 +143,10 @@ impl ParcelIntake {
                 Ok(at) if is_mere_notice && at > run.workspace.clock.now() => {}
                 Err(_) if is_mere_notice => {}
                 Ok(at) => {
-                    let entry = report.entry(at, history);
+                    let entry = Entry {
+                        source: source.chars().take(MAX_CHARS).collect(),
+                        ..report.entry(at, history)
+                    };
                     added.extend(history.insert(entry).then_some((report.row, (at, status))));
                 }
                 Err(error) => {
@@ -191,7 +196,7 @@ fn group_by_order<'a>(
 }
 
 /// Finds the reports that are new, and signs them if `signs`. Taking them in again changes nothing.
-pub fn take_in(workspace: &Workspace, reports: &[ParcelReport], signs: bool) -> Result<ParcelIntake> {
+pub fn take_in(workspace: &Workspace, source: &str, reports: &[ParcelReport], signs: bool) -> Result<ParcelIntake> {
     let exclusive = workspace.extension::<Exclusive>();
     let _held = signs.then(|| exclusive.0.lock());
     let mut run = Run::new(workspace)?;
@@ -205,7 +210,7 @@ pub fn take_in(workspace: &Workspace, reports: &[ParcelReport], signs: bool) -> 
         let orders = orders.collect::<Result<Vec<_>>>()?;
         for (order, (_, reports)) in orders.iter().zip(chunk) {
             let history = History::read(&pending, order, signs).and_then(|mut history| {
-                let rows = intake.add(&run, order, &mut history, reports);
+                let rows = intake.add(&run, order, &mut history, source, reports);
                 if rows.len() > MAX_NEW {
                     Err(ErrorCode::StatusTooMany.with("most", MAX_NEW))
                 } else {

@@ -23,12 +23,9 @@ use workspace::signing::correction::Correction;
 fn fields(order: &ConsumerOrder, entries: &[&Entry]) -> PrivateValues {
     let mut private = PrivateValues::new();
     private.insert(EVENTS_FIELD.to_owned(), json!(entries));
-    let wordings = Vec::from_iter(entries.iter().map(|entry| &entry.wording));
-    if order.consumer.is_some()
-        && wordings
-            .iter()
-            .any(|(place, text)| !place.is_empty() || !text.is_empty())
-    {
+    let mut wordings = Vec::from_iter(entries.iter().map(|entry| [entry.wording.0.as_str(), &entry.wording.1]));
+    wordings.extend(entries.iter().map(|entry| ["", entry.source.as_str()]));
+    if order.consumer.is_some() && wordings.iter().flatten().any(|text| !text.is_empty()) {
         private.insert(PLACES_FIELD.to_owned(), json!(wordings));
     }
     private

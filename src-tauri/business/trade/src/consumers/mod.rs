@@ -37,7 +37,7 @@ pub const PAGE_ALIAS_FIELD: &str = "parcel_page_alias";
 pub const CONSUMER_FIELD: &str = "consumer";
 pub const NUMBERS_FIELD: &str = "parcel_numbers";
 pub const EVENTS_FIELD: &str = "parcel_events";
-/// The places and the carrier's wording of the events in the same record.
+/// The places, the carrier's wording and the files of the events in the same record.
 pub const PLACES_FIELD: &str = "parcel_places";
 /// One return or refund. All that are not void count.
 pub const RETURN_FIELD: &str = "parcel_return";

@@ -8,7 +8,7 @@ import { Action } from "../../../components/ActionBar";
 import { ButtonRow, SecondaryButton, Section, Subline, TableHead } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { ImportButton } from "../../../shared/files/ImportButton";
-import { useLocale } from "../../../shared/format/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
@@ -141,7 +141,9 @@ function OrderSection({ order }: { order: string }) {
                 <td>{t(eventLabel(line))}</td>
                 <td>
                   {line.by_hand ? t("parcel-tracking.by-hand") : line.text}
-                  <Subline>{line.place}</Subline>
+                  <Subline>
+                    {joinParts(line.place, line.source && t("records.reported-by", { source: line.source }))}
+                  </Subline>
                 </td>
                 <td>
                   <WhenUnlocked>

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { ContainerProgress, Detail, RowTransport, ShipmentProgress } from "../../../api/generated";
 import { findAction } from "../../../test/actions";
-import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
+import { ENTRY, lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { renderPage, requestsOf } from "../../../test/render";
 
 const SUBJECT = `shipment:${ME}:S-1`;
@@ -77,6 +77,23 @@ it("states a loss with its day after showing its effects", async () => {
   expect(requestsOf(core, "review-cargo-loss")).toMatchObject([{ day: "2025-03-07", reason: "Fire" }]);
   await userEvent.click(screen.getByTestId("sign"));
   await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+});
+
+it("credits an imported movement to its source, as far as that is known", async () => {
+  const body = { shipment: SUBJECT, place: { name: "Ningbo" }, at: rolled.at, mode: "vessel" as const, seals: [] };
+  const departure = { ...ENTRY, party_name: { en: "Lane" }, payload: { kind: "logistics.departed.1" as const, body } };
+  const timeline = [
+    { ...departure, id: "typed" },
+    { ...departure, id: "stored", committed: { status_origin: "h" } },
+    { ...departure, id: "named", private: { status_source: "maersk.csv" } },
+  ];
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: () => ({ ...shipmentDetail(), timeline }),
+  });
+  const [named, stored, typed] = await screen.findAllByTestId("entry-logistics.departed");
+  expect(named).toHaveTextContent("Reported by maersk.csv, recorded by Lane");
+  expect(stored).toHaveTextContent("From a status report, recorded by Lane");
+  expect(typed).not.toHaveTextContent("recorded by");
 });
 
 it("heads the page with the working status and the slip of the ETA", async () => {

@@ -140,6 +140,7 @@ impl SheetParcels {
     pub(crate) fn take_in(
         &self,
         workspace: &Workspace,
+        source: &str,
         signs: bool,
         counts: &mut StatusReport,
     ) -> Result<ParcelIntake> {
@@ -147,7 +148,7 @@ impl SheetParcels {
             return Ok(ParcelIntake::default());
         }
         let (numbered, problems) = missing_numbers::complete(workspace, &self.numbers, signs)?;
-        let mut intake = tracking::take_in(workspace, &self.reports, signs)?;
+        let mut intake = tracking::take_in(workspace, source, &self.reports, signs)?;
         intake.numbered = numbered.len();
         intake
             .new

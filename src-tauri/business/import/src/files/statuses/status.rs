@@ -163,7 +163,7 @@ pub(in crate::files) fn run(
     if signs && matches!(file.content, ImportContent::Sheet(..)) {
         tracking::problems::forget_reread(workspace, &file.name, &status.lines)?;
     }
-    let intake = read.parcels.take_in(workspace, signs, &mut status)?;
+    let intake = read.parcels.take_in(workspace, &file.name, signs, &mut status)?;
     let totals = sums::of_statuses(&status.lines, &intake, language);
     let rows = match &file.content {
         ImportContent::Sheet(_, table) => table.rows.len(),
