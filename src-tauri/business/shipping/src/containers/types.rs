@@ -79,6 +79,10 @@ pub struct ContainerEvent {
     pub conveyance: Option<String>,
     /// The source's own words.
     pub text: Option<String>,
+    /// The file or feed that reported it, if that is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub source: Option<String>,
 }
 
 /// A container missed its vessel.

@@ -65,6 +65,7 @@ fn event_of(journey: &Journey, report: &Report) -> ContainerEvent {
         at: status.at,
         conveyance: report.conveyance.clone(),
         text: status.text,
+        source: report.source.clone(),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::intake::{Intake, Sink, Taken};
 use super::journey::Journey;
 use super::judge::Setting;
-use super::log::Report;
+use super::log::{Report, signable};
 use super::matching::{Lines, Matched};
 use super::part_deliveries::PackagesSent;
 use super::times;
@@ -25,6 +25,9 @@ use workspace::signing::restatement::check_guarded;
 
 /// Rules that refuse an event for its own time or place. Any other also refuses the later events of its kind.
 const OWN_FAULTS: [&str; 3] = ["logistics.time-order", "logistics.elsewhere", "logistics.destination"];
+/// The private field of a movement, hold or release that names the file or feed which reported it.
+const SOURCE_FIELD: &str = "status_source";
+const MAX_SOURCE_CHARS: usize = 100;
 
 /// A record with the indexes of the lines that it stands for.
 struct Drafted {
@@ -58,10 +61,16 @@ struct Round<'a> {
     sent: &'a PackagesSent,
     composer: Composer<'a>,
     overwrite: bool,
+    source: Option<String>,
 }
 
-/// Decides each line, and submits the records if asked to.
-pub(super) fn run(workspace: &Workspace, shipments: Vec<Matched>, overwrite: bool, submits: bool) -> Result<Lines> {
+/// Decides each line, and submits the records if it is given their source.
+pub(super) fn run(
+    workspace: &Workspace,
+    shipments: Vec<Matched>,
+    overwrite: bool,
+    source: Option<&str>,
+) -> Result<Lines> {
     let identity = workspace.identity();
     // A missing key is an error of the run, not of its events.
     Signer::new(workspace, &identity).key()?;
@@ -77,6 +86,7 @@ pub(super) fn run(workspace: &Workspace, shipments: Vec<Matched>, overwrite: boo
             sent: &sent,
             composer: Composer::new(workspace),
             overwrite,
+            source: source.and_then(|name| signable(name, MAX_SOURCE_CHARS)),
         };
         let mut open: Vec<&mut Work> = works.iter_mut().filter(|work| !work.is_valid).collect();
         open.iter_mut().try_for_each(|work| work.draft(&mut round))?;
@@ -95,7 +105,7 @@ pub(super) fn run(workspace: &Workspace, shipments: Vec<Matched>, overwrite: boo
             }
         }
     }
-    if submits {
+    if source.is_some() {
         submit(workspace, &mut works)?;
     }
     Ok(works.into_iter().flat_map(|work| work.lines).collect())
@@ -143,8 +153,20 @@ fn key_of(payload: &Payload) -> String {
 }
 
 impl Drafts<'_, '_> {
-    fn push(&mut self, (mut payload, private): Change, lines: Vec<usize>) -> Result<Hash> {
+    fn push(&mut self, (mut payload, mut private): Change, lines: Vec<usize>) -> Result<Hash> {
         let round = &mut *self.round;
+        let is_status = matches!(
+            payload,
+            Payload::Departed(_)
+                | Payload::Arrived(_)
+                | Payload::Delivered(_)
+                | Payload::ExceptionRaised(_)
+                | Payload::ExceptionResolved(_)
+        );
+        // What is caught up before the first line follows from the reports of other sources.
+        if let Some(source) = round.source.as_deref().filter(|_| is_status && !self.lines.is_empty()) {
+            private.insert(SOURCE_FIELD.to_owned(), source.into());
+        }
         if let Payload::ShipmentCorrected(corrected) = &mut payload {
             let earlier = self.drafted.iter().flat_map(|one| one.record.refers());
             let changed = BTreeSet::from_iter(earlier.copied());
@@ -300,6 +322,7 @@ impl Work {
             .clone()
             .ok_or_else(|| ErrorCode::StatusTime.with("value", &line.event.time))?;
         let mut report = Report::of_event(&line.event, status, intake.setting.now);
+        report.source.clone_from(&intake.sink.round.source);
         let is_listed = self.journey.is_booking || self.journey.plan.containers().all(|known| named.contains(known));
         let was_dropped = self
             .journey

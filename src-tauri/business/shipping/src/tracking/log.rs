@@ -46,6 +46,9 @@ pub(crate) struct Report {
     pub awaits_cargo: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub origin: Option<Box<Origin>>,
+    /// The file or feed that it came from.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub source: Option<String>,
 }
 
 /// What went to another shipment.
@@ -168,6 +171,7 @@ impl Report {
             stands_in: false,
             awaits_cargo: false,
             origin: None,
+            source: None,
         }
     }
 

@@ -58,7 +58,7 @@ struct Signing(Mutex<()>);
 
 /// What [`apply`] would do. It signs and stores nothing.
 pub fn preview(workspace: &Workspace, events: &[StatusEvent], overwrite: bool) -> Result<StatusReport> {
-    run(workspace, events, overwrite, false)
+    run(workspace, events, overwrite, None)
 }
 
 /// Signs the new events, and keeps conflicts and unmatched ones under the name of their source until a person deals
@@ -66,13 +66,14 @@ pub fn preview(workspace: &Workspace, events: &[StatusEvent], overwrite: bool) -
 pub fn apply(workspace: &Workspace, source: &str, events: &[StatusEvent], overwrite: bool) -> Result<StatusReport> {
     let signing = workspace.extension::<Signing>();
     let _alone = signing.0.lock();
-    let report = run(workspace, events, overwrite, true)?;
+    let report = run(workspace, events, overwrite, Some(source))?;
     problems::store(workspace, source, &report.lines)?;
     workspace.node.wait_for_views();
     Ok(report)
 }
 
-fn run(workspace: &Workspace, events: &[StatusEvent], overwrite: bool, submits: bool) -> Result<StatusReport> {
+/// Without a source it is a preview.
+fn run(workspace: &Workspace, events: &[StatusEvent], overwrite: bool, source: Option<&str>) -> Result<StatusReport> {
     if events.len() > MAX_EVENTS {
         return Err(ErrorCode::StatusTooMany.with("most", MAX_EVENTS));
     }
@@ -86,7 +87,7 @@ fn run(workspace: &Workspace, events: &[StatusEvent], overwrite: bool, submits: 
     let mut matched = matched.into_iter().peekable();
     while matched.peek().is_some() {
         let shipments = matched.by_ref().take(BATCH_SHIPMENTS).collect();
-        lines.extend(batch::run(workspace, shipments, overwrite, submits)?);
+        lines.extend(batch::run(workspace, shipments, overwrite, source)?);
     }
     lines.order_by_key(|(position, _)| *position);
     let mut lines: Vec<StatusLine> = lines.into_iter().map(|(_, line)| line).collect();

@@ -59,7 +59,14 @@ function History({ row, onEdit }: { row: ContainerProgress; onEdit?(edit: Edit):
         ))}
         {[...row.history].reverse().map((event, n) => (
           <li key={n} title={event.text ?? undefined}>
-            {describe(event)} <Soft>{joinParts(f.when(event.at), event.conveyance)}</Soft>{" "}
+            {describe(event)}{" "}
+            <Soft>
+              {joinParts(
+                f.when(event.at),
+                event.conveyance,
+                event.source && t("records.reported-by", { source: event.source }),
+              )}
+            </Soft>{" "}
             {event.id && onEdit && (
               <QuietButton
                 size="compact-xs"
