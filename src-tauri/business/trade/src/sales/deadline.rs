@@ -24,12 +24,12 @@ use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 use workspace::reads::if_here;
 
-/// For each shipment without a goods receipt, the millionths that it holds of each line.
+/// For each shipment that is neither counted nor lost, the millionths that it holds of each line.
 fn uncounted_cargo(workspace: &Workspace, view: &OrderView) -> Result<Vec<Vec<i64>>> {
     let order = parse_subject(&view.subject)?;
     let mut cargo = Vec::new();
-    for (tracked, part) in view.shipments.iter().zip(shipped_of(workspace, view)?.shipments) {
-        if tracked.counted {
+    for part in shipped_of(workspace, view)?.shipments {
+        if !part.is_expected {
             continue;
         }
         let mut held: Vec<i64> = part.quantities.iter().map(millionths).collect();
