@@ -70,12 +70,16 @@ export function readableDetails(name: string, value: unknown, names: Names): unk
       return keptStock(membersOf(value));
     case "rejected_disposal":
       return disposal(membersOf(value), names);
+    case "cargo_loss":
+      return pick({ ...membersOf(value), at: membersOf(value).lost }, "at", "reason");
     case "supplier_lots":
       return listOf(membersOf(value).numbers);
     case "status_origin":
       return membersOf(value).text ?? [];
     case "parcel_events":
       return listOf(value).map((event) => pick(event, "at", "status", "country", "by_hand", "revision"));
+    case "parcel_label":
+      return membersOf(value).current ?? [];
     case "our_article":
       return membersOf(value).number ?? [];
     case "packed_as":
