@@ -148,3 +148,29 @@ fn the_later_entry_decides_the_last_free_day() {
     take(&firm, statuses(&firm, &[("TGHU4810373,Last free day,Hamburg,", 1)]));
     assert_eq!(last_free_day(), day(&firm, 1));
 }
+
+#[test]
+fn lost_cargo_is_not_awaited_until_it_is_found() {
+    let firm = forwarder();
+    book(&firm, &["JOB1,TGHU4810373"], -10);
+    take(&firm, statuses(&firm, &[("TGHU4810373,Departed,Yantian,MOON 1W", -30)]));
+    let shipment = firm.subject("shipment", "JOB1");
+    let is_on_home = || {
+        let home = firm.call(json!({ "call": "home" }));
+        ["now", "watch"].map(|column| texts(&home[column], "/row/number").contains("JOB1"))
+    };
+    assert_eq!(is_on_home(), [false, true]);
+
+    let loss = json!({ "call": "review-cargo-loss", "shipment": shipment, "day": day(&firm, -12), "reason": "Fire" });
+    sign_review(firm.app(), loss);
+    assert_eq!(working(&firm, "JOB1")["code"], "lost");
+    assert_eq!(is_on_home(), [false, false]);
+    assert_eq!(["late", "working-in-transit"].map(|chip| under(&firm, chip)), ["", ""]);
+    let arrive = json!({ "arrive": { "at": morning(&firm, -1) } });
+    assert_eq!(in_bulk(&firm, "JOB1", &arrive), "bulk.cargo-gone");
+
+    let found = json!({ "call": "review-cargo-loss", "shipment": shipment, "found": true });
+    sign_review(firm.app(), found);
+    assert_eq!(working(&firm, "JOB1")["code"], "in-transit");
+    assert_eq!(under(&firm, "late"), "JOB1");
+}
