@@ -226,6 +226,19 @@ fn enter(intake: &mut Intake<'_, Steps<'_>>, entry: &StatusEntry) -> Result<()> 
     Ok(())
 }
 
+/// The records with which a release has ended a hold.
+fn resolutions(workspace: &Workspace, journey: &Journey, release: &Report) -> Result<Vec<Hash>> {
+    let is_earlier = |hold: &Step| hold.status.at.time <= release.time() || release.is_then(&hold.status);
+    let ended = journey
+        .holds
+        .iter()
+        .rfind(|(hold, is_open)| !is_open && is_earlier(hold));
+    let ended = ended.map(|(hold, _)| hold.record);
+    let mut history = PendingView::new(workspace).history(&journey.subject)?;
+    history.retain(|one| matches!(&one.payload, Payload::ExceptionResolved(end) if Some(end.exception) == ended));
+    Ok(history.iter().map(|one| one.stored.record.id()).collect())
+}
+
 /// Takes back the records that rest on a report. Returns it, and the journey with the log that is left.
 fn remove(
     workspace: &Workspace,
@@ -289,18 +302,7 @@ fn remove(
         }
     }
     if wrong.kind() == StatusKind::Released {
-        let ended = journey
-            .holds
-            .iter()
-            .rfind(|(hold, is_open)| !is_open && (hold.status.at.time <= wrong.time() || wrong.is_then(&hold.status)));
-        let history = PendingView::new(workspace).history(&journey.subject)?;
-        let resolves = |payload: &Payload| matches!((payload, ended), (Payload::ExceptionResolved(resolved), Some((hold, _))) if resolved.exception == hold.record);
-        records.extend(
-            history
-                .iter()
-                .filter(|decoded| resolves(&decoded.payload))
-                .map(|decoded| decoded.stored.record.id()),
-        );
+        records.extend(resolutions(workspace, &journey, &wrong)?);
     }
     records
         .iter()

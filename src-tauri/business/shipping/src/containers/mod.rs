@@ -1,7 +1,7 @@
 //! A shipment's progress container by container, from its signed movements and its sealed log.
 //!
-//! The ledger knows one journey for a shipment: it moves with its first container, and arrives at its destination and is
-//! delivered with its last.
+//! The ledger knows one journey for a shipment: it moves with its first container, and arrives at its destination and
+//! is delivered with its last.
 
 pub(crate) mod by_hand;
 pub mod calls;

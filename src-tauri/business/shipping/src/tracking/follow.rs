@@ -215,8 +215,8 @@ impl<S: Sink> Intake<'_, S> {
         }
     }
 
-    /// Signs a movement with the time of an entry of the log. One that is signed already only ever gets an earlier time,
-    /// and only if a delivery or another container stood in for it.
+    /// Signs a movement with the time of an entry of the log. One that is signed already only ever gets an earlier
+    /// time, and only if a delivery or another container stood in for it.
     fn sign_for(&mut self, index: usize, kind: StatusKind, place: Option<Place>) -> Result<()> {
         let known = &self.journey.log.entries[index];
         // Also one whose movement a person took back in the shipment's history.

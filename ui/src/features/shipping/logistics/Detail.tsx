@@ -242,7 +242,16 @@ function isAtDestination(view: ShipmentView): boolean {
 }
 
 /** The working statuses of cargo whose main carriage is over. */
-const LANDED = ["discharged", "available", "back-in-terminal", "picked-up", "at-destination", "delivered", "returned", "lost"];
+const LANDED = [
+  "discharged",
+  "available",
+  "back-in-terminal",
+  "picked-up",
+  "at-destination",
+  "delivered",
+  "returned",
+  "lost",
+];
 
 /** The ledger may lag behind the carrier's reports, or stand in a port near the planned one. */
 function hasNoDepartureAhead(view: ShipmentView, row: Row): boolean {
