@@ -226,6 +226,19 @@ fn enter(intake: &mut Intake<'_, Steps<'_>>, entry: &StatusEntry) -> Result<()> 
     Ok(())
 }
 
+/// The records with which a release has ended a hold.
+fn resolutions(workspace: &Workspace, journey: &Journey, release: &Report) -> Result<Vec<Hash>> {
+    let is_earlier = |hold: &Step| hold.status.at.time <= release.time() || release.is_then(&hold.status);
+    let ended = journey
+        .holds
+        .iter()
+        .rfind(|(hold, is_open)| !is_open && is_earlier(hold));
+    let ended = ended.map(|(hold, _)| hold.record);
+    let mut history = PendingView::new(workspace).history(&journey.subject)?;
+    history.retain(|one| matches!(&one.payload, Payload::ExceptionResolved(end) if Some(end.exception) == ended));
+    Ok(history.iter().map(|one| one.stored.record.id()).collect())
+}
+
 /// Takes back the records that rest on a report. Returns it, and the journey with the log that is left.
 fn remove(
     workspace: &Workspace,
@@ -245,9 +258,16 @@ fn remove(
         .entries
         .retain(|known| known.container != wrong.container || !wrong.covers(known));
     journey.log.removed_entries.push(wrong.clone());
+    let has_waited = |step: &Step| {
+        journey.is_shared_end(&wrong)
+            && wrong.is_like(&step.status)
+            && wrong.time() <= step.status.at.time
+            && journey.is_logged(step)
+    };
     let rests = |step: &&Step| match step.status.kind {
         StatusKind::Delivered => wrong.kind() == StatusKind::Delivered,
         StatusKind::Packed => false,
+        _ if has_waited(step) => true,
         _ => {
             step.rests_on(&wrong) || (step.is_told_by(&wrong) && !journey.logged().any(|other| step.is_told_by(other)))
         }
@@ -258,11 +278,16 @@ fn remove(
         .rev()
         .chain(journey.holds.iter().map(|(hold, _)| hold));
     let mut records = Vec::from_iter(steps.filter(rests).map(|step| step.record));
-    journey.movements.retain(|step| !records.contains(&step.record));
+    for step in journey.movements.extract_if(.., |step| records.contains(&step.record)) {
+        for known in &mut journey.log.entries {
+            known.stands_in &= !step.rests_on(known);
+        }
+    }
     for index in (0..journey.log.entries.len()).rev() {
         let known = &journey.log.entries[index];
         let is_unproved = match known.kind() {
             StatusKind::Delivered => wrong.kind() == StatusKind::Delivered,
+            _ if journey.is_destination(known.place()) => false,
             _ => known.stands_in && journey.proved_by(known).is_none(),
         };
         if is_unproved {
@@ -277,18 +302,7 @@ fn remove(
         }
     }
     if wrong.kind() == StatusKind::Released {
-        let ended = journey
-            .holds
-            .iter()
-            .rfind(|(hold, is_open)| !is_open && (hold.status.at.time <= wrong.time() || wrong.is_then(&hold.status)));
-        let history = PendingView::new(workspace).history(&journey.subject)?;
-        let resolves = |payload: &Payload| matches!((payload, ended), (Payload::ExceptionResolved(resolved), Some((hold, _))) if resolved.exception == hold.record);
-        records.extend(
-            history
-                .iter()
-                .filter(|decoded| resolves(&decoded.payload))
-                .map(|decoded| decoded.stored.record.id()),
-        );
+        records.extend(resolutions(workspace, &journey, &wrong)?);
     }
     records
         .iter()

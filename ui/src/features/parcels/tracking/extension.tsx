@@ -8,7 +8,7 @@ import { Action } from "../../../components/ActionBar";
 import { ButtonRow, SecondaryButton, Section, Subline, TableHead } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { ImportButton } from "../../../shared/files/ImportButton";
-import { useLocale } from "../../../shared/format/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
@@ -86,7 +86,8 @@ function SelectionActions(props: SelectionProps) {
   );
 }
 
-function eventLabel({ status, needs_attention }: ParcelEventLine): string {
+function eventLabel({ status, needs_attention, is_earlier }: ParcelEventLine): string {
+  if (is_earlier) return "parcel-tracking.earlier";
   if (needs_attention) return "parcels.status.needs-attention";
   return status ? `parcels.status.${status}` : "parcel-tracking.late";
 }
@@ -123,7 +124,7 @@ const COLUMNS = [
 
 function OrderSection({ order }: { order: string }) {
   const { t, f } = useLocale();
-  const query = useCall({ call: "parcel-events", order });
+  const query = useCall({ call: "parcel-events", order, with_earlier: true });
   const [wrong, setWrong] = useState<ParcelEventLine>();
   const lines = [...(query.data ?? [])].reverse();
   if (query.data?.length === 0 && !wrong) return null;
@@ -134,17 +135,21 @@ function OrderSection({ order }: { order: string }) {
         <table className="sr-grid">
           <TableHead columns={COLUMNS.map((key) => t(key))} />
           <tbody>
-            {lines.map((line) => (
-              <tr key={line.at + line.reported}>
+            {lines.map((line, n) => (
+              <tr key={n}>
                 <td>{f.when({ time: line.at, zone: line.zone })}</td>
                 <td>{t(eventLabel(line))}</td>
                 <td>
                   {line.by_hand ? t("parcel-tracking.by-hand") : line.text}
-                  <Subline>{line.place}</Subline>
+                  <Subline>
+                    {joinParts(line.place, line.source && t("records.reported-by", { source: line.source }))}
+                  </Subline>
                 </td>
                 <td>
                   <WhenUnlocked>
-                    <SecondaryButton onClick={() => setWrong(line)}>{t("parcel-tracking.remove")}</SecondaryButton>
+                    {!line.is_earlier && (
+                      <SecondaryButton onClick={() => setWrong(line)}>{t("parcel-tracking.remove")}</SecondaryButton>
+                    )}
                   </WhenUnlocked>
                 </td>
               </tr>

@@ -57,6 +57,7 @@ import { FreeTime } from "../freight/FreeTime";
 import { RouteMap } from "../map/RouteMap";
 import { TemperatureSection } from "../temperature/Section";
 import { BoughtIn } from "./BoughtIn";
+import { CargoLossAction, CargoLossBanner } from "./CargoLoss";
 import { CustodyChain } from "./Custody";
 import { ShipmentDeclarations } from "./Declarations";
 import { ShipmentFigures } from "./Figures";
@@ -240,8 +241,17 @@ function isAtDestination(view: ShipmentView): boolean {
   return last !== undefined && move?.event === "arrived" && isSamePlace(last, move.place);
 }
 
-/** The working statuses of cargo that the main carriage has brought. */
-const LANDED = ["discharged", "available", "back-in-terminal", "picked-up", "delivered", "empty-returned"];
+/** The working statuses of cargo whose main carriage is over. */
+const LANDED = [
+  "discharged",
+  "available",
+  "back-in-terminal",
+  "picked-up",
+  "at-destination",
+  "delivered",
+  "returned",
+  "lost",
+];
 
 /** The ledger may lag behind the carrier's reports, or stand in a port near the planned one. */
 function hasNoDepartureAhead(view: ShipmentView, row: Row): boolean {
@@ -355,6 +365,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         detail={{ ...detail, actions }}
         isLoading={isLoading}
         before={<ReceiveButton view={view} timeline={detail.timeline} isMain={isReceivingNext} />}
+        after={<CargoLossAction view={view} />}
         hasMain={isReceivingNext}
         next={needsInvoice ? INVOICE_KIND : suggestedAction(view, row)}
         later={[...secondaryActions(view, row), INVOICE_KIND]}
@@ -369,6 +380,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
         {row.recall_unknown && <RecallUnknown />}
         <ShipmentConcerns view={view} />
+        <CargoLossBanner shipment={view.subject} />
         {delivered && <DeliverySummary move={delivered} due={view.due} />}
         <RouteStrip view={view} row={row} />
         <ContainerAlerts row={row} />
