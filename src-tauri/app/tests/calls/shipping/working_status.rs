@@ -10,7 +10,7 @@ use crate::testing::{product_payload, read_model, test_profile};
 use serde_json::{Value, json};
 
 /// Imports jobs, each a number and its containers, that left 30 days ago and are expected in `eta` days.
-fn book(firm: &Machine, jobs: &[&str], eta: i64) {
+pub(super) fn book(firm: &Machine, jobs: &[&str], eta: i64) {
     let [sailed, eta] = [-30, eta].map(|days| day(firm, days));
     let mut sheet = "Job No,Container,Mode,Shipper,Consignee,POL,POD,Vessel,Goods,Pkgs,Free days,ETD,ETA\n".to_owned();
     let rest = format!("FCL,Lux,Weber,Yantian,Hamburg,MOON 1W,Lamps,900,7,{sailed},{eta}");
@@ -19,7 +19,7 @@ fn book(firm: &Machine, jobs: &[&str], eta: i64) {
 }
 
 /// A status sheet. Each row has its day, counted from today.
-fn statuses(firm: &Machine, rows: &[(&str, i64)]) -> String {
+pub(super) fn statuses(firm: &Machine, rows: &[(&str, i64)]) -> String {
     let mut sheet = "Container,Status,Location,Vessel,Date\n".to_owned();
     sheet.extend(rows.iter().map(|(row, days)| format!("{row},{}\n", day(firm, *days))));
     sheet
@@ -27,7 +27,7 @@ fn statuses(firm: &Machine, rows: &[(&str, i64)]) -> String {
 
 /// The working status of a job, on which the board, its page and the search agree.
 #[track_caller]
-fn working(firm: &Machine, number: &str) -> Value {
+pub(super) fn working(firm: &Machine, number: &str) -> Value {
     let of = |row: &Value| row["transport"]["working"].clone();
     let listed = of(&board(firm, number, "all", "number")["rows"][0]);
     let page = firm.call(json!({ "call": "open", "subject": firm.subject("shipment", number) }));
@@ -37,11 +37,11 @@ fn working(firm: &Machine, number: &str) -> Value {
     listed
 }
 
-fn morning(firm: &Machine, days: i64) -> Value {
+pub(super) fn morning(firm: &Machine, days: i64) -> Value {
     json!({ "time": format!("{}T09:00:00.000Z", day(firm, days)), "zone": "+01:00" })
 }
 
-fn under(firm: &Machine, chip: &str) -> String {
+pub(super) fn under(firm: &Machine, chip: &str) -> String {
     let page = board(firm, "", chip, "number");
     assert_eq!(page["total"], page["rows"].as_array().unwrap().len(), "{chip}");
     texts(&page["rows"], "/number")
@@ -89,8 +89,8 @@ fn only_what_has_arrived_and_is_free_is_delivered_in_bulk() {
     assert_eq!(under(&firm, "working-in-house"), "", "they stand on the quay");
     assert_eq!(under(&firm, "working-arriving"), "JOB1 JOB2");
     assert_eq!(under(&firm, "working-in-transit"), "JOB1");
-    assert_eq!(under(&firm, "in-house"), "JOB1 JOB2", "as scripts know it");
-    assert_eq!(under(&firm, "in-transit"), "");
+    assert_eq!(under(&firm, "in-house"), "JOB2", "as scripts know it");
+    assert_eq!(under(&firm, "in-transit"), "JOB1");
     let sorted = board(&firm, "", "all", "working_status");
     assert_eq!(
         texts(&sorted["rows"], "/transport/working/code"),
@@ -182,6 +182,7 @@ fn cargo_that_stops_elsewhere_is_shown_there() {
     take(&firm, sheet);
     let rows = [
         ("TGHU4810373,Discharged,Antwerp,", -3),
+        ("TGHU4810373,Available for pickup,Antwerp,", -2),
         ("TGHU4810748,Arrived,Alashankou,", -5),
         ("TGHU4810748,Carrier hold,Dostyk,", -3),
     ];
@@ -277,7 +278,7 @@ fn a_container_back_in_the_terminal_alerts_and_keeps_its_free_time() {
     assert_eq!(working(&firm, "JOB1")["code"], "picked-up");
     assert_eq!(demurrage(), json!([day(&firm, -4), 2]));
     take(&firm, statuses(&firm, &[("TGHU4810373,Empty returned,Hamburg,", -1)]));
-    assert_eq!(under(&firm, "working-arriving"), "JOB2");
+    assert_eq!(under(&firm, "working-arriving"), "JOB1 JOB2", "nothing is delivered");
 }
 
 #[test]

@@ -122,15 +122,15 @@ pub(crate) struct AdvisedReturn {
 }
 
 impl AdvisedReturn {
-    fn read(workspace: &Workspace, shipment: Subject, order: &OrderView, typed: &[Content]) -> Result<Self> {
+    fn read(workspace: &Workspace, shipment: Subject, of_sale: &[Subject], typed: &[Content]) -> Result<Self> {
         let advised = Advised::read(workspace, &shipment)?;
         let goods = returned_in(workspace, &shipment)?;
         let is_replaced = |content: &Content| {
             let mut of_lot = goods
                 .iter()
                 .filter(|one| one.subject == content.subject && advised.has(one));
-            // A file need not say from which delivery a lot comes, so it may have been taken from another order's.
-            let is_meant = is_of_order(content, order) || !of_lot.any(|one| is_of_order(one, order));
+            // A file need not say from which delivery a lot comes, so it may have been taken from another sale's.
+            let is_meant = is_from(content, of_sale) || !of_lot.any(|one| is_from(one, of_sale));
             is_meant && advised.has(content) && typed.iter().any(|one| one.subject == content.subject)
         };
         let (replaced, others) = goods.iter().cloned().partition(is_replaced);
@@ -151,21 +151,24 @@ impl AdvisedReturn {
         })
     }
 
-    /// The one that a typed return is. Without an answer the window is asked, and a script means one with its quantities.
+    /// The one that is meant by goods typed on the sale with these shipments. Without an answer the window is asked,
+    /// and a script means one with its quantities.
     pub fn find(
         workspace: &Workspace,
-        order: &OrderView,
+        of_sale: &[Subject],
         typed: &[Content],
         is_same: Option<bool>,
     ) -> Result<Option<Self>> {
-        let is_valid = |one: &Content| one.quantity.value > 0 && is_of_order(one, order);
-        if is_same == Some(false) || !typed.iter().all(is_valid) {
+        let is_valid = |one: &Content| one.quantity.value > 0 && is_from(one, of_sale);
+        let may_be_same = is_same != Some(false) && typed.iter().all(is_valid);
+        let Some(delivery) = of_sale.first().filter(|_| may_be_same) else {
             return Ok(None);
-        }
+        };
+        let customer = shipment_state(workspace, delivery)?.consignee;
         workspace.node.wait_for_views();
         let mut found: Vec<((bool, bool), Self)> = Vec::new();
-        for shipment in returns_of(workspace, &order.buyer, typed.iter().map(|one| &one.subject))? {
-            let one = Self::read(workspace, shipment, order, typed)?;
+        for shipment in returns_of(workspace, &customer, typed.iter().map(|one| &one.subject))? {
+            let one = Self::read(workspace, shipment, of_sale, typed)?;
             let is_delivered = shipment_state(workspace, &one.shipment)?.stage == Stage::Delivered;
             let unlikeness = (!one.has_quantities_of(typed), is_delivered);
             found.extend((!one.advised.is_empty()).then_some((unlikeness, one)));
@@ -207,7 +210,6 @@ impl AdvisedReturn {
     }
 }
 
-fn is_of_order(goods: &Content, order: &OrderView) -> bool {
-    let delivery = goods.received_in.as_ref().map(Subject::as_str);
-    order.shipments.iter().any(|one| Some(one.subject.as_str()) == delivery)
+fn is_from(goods: &Content, deliveries: &[Subject]) -> bool {
+    goods.received_in.as_ref().is_some_and(|one| deliveries.contains(one))
 }
