@@ -40,5 +40,6 @@ mod statements;
 mod stored_data;
 mod tour;
 mod unreadable;
+mod updating;
 mod views;
 mod volumes;
