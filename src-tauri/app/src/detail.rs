@@ -3,7 +3,7 @@
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
-use goods::supply_chain::inventory::lot_rows::{ReceivedStock, deduct_withheld, first_received};
+use goods::supply_chain::inventory::lot_rows::{ReceivedStock, first_received, show_own_stock};
 use goods::supply_chain::lots::expiry;
 use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::{Hash, Subject};
@@ -137,7 +137,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         product.map_or(Ok(Vec::new()), |product| tables.recalled_goods(product))
     })?;
     complete_status(&pending, &mut row)?;
-    deduct_withheld(&pending, &subject, &mut row)?;
+    show_own_stock(workspace, &subject, &mut row)?;
     let position = Positions::new(&pending)?.update(&mut row)?;
     show_working_status(&pending, &mut row, names.values_mut())?;
     let inherited_recalls = match product {

@@ -13,6 +13,7 @@ use workspace::call::{Context, Handler, Handlers, Host, call_name};
 use workspace::context::{Strictness, with_strictness};
 use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
+use workspace::read_model::without_waiting;
 use workspace::records::submit::reporting_stored_records;
 use workspace::signing::late_entry;
 
@@ -154,12 +155,17 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
         (_, Some(true)) => Strictness::Guarded,
         _ => Strictness::Lenient,
     };
-    crate::renumbered_lots::resolve(app, &mut request)?;
-    let call = || with_strictness(strictness, || handler(app, request));
+    let waits = take_flag(&mut request, "wait")? != Some(false);
+    let run = || {
+        crate::renumbered_lots::resolve(app, &mut request)?;
+        with_strictness(strictness, || handler(app, request))
+    };
+    let call = || if waits { run() } else { without_waiting(run) };
     let reply = reporting_stored_records(|| late_entry::answering(in_count, call));
     let elapsed = started.elapsed();
     match &reply {
         Ok(_) => tracing::debug!(call = name, ?elapsed, "call answered"),
+        Err(error) if error.code == ErrorCode::Updating => tracing::debug!(call = name, ?elapsed, "call put off"),
         Err(error) => tracing::warn!(call = name, ?elapsed, code = error.code, "call failed"),
     }
     reply

@@ -37,7 +37,7 @@ use workspace::query::parties::is_shop;
 use workspace::query::party_types::NamesakeMarks;
 use workspace::query::pending::PendingView;
 use workspace::query::{names, recalls, shipments, twins};
-use workspace::read_model;
+use workspace::read_model::await_tables;
 
 /// The results of a search.
 #[derive(Clone, Debug, Serialize, TS)]
@@ -110,14 +110,13 @@ fn add_filings(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row
     Ok(())
 }
 
-/// Adds the shipments that have the text in a sealed or differently punctuated number. After a large import, a search
-/// that has other results does not wait for them.
+/// Adds the shipments that have the text in a sealed or differently punctuated number.
 fn add_shipments(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>) -> Result<()> {
     let may_be_number = text.contains(char::is_numeric) && text.len() > 2 && !text.contains(':');
     // A scanned lot or product stays the only result.
     let is_named = |row: &Row| row.r#type != "shipment" && (row.number == text || row.code.as_deref() == Some(text));
     let has_room = rows.len() < limit as usize && !rows.iter().any(is_named);
-    if may_be_number && has_room && (rows.is_empty() || !read_model::is_far_behind(workspace, &["shipment"])?) {
+    if may_be_number && has_room {
         rows.extend(shipments::containing(workspace, text, limit)?.rows);
     }
     Ok(())
@@ -128,16 +127,14 @@ fn add_shipments(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<R
 fn add_series(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>) -> Result<bool> {
     let is_named = |row: &Row| row.number == text || row.code.as_deref() == Some(text);
     let may_be_serial = (1..=MAX_SERIAL_LENGTH).contains(&text.chars().count()) && !rows.iter().any(is_named);
-    if !may_be_serial || (!rows.is_empty() && read_model::is_far_behind(workspace, &["lot"])?) {
+    if !may_be_serial {
         return Ok(false);
     }
     let mut lots = serials::search::in_ranges(workspace, text)?;
     if rows.is_empty() {
         lots.extend(serials::search::in_lists(workspace, text)?);
     }
-    if rows.is_empty() || !read_model::is_far_behind(workspace, &["shipment"])? {
-        lots.extend(lots_advised_with(workspace, text)?);
-    }
+    lots.extend(lots_advised_with(workspace, text)?);
     if lots.is_empty() {
         return Ok(false);
     }
@@ -150,13 +147,13 @@ fn add_series(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>
     Ok(true)
 }
 
-/// Adds the purchases with a supplier's invoice of this number, which is sealed. It waits as [`add_shipments`] does.
+/// Adds the purchases with a supplier's invoice of this number, which is sealed.
 fn add_purchases(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>) -> Result<()> {
     let may_be_number = text.contains(char::is_numeric) && text.len() > 2 && !text.contains(':');
     // A supplier may number its invoices as we do.
     let is_named = |row: &Row| row.r#type != "invoice" && (row.number == text || row.code.as_deref() == Some(text));
     let has_room = rows.len() < limit as usize && !rows.iter().any(is_named);
-    if may_be_number && has_room && (rows.is_empty() || !read_model::is_far_behind(workspace, &["order"])?) {
+    if may_be_number && has_room {
         for purchase in purchases_by_invoice(workspace, text, limit as usize)? {
             rows.push(names::row(workspace, &purchase)?);
         }
@@ -164,13 +161,12 @@ fn add_purchases(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<R
     Ok(())
 }
 
-/// Shows lots under their carton numbers, and adds those that only such a number finds. It waits as [`add_shipments`]
-/// does.
+/// Shows lots under their carton numbers, and adds those that only such a number finds.
 fn add_lots(workspace: &Workspace, query: &ParsedQuery, limit: u32, rows: &mut Vec<Row>) -> Result<()> {
     names::show_carton_numbers(&PendingView::new(workspace), rows)?;
     let may_be_number =
         !matches!(query.read_as, "digital-link" | "label" | "record") && query.text.contains(char::is_alphanumeric);
-    if may_be_number && (rows.is_empty() || !read_model::is_far_behind(workspace, &["lot"])?) {
+    if may_be_number {
         rows.extend(lot_identity::search(workspace, &query.text, limit)?);
     }
     Ok(())
@@ -282,8 +278,7 @@ fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<Sear
     let limit = check_limit(limit, 100)?;
     let query = parse_query(normalize_query(text));
     let text = gs1::without_symbology(normalize_query(text));
-    // After an update the tables are rebuilt, and would find nothing.
-    workspace.node.wait_for_views();
+    await_tables(workspace)?;
     let mut resolved = query.resolve(workspace)?;
     let mut exact = resolved.exact_subject().map(ToString::to_string);
     let mut rows = Vec::new();

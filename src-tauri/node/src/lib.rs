@@ -109,7 +109,8 @@ pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, ch
 pub use transport;
 pub use types::{CommitEvent, Head, Outcome};
 pub use views::{
-    DOCUMENT_TYPES, NumberKind, OpenedName, Participation, RowPage, RowQuery, Run, SealedIndex, Tables, number_key,
+    DOCUMENT_TYPES, NumberKind, OpenedName, Participation, RowPage, RowQuery, Run, SealedIndex, Tables, arriving_after,
+    late_after, number_key,
 };
 
 /// The driver without threads or I/O: one event at a time, with time passed in. Simulations run the same code as a real

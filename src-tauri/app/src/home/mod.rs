@@ -53,15 +53,15 @@ pub fn home_page(
         thread: tour_entry(workspace)?,
         ..Home::default()
     };
-    let backlog = match limit {
-        Some(_) => read_model::current_or_backlog(workspace)?,
-        None => read_model::current(workspace, &read_model::derived_types(workspace)).map(|_| 0)?,
-    };
-    if backlog > 0 {
+    let types = read_model::derived_types(workspace);
+    if limit.is_some()
+        && let Some(backlog) = read_model::long_backlog(workspace, &types)?
+    {
         home.now
             .push(home_entry("indexing", None, None, &[("total", backlog.to_string())]));
         return Ok(home);
     }
+    read_model::current(workspace, &types)?;
     trade::payables::current(workspace)?;
     read_model::without_collecting(|| add_sections(workspace, &mut home))?;
     groups::arrange(workspace, &mut home, limit.unwrap_or(u32::MAX), expanded, by_cost)?;

@@ -22,7 +22,7 @@ use workspace::firm_data::time_zone;
 use workspace::keys::{DECRYPTION_KEY, ROOT_KEY_NAME, VOTE_KEY};
 use workspace::listeners::Listeners;
 use workspace::open_ledger::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
-use workspace::{backup, follow_up, hooks, protection};
+use workspace::{backup, follow_up, hooks, protection, read_model};
 
 /// The sample's folder inside the data folder.
 pub const SAMPLE_FOLDER: &str = "sample";
@@ -321,6 +321,12 @@ fn assemble_workspace(
         "watch the write-ahead logs",
         started.map(|task| workspace.add_background(task)),
     );
+    let started = read_model::start(Arc::downgrade(&workspace));
+    warn_on_error("start deriving", started.map(|task| workspace.add_background(task)));
+    // A validator holds the subjects of all firms, and derives them only if somebody asks.
+    if !workspace.is_alliance() || matches!(workspace.node.is_light(), Ok(true)) {
+        read_model::request_catch_up(&workspace);
+    }
     follow_up::run(&workspace, "discard signed drafts", attach::discard_signed_drafts);
     hooks::on_open(&workspace);
     let height = workspace.node.head().map_or(0, |head| head.height);

@@ -15,20 +15,17 @@ use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::read_model;
 
-/// The chips under which a firm looks for its business orders' next steps. Parcels would bury those.
-const BUSINESS_STEPS: [&str; 3] = ["agreed", "delivered", "received"];
-
 /// A page of orders, with the chips that only the read model can tell. A firm without a shop waits for it only
-/// if the rows or their order depend on it.
+/// if all chips are counted, or the rows or their order depend on it.
 pub(super) fn rows(workspace: &Workspace, mut query: RowQuery, all_chips: bool) -> Result<RowPage> {
     if consumers::shop_partners(workspace)?.is_empty() {
         if query.chip == BUSINESS {
             query.chip.clear();
         }
-        let needs_model = matches!(query.chip.as_str(), "late" | "agreed" | "delivered")
+        let needs_model = SEALED.fixed_chips.contains(&query.chip.as_str())
             || CHIPS.contains(&query.chip.as_str())
             || SORT_KEYS.contains(&query.sort.as_str());
-        if needs_model || (all_chips && !read_model::is_far_behind(workspace, &["order"])?) {
+        if needs_model || all_chips {
             query.documents.sealed = Some(SEALED);
         }
         return read_model::rows(workspace, &query);
@@ -38,34 +35,13 @@ pub(super) fn rows(workspace: &Workspace, mut query: RowQuery, all_chips: bool) 
     let role = match query.chip.as_str() {
         CONSUMER => ORDER_KIND,
         "unpaid" | "to-ship" | "shipped" => PARCEL_STAGE,
-        _ => return with_business_steps(workspace, query),
+        _ => return read_model::rows(workspace, &query),
     };
     query
         .documents
         .related
         .push((role.name, vec![std::mem::take(&mut query.chip)]));
     read_model::rows(workspace, &query)
-}
-
-fn with_business_steps(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
-    let is_step = BUSINESS_STEPS.contains(&query.chip.as_str());
-    let limit = query.limit;
-    query.limit = if is_step { 0 } else { limit };
-    let mut page = read_model::rows(workspace, &query)?;
-    query.limit = limit - query.limit;
-    query
-        .documents
-        .related
-        .push((ORDER_KIND.name, vec![BUSINESS.to_owned()]));
-    let business = read_model::rows(workspace, &query)?;
-    for step in BUSINESS_STEPS {
-        page.chips
-            .insert(step.to_owned(), business.chips.get(step).copied().unwrap_or(0));
-    }
-    if is_step {
-        (page.rows, page.total) = (business.rows, business.total);
-    }
-    Ok(page)
 }
 
 /// If the order cannot be read, its facts say so.

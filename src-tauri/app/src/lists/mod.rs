@@ -86,7 +86,7 @@ fn lots(pending: &PendingView<'_>, mut query: RowQuery, our_stock: bool) -> Resu
 
 /// Only the read model tells which invoices are overdue. Other pages do not wait for it.
 fn invoices(workspace: &Workspace, mut query: RowQuery, all_chips: bool) -> Result<RowPage> {
-    if query.chip == "late" || (all_chips && !read_model::is_far_behind(workspace, &["invoice"])?) {
+    if query.chip == "late" || all_chips {
         query.documents.sealed = Some(INVOICE_INDEX);
     }
     read_model::rows(workspace, &query)
@@ -107,10 +107,8 @@ pub(crate) fn whole_lots(workspace: &Workspace, list: &ListQuery, offset: u32, l
 /// A range of the rows that a query selects. `all_chips` also counts those that need the read model.
 fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, all_chips: bool) -> Result<RowPage> {
     let workspace = pending.workspace;
-    if matches!(list.table, Table::Invoices)
-        && workspace.is_alliance()
-        && !read_model::is_far_behind(workspace, &["order", "invoice"])?
-    {
+    read_model::await_tables(workspace)?;
+    if list.table == Table::Invoices && workspace.is_alliance() {
         trade::payables::current(workspace)?;
     }
     let mut query = RowQuery {
@@ -218,7 +216,6 @@ pub(crate) fn export(
 ) -> Result<GeneratedFile> {
     let language = parse_language(language)?;
     let pending = PendingView::new(workspace);
-    workspace.node.wait_for_views();
     let too_long = || ErrorCode::ListTooLong.with("most", MAX_FILE_ROWS);
     let mut page = select(&pending, list, 0, MAX_FILE_ROWS, false)?;
     page.rows.iter_mut().try_for_each(|row| mark_answered(&pending, row))?;

@@ -101,9 +101,7 @@ impl Watcher {
 /// Uploads batches until none is due or possible.
 fn run(workspace: &Arc<Workspace>, is_stopped: &dyn Fn() -> bool) -> Result<Step> {
     // Thousands of stale orders are left to the read model's own thread, so that this one stays free for recalls.
-    let may_read_parcels = || -> Result<bool> {
-        Ok(!read_model::is_far_behind(workspace, &["order"])? || read_model::current_or_backlog(workspace)? == 0)
-    };
+    let may_read_parcels = || -> Result<bool> { Ok(read_model::long_backlog(workspace, &["order"])?.is_none()) };
     let mut unreported_since: Option<Instant> = None;
     loop {
         let uploader = Uploader {

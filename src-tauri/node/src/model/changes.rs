@@ -102,9 +102,11 @@ impl ReadModel<'_> {
         })
     }
 
-    /// The number of stale subjects.
-    pub fn backlog(self) -> Result<u64> {
-        self.0.read(|views| views.query_u64("SELECT count(*) FROM stale", []))
+    /// The number of stale subjects of these types.
+    pub fn backlog(self, types: &[&str]) -> Result<u64> {
+        let sql = "SELECT count(*) FROM stale WHERE type IN (SELECT value FROM json_each(?1))";
+        self.0
+            .read(|views| views.query_u64(sql, [serde_json::json!(types).to_string()]))
     }
 
     /// Deletes the rows of the stale subjects, which may hold what has been erased.

@@ -31,7 +31,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{Receiver, Sender, SyncSender, channel, sync_channel};
 use std::thread::JoinHandle;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 use systems::view::Row;
 use tracing::info;
 
@@ -475,6 +475,12 @@ impl Node {
             let _unavailable = self.wait_for_head();
             self.views.wait_for(self.views_target());
         }
+    }
+
+    /// Waits for the views for at most `timeout`, and returns whether blocks are still being indexed.
+    #[must_use]
+    pub fn is_indexing_after(&self, timeout: Duration) -> bool {
+        self.has_views && self.views.is_busy_after(self.views_target(), timeout)
     }
 
     /// Waits until the head is the newest saved block. Saving takes a block's records out of the outbox before the head

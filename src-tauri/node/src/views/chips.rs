@@ -52,15 +52,6 @@ pub const CONDITIONAL: u32 = 1 << FLAGS.len();
 /// The chips that only shipments have. In other tables these words may be a status.
 const SHIPMENT_CHIPS: [&str; 6] = ["open", "departing", "in-transit", "held", "in-house", "arriving"];
 
-/// The chips that the read model corrects by a shipment's containers, each with the chip from which it starts. That one
-/// keeps going by the ledger, as scripts expect.
-const WORKING_CHIPS: [(&str, &str); 4] = [
-    ("working-departing", "departing"),
-    ("working-in-transit", "in-transit"),
-    ("working-arriving", "arriving"),
-    ("working-in-house", "in-house"),
-];
-
 /// Whether a row is a shipment that is neither delivered nor cancelled.
 pub fn is_open_shipment(row: &Row) -> bool {
     row.r#type == "shipment" && !matches!(&*row.status, "delivered" | "cancelled")
@@ -92,6 +83,7 @@ pub fn flag(chip: &str) -> Option<u32> {
 }
 
 /// The time after which a row is late. A shipment without an agreed date is late once its ETA is past.
+#[must_use]
 pub fn late_after(row: &Row) -> Option<&str> {
     let due = row.due.as_deref();
     let expected = row.expected.as_deref();
@@ -119,6 +111,7 @@ pub fn expired_after(row: &Row) -> Option<&str> {
 }
 
 /// The time after which a shipment is arriving, for all but the party that has it in house.
+#[must_use]
 pub fn arriving_after(row: &Row) -> Option<String> {
     if is_at_destination(row) {
         return Some(ALREADY.to_owned());
@@ -183,13 +176,12 @@ impl Chips<'_> {
 
     fn group(&self, status: String, flags: u32) -> Group {
         let all_if = |is_chosen: bool| if is_chosen { u64::MAX } else { 0 };
-        let working = WORKING_CHIPS.iter().find(|(name, _)| *name == self.chosen);
-        let chosen = working.map_or(self.chosen, |(_, start)| *start);
+        let chosen = self.chosen;
         let condition = CONDITIONS.iter().position(|(name, _)| *name == chosen);
         let chosen_by = match (flag(chosen), condition) {
             (Some(mask), _) if self.has(chosen) => all_if(flags & mask != 0),
             (_, Some(bit)) if self.has(chosen) => 1 << bit,
-            _ => all_if(status == self.chosen),
+            _ => all_if(status == chosen),
         };
         Group {
             status,
@@ -238,10 +230,6 @@ impl Chips<'_> {
         }
         for (at, (name, _)) in CONDITIONS.iter().enumerate().filter(|(_, (name, _))| self.has(name)) {
             chips.insert((*name).to_owned(), groups.iter().map(|group| group.meeting[at]).sum());
-        }
-        for (name, start) in WORKING_CHIPS.into_iter().filter(|_| self.of_shipments) {
-            let count = chips.get(start).copied().unwrap_or(0);
-            chips.insert(name.to_owned(), count);
         }
         Ok((chips, chosen))
     }

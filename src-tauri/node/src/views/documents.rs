@@ -11,6 +11,10 @@ use std::ops::RangeInclusive;
 pub(super) const ROW_ID: &str = "iif(model.id > 0, model.id, coalesce(
     (SELECT rows.id FROM unconfirmed CROSS JOIN rows USING(subject) WHERE unconfirmed.id = model.id), 0))";
 
+/// Admits the model's rows of the subjects whose ids in `rows` are the list `?1`.
+pub(super) const OF_LISTED_ROWS: &str = "id IN (SELECT value FROM json_each(?1) UNION ALL SELECT unconfirmed.id
+    FROM json_each(?1) CROSS JOIN rows ON rows.id = value CROSS JOIN unconfirmed USING(subject))";
+
 pub fn day_number(day: NaiveDate) -> i32 {
     day.num_days_from_ce()
 }

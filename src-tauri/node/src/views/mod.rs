@@ -35,6 +35,7 @@ mod words;
 mod writer;
 mod zone_change;
 
+pub use chips::{arriving_after, late_after};
 pub use filters::Participation;
 pub use names::OpenedName;
 pub use offers::complete_row;
@@ -234,6 +235,15 @@ impl Views {
     /// Waits until a height is indexed, the indexer has stopped, or a fresh attempt has failed.
     pub fn wait_for(&self, height: u64) {
         self.wait_at_most(self.progress(), height, Duration::MAX);
+    }
+
+    /// Like [`Self::wait_for`], for at most `timeout`. Returns whether the indexer is still on its way.
+    pub fn is_busy_after(&self, height: u64, timeout: Duration) -> bool {
+        if self.wait_at_most(self.progress(), height, timeout) {
+            return false;
+        }
+        let progress = self.progress();
+        !progress.is_stale && !progress.stopped
     }
 
     /// Returns whether the height was reached.

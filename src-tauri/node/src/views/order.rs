@@ -2,7 +2,7 @@
 //! so that imports and validators do not maintain a hundred that nobody reads.
 
 use super::Views;
-use super::documents::{DocumentFilter, ROW_ID, day_number};
+use super::documents::{DocumentFilter, OF_LISTED_ROWS, ROW_ID, day_number};
 use super::id_set::{FEW_ROWS, IdSet};
 use super::query::RowQuery;
 use super::terms::UMLAUTS;
@@ -30,6 +30,11 @@ const SHIPMENT_PLACE: &str =
     "coalesce((SELECT carrying.place FROM rows AS carrying WHERE carrying.subject = model.shipment), place)";
 
 const LISTING_RATING: &str = "(SELECT nullif(rating, 0) FROM offers WHERE offers.id = model.id)";
+
+/// What can be packed of our stocks of a lot; NULL if we have none.
+const LOT_STOCK: &str = "(SELECT sum(max(held - max(blocked, 0) - max(awaiting_delivery, 0)
+      - iif(received_in = 0, 0, max(in_transit, 0)), 0))
+    FROM identifiers CROSS JOIN stocks ON lot = identifiers.number WHERE text = model.subject AND product IS NOT NULL)";
 
 /// Rows of a table that one index holds in order. A sort order is one such run, or two that are merged.
 struct SortedRun {
@@ -118,6 +123,17 @@ impl RowQuery {
         }
     }
 
+    /// Without a stock, a lot of ours has the ledger's balance.
+    fn lot_quantity_key(&self) -> String {
+        let reader = literal(&self.reader_did());
+        let of_others = if self.is_our_stock {
+            format!("coalesce({LOT_STOCK}, -1)")
+        } else {
+            "quantity".to_owned()
+        };
+        format!("iif(instr(subject, {reader}) = length('lot:') + 1, coalesce({LOT_STOCK}, quantity), {of_others})")
+    }
+
     fn sorted_runs(&self) -> Vec<SortedRun> {
         let types = Vec::from_iter(self.types().into_iter().map(literal)).join(", ");
         let run = |table, condition: &str, indexed: &str| SortedRun {
@@ -138,6 +154,11 @@ impl RowQuery {
                 let mut shipped = run("rows", " AND shipment <> ''", "shipment, place");
                 shipped.computed = Some(SHIPMENT_PLACE.to_owned());
                 vec![shipped, run("rows", " AND shipment = ''", "place")]
+            }
+            None if self.sort == "quantity" && self.type_filter == ["lot"] => {
+                let mut lots = run("rows", "", "subject, quantity");
+                lots.computed = Some(self.lot_quantity_key());
+                vec![lots]
             }
             None if self.sort == "rating" => {
                 let mut rated = run("rows", "", "at");
@@ -176,9 +197,7 @@ impl SortedRun {
         let index = self.index_name(query);
         let row_id = if is_document { ROW_ID } else { "id" };
         let source = if is_few && is_document {
-            "NOT INDEXED WHERE id IN (SELECT value FROM json_each(?1) UNION ALL SELECT unconfirmed.id
-               FROM json_each(?1) CROSS JOIN rows ON rows.id = value CROSS JOIN unconfirmed USING(subject))"
-                .to_owned()
+            format!("NOT INDEXED WHERE {OF_LISTED_ROWS}")
         } else if is_few {
             "NOT INDEXED WHERE id IN (SELECT value FROM json_each(?1))".to_owned()
         } else {

@@ -110,12 +110,12 @@ impl Tables<'_> {
         Ok(found.map(|row| row.for_reader(reader)).collect())
     }
 
-    /// A page of the trains and voyages with open shipments, the latest first, and their number; `now` is RFC 3339.
+    /// A page of the trains and voyages with open shipments, the latest first, and their number.
     ///
     /// # Errors
     /// Storage.
-    pub fn runs(&self, now: &str, of: Option<&[Row]>, offset: u32, limit: u32) -> Result<(Vec<Run>, u32)> {
-        shipments::runs(self.0, now, of, offset, limit)
+    pub fn runs(&self, of: Option<&[Row]>, offset: u32, limit: u32) -> Result<(Vec<Run>, u32)> {
+        shipments::runs(self.0, of, offset, limit)
     }
 
     /// The recalled lots and items of a product.

@@ -54,6 +54,8 @@ pub struct RowQuery {
     /// and for shipments `date`, `conveyance`, `consignor`, `consignee` and `carrier`. Documents also have `date`, `amount`,
     /// `balance`, `days_late`, `order` and `container`; listings `price` and `rating`.
     pub sort: String,
+    /// Whether the `quantity` of another firm's lot is what we hold of it, as that of our own lots is.
+    pub is_our_stock: bool,
     /// Subjects that precede the sorted rows, in this order. The caller ranks by what no table holds.
     pub leading: Vec<String>,
     /// Other subjects, which follow the sorted rows.
@@ -125,27 +127,11 @@ pub fn page_ids(views: &Connection, query: &RowQuery) -> Result<(Vec<u32>, RowPa
     };
     let (mut chips, mut chosen) = table.count(views, &query.types(), passed.as_ref())?;
     if let Some(index) = query.documents.sealed {
-        for (target, ids) in index.rows_by_chip(views)? {
-            let ids = ids.within(passed.as_ref());
-            let Some((chip, belongs)) = index.correction(&target) else {
-                chips.insert(target.clone(), ids.count());
-                if target == table.chosen {
-                    chosen = ids;
-                }
-                continue;
-            };
-            let (counted, _) = table.count(views, &query.types(), Some(&ids))?;
-            let count = chips.entry(chip.to_owned()).or_default();
-            *count = count.saturating_sub(counted.get(chip).copied().unwrap_or(0));
-            if belongs {
-                *count += ids.count();
-            }
-            if chip == table.chosen && belongs {
-                chosen.insert_all(&ids);
-            } else if chip == table.chosen {
-                chosen = chosen.without(&ids);
-            }
+        let counts = index.count_chips(views, passed.as_ref())?;
+        if counts.contains_key(table.chosen) {
+            chosen = index.rows_of_chip(views, table.chosen)?.within(passed.as_ref());
         }
+        chips.extend(counts);
     }
     if query.one_per_run {
         chosen = shipments::one_per_run(views, &chosen)?;

@@ -1,10 +1,11 @@
 //! Extends the search, the chips and the order of a table by what only the read model knows of its rows.
 
-use super::documents::ROW_ID;
+use super::documents::{OF_LISTED_ROWS, ROW_ID};
 use super::id_set::IdSet;
 use crate::error::Result;
 use crate::store::Sql;
-use rusqlite::Connection;
+use rusqlite::{Connection, params};
+use std::collections::BTreeMap;
 
 /// Shorter parts of a number would match by chance.
 const MIN_PART: usize = 4;
@@ -21,10 +22,10 @@ pub fn number_key(text: &str) -> String {
 pub struct SealedIndex {
     /// The role whose targets are the [`number_key`]s of a row.
     pub numbers: &'static str,
-    /// The role whose targets are further chips. `+late` adds its rows to a chip of the tables; `-late` takes them out.
+    /// The role whose targets are chips. A row has each of them at most once.
     pub chips: &'static str,
-    /// The target of `chips` that is no chip, but takes its rows out of `late`.
-    pub never_late: &'static str,
+    /// Those that are counted even if no row has them. They replace the tables' chips of the same name.
+    pub fixed_chips: &'static [&'static str],
     /// The members of a document's `sort_keys`.
     pub sort_keys: &'static [&'static str],
 }
@@ -58,21 +59,28 @@ impl SealedIndex {
         related(views, self.numbers, condition, &serde_json::json!(terms).to_string())
     }
 
-    /// The chip of the tables that a target corrects, and whether its rows belong to it. None for a further chip.
-    pub(super) fn correction(self, target: &str) -> Option<(&str, bool)> {
-        match target.split_at_checked(1) {
-            _ if target == self.never_late => Some(("late", false)),
-            _ if target == "recalled" => Some((target, true)),
-            Some(("+", chip)) => Some((chip, true)),
-            Some(("-", chip)) => Some((chip, false)),
-            _ => None,
-        }
+    pub(super) fn rows_of_chip(self, views: &Connection, chip: &str) -> Result<IdSet> {
+        related(views, self.chips, "target = ?2", chip)
     }
 
-    /// Each chip that any row has, with its rows.
-    pub(super) fn rows_by_chip(self, views: &Connection) -> Result<Vec<(String, IdSet)>> {
-        let chips: Vec<String> = views.query_column("SELECT target FROM targets WHERE role = ?1", [self.chips])?;
-        let with_rows = |chip: String| related(views, self.chips, "target = ?2", &chip).map(|ids| (chip, ids));
-        chips.into_iter().map(with_rows).collect()
+    /// How many of the rows that have `passed` the filters each chip has.
+    pub(super) fn count_chips(self, views: &Connection, passed: Option<&IdSet>) -> Result<BTreeMap<String, u32>> {
+        let read = |row: &rusqlite::Row<'_>| -> Result<(String, u32)> { Ok(row.try_into()?) };
+        let mut counts = BTreeMap::from_iter(self.fixed_chips.iter().map(|chip| ((*chip).to_owned(), 0)));
+        counts.extend(views.query_all("SELECT target, total FROM targets WHERE role = ?1", [self.chips], read)?);
+        let Some(passed) = passed else { return Ok(counts) };
+        if passed.is_few() {
+            let sql = format!(
+                "SELECT target, count(*) FROM relations INDEXED BY relations_id CROSS JOIN targets USING(key)
+                 WHERE {OF_LISTED_ROWS} AND role = ?2 GROUP BY target"
+            );
+            counts.values_mut().for_each(|count| *count = 0);
+            counts.extend(views.query_all(&sql, params![passed.as_list(), self.chips], read)?);
+        } else {
+            for (chip, count) in &mut counts {
+                *count = self.rows_of_chip(views, chip)?.within(Some(passed)).count();
+            }
+        }
+        Ok(counts)
     }
 }

@@ -61,7 +61,7 @@ pub struct Run {
     pub departing: u32,
     /// How many are in transit; the rest are at their destination.
     pub in_transit: u32,
-    /// How many are late.
+    /// How many are late. Only the read model can tell, so the tables leave it at 0.
     pub late: u32,
     /// How many are held.
     pub held: u32,
@@ -177,27 +177,23 @@ pub fn one_per_run(views: &Connection, ids: &IdSet) -> Result<IdSet> {
 }
 
 /// A page of the runs with open shipments, or of those `of` some rows, the latest first, and the number of all.
-pub fn runs(views: &Connection, now: &str, of: Option<&[Row]>, offset: u32, limit: u32) -> Result<(Vec<Run>, u32)> {
+pub fn runs(views: &Connection, of: Option<&[Row]>, offset: u32, limit: u32) -> Result<(Vec<Run>, u32)> {
     let keys = of.map(|rows| serde_json::json!(Vec::from_iter(rows.iter().filter_map(run_column))).to_string());
     let sql = "SELECT min(id), count(*), count(*) FILTER (WHERE flags & ?1), count(*) FILTER (WHERE flags & ?2),
-                 count(*) FILTER (WHERE late_after < ?4), count(*) FILTER (WHERE flags & ?3)
-               FROM rows WHERE run IS NOT NULL AND (?7 IS NULL OR run IN (SELECT value FROM json_each(?7)))
+                 count(*) FILTER (WHERE flags & ?3)
+               FROM rows WHERE run IS NOT NULL AND (?4 IS NULL OR run IN (SELECT value FROM json_each(?4)))
                GROUP BY run ORDER BY run DESC LIMIT ?5 OFFSET ?6";
     let [departing, in_transit, held] = ["departing", "in-transit", "held"].map(chips::flag);
-    let runs = views.query_all(
-        sql,
-        params![departing, in_transit, held, now, limit, offset, keys],
-        |row| {
-            Ok(Run {
-                first: row_by_id(views, row.get(0)?)?,
-                shipments: row.get(1)?,
-                departing: row.get(2)?,
-                in_transit: row.get(3)?,
-                late: row.get(4)?,
-                held: row.get(5)?,
-            })
-        },
-    )?;
+    let runs = views.query_all(sql, params![departing, in_transit, held, keys, limit, offset], |row| {
+        Ok(Run {
+            first: row_by_id(views, row.get(0)?)?,
+            shipments: row.get(1)?,
+            departing: row.get(2)?,
+            in_transit: row.get(3)?,
+            late: 0,
+            held: row.get(4)?,
+        })
+    })?;
     let sql = "SELECT count(*) FROM (SELECT DISTINCT run FROM rows WHERE run IS NOT NULL)
                WHERE ?1 IS NULL OR run IN (SELECT value FROM json_each(?1))";
     Ok((runs, views.query_value(sql, [keys])?))

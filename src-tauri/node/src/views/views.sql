@@ -15,7 +15,7 @@ CREATE TABLE rows(
 CREATE INDEX rows_type_at ON rows(type, at);
 CREATE INDEX rows_type_number ON rows(type, number);
 CREATE INDEX rows_chips ON rows(type, status, flags, late_after, expired_after, arriving_after, keeper, recipient, day, expected);
-CREATE INDEX rows_run ON rows(run, flags, late_after) WHERE run IS NOT NULL;
+CREATE INDEX rows_run ON rows(run, flags) WHERE run IS NOT NULL;
 CREATE INDEX firms_en ON rows(lower(members ->> '$.name.en')) WHERE type IN ('party', 'partner');
 CREATE INDEX firms_zh ON rows(lower(members ->> '$.name.zh')) WHERE type IN ('party', 'partner');
 CREATE INDEX firms_de ON rows(lower(members ->> '$.name.de')) WHERE type IN ('party', 'partner');

@@ -910,6 +910,7 @@ error_codes! {
     UpdateSource = "update.source",
     UpdateTooLarge = "update.too-large",
     UpdateUnreachable = "update.unreachable",
+    Updating = "updating",
     UpgradeNotAValidator = "upgrade.not-a-validator",
     VatDisputed = "vat-disputed",
     VatTooEarly = "vat-too-early",

@@ -31,6 +31,10 @@ pub(crate) struct CallContext {
     pub pinned_outbox: RefCell<Option<Arc<OutboxSnapshot>>>,
     /// `refresh`: whether the read model was just made current for this page.
     pub is_model_collected: Cell<bool>,
+    /// `updating`: whether the caller would rather ask again than wait for the read model.
+    pub is_polling: Cell<bool>,
+    /// `updating`: the backlog for which such a caller was refused.
+    pub refused_backlog: Cell<Option<u64>>,
 }
 
 thread_local! {

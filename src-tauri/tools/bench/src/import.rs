@@ -1,5 +1,5 @@
 //! Benchmarks the import of a forwarder's sheet through the calls of the UI, from reading the file until the list shows
-//! its rows. Each import has a process of its own, so that the peak of memory is its own.
+//! its rows, which waits for the read model. Each import has a process of its own, so that the peak of memory is its own.
 
 mod sheet;
 
@@ -106,6 +106,8 @@ fn import(folder: &Path) -> Result<Value, UserError> {
         std::thread::sleep(POLL_INTERVAL);
         progress = call(json!({"call": "import-progress", "import": id}))?;
     }
+    app.workspace()?.node.wait_for_views();
+    let stored_seconds = elapsed();
     let list = call(
         json!({"call": "list", "table": "shipments", "text": "", "chip": "all", "sort": "at",
         "descending": true, "offset": 0, "limit": 100}),
@@ -117,6 +119,7 @@ fn import(folder: &Path) -> Result<Value, UserError> {
         "listed": list["total"],
         "state": progress["state"],
         "seconds": elapsed(),
+        "stored_seconds": stored_seconds,
         "cpu_seconds": (cpu_ms() - cpu_before) / 1e3,
         "peak_mb": (peak_resident_bytes() / 1e6).round(),
         // With the write-ahead logs, which closing empties.

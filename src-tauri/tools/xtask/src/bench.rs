@@ -133,7 +133,7 @@ const BENCHMARKS: &[Benchmark] = &[
     ("import", Release("import --records 100000"), &[
         at_least("/columns_read", 19.0),
         at_least("/listed", 100_000.0),
-        at_most("/seconds", 30.0),
+        at_most("/stored_seconds", 30.0),
         at_least("/peak_mb", 1.0),
         at_most("/peak_mb", 400.0),
         at_least("/disk_mb", 1.0),

@@ -24,7 +24,7 @@ const SEARCH_KEYS: Role = Role::new("filing-search-key", TYPES);
 const INDEX: SealedIndex = SealedIndex {
     numbers: SEARCH_KEYS.name,
     chips: "",
-    never_late: "",
+    fixed_chips: &[],
     sort_keys: &["client", "mrn"],
 };
 

@@ -19,8 +19,10 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         customers::derive_partner(derivation);
         return Ok(());
     }
+    chips::derive_recalled(derivation);
     // A parcel's tasks and delays are those of its order.
     if trade::consumers::is_shop_subject(pending, derivation.subject)? {
+        chips::derive(derivation, None);
         return Ok(());
     }
     if row.status != "cancelled" {
@@ -40,8 +42,8 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     derivation.or_mark(facts::derive(derivation, lateness))?;
     if let Some(read) = &read {
         freight::derive::derive(derivation, read);
-        chips::derive(derivation, view, read);
     }
+    chips::derive(derivation, read.as_ref().map(|read| (view, read)));
     if let Some(journey) = journey.flatten() {
         derivation.or_mark(origin::derive(derivation, journey))?;
     }

@@ -64,22 +64,20 @@ pub(super) fn derive(derivation: &Derivation<'_>, lateness: Option<&Lateness>) -
     Ok(())
 }
 
-/// The references that the read model has for these rows, by subject. They spare reading the orders.
+/// The references that the read model has for rows of the board, by subject. They spare reading the orders.
 pub fn derived_references(workspace: &Workspace, rows: &[Row]) -> Result<BTreeMap<String, Option<String>>> {
     let rows = Vec::from_iter(rows.iter().filter(|row| !orders_of(row).is_empty()));
-    read_model::without_collecting(|| {
-        let mut found = BTreeMap::new();
-        if rows.is_empty() || read_model::is_far_behind(workspace, ORDER_REFERENCES.types)? {
-            return Ok(found);
+    let mut found = BTreeMap::new();
+    if rows.is_empty() {
+        return Ok(found);
+    }
+    let model = read_model::without_collecting(|| read_model::current(workspace, ORDER_REFERENCES.types))?;
+    for row in rows {
+        if let Some(related) = model.related(ORDER_REFERENCES.name, &row.subject, 0, 1)?.rows.pop() {
+            found.insert(row.subject.clone(), related.data);
         }
-        let model = read_model::current(workspace, ORDER_REFERENCES.types)?;
-        for row in rows {
-            if let Some(related) = model.related(ORDER_REFERENCES.name, &row.subject, 0, 1)?.rows.pop() {
-                found.insert(row.subject.clone(), related.data);
-            }
-        }
-        Ok(found)
-    })
+    }
+    Ok(found)
 }
 
 /// The facts of a row whose reference is known.

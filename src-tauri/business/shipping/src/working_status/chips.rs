@@ -1,19 +1,15 @@
-//! Corrects the board's chips where the tables, which know only the ledger's one journey, differ from the containers.
-//!
-//! Only the differences are stored, so that counting the chips reads few relations.
+//! Lists a shipment under the chips of the board: where its cargo is, and whether it is late or recalled.
 
 use crate::containers::types::CargoStatus;
 use crate::freight::facts::Freight;
-use ledger::Time;
 use systems::shared::goods::{Mode, PartyRef};
-use systems::view::{ShipmentView, Stage};
-use workspace::query::shipments::{FLAGGED, NEVER_LATE};
+use systems::view::{RowTransport, ShipmentView};
+use workspace::query::shipments::{ARRIVING, DEPARTING, FLAGGED, IN_HOUSE, IN_TRANSIT, LATE, RECALLED};
 use workspace::read_model::Derivation;
 
-fn correct(derivation: &Derivation<'_>, chip: &str, in_tables: bool, in_fact: bool) {
-    if in_tables != in_fact {
-        let sign = if in_fact { '+' } else { '-' };
-        derivation.relate(FLAGGED, &format!("{sign}{chip}"));
+fn list_if(derivation: &Derivation<'_>, chip: &str, belongs: bool) {
+    if belongs {
+        derivation.relate_ranked(FLAGGED, chip, 0, None);
     }
 }
 
@@ -27,12 +23,15 @@ fn is_in_house(derivation: &Derivation<'_>, view: &ShipmentView) -> bool {
     is_taken_over || (is_trucked && view.consignee == PartyRef::Party(derivation.workspace.party()))
 }
 
-fn correct_positions(derivation: &Derivation<'_>, view: &ShipmentView, freight: &Freight) {
-    let Some(transport) = &derivation.row.transport else {
-        return;
-    };
-    let containers = &freight.progress.containers;
-    let has_moved = matches!(view.stage, Stage::UnderWay | Stage::AtPlace);
+fn is_due_soon(derivation: &Derivation<'_>) -> bool {
+    let since = node::arriving_after(derivation.row).and_then(|time| time.parse().ok());
+    since.is_some_and(|since| derivation.is_past(since))
+}
+
+fn list_positions(derivation: &Derivation<'_>, transport: &RowTransport, known: Option<(&ShipmentView, &Freight)>) {
+    let us = Some(derivation.workspace.party().to_string());
+    let containers = known.map_or(&[][..], |(_, freight)| freight.progress.containers.as_slice());
+    let has_moved = matches!(derivation.row.status.as_str(), "under-way" | "at-place");
     let has_left = has_moved || containers.iter().any(|cargo| cargo.status >= CargoStatus::InTransit);
     let is_any_there = containers.iter().any(|cargo| cargo.is_at_end);
     let is_in_transit = if is_any_there {
@@ -40,43 +39,44 @@ fn correct_positions(derivation: &Derivation<'_>, view: &ShipmentView, freight: 
     } else {
         has_left && !transport.at_destination
     };
-    let is_kept = transport.keeper == Some(derivation.workspace.party().to_string());
-    let is_in_house = is_kept && is_in_house(derivation, view);
-    let is_unpacked = containers.iter().all(|cargo| cargo.status >= CargoStatus::Delivered);
-    let is_waiting = (transport.at_destination || is_any_there) && !is_in_house && !is_unpacked;
-    correct(derivation, "working-departing", !has_moved, !has_left);
-    correct(
-        derivation,
-        "working-in-transit",
-        has_moved && !transport.at_destination,
-        is_in_transit,
-    );
-    correct(derivation, "working-in-house", is_kept, is_in_house);
-    correct(
-        derivation,
-        "working-arriving",
-        transport.at_destination && !is_kept,
-        is_waiting,
-    );
+    let is_kept = transport.keeper == us;
+    let is_in_house = is_kept && known.is_none_or(|(view, _)| is_in_house(derivation, view));
+    let is_unpacked = !containers.is_empty() && containers.iter().all(|cargo| cargo.status >= CargoStatus::Delivered);
+    let is_waiting = (transport.at_destination || is_any_there) && !is_in_house;
+    let is_expected = transport.recipient == us || (!is_kept && is_due_soon(derivation));
+    list_if(derivation, DEPARTING, !has_left);
+    list_if(derivation, IN_TRANSIT, is_in_transit && !is_unpacked);
+    list_if(derivation, ARRIVING, (is_waiting || is_expected) && !is_unpacked);
+    list_if(derivation, IN_HOUSE, is_in_house);
 }
 
-fn correct_lateness(derivation: &Derivation<'_>, freight: &Freight) {
-    let time = |text: &Option<String>| text.as_ref()?.parse::<Time>().ok();
-    let expected = time(&derivation.row.expected);
-    let deadline = time(&derivation.row.due).or(expected);
-    let in_tables = deadline.is_some_and(|deadline| derivation.is_past(deadline) || expected > Some(deadline));
+fn is_late(derivation: &Derivation<'_>, freight: &Freight) -> bool {
+    derivation.expire_after_each(derivation.row.due.iter().chain(&derivation.row.expected));
     for eta in freight.facts.lines.iter().filter_map(|line| line.eta.as_ref()) {
         derivation.expire_after(eta.time);
     }
-    match freight.lateness() {
-        None if in_tables => derivation.relate(FLAGGED, NEVER_LATE),
-        lateness => correct(derivation, "late", in_tables, lateness.is_some()),
-    }
+    freight.lateness().is_some()
 }
 
-pub(crate) fn derive(derivation: &Derivation<'_>, view: &ShipmentView, freight: &Freight) {
-    if !matches!(view.stage, Stage::Delivered | Stage::Cancelled) {
-        correct_positions(derivation, view, freight);
-        correct_lateness(derivation, freight);
+/// It needs only the row, so a shipment that cannot be read is listed too.
+pub(crate) fn derive_recalled(derivation: &Derivation<'_>) {
+    list_if(derivation, RECALLED, derivation.row.recalled);
+}
+
+/// A parcel, and a shipment whose containers are not `known`, go by the ledger's stage and dates.
+pub(crate) fn derive(derivation: &Derivation<'_>, known: Option<(&ShipmentView, &Freight)>) {
+    let row = derivation.row;
+    let Some(transport) = &row.transport else { return };
+    if matches!(row.status.as_str(), "delivered" | "cancelled") {
+        return;
     }
+    let working = known.and_then(|(_, freight)| freight.working.as_ref());
+    if !working.is_some_and(|working| matches!(working.code.as_str(), "returned" | "lost")) {
+        list_positions(derivation, transport, known);
+    }
+    let is_late = known.map_or_else(
+        || derivation.is_late_by_row(),
+        |(_, freight)| is_late(derivation, freight),
+    );
+    list_if(derivation, LATE, is_late);
 }

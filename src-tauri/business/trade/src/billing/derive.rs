@@ -7,8 +7,8 @@ use super::query::known_accounts;
 use super::query::order::order_balance;
 use super::query::returned::order_returns;
 use super::roles::{
-    IN_CREDIT, INCOMPLETE_SALE, INVOICE_CHIP, INVOICED_TO, MONEY_HOLDERS, NOT_OVERDUE, OVERDUE_FROM, OVERDUE_UNREAD,
-    PAID_BY, PAYABLE_BY, PLEDGED_AGAINST, RECEIPT_FROM, RECEIPT_PART, RECEIVED_FROM, REPLACES, SOLD_IN, UNREAD_INVOICE,
+    IN_CREDIT, INCOMPLETE_SALE, INVOICE_CHIP, INVOICED_TO, MONEY_HOLDERS, OVERDUE_FROM, OVERDUE_UNREAD, PAID_BY,
+    PAYABLE_BY, PLEDGED_AGAINST, RECEIPT_FROM, RECEIPT_PART, RECEIVED_FROM, REPLACES, SOLD_IN, UNREAD_INVOICE,
 };
 use super::types::{InvoiceSheet, OrderBalance, PayableItem, PaymentLine};
 use super::{repacked, repeated};
@@ -63,7 +63,7 @@ impl DerivationHooks for Billing {
             // The shop has collected the money.
             "order" if is_consumer_order(derivation) => Ok(()),
             "order" => derive_order(derivation),
-            "invoice" => derive_invoice(derivation),
+            "invoice" => list_invoice(derivation),
             _ => derive_money_on_account(derivation),
         }
     }
@@ -391,9 +391,19 @@ fn remind_of_credit(derivation: &Derivation<'_>, book: &OrderBook) -> Result<()>
     Ok(())
 }
 
-fn derive_invoice(derivation: &Derivation<'_>) -> Result<()> {
+/// An invoice whose balance cannot be read is late by its signed due date.
+fn list_invoice(derivation: &Derivation<'_>) -> Result<()> {
+    let is_in_time = derivation.or_mark(derive_invoice(derivation))? == Some(true);
+    if derivation.is_late_by_row() && !is_in_time {
+        derivation.relate_ranked(INVOICE_CHIP, "late", 0, None);
+    }
+    Ok(())
+}
+
+/// Returns whether it is known not to be overdue: the goods may have left later, or we have paid it as the buyer.
+fn derive_invoice(derivation: &Derivation<'_>) -> Result<bool> {
     let (Some(found), Some(View::Invoice(view))) = (derivation.found()?, derivation.view()?) else {
-        return Ok(());
+        return Ok(false);
     };
     if view.standing != InvoiceStatus::Settled {
         derivation.expire_after_each([&view.due]);
@@ -429,11 +439,9 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<()> {
     }
     let is_unpaid = sheet.balance.as_ref().is_some_and(|balance| balance.open > 0);
     let facts = facts_of(derivation.pending, &sheet)?;
-    if view.overdue && facts.balance.is_some() && facts.days_late.is_none() {
-        derivation.relate_ranked(INVOICE_CHIP, NOT_OVERDUE, 0, None);
-    }
+    let is_in_time = facts.balance.is_some() && facts.days_late.is_none();
     derivation.set_facts(facts, is_unpaid.then_some(sheet.late_after));
-    Ok(())
+    Ok(is_in_time)
 }
 
 fn derive_money_on_account(derivation: &Derivation<'_>) -> Result<()> {

@@ -35,15 +35,13 @@ pub const INCOMPLETE_SALE: Role = Role::new("incomplete-sale", MONEY_HOLDERS);
 pub(super) const SOLD_IN: Role = Role::new("sold-in", &["order", "invoice"]);
 /// The open requests for finance in which we have a part, by invoice. The credit system derives it.
 pub const FINANCING_ASKED: Role = Role::new("financing-asked", &["finance"]);
-/// Invoices under [`NOT_OVERDUE`].
+/// Overdue invoices, under `late`.
 pub(super) const INVOICE_CHIP: Role = Role::new("invoice-chip", &["invoice"]);
-/// The signed due date has passed, but the goods left later, or we have paid it as the buyer.
-pub(super) const NOT_OVERDUE: &str = "not-overdue";
 
-/// Corrects the chips of a list of invoices, which have no sealed numbers.
+/// The chips of a list of invoices, which have no sealed numbers.
 pub const INVOICE_INDEX: node::SealedIndex = node::SealedIndex {
     numbers: "",
     chips: INVOICE_CHIP.name,
-    never_late: NOT_OVERDUE,
+    fixed_chips: &["late"],
     sort_keys: &[],
 };

@@ -15,15 +15,17 @@ pub const PARCEL_SENT_IN: Role = Role::new("parcel-sent-in", &["order"]);
 pub const PARCEL_PAGE: Role = Role::new("parcel-page", &["order"]);
 /// By one text of all that a search finds it by.
 pub const PARCEL_WORDS: Role = Role::new("parcel-words", &["order"]);
-/// Every order, under [`CONSUMER`] or [`BUSINESS`]; the latter also under its [chips](crate::sales::outstanding::CHIPS).
+/// Every order, under [`CONSUMER`] or [`BUSINESS`]; the latter also under its step, `late`, and its
+/// [chips](crate::sales::outstanding::CHIPS).
 pub const ORDER_KIND: Role = Role::new("order-kind", &["order"]);
 pub const CONSUMER: &str = "consumer";
 pub const BUSINESS: &str = "business";
 
-/// Lets a list of orders search sealed words. Only its tracking tells whether a parcel is late.
+/// Lets a list of orders search sealed words. Only its tracking tells whether a parcel is late, and parcels would bury
+/// the next steps of business orders.
 pub const SEALED: node::SealedIndex = node::SealedIndex {
     numbers: PARCEL_WORDS.name,
     chips: ORDER_KIND.name,
-    never_late: CONSUMER,
+    fixed_chips: &["late", "agreed", "delivered", "received"],
     sort_keys: crate::sales::outstanding::SORT_KEYS,
 };

@@ -112,16 +112,21 @@ pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Res
     Ok(is_running.then(|| days::day_of_text(&view.by)))
 }
 
-/// Returns [`due_day`], and lists the order as late where the tables cannot.
-pub(super) fn derive(derivation: &Derivation<'_>, view: &OrderView) -> Result<Option<NaiveDate>> {
-    let due = due_day(derivation.workspace, derivation.row, view)?;
-    if due.is_some() && derivation.row.due.is_none() && view.by.parse().is_ok_and(|by| derivation.is_past(by)) {
-        derivation.relate_ranked(ORDER_KIND, "+late", 0, None);
+/// Lists an order under its step and as late, and returns [`due_day`]. One that cannot be read goes by its row.
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
+    let row = derivation.row;
+    let mut due = None;
+    let mut is_late = derivation.is_late_by_row();
+    if let Ok(Some(View::Order(view))) = derivation.view() {
+        due = derivation.or_mark(due_day(derivation.workspace, row, view))?.flatten();
+        is_late |= due.is_some() && row.due.is_none() && view.by.parse().is_ok_and(|by| derivation.is_past(by));
     }
-    if due.is_some() && derivation.row.status == "delivered" {
-        for correction in ["-delivered", "+agreed"] {
-            derivation.relate_ranked(ORDER_KIND, correction, 0, None);
-        }
+    if is_late {
+        derivation.relate_ranked(ORDER_KIND, "late", 0, None);
+    }
+    let step = if due.is_some() { "agreed" } else { row.status.as_str() };
+    if matches!(step, "agreed" | "delivered" | "received") {
+        derivation.relate_ranked(ORDER_KIND, step, 0, None);
     }
     Ok(due)
 }

@@ -21,6 +21,7 @@ pub(super) const OWN_SALE: Role = Role::new("own-sale", &["order"]);
 /// Returns the other side's reference.
 pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
     let Derivation { workspace, row, .. } = *derivation;
+    let due = deadline::derive(derivation)?;
     let Some((seller, buyer)) = sides(derivation)? else {
         return Ok(None);
     };
@@ -61,7 +62,7 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
     {
         derivation.relate(CUSTOMER_REFERENCE, &reference_key(&subject_of(&buyer), number));
     }
-    derivation.set_facts(facts, derivation.or_mark(deadline::derive(derivation, view))?.flatten());
+    derivation.set_facts(facts, due);
     Ok(reference)
 }
 

@@ -93,6 +93,7 @@ pub fn record<T>(
             {
                 run.ended = Some((self.0.clock.now(), records));
                 warn_on_error("note the end of an import", save(self.0, number, &run));
+                crate::read_model::request_catch_up(self.0);
             }
         }
     }

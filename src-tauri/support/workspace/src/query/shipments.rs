@@ -12,6 +12,7 @@ use base::error::{ErrorCode, Result};
 use ledger::Subject;
 pub use node::number_key;
 use node::{NumberKind, RowPage, RowQuery, Run, SealedIndex};
+use std::collections::BTreeSet;
 use systems::view::{Row, RowFilter, ShipmentView};
 
 /// By the [`number_key`] of each of its numbers. The rank is the position of the kind in [`INDEXED_KINDS`].
@@ -24,27 +25,19 @@ pub const INDEXED_KINDS: [NumberKind; 4] = [
     NumberKind::Tracking,
 ];
 
-/// By each chip of the board that only the read model can tell.
+/// By each chip of the board that goes by containers or sealed details.
 pub const FLAGGED: Role = Role::new("shipment-chip", &["shipment"]);
-/// Flags an open shipment that is late by its row, but not by its containers.
-pub const NEVER_LATE: &str = "never-late";
-/// Flags a shipment whose described cargo is recalled.
+/// Flags a shipment whose packed or described cargo is recalled.
 pub const RECALLED: &str = "recalled";
-const SEALED_CHIPS: [&str; 9] = [
-    "working-arriving",
-    "working-in-house",
-    "back-in-terminal",
-    "eta-slipped",
-    "last-free-day",
-    "demurrage",
-    "empty-to-return",
-    "rolled",
-    "carrier-held",
-];
+pub const LATE: &str = "late";
+pub const DEPARTING: &str = "working-departing";
+pub const IN_TRANSIT: &str = "working-in-transit";
+pub const ARRIVING: &str = "working-arriving";
+pub const IN_HOUSE: &str = "working-in-house";
 const SEALED: SealedIndex = SealedIndex {
     numbers: NUMBERED.name,
     chips: FLAGGED.name,
-    never_late: NEVER_LATE,
+    fixed_chips: &[RECALLED, LATE, DEPARTING, IN_TRANSIT, ARRIVING, IN_HOUSE],
     sort_keys: &[
         "working_status",
         "master_bill",
@@ -67,29 +60,28 @@ fn hide_parcels(query: &mut RowQuery) {
     query.hidden_partners = (query.text.is_empty() && !names_some).then_some(SHOP_PREFIX);
 }
 
-/// A page of shipments, with their sealed numbers and the chips of their containers. After a large import it waits for
-/// the read model only if the tables have no answer.
+/// The subjects of those rows that have a chip of the board.
+fn with_chip<'a>(workspace: &Workspace, rows: impl Iterator<Item = &'a Row>, chip: &str) -> Result<BTreeSet<String>> {
+    let mut query = by_number(workspace, RowFilter::default(), chip, u32::MAX);
+    query.among = Some(rows.map(|row| row.subject.clone()).collect());
+    query.documents.sealed = Some(SEALED);
+    let page = read_model::rows(workspace, &query)?;
+    Ok(page.rows.into_iter().map(|row| row.subject).collect())
+}
+
+/// A page of shipments, with their sealed numbers and the chips of their containers.
 pub fn board(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
     hide_parcels(&mut query);
     twins::hide(workspace, &mut query)?;
-    let is_sealed_order =
-        !matches!(query.sort.as_str(), "expected" | "place") && SEALED.sort_keys.contains(&query.sort.as_str());
-    let is_behind = read_model::is_far_behind(workspace, NUMBERED.types)?;
-    if is_behind && !is_sealed_order && !SEALED_CHIPS.contains(&query.chip.as_str()) {
-        let page = read_model::rows(workspace, &query)?;
-        if page.not_found.is_empty() && (page.total > 0 || !query.text.contains(char::is_numeric)) {
-            return Ok(page);
+    query.documents.sealed = Some(SEALED);
+    let mut page = read_model::rows(workspace, &query)?;
+    if page.chips.get(RECALLED) > Some(&0) {
+        let recalled = with_chip(workspace, page.rows.iter().filter(|row| !row.recalled), RECALLED)?;
+        for row in &mut page.rows {
+            row.recalled |= recalled.contains(&row.subject);
         }
     }
-    query.documents.sealed = Some(SEALED);
-    read_model::without_collecting(|| {
-        let mut page = read_model::rows(workspace, &query)?;
-        let recalled = FLAGGED.subjects(workspace, RECALLED)?;
-        for row in &mut page.rows {
-            row.recalled |= recalled.iter().any(|shipment| shipment.as_str() == row.subject);
-        }
-        Ok(page)
-    })
+    Ok(page)
 }
 
 /// The first shipments by number that contain a text, also in a sealed number.
@@ -201,7 +193,7 @@ pub fn runs(workspace: &Workspace, list: Option<&ListQuery>, offset: u32, limit:
     let listed = list.map(|list| one_per_run(workspace, list)).transpose()?;
     let all = by_number(workspace, RowFilter::default(), "open", u32::MAX);
     let page = workspace.node.with_outbox(|tables| {
-        let (runs, total) = tables.runs(&all.now, listed.as_deref(), offset, limit)?;
+        let (runs, total) = tables.runs(listed.as_deref(), offset, limit)?;
         let mut loaded = Vec::new();
         for run in runs {
             let Some(transport) = &run.first.transport else {
@@ -226,15 +218,10 @@ pub fn runs(workspace: &Workspace, list: Option<&ListQuery>, offset: u32, limit:
         }
     }
     loaded.retain(|(run, _)| run.shipments > 0);
-    // One of several containers can be late while the row is not.
-    let has_several = |row: &Row| row.transport.as_ref().is_some_and(|one| one.more_containers.is_some());
-    for (run, rows) in loaded
-        .iter_mut()
-        .filter(|(run, rows)| run.late > 0 || rows.iter().any(has_several))
-    {
-        let mut late = by_number(workspace, RowFilter::default(), "late", 1);
-        late.among = Some(rows.iter().map(|row| row.subject.clone()).collect());
-        run.late = board(workspace, late)?.total;
+    let late = with_chip(workspace, loaded.iter().flat_map(|(_, rows)| rows), LATE)?;
+    for (run, rows) in &mut loaded {
+        let count = rows.iter().filter(|row| late.contains(&row.subject)).count();
+        run.late = saturating_u32(count as u64);
     }
     Ok((loaded, total))
 }

@@ -143,6 +143,12 @@ impl<'a> Derivation<'a> {
         self.now > time
     }
 
+    /// Whether it is late by the dates on the ledger; like [`Self::is_past`].
+    pub fn is_late_by_row(&self) -> bool {
+        // What is no time means that it is late already.
+        node::late_after(self.row).is_some_and(|after| after.parse().ok().is_none_or(|after| self.is_past(after)))
+    }
+
     /// Whether a day has ended; like [`Self::is_past`].
     pub fn is_day_past(&self, day: NaiveDate) -> bool {
         // The end of the last possible day may be no valid time.

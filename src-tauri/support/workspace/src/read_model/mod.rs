@@ -2,17 +2,22 @@
 //!
 //! Each business system fills a [`Derivation`] for one subject at a time, with the calculations that its pages use.
 //! What it reads is recorded, so it declares no dependencies other than on the time. A query first derives the stale
-//! subjects of the types that it needs; signing and importing therefore never wait for the model.
+//! subjects of the types that it needs; signing and importing therefore never wait for the model. A long backlog is also
+//! derived in the background, and a caller may ask to be told of it instead of waiting.
 
+mod background;
 mod derivation;
 mod refresh;
 pub mod roles;
 mod shared_reads;
 pub mod tasks;
+mod updating;
 
+pub use background::{request_catch_up, start};
 pub use derivation::Derivation;
-pub use refresh::{current, current_or_backlog, is_far_behind, remove_erased, without_collecting};
+pub use refresh::{current, remove_erased, without_collecting};
 pub use shared_reads::SharedReads;
+pub use updating::{await_tables, long_backlog, without_waiting};
 
 use crate::open_ledger::Workspace;
 use crate::query::names;

@@ -1,11 +1,10 @@
-//! Derives the stale subjects, on the thread that needs them or in the background.
+//! Derives the stale subjects that a query needs.
 
-use super::{SharedReads, derivation, derived_types};
+use super::{SharedReads, derivation, derived_types, updating};
 use crate::context::CONTEXT;
 use crate::open_ledger::Workspace;
 use crate::query::outbox::OutboxSnapshot;
 use crate::query::pending::PendingView;
-use base::background::BackgroundTask;
 use base::error::{Result, UserError};
 use ledger::{Party, Record, Subject};
 use node::model::{ModelScope, ReadModel};
@@ -15,31 +14,35 @@ use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::mpsc::TryRecvError;
+use std::sync::atomic::{AtomicU64, Ordering};
 use systems::view::Row;
 
 /// Subjects that are saved together; other queries get their turn in between.
 const BATCH_SUBJECTS: u32 = 256;
-/// More stale subjects than this take over a second, so Home does not wait for them.
-const MAX_AWAITED: u64 = 2_000;
-/// Batches between two reports of progress.
-const BATCHES_PER_EVENT: u32 = 32;
 
 type SubjectRows = BTreeMap<Subject, (Row, Participation)>;
 
 #[derive(Default)]
-struct Refresher {
+pub(super) struct Refresher {
     /// Held from reading a batch until it is saved, so that no change of its inputs is collected in between.
-    collected: Mutex<Collected>,
-    is_in_background: AtomicBool,
-    /// What has stopped the background thread, until it is reported.
-    failure: Mutex<Option<UserError>>,
+    pub collected: Mutex<Collected>,
+    /// Grows whenever a query asks for that lock or is done with it. The background thread then stands back.
+    pub uses: AtomicU64,
+}
+
+impl Refresher {
+    fn with_priority<T>(&self, work: impl FnOnce(&mut Collected) -> T) -> T {
+        self.uses.fetch_add(1, Ordering::SeqCst);
+        let mut collected = self.collected.lock();
+        let result = work(&mut collected);
+        self.uses.fetch_add(1, Ordering::SeqCst);
+        result
+    }
 }
 
 /// The state of which the stale subjects are known.
 #[derive(Default)]
-struct Collected {
+pub(super) struct Collected {
     party: Option<Party>,
     outbox: Arc<OutboxSnapshot>,
     /// The rows of the outbox's subjects, which are costly to write for each batch.
@@ -64,7 +67,7 @@ fn read_rows<'a>(
 }
 
 impl Collected {
-    fn collect(&mut self, workspace: &Workspace) -> Result<()> {
+    pub(super) fn collect(&mut self, workspace: &Workspace) -> Result<()> {
         let _without_plan = node::PlannedRecords::begin();
         // The outbox first, or a record that is confirmed in between would be in neither.
         let us = workspace.party();
@@ -91,12 +94,20 @@ impl Collected {
         Ok(())
     }
 
-    /// Derives some stale subjects of these types; false if there are none.
-    fn derive_batch(&mut self, workspace: &Workspace, types: &[&str]) -> Result<bool> {
+    /// Collects, unless that was just done for this page.
+    pub(super) fn collect_once(&mut self, workspace: &Workspace) -> Result<()> {
+        if CONTEXT.with(|context| context.is_model_collected.get()) {
+            return Ok(());
+        }
+        self.collect(workspace)
+    }
+
+    /// Derives up to `limit` stale subjects of these types; false if there are none.
+    pub(super) fn derive_batch(&mut self, workspace: &Workspace, types: &[&str], limit: u32) -> Result<bool> {
         let _without_plan = node::PlannedRecords::begin();
         let node = &workspace.node;
         let us = workspace.party();
-        let batch = node.read_model().stale(types, BATCH_SUBJECTS)?;
+        let batch = node.read_model().stale(types, limit)?;
         if batch.is_empty() {
             return Ok(false);
         }
@@ -131,16 +142,18 @@ impl Collected {
     }
 }
 
-/// The read model, current for the subjects of these types.
+/// The read model, current for the subjects of these types. For a caller that does not wait, a long backlog is an error.
 pub fn current<'a>(workspace: &'a Workspace, types: &[&str]) -> Result<ReadModel<'a>> {
     if OutboxSnapshot::pinned().is_some() {
         return Err(UserError::bad_reply("a derivation must not query the read model"));
     }
     let refresher = workspace.extension::<Refresher>();
-    if !CONTEXT.with(|context| context.is_model_collected.get()) {
-        refresher.collected.lock().collect(workspace)?;
+    if updating::is_polling() {
+        updating::refuse_long_backlog(workspace, types)?;
+    } else {
+        refresher.with_priority(|collected| collected.collect_once(workspace))?;
     }
-    while refresher.collected.lock().derive_batch(workspace, types)? {}
+    while refresher.with_priority(|collected| collected.derive_batch(workspace, types, BATCH_SUBJECTS))? {}
     Ok(workspace.node.read_model())
 }
 
@@ -155,7 +168,7 @@ pub(super) fn current_page(workspace: &Workspace, query: &RowQuery) -> Result<Ro
         current(workspace, &types)?;
         // Held while reading, since collecting drops the rows of a confirmed subject until it is derived again.
         let mut collected = refresher.collected.lock();
-        while collected.derive_batch(workspace, &types)? {}
+        while collected.derive_batch(workspace, &types, BATCH_SUBJECTS)? {}
         let page = workspace.node.current_page(query)?;
         attempts += 1;
         if attempts == MAX_ATTEMPTS || !is_overtaken(workspace, &collected.outbox)? {
@@ -180,13 +193,6 @@ fn is_overtaken(workspace: &Workspace, outbox: &OutboxSnapshot) -> Result<bool> 
     Ok(false)
 }
 
-/// Whether making the subjects of these types current would take over a second.
-pub fn is_far_behind(workspace: &Workspace, types: &[&str]) -> Result<bool> {
-    workspace.extension::<Refresher>().collected.lock().collect(workspace)?;
-    let stale = workspace.node.read_model().stale(types, MAX_AWAITED as u32)?;
-    Ok(stale.len() as u64 == MAX_AWAITED)
-}
-
 /// Runs the queries of one page on a model that was just made current. Each would otherwise read the whole outbox.
 pub fn without_collecting<T>(queries: impl FnOnce() -> T) -> T {
     struct Reset;
@@ -198,47 +204,6 @@ pub fn without_collecting<T>(queries: impl FnOnce() -> T) -> T {
     let _reset = Reset;
     CONTEXT.with(|context| context.is_model_collected.set(true));
     queries()
-}
-
-/// Makes the whole read model current and returns 0, or returns how many subjects a background thread has yet to derive.
-pub fn current_or_backlog(workspace: &Arc<Workspace>) -> Result<u64> {
-    let refresher = workspace.extension::<Refresher>();
-    let types = derived_types(workspace);
-    refresher.collected.lock().collect(workspace)?;
-    refresher.failure.lock().take().map_or(Ok(()), Err)?;
-    let backlog = workspace.node.read_model().backlog()?;
-    if backlog <= MAX_AWAITED {
-        while refresher.collected.lock().derive_batch(workspace, &types)? {}
-        return Ok(0);
-    }
-    if !refresher.is_in_background.swap(true, Ordering::SeqCst) {
-        let task = start_background(workspace, types);
-        workspace.add_background(task.inspect_err(|_| refresher.is_in_background.store(false, Ordering::SeqCst))?);
-    }
-    Ok(backlog)
-}
-
-fn start_background(workspace: &Arc<Workspace>, types: Vec<&'static str>) -> Result<BackgroundTask> {
-    let refresher = workspace.extension::<Refresher>();
-    let listeners = workspace.listeners.clone();
-    let workspace = Arc::downgrade(workspace);
-    BackgroundTask::spawn("read-model", move |shutdown| {
-        for batch in 1_u32.. {
-            let (Err(TryRecvError::Empty), Some(workspace)) = (shutdown.try_recv(), workspace.upgrade()) else {
-                return;
-            };
-            let has_more = refresher.collected.lock().derive_batch(&workspace, &types);
-            if has_more != Ok(true) {
-                *refresher.failure.lock() = has_more.err();
-                break;
-            }
-            if batch.is_multiple_of(BATCHES_PER_EVENT) {
-                listeners.emit_session_changed();
-            }
-        }
-        refresher.is_in_background.store(false, Ordering::SeqCst);
-        listeners.emit_session_changed();
-    })
 }
 
 /// Removes from the views all traces of names and private fields that have been erased.

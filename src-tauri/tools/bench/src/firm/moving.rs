@@ -12,7 +12,6 @@ use serde_json::{Value, json};
 use std::path::Path;
 use std::sync::mpsc::{self, Sender};
 use std::time::{Duration, Instant};
-use workspace::read_model;
 
 const FIRM_FOLDER: &str = "firm";
 /// Passes the invitation to the firm's process.
@@ -79,10 +78,7 @@ fn alliance(folder: &Path, firm: &App) -> Result<(App, Value), UserError> {
 
 /// The counts and first page of each list but that of the firms, which gains the operator.
 fn lists(firm: &App) -> Result<Vec<Value>, UserError> {
-    firm.workspace()?.node.wait_for_views();
-    // Lists leave out some figures while the read model is far behind.
-    wait_until(|| Ok(read_model::current_or_backlog(&firm.workspace()?)? == 0))?;
-    call(firm, json!({ "call": "home", "limit": 10 }))?;
+    call(firm, json!({ "call": "home" }))?;
     let tables = LISTS.iter().filter(|(table, _)| *table != "parties");
     let pages = tables.map(|(table, _)| call(firm, list(table, "number", false)));
     pages

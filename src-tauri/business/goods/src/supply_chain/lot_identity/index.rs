@@ -27,7 +27,7 @@ const REPLACES: Role = Role::new("replaces-lot", &["lot"]);
 pub(super) const SEARCH_INDEX: SealedIndex = SealedIndex {
     numbers: CARTON_NUMBER.name,
     chips: "",
-    never_late: "",
+    fixed_chips: &[],
     sort_keys: &[],
 };
 
