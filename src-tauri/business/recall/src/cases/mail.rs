@@ -371,6 +371,10 @@ pub fn on_signed(workspace: &Workspace, signed: &SignResult) {
         .and_then(|(id, _)| find_record(workspace, &id.parse().ok()?).transpose());
     // A record that cannot be read may call for a notice.
     if last.is_some_and(|read| read.as_ref().map_or(true, recall_cases::is_stored_by)) {
+        // Notices name every holder, so they wait for the sales. The background thread does, instead of the signer.
+        if crate::impact::are_sales_far_behind(workspace) == Ok(true) {
+            return;
+        }
         let next = workspace.extension::<NextRound>();
         let _exclusive = next.0.lock();
         // The background thread tries again.

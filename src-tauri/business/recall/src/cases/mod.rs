@@ -22,8 +22,8 @@ pub mod untraced;
 mod warnings;
 pub mod wording;
 
-use crate::impact::impact;
 use crate::impact::types::RecallImpact;
+use crate::impact::{impact, impact_to_sign};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::recalls::blocking::CarriesRecalled;
@@ -161,9 +161,9 @@ pub(crate) fn review(
         }
         let known = mail::notices(workspace)?.into_iter().find(|known| known.id == id);
         let known = known.ok_or_else(|| ErrorCode::RecallUnknown.at("notice").with("value", id))?;
-        page::impact_with_notice(workspace, scope, Some(&known), None)?
+        page::impact_with_notice(workspace, scope, Some(&known), || impact_to_sign(workspace, scope))?
     } else {
-        impact(workspace, scope)?
+        impact_to_sign(workspace, scope)?
     };
     let goods = goods_to_name(&impact)?;
     let scope = fixed_scope(scope, &impact);
@@ -268,7 +268,8 @@ fn open_recalls(workspace: &Workspace, goods: &Subject) -> Result<Vec<Hash>> {
 /// The records that release the goods of a recall from it, and from no other.
 fn releases(workspace: &Workspace, case: &Case, reason: &str) -> Result<Vec<Change>> {
     let all = recall_cases::all(workspace)?;
-    let impact = page::impact_with_notice(workspace, &page::read(workspace, &case.details.id)?.scope, None, None)?;
+    let scope = page::read(workspace, &case.details.id)?.scope;
+    let impact = page::impact_with_notice(workspace, &scope, None, || impact(workspace, &scope))?;
     let lots = impact.lots.iter().filter(|lot| lot.own).map(|lot| &lot.goods.lot);
     let mut records: BTreeMap<Hash, Vec<Subject>> = BTreeMap::new();
     for goods in impact.about.iter().chain(lots).collect::<BTreeSet<_>>() {

@@ -55,12 +55,12 @@ pub(super) fn impact_with_notice(
     workspace: &Workspace,
     scope: &RecallScope,
     notice: Option<&Notice>,
-    case: Option<&Case>,
+    trace: impl FnOnce() -> Result<RecallImpact>,
 ) -> Result<RecallImpact> {
     let mut impact = if *scope == RecallScope::default() {
         RecallImpact::default()
     } else {
-        impact_of_case(workspace, scope, case)?
+        trace()?
     };
     for lot in notice.iter().flat_map(|notice| &notice.possible) {
         let gap = ImpactGap {
@@ -79,7 +79,8 @@ pub(super) fn impact_with_notice(
 fn trace(workspace: &Workspace, case: &Case, notices: &[Notice]) -> Result<RecallHoldings> {
     let scope = scope_of(case, notices);
     customers::remember(workspace, case, &scope, || {
-        let mut impact = impact_with_notice(workspace, &scope, notice_of(case, notices), Some(case))?;
+        let of_case = || impact_of_case(workspace, &scope, Some(case));
+        let mut impact = impact_with_notice(workspace, &scope, notice_of(case, notices), of_case)?;
         if case.status() != RecallStatus::Withdrawn {
             let unmarked = extension::unmarked(workspace, &impact)?;
             impact.gaps.extend(unmarked);
@@ -220,7 +221,8 @@ pub fn read(workspace: &Workspace, id: &str) -> Result<RecallPage> {
     let notice = notices.iter().find(|notice| notice.id == id);
     let notice = notice.ok_or_else(|| ErrorCode::RecallUnknown.at("id").with("value", id))?;
     let scope = notice_scope(notice, &[]);
-    let mut holdings = holdings::of_impact(workspace, impact_with_notice(workspace, &scope, Some(notice), None)?)?;
+    let found = impact_with_notice(workspace, &scope, Some(notice), || impact(workspace, &scope))?;
+    let mut holdings = holdings::of_impact(workspace, found)?;
     suspects::apply_answers(workspace, id, &mut holdings)?;
     Ok(RecallPage {
         summary: notice_summary(workspace, notice)?,

@@ -284,4 +284,6 @@ pub enum GapCode {
     LateHolder,
     /// Sales of an affected product from unknown lots are left out, because they precede its affected lots.
     SoldEarlier,
+    /// Only in a review: the sales of an affected product from unknown lots are still being read.
+    SalesUpdating,
 }
