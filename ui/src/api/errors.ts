@@ -47,3 +47,9 @@ export function errorMessage(t: TFunction, problem: unknown): string {
   const values = { ...error.values, ...(left && { left }), ...(expected && { expected }), code: error.code };
   return t([`rules.${error.code}`, `errors.${error.code}`, "errors.other"], values);
 }
+
+/** How many subjects the core has yet to read, if that is why it has put off a query. */
+export function backlogOf(problem: unknown): number | undefined {
+  const { code, values } = asUserError(problem);
+  return code === "updating" ? Number(values.left) : undefined;
+}

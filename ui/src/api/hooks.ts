@@ -2,8 +2,9 @@
 
 import { QueryClient, useMutation, useQueries, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
+import { backlogOf } from "./errors";
 import type { Call, UserError } from "./generated";
-import { type CoreEvent, call, listen, type ReplyOf } from "./host";
+import { type CoreEvent, call, listen, poll, type ReplyOf } from "./host";
 
 /** Calls whose replies change when a record is committed. */
 const LEDGER_CALLS = [
@@ -120,11 +121,20 @@ const LEDGER_CALLS = [
   "declaration-draft",
 ];
 
-/** Creates a query client that ignores the browser's online state, since the core runs locally. */
+/**
+ * Creates a query client that ignores the browser's online state, since the core runs locally. While the core is
+ * updating, a query stays unanswered and is asked again.
+ */
 export function createQueryClient(): QueryClient {
   return new QueryClient({
     defaultOptions: {
-      queries: { networkMode: "always", retry: false, staleTime: 30_000, refetchOnWindowFocus: false },
+      queries: {
+        networkMode: "always",
+        retry: (_, error) => backlogOf(error) !== undefined,
+        retryDelay: 1_000,
+        staleTime: 30_000,
+        refetchOnWindowFocus: false,
+      },
       mutations: { networkMode: "always", retry: false },
     },
   });
@@ -147,7 +157,7 @@ export function useCall<C extends Call>(
 ) {
   return useQuery<ReplyOf<C>, UserError>({
     queryKey: [request.call, request],
-    queryFn: () => call(request),
+    queryFn: () => poll(request),
     enabled: options?.enabled ?? true,
     ...(options?.fresh && { refetchOnMount: "always" }),
     placeholderData: options?.keepPrevious ? (before) => before : undefined,
@@ -199,7 +209,7 @@ export function useCurrentReplies(): boolean {
 export function useSubjects(subjects: string[]) {
   const requests = subjects.map((subject) => ({ call: "open", subject }) as const);
   return useQueries({
-    queries: requests.map((request) => ({ queryKey: [request.call, request], queryFn: () => call(request) })),
+    queries: requests.map((request) => ({ queryKey: [request.call, request], queryFn: () => poll(request) })),
   });
 }
 

@@ -19,9 +19,15 @@ export interface SavedFile {
   can_open: boolean;
 }
 
+/** Members that every call takes. */
+interface CallFlags {
+  strict?: boolean;
+  wait?: boolean;
+}
+
 /** A connection to the core: Tauri IPC, or HTTP to `sealroad serve`. */
 export interface Transport {
-  send(request: G.Call & { strict?: boolean }): Promise<unknown>;
+  send(request: G.Call & CallFlags, flags?: CallFlags): Promise<unknown>;
   listen(listener: (event: CoreEvent) => void): () => void;
   /** Saves base64 content in the download folder. Only the window can. */
   save?(name: string, content: string): Promise<SavedFile>;
@@ -38,7 +44,7 @@ export function isTauri(): boolean {
 /** The window asks for every check. Scripts may do without those that are newer than they are. */
 const strict = (core: Transport): Transport => ({
   ...core,
-  send: (request) => core.send({ ...request, strict: true }),
+  send: (request, flags) => core.send({ ...request, ...flags, strict: true }),
 });
 
 function getTransport(): Promise<Transport> {
@@ -61,13 +67,13 @@ export function resumeCalls(): void {
   for (const resume of waitingCalls.splice(0)) resume();
 }
 
-async function send<C extends G.Call>(request: C): Promise<ReplyOf<C>> {
+async function send<C extends G.Call>(request: C, flags?: CallFlags): Promise<ReplyOf<C>> {
   try {
-    return (await (await getTransport()).send(request)) as ReplyOf<C>;
+    return (await (await getTransport()).send(request, flags)) as ReplyOf<C>;
   } catch (error) {
     if ((error as G.UserError | null)?.code !== "window-locked") throw error;
     await new Promise<void>((resume) => waitingCalls.push(resume));
-    return send(request);
+    return send(request, flags);
   }
 }
 
@@ -92,8 +98,8 @@ type MaybeReview = { later_counts?: G.LaterCount[]; review?: MaybeReview } | nul
  * Sends a request to the core. Rejects with a `UserError`; while the window is locked, it waits instead. The review of
  * an entry that is dated before a stock count is requested again with the user's answer, whichever form it comes from.
  */
-export function call<C extends G.Call>(request: C): Promise<ReplyOf<C>> {
-  return send(request).then(
+export function call<C extends G.Call>(request: C, flags?: CallFlags): Promise<ReplyOf<C>> {
+  return send(request, flags).then(
     (reply) => {
       const review = reply as MaybeReview;
       const counts = review?.later_counts ?? review?.review?.later_counts;
@@ -106,6 +112,9 @@ export function call<C extends G.Call>(request: C): Promise<ReplyOf<C>> {
     },
   );
 }
+
+/** For a query, which is asked again: it fails with `updating` where the core would keep it waiting for long. */
+export const poll = <C extends G.Call>(request: C) => call(request, { wait: false });
 
 /** Subscribes to core events and returns the unsubscribe function. */
 export function listen(listener: (event: CoreEvent) => void): () => void {

@@ -32,6 +32,7 @@ import { RestoreNoticeBanner, ValidatorLossBanner } from "./RestoreNotice";
 import { ShortcutsDialog } from "./ShortcutsDialog";
 import { StatusLine } from "./StatusLine";
 import { useScanner } from "./scanner";
+import { UpdatingBanner } from "./Updating";
 
 /** Focuses the first action of the open detail, or else of the page. */
 function focusActions(): void {
@@ -205,6 +206,7 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
         <LockedBanner />
         <AdmissionBanner />
         <ReadFailureBanner />
+        <UpdatingBanner />
         <ClockBanner />
         <LedgerBanner />
         <LastNumbersBanner />

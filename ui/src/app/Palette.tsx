@@ -20,6 +20,7 @@ import { type Command, type CommandsProps, matchesQuery, useCommands } from "./c
 import { loadAllLanguages } from "./i18n";
 import { useParcelHits } from "./parcelHits";
 import { HIT_DEFAULTS, type SearchHit } from "./searchHit";
+import { UpdatingBanner } from "./Updating";
 
 /** Ranks commands that match by name above those that match only by synonym. */
 function nameMatchRank(command: Command, text: string): number {
@@ -278,6 +279,7 @@ export function Palette(props: PaletteProps) {
     >
       <SearchField text={text} active={hits[at] ? `hit-${at}` : undefined} onPress={press} onText={reset} />
       <ErrorBanner error={search.error} />
+      <UpdatingBanner />
       <ErrorBoundary resetKey={debouncedText}>
         {debouncedText && <ScanWarnings found={found.data} />}
         <PaletteFeedback commands={commands} readAs={debouncedText && found.data ? found.data.read_as : "words"} />

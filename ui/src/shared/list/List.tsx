@@ -1,6 +1,7 @@
 // A paged, sortable table of subjects with filters, saved views, a selection, export and a detail panel for the selected row.
 
 import { type ComponentType, type ReactNode, useRef } from "react";
+import { backlogOf } from "../../api/errors";
 import type { ListQuery } from "../../api/generated";
 import { EmptyState } from "../../components/Blocks";
 import { FilterChip } from "../../components/Chip";
@@ -119,7 +120,8 @@ export function SubjectList(props: SubjectListProps) {
   // A cached empty list may be from before an import.
   const isOutdated =
     first?.data?.total === 0 && !first.isPlaceholderData && first.isFetching && !first.isFetchedAfterMount;
-  const result = isOutdated ? undefined : first?.data;
+  const isUpdating = backlogOf(first?.failureReason) !== undefined;
+  const result = isOutdated || isUpdating ? undefined : first?.data;
   const isNarrowed = props.narrowed ?? hasRowFilter(props.only);
   const isFiltered = query.text || query.period || query.filter || isNarrowed;
   const isEmpty = result?.total === 0 && !result.chips.all && !isFiltered;

@@ -3,7 +3,7 @@
 import { useQueries } from "@tanstack/react-query";
 import { useCallback, useState } from "react";
 import type { ListQuery, Rows, Table as TableName } from "../../api/generated";
-import { call } from "../../api/host";
+import { poll } from "../../api/host";
 import type { ListRow } from "./listColumns";
 
 const PAGE_SIZE = 100;
@@ -30,7 +30,7 @@ function useCompletedRows(table: TableName, pages: (Rows | undefined)[]): ListRo
       return {
         // Pages that are still loading must not share a key.
         queryKey: ["list-figures", table, page ? subjects : position],
-        queryFn: () => call({ call: "list-figures", table, subjects }),
+        queryFn: () => poll({ call: "list-figures", table, subjects }),
         enabled: FIGURE_TABLES.includes(table) && subjects.length > 0,
       };
     }),
@@ -54,8 +54,8 @@ export function usePagedRows(query: ListQuery) {
   const results = useQueries({
     queries: pages.map((page) => ({
       queryKey: ["list", pageRequest(page)],
-      queryFn: () => call(pageRequest(page)),
-      placeholderData: (previous: Awaited<ReturnType<typeof call<ReturnType<typeof pageRequest>>>> | undefined) =>
+      queryFn: () => poll(pageRequest(page)),
+      placeholderData: (previous: Awaited<ReturnType<typeof poll<ReturnType<typeof pageRequest>>>> | undefined) =>
         previous,
     })),
   });
