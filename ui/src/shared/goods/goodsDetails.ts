@@ -70,18 +70,29 @@ export function readableDetails(name: string, value: unknown, names: Names): unk
       return keptStock(membersOf(value));
     case "rejected_disposal":
       return disposal(membersOf(value), names);
+    case "cargo_loss":
+      return pick({ ...membersOf(value), at: membersOf(value).lost }, "at", "reason");
     case "supplier_lots":
       return listOf(membersOf(value).numbers);
     case "status_origin":
       return membersOf(value).text ?? [];
     case "parcel_events":
       return listOf(value).map((event) => pick(event, "at", "status", "country", "by_hand", "revision"));
+    case "parcel_label":
+      return membersOf(value).current ?? [];
     case "our_article":
       return membersOf(value).number ?? [];
     case "packed_as":
       return listOf(value)
         .map(listOf)
         .map(([lot, product]) => ({ lot, product }));
+    case "goods_answered":
+      return Object.entries(membersOf(value)).map(([product, sold]) => ({
+        product,
+        quantity: quantityOf(sold, names[product]),
+      }));
+    case "goods_issues":
+      return Object.keys(membersOf(value)).map((shipment) => ({ shipment }));
     case "dispatch":
       return value ? pick(value, "place", "at", "packages") : [];
     case "parcel_elsewhere":

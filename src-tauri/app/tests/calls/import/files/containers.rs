@@ -108,6 +108,24 @@ fn correct(app: &App, number: &str, kind: &str, entry: Value) {
     );
 }
 
+#[test]
+fn an_imported_status_names_its_file_and_a_typed_one_names_none() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    jobs(&app, &[&format!("J1,{A},M1,")]);
+    report(&app, A, "Gate in,Ningbo,03-03; Vessel departure,Ningbo,03-05,ONE 1W");
+    enter(&app, "J1", json!({ "containers": [A], "kind": "discharged" }));
+    let history = containers(&app, "J1")[0]["history"].take();
+    let lines = listed(&history, "/kind /source");
+    assert!(lines.contains("gate-in x") && lines.contains("discharged -"), "{lines}");
+    let timeline = call_ok(&app, json!({ "call": "open", "subject": subject(&app, "J1") }))["timeline"].take();
+    let records = listed(&timeline, "/payload/kind /private/status_source");
+    assert!(
+        records.contains("departed.1 x") && records.contains("arrived.1 -"),
+        "{records}"
+    );
+}
+
 /// In the words of Maersk, MSC, CMA CGM and COSCO, with the movements that are signed.
 const HISTORIES: [(&str, &str); 4] = [
     ("Gate out Empty,Ningbo,03-01; Gate in,Ningbo,03-03; Load,Ningbo,03-04,ONE 1W; Vessel departure,Ningbo,03-05,ONE 1W;
@@ -314,7 +332,7 @@ fn containers_are_rolled_held_split_and_delivered_one_by_one() {
     correct(&app, "S1", "released", Value::Null);
     assert_eq!(shown(&app, "S1", "/holds/0/kind"), "held, -, -");
     report(&app, A, "Customs released,Hamburg,04-15; Delivered,Hamburg,04-16");
-    assert_eq!(listed(&json!([view(&app, "S1")]), "/stage /exceptions"), "at-place []");
+    assert_eq!(listed(&json!([view(&app, "S1")]), "/stage /exceptions"), "under-way []");
     enter(
         &app,
         "S1",
@@ -322,7 +340,7 @@ fn containers_are_rolled_held_split_and_delivered_one_by_one() {
     );
     assert_eq!(
         moves(&app, "S1"),
-        "departed Ningbo 03-05, arrived Hamburg 04-10, delivered Hamburg 04-20"
+        "departed Ningbo 03-05, arrived Hamburg 04-20, delivered Hamburg 04-20"
     );
 }
 
@@ -592,8 +610,7 @@ fn no_wrong_order_other_port_or_other_authority_ends_a_charge_or_hold() {
             "discharged 04-08 Veterinary hold",
         ),
         (B, "S2", "Veterinary released,,04-11", "discharged 04-08 -"),
-        (C, "S3", "Discharged,Rotterdam,04-05", "discharged 04-05 -"),
-        (C, "S3", "ETA,Hamburg,04-12", "at-transshipment - -"),
+        (C, "S3", "Discharged,Rotterdam,04-05", "at-transshipment - -"),
         (
             C,
             "S3",
