@@ -70,8 +70,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, known: Option<(&ShipmentView, 
     if matches!(row.status.as_str(), "delivered" | "cancelled") {
         return;
     }
-    let working = known.and_then(|(_, freight)| freight.working.as_ref());
-    if !working.is_some_and(|working| matches!(working.code.as_str(), "returned" | "lost")) {
+    if !known.is_some_and(|(_, freight)| freight.is_called_off()) {
         list_positions(derivation, transport, known);
     }
     let is_late = known.map_or_else(

@@ -29,9 +29,8 @@ use workspace::read_model::{self, Derivation, Role};
 
 /// Our own lots and products, under the name of their type.
 pub(crate) const OWN: Role = Role::new("own-goods", &["lot", "product"]);
-/// What makes our stock of a lot or product differ from its owner's balance: the shipments that brought it to us,
-/// returns included, and a lot of ours of which a part was missing or rejected.
-pub(super) const RECEIVED: Role = Role::new("received-goods", &["shipment", "lot"]);
+/// The shipments that brought a lot or product to us, returns included.
+pub(super) const RECEIVED: Role = Role::new("received-goods", &["shipment"]);
 /// The lots and shipments of which some records or sealed details have not reached this computer.
 pub const INCOMPLETE: Role = Role::new("moves-incomplete", &["lot", "shipment"]);
 
@@ -204,9 +203,6 @@ fn open_lot(derivation: &Derivation<'_>, lot: &LotState, opening: Vec<StockMove>
         && let Some(entered) =
             Delivery::read(derivation, &shipment, &found)?.enter(derivation, &opening, sold_afloat)?
     {
-        if entered.is_reduced {
-            derivation.relate_ranked(RECEIVED, derivation.subject.as_str(), 0, None);
-        }
         return Ok(Some(entered.day));
     }
     for moved in opening {

@@ -42,8 +42,6 @@ pub(crate) struct Entered {
     /// The day of its first move.
     pub day: NaiveDate,
     pub place: StockPlace,
-    /// Whether a part was missing or rejected.
-    pub is_reduced: bool,
 }
 
 impl<'a> Delivery<'a> {
@@ -179,7 +177,7 @@ impl<'a> Delivery<'a> {
         if is_reduced && matches!(place, StockPlace::OnHand) {
             derivation.or_mark(overdrawn::derive(derivation, &stock, self.shipment, unit))?;
         }
-        Ok(Some(Entered { day, place, is_reduced }))
+        Ok(Some(Entered { day, place }))
     }
 
     fn add_loss(&self, derivation: &Derivation<'_>, opening: &StockMove, sent_on: NaiveDate, millionths: i64) {
