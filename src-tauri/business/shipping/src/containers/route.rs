@@ -4,7 +4,7 @@ use crate::freight::{main_carriage, port_of_discharge, port_of_loading};
 use crate::tracking::journey::Journey;
 use crate::tracking::log::Report;
 use formats::gazetteer::is_same_place;
-use formats::status_words::{PlaceRole, StatusKind};
+use formats::status_words::PlaceRole;
 use systems::shared::goods::{Mode, Place};
 
 /// Relative to the main carriage.
