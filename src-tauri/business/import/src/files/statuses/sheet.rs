@@ -343,6 +343,10 @@ impl RowParser<'_> {
             && named
                 .as_ref()
                 .is_some_and(|named| listed.as_ref().is_none_or(|listed| !listed.contains(named)));
+        let is_of_carriage = |mode: &Mode| match kind {
+            StatusKind::Loaded | StatusKind::Discharged => *mode == Mode::Rail,
+            _ => is_movement && (*mode != Mode::Vessel || !statement.is_minor),
+        };
         let [container, bill_of_lading, house_bill, booking, number, reference] = numbers;
         StatusEvent {
             row: self.line,
@@ -359,9 +363,7 @@ impl RowParser<'_> {
                 .parse_event_time(draft)
                 .or_else(|| self.text("time"))
                 .unwrap_or_default(),
-            mode: draft.mode.or(statement
-                .mode
-                .filter(|mode| is_movement && (*mode != Mode::Vessel || !statement.is_minor))),
+            mode: draft.mode.or(statement.mode.filter(is_of_carriage)),
             conveyance: if is_new { named } else { listed.or(named) },
             voyage: draft.voyage.clone().filter(|_| !is_new),
             text,
