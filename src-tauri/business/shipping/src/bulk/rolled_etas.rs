@@ -121,7 +121,9 @@ pub(super) fn align_etas(workspace: &Workspace, shipment: &Shipment, eta: Time, 
     let journey = shipment.journey()?;
     let is_final = journey.eta_section() == Section::Beyond;
     let together = shipment.containers.iter().filter(|cargo| !shipment.is_apart(cargo));
-    let mut etas = together.filter_map(|cargo| if is_final { &cargo.final_eta } else { &cargo.eta }.as_ref());
+    let mut etas = together
+        .clone()
+        .filter_map(|cargo| if is_final { &cargo.final_eta } else { &cargo.eta }.as_ref());
     let is_known = journey.etas.last() == Some(&Some(eta))
         || journey
             .logged()
@@ -133,7 +135,11 @@ pub(super) fn align_etas(workspace: &Workspace, shipment: &Shipment, eta: Time, 
         .filter(|_| !is_final)
         .unwrap_or(&shipment.destination);
     let report = newest_report(journey, StatusKind::Eta, place, times::at_place(eta, place));
-    step.log = Some(log(workspace, journey, [report])?);
+    let reports = together.map(|cargo| Report {
+        container: cargo.container.clone(),
+        ..report.clone()
+    });
+    step.log = Some(log(workspace, journey, reports)?);
     if step.changes.is_empty() {
         step.payloads.clear();
         step.show("eta", Some(time_at(other.time, place)), Some(time_at(eta, place)));
