@@ -8,10 +8,9 @@ use crate::sales::order::load_order;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::serials::query::product_of;
-use goods::supply_chain::inventory::counts::{Stock, lot_state};
+use goods::supply_chain::inventory::counts::{Stock, stock_model};
 use goods::supply_chain::inventory::stock::on_hand;
 use goods::supply_chain::lot_identity::carton_number;
-use goods::supply_chain::products::articles::stock_product;
 use goods::supply_chain::receiving::rejected::{self, Disposal};
 use goods::supply_chain::receiving::{inbound, receipts};
 use ledger::Subject;
@@ -54,32 +53,33 @@ fn is_with_us(pending: &PendingView<'_>, delivery: &Subject) -> Result<bool> {
     Ok(matches!(state.as_deref(), Some(State::Shipment(state)) if state.is_with_consignee()))
 }
 
-/// None if nothing of it is left.
+/// What the moves leave of a stock; none if that is nothing.
 fn describe(pending: &PendingView<'_>, delivery: &Subject, stock: Stock) -> Result<Option<PurchasedStock>> {
-    let lot = lot_state(pending.workspace, &stock.lot)?;
-    let withheld = receipts::withheld(pending, &stock)?;
-    let held = receipts::ledger_balance(pending, &stock)? - withheld.missing;
+    let mut balances = stock_model(pending.workspace)?
+        .stock_balances(&stock.lot, true)?
+        .into_iter();
+    let Some(balance) = balances.find(|balance| balance.received_in == stock.received_in) else {
+        return Ok(None);
+    };
+    let accepted = balance.millionths + balance.awaiting_delivery + balance.in_transit;
     let entries = stock.entries(pending)?;
     let is_counted_short = entries
         .iter()
         .any(|(_, entry)| entry.counted.is_some() && entry.taken() > 0);
-    if lot.void || held < 0 || (held == 0 && !is_counted_short) {
+    if accepted + balance.blocked == 0 && !is_counted_short {
         return Ok(None);
     }
-    let rejected = withheld.rejected.min(held);
-    let product = lot.links.iter().find(|link| link.type_name() == "product");
-    let product = product.map(|product| stock_product(pending, delivery, &stock.lot, product));
-    let awaits_delivery = match &stock.received_in {
-        Some(shipment) => !is_with_us(pending, shipment)?,
-        None => false,
-    };
+    let product = Some(&balance.product).filter(|product| product.type_name() == "product");
     Ok(Some(PurchasedStock {
         delivery: delivery.clone(),
         number: carton_number(pending, &stock.lot)?,
-        article: product.transpose()?.as_ref().map(number_of).unwrap_or_default(),
-        rejected: Quantity::from_millionths(rejected, lot.unit),
-        accepted: Quantity::from_millionths(held - rejected, lot.unit),
-        awaits_delivery,
+        article: product.map(number_of).unwrap_or_default(),
+        rejected: Quantity::from_millionths(balance.blocked, balance.unit),
+        accepted: Quantity::from_millionths(accepted, balance.unit),
+        awaits_delivery: !stock
+            .received_in
+            .as_ref()
+            .map_or(Ok(true), |shipment| is_with_us(pending, shipment))?,
         counted_short: is_counted_short.then_some(true),
         lot: stock.lot,
         received_in: stock.received_in,
