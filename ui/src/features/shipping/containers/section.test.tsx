@@ -62,7 +62,7 @@ it("enters a discharge in three actions, and offers the rolled container for a s
 it("states a loss with its day after showing its effects", async () => {
   const consequences = [{ code: "consequence.cargo-lost", values: { number: "S-1", day: "2025-03-07" }, names: {} }];
   const payload = { kind: "logistics.annotated.1" as const, body: { about: SUBJECT } };
-  const record = { payload, text: "t", subjects: [], documents: [], consequences, private: null };
+  const record = { payload, text: "t", subjects: [], documents: [], consequences };
   const core = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: shipmentDetail,
     "cargo-loss": () => null,
