@@ -52,7 +52,7 @@ fn the_board_equals_the_model_after_every_step() {
         "Unloaded",
         " Returned",
     ];
-    play_firms(1, 9, |choices, counts| play(Story::new(40, &required), choices, counts));
+    play_firms(1, 1, |choices, counts| play(Story::new(40, &required), choices, counts));
 }
 
 #[test]

@@ -14,7 +14,7 @@ impl<S: Sink> Intake<'_, S> {
         let kind = cancelled_kind(report.status.text.as_deref()?)?;
         let mut earlier = self.journey.reports();
         earlier.retain(|known| {
-            let is_own = known.container == report.container || self.journey.units().len() == 1;
+            let is_own = self.journey.has_same_cargo(known, report);
             is_own && known.is_actual() && known.kind() != StatusKind::Other && known.time() <= report.time()
         });
         let last = earlier.into_iter().max_by_key(Report::time)?;

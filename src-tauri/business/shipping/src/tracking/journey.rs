@@ -326,6 +326,11 @@ impl Journey {
         if containers.is_empty() { vec![None] } else { containers }
     }
 
+    /// Whether two reports are of the same containers. The log also keeps those of containers that were split off.
+    pub(super) fn has_same_cargo(&self, known: &Report, report: &Report) -> bool {
+        known.container == report.container || matches!(self.units()[..], [only] if known.concerns(only))
+    }
+
     pub(crate) fn delivery(&self) -> Option<&Step> {
         self.movements
             .iter()

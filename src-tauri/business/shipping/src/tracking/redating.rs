@@ -37,7 +37,7 @@ impl<S: Sink> Intake<'_, S> {
         let is_former = |known: &&Report| {
             let mut earlier = self.before.log.entries.iter();
             known.is_like(&report.status)
-                && (known.container == report.container || journey.units().len() == 1)
+                && journey.has_same_cargo(known, report)
                 && day_of_event(&known.status.at) != day_of_event(&report.status.at)
                 && earlier.any(|earlier| earlier.status == known.status)
                 && !self.is_moved_between(known, report)
