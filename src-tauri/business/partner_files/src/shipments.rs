@@ -103,11 +103,8 @@ fn create(
 ) -> Result<Subject> {
     let workspace = intake.workspace;
     let (mut sides, mut orders) = sides_and_orders(intake, shipment, others)?;
-    let mut members = shipment.plan.clone();
-    // We pack a return ourselves, in place of the cargo.
     if let Some(customer) = returned.customer(workspace)? {
         sides[0] = Some(customer);
-        members.remove("cargo");
     }
     for order in &shipment.orders {
         match intake.find(order)? {
@@ -130,7 +127,7 @@ fn create(
         "orders": Some(&orders).filter(|orders| !orders.is_empty()),
         "reference": shipment.reference.clone().unwrap_or_else(|| names::number_of(&shipment.ids.id)),
     });
-    let planned = Payload::ShipmentPlanned(patched(plan, members)?);
+    let planned = Payload::ShipmentPlanned(patched(plan, shipment.plan.clone())?);
     intake
         .plan
         .add(workspace, vec![(planned, plans::freight_in(&shipment.plan))])?;

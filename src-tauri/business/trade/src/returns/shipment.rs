@@ -26,6 +26,7 @@ use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::signing::correction::{Correction, Step};
+use workspace::signing::versions;
 
 /// Contents of one package on the ledger.
 const LOTS_PER_PACKAGE: usize = 30;
@@ -173,6 +174,18 @@ fn packing(shipment: &Subject, leg: &Leg, at: EventTime, package_kind: &str, goo
     }
 }
 
+/// Keeps the number of a shipment's packages when some of its described cargo is packed.
+fn deduct_from_cargo(workspace: &Workspace, steps: &mut Correction, shipment: &Subject, packages: u32) -> Result<()> {
+    if let Payload::ShipmentAmended(mut next) = versions::next_amendment(&versions::load(workspace, shipment)?)?
+        && let Some(mut cargo) = next.details.cargo.take()
+    {
+        cargo.packages = cargo.packages.saturating_sub(packages);
+        next.details.cargo = (cargo.packages > 0).then_some(cargo);
+        steps.add(workspace, vec![(Payload::ShipmentAmended(next), PrivateValues::new())])?;
+    }
+    Ok(())
+}
+
 /// Makes these the goods of a return that is planned already. Its journey stays, and their packing precedes it.
 pub(super) fn set_goods(
     workspace: &Workspace,
@@ -211,7 +224,11 @@ pub(super) fn set_goods(
     }
     if !goods.is_empty() {
         let packed = packing(shipment, legs.first().ok_or(ErrorCode::BadRecord)?, at, "CT", goods);
+        let packages = count_packages(&packed.packages);
         steps.add(workspace, vec![(Payload::Packed(packed), PrivateValues::new())])?;
+        if packings.is_empty() {
+            deduct_from_cargo(workspace, steps, shipment, packages)?;
+        }
     }
     for (_, record, payload) in journey {
         steps.add(workspace, vec![(payload, Step::read(workspace, &record)?.private)])?;
