@@ -5,6 +5,7 @@ use crate::purchases::arrival::{delivery_steps, shipment_state};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::inventory::counts::lot_state;
+use goods::supply_chain::inventory::loss::lost_on;
 use goods::supply_chain::lot_identity::shipments_between;
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -45,6 +46,9 @@ pub fn with_customer(workspace: &Workspace, customer: &PartyRef, lot: &Subject) 
     let pending = PendingView::new(workspace);
     let mut found = Vec::new();
     for shipment in shipments_between(&pending, lot, &PartyRef::Party(us), customer)? {
+        if lost_on(&pending, &shipment)?.is_some() {
+            continue;
+        }
         let held = Lookups::run(|lookups| {
             received(&us, &shipment, lot, &|subject: &Subject| {
                 lookups.value(pending.state_with_outbox(subject))
