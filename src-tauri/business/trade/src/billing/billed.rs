@@ -22,7 +22,7 @@ pub(crate) fn millionths(quantity: &Quantity) -> i64 {
 }
 
 /// Adds goods with the sign 1, or takes them off with −1. A product of which nothing is left is removed.
-pub(super) fn add_goods(sum: &mut Goods, sign: i64, goods: impl IntoIterator<Item = (String, i64)>) {
+pub(crate) fn add_goods(sum: &mut Goods, sign: i64, goods: impl IntoIterator<Item = (String, i64)>) {
     for (product, quantity) in goods {
         let known = sum.entry(product).or_default();
         *known = known.saturating_add(quantity.saturating_mul(sign));

@@ -5,7 +5,7 @@
 
 use super::goods_issue::stored;
 use super::unknown;
-use crate::billing::billed::{Goods, millionths};
+use crate::billing::billed::{Goods, add_goods, millionths};
 use crate::billing::query::book::OrderBook;
 use crate::billing::types::InvoiceSheet;
 use crate::packing::query::catalogue::plus;
@@ -18,6 +18,7 @@ use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use systems::logistics::state::Stage;
+use systems::marketplace::records::Change;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
 use systems::view::{OrderView, Row};
 use systems::{Payload, State};
@@ -128,6 +129,28 @@ fn invoiced_goods(book: &OrderBook) -> Result<Vec<(Time, Option<Goods>)>> {
     Ok(invoices)
 }
 
+/// What was credited by the time an order was closed. Closing does not say that those goods have left.
+fn credited_before_closing(pending: &PendingView<'_>, book: &OrderBook) -> Result<Goods> {
+    let invoices = book.invoices.iter().filter(|sheet| stands(sheet));
+    let notes = Vec::from_iter(invoices.flat_map(|sheet| &sheet.credit_notes));
+    let mut credited = Goods::new();
+    if notes.is_empty() {
+        return Ok(credited);
+    }
+    let closing = pending.history(&book.subject)?.into_iter().rfind(|decoded| {
+        matches!(&decoded.payload, Payload::ChangeAnswered(answer) if matches!(answer.agreed, Some(Change::Close {})))
+    });
+    let closed = closing.filter(|_| book.view.closed).map(|decoded| decoded.stored.time);
+    for note in notes {
+        if closed.is_none_or(|closed| note.made.parse().is_ok_and(|made: Time| made <= closed))
+            && let Some(part) = note.credited.part_of(book.subject.as_str())
+        {
+            add_goods(&mut credited, 1, part.goods());
+        }
+    }
+    Ok(credited)
+}
+
 /// Gives each invoice's share of `total` to the departure that is nearest to it, and any rest to the last.
 fn by_departure(mut total: i64, shares: &[(Time, i64)], departures: &[Time]) -> Vec<(Time, i64)> {
     let mut sent = Vec::new();
@@ -173,13 +196,14 @@ impl Sale {
         }
         let is_itemised = !invoices.is_empty() && invoices.iter().all(|(_, goods)| goods.is_some());
         let is_counted = sale.has_cargo && view.shipments.iter().all(|sent| sent.counted);
-        let (departures, answered) = match cargo {
-            Some(departures) => (departures, Goods::new()),
+        let (departures, answered, credited) = match cargo {
+            Some(departures) => (departures, Goods::new(), Goods::new()),
             None if is_closed && (is_itemised || view.shipments.is_empty()) => (
                 invoices.iter().map(|(supplied, _)| *supplied).collect(),
                 stored::answered(pending, &book.subject)?,
+                credited_before_closing(pending, book)?,
             ),
-            None => (Vec::new(), Goods::new()),
+            None => (Vec::new(), Goods::new(), Goods::new()),
         };
         for (shipped, line) in shipped_of(pending.workspace, view)?.lines.iter().zip(&view.lines) {
             let share_of = |(at, goods): &(Time, Option<Goods>)| Some((*at, *goods.as_ref()?.get(&line.product)?));
@@ -192,11 +216,12 @@ impl Sale {
                 (false, true) => invoiced,
                 (false, false) => ordered,
             };
+            let sent = (total - credited.get(&line.product).copied().unwrap_or_default()).max(0);
             sale.lines.push(SoldLine {
                 product: shipped.product.clone(),
                 unit: line.ordered.unit,
                 sold: if may_all_be_sent { total.max(ordered) } else { total },
-                sent: by_departure(total, &shares, &departures),
+                sent: by_departure(sent, &shares, &departures),
                 packed: shipped.shipped.millionths_in(line.ordered.unit),
                 answered: answered.get(&line.product).copied().unwrap_or_default(),
             });

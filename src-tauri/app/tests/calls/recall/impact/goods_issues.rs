@@ -331,6 +331,17 @@ fn a_final_credit_note_brings_no_goods_back_but_a_withdrawn_invoice_does() {
 }
 
 #[test]
+fn a_rest_that_is_credited_before_the_closing_has_not_left() {
+    let mut firm = Firm::with_lots(&[("L1", 100)]);
+    let order = firm.order("sale", "A", 100);
+    firm.bill(&order, 100, json!({ "number": "I-1" }));
+    firm.pack_for(&order, 70);
+    firm.bill(&firm.own("invoice", "I-1"), 20, json!({ "is_final": true }));
+    firm.sign_call(closing(&[&order]));
+    assert_eq!(firm.whereabouts("L1"), json!([{ "A": 70 }, { "A": 30 }, [10]]));
+}
+
+#[test]
 fn closing_asks_for_each_order_and_their_goods_share_the_received_stock() {
     let mut firm = Firm::new(&["A", "B", "C", "D"]);
     for (age, lot) in [(9, "L1"), (8, "L2")] {
