@@ -234,6 +234,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "receipts", "shipment": subject }),
         json!({ "call": "shipment-progress", "shipment": subject }),
         json!({ "call": "free-time", "shipment": subject }),
+        json!({ "call": "cargo-loss", "shipment": subject }),
+        json!({ "call": "review-cargo-loss", "shipment": subject, "found": true }),
         json!({ "call": "review-status", "shipment": subject, "entry": { "containers": [], "kind": "discharged" } }),
         json!({ "call": "review-split", "shipment": subject, "input": { "containers": [], "packages": 1 } }),
         json!({ "call": "review-split-undo", "shipment": subject }),
@@ -264,6 +266,9 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "statement-export", "customer": subject, "format": "xlsx", "language": "en" }),
         json!({ "call": "billing-draft", "input": { "about": subject } }),
         json!({ "call": "billing-review", "input": { "about": subject } }),
+        json!({ "call": "unshipped-goods", "subject": subject }),
+        json!({ "call": "goods-issue-lots", "lines": [], "day": "2026-01-01" }),
+        json!({ "call": "goods-issue-review", "subject": subject, "goods": { "has_left": false } }),
         json!({ "call": "payment-review", "input": { "about": subject, "amount": 1 } }),
     ]);
     calls.extend(market_calls(subject));
@@ -298,6 +303,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             json!({ "call": "payables", "unpaid": false, "text": "", "offset": 0, "limit": 9 }),
             json!({ "call": "supplier-returnable", "order": subject }),
             json!({ "call": "review-supplier-return", "order": subject }),
+            json!({ "call": "review-bought-return", "shipment": subject, "returned": true }),
             json!({ "call": "review-rejected-scrap", "order": subject }),
             json!({ "call": "recall-release", "notice": subject, "released": true }),
             json!({ "call": "returnable-lots", "order": subject }),

@@ -268,7 +268,7 @@ pub enum GapCode {
     VoidedOutput,
     /// Our goods came back through a firm that we did not send them to, so one of our customers has that much less.
     UnknownSender,
-    /// Only EPCIS events connect a lot with an affected input, and what it used of that still counts as stock.
+    /// Only EPCIS events connect a lot with an affected input, and what it used of that is known only as far as they say.
     LinkedByEvents,
     /// Goods of a lot were shipped according to EPCIS events, which may repeat a shipment or give no quantity.
     ShippedByEvents,
@@ -284,4 +284,6 @@ pub enum GapCode {
     LateHolder,
     /// Sales of an affected product from unknown lots are left out, because they precede its affected lots.
     SoldEarlier,
+    /// Only in a review: the sales of an affected product from unknown lots are still being read.
+    SalesUpdating,
 }

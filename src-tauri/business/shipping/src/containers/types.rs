@@ -1,12 +1,13 @@
 //! Types of a shipment's progress, container by container.
 
 use formats::status_words::StatusKind;
+use ledger::Time;
 use serde::{Deserialize, Serialize};
 use systems::shared::goods::{EventTime, Place};
 use systems::shared::working_status::EtaSlip;
 use ts_rs::TS;
 
-/// How far a container has come, in the order of a journey.
+/// How far the cargo of a container has come, in the order of a journey. From `Delivered` on, that is over.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum CargoStatus {
@@ -37,7 +38,11 @@ pub enum CargoStatus {
     AtDestination,
     /// With the consignee.
     Delivered,
-    /// The empty container is back.
+    /// Sent back instead.
+    Returned,
+    /// Stated as lost.
+    Lost,
+    /// The empty container is back, wherever its cargo is. No working status says so.
     EmptyReturned,
 }
 
@@ -79,6 +84,10 @@ pub struct ContainerEvent {
     pub conveyance: Option<String>,
     /// The source's own words.
     pub text: Option<String>,
+    /// The file or feed that reported it, if that is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub source: Option<String>,
 }
 
 /// A container missed its vessel.
@@ -101,6 +110,10 @@ pub struct ContainerProgress {
     pub container: Option<String>,
     /// How far it has come.
     pub status: CargoStatus,
+    /// How far its cargo has come, if `status` is `empty-returned`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub cargo_status: Option<CargoStatus>,
     /// Where it was last reported.
     pub place: Option<Place>,
     /// When.
@@ -121,6 +134,10 @@ pub struct ContainerProgress {
     #[serde(skip)]
     #[ts(skip)]
     pub is_at_end: bool,
+    /// The first arrival, discharge or delivery that shows it there.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub reached_end: Option<Time>,
     /// Its arrival at the port of discharge.
     pub arrived: Option<EventTime>,
     /// Its discharge there.
@@ -137,6 +154,10 @@ pub struct ContainerProgress {
     pub empty_returned: Option<EventTime>,
     /// As the carrier states it.
     pub last_free_day: Option<EventTime>,
+    /// When we learnt of that day.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub last_free_day_noted: Option<Time>,
     /// The open holds.
     pub holds: Vec<ContainerEvent>,
     /// Its latest rollover.
@@ -148,6 +169,14 @@ pub struct ContainerProgress {
 }
 
 impl ContainerProgress {
+    /// The status of the box, which scripts read.
+    pub(crate) const fn box_status(&self) -> CargoStatus {
+        match self.empty_returned {
+            Some(_) => CargoStatus::EmptyReturned,
+            None => self.status,
+        }
+    }
+
     /// The ETA at the final destination if that is known, or else at the port of discharge.
     pub(crate) fn last_eta(&self) -> Option<&EventTime> {
         self.final_eta.as_ref().or(self.eta.as_ref())
@@ -173,8 +202,12 @@ pub struct ShipmentProgress {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub mistaken_etas: Option<Vec<String>>,
-    /// The end of the main carriage.
+    /// The end of the main carriage: where a vessel has discharged it, or else as planned.
     pub port_of_discharge: Option<Place>,
+    /// The planned one; none if the plan names only a destination that may lie inland.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub booked_port: Option<Place>,
     /// At least one.
     pub containers: Vec<ContainerProgress>,
     /// The numbers of the shipments that were split off this one.

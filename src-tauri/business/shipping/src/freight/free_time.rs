@@ -7,6 +7,7 @@ use crate::containers::types::{CargoStatus, ContainerProgress};
 use chrono::{NaiveDate, TimeDelta};
 use formats::decimal::Decimal;
 use formats::gazetteer::days::day_at;
+use ledger::Time;
 use systems::shared::goods::{EventTime, Place};
 use systems::shared::money::{Money, minor_digits};
 use workspace::query::freight_types::{FreePeriod, FreeTime};
@@ -26,7 +27,10 @@ pub(super) struct Terms {
     detention_days: Option<u16>,
     /// One period from the discharge to the return.
     combined_days: Option<u16>,
+    /// When the days in the terminal were edited.
+    days_changed: Option<Time>,
     last_free_day: Option<NaiveDate>,
+    last_free_day_changed: Option<Time>,
     demurrage_rate: Option<Money>,
     detention_rate: Option<Money>,
 }
@@ -42,16 +46,40 @@ fn parse_rate(text: &str) -> Option<Money> {
 
 impl Terms {
     pub(super) fn read(fields: &PlanFields, port: &Place) -> Self {
-        let days = |name: &str| fields.text(name)?.parse().ok();
+        let days = |name: &str| fields.text(name)?.parse::<u16>().ok();
         let stated = fields.text("last_free_day").and_then(|time| time.parse().ok());
         Self {
             free_days: days("free_days"),
             detention_days: days("detention_days"),
             combined_days: days("combined_days"),
+            days_changed: fields.changed_at(if days("free_days").is_some() {
+                "free_days"
+            } else {
+                "combined_days"
+            }),
             last_free_day: stated.map(|time| day_at(time, port)),
+            last_free_day_changed: fields.changed_at("last_free_day"),
             demurrage_rate: fields.text("demurrage_rate").and_then(|text| parse_rate(&text)),
             detention_rate: fields.text("detention_rate").and_then(|text| parse_rate(&text)),
         }
+    }
+
+    /// Of the carrier's last free day, that of the job and the free days, the one that was entered last counts.
+    fn stated_day(
+        &self,
+        cargo: &ContainerProgress,
+        port: &Place,
+        is_current: impl Fn(&NaiveDate) -> bool,
+    ) -> Option<NaiveDate> {
+        let reported = cargo.last_free_day.as_ref().map(|at| day_at(at.time, port));
+        let entries = [
+            (self.last_free_day_changed, self.last_free_day),
+            (cargo.last_free_day_noted, reported),
+        ];
+        let standing = entries
+            .into_iter()
+            .filter(|(entered, day)| *entered >= self.days_changed && day.as_ref().is_some_and(&is_current));
+        standing.max_by_key(|(entered, _)| *entered)?.1
     }
 }
 
@@ -74,16 +102,13 @@ fn period(last: NaiveDate, charged_after: NaiveDate, end: Option<NaiveDate>, rat
     }
 }
 
-fn next_status(status: CargoStatus) -> Option<&'static str> {
-    let steps = [
-        (CargoStatus::Discharged, "discharged"),
-        (CargoStatus::PickedUp, "gate-out"),
-        (CargoStatus::EmptyReturned, "empty-returned"),
-    ];
-    steps
-        .into_iter()
-        .find(|(reached, _)| status < *reached)
-        .map(|(_, kind)| kind)
+fn next_status(cargo: &ContainerProgress) -> Option<&'static str> {
+    match cargo.status {
+        _ if cargo.empty_returned.is_some() => None,
+        status if status < CargoStatus::Discharged => Some("discharged"),
+        status if status < CargoStatus::PickedUp => Some("gate-out"),
+        _ => Some("empty-returned"),
+    }
 }
 
 /// None if there is nothing to count or to do.
@@ -96,7 +121,7 @@ pub(super) fn of_container(
     let day = |at: &Option<EventTime>| at.as_ref().map(|at| day_at(at.time, port));
     let since = |day: NaiveDate| (today - day).num_days();
     let has_arrived = cargo.status >= CargoStatus::Arrived;
-    let is_out = cargo.status >= CargoStatus::PickedUp;
+    let is_out = cargo.status >= CargoStatus::PickedUp || cargo.empty_returned.is_some();
     let seen = day(&cargo.at).filter(|_| has_arrived && !is_out);
     let start = day(&cargo.discharged)
         .or(day(&cargo.arrived))
@@ -104,7 +129,7 @@ pub(super) fn of_container(
         .or(day(&cargo.eta));
     // A day before the arrival was given for an earlier ETA or vessel.
     let is_current = |stated: &NaiveDate| Some(*stated) >= start && cargo.status != CargoStatus::Rolled;
-    let stated = (day(&cargo.last_free_day).filter(is_current)).or(terms.last_free_day.filter(is_current));
+    let stated = terms.stated_day(cargo, port, is_current);
     let last_free = stated.or(last_of(start, terms.free_days.or(terms.combined_days)));
     let picked_up = day(&cargo.picked_up);
     let is_gate_out = cargo.picked_up != cargo.delivered;
@@ -141,7 +166,7 @@ pub(super) fn of_container(
     let is_lately_out =
         picked_up.is_some_and(|out| since(out) <= REMINDER_DAYS) && (is_gate_out || last_free.is_some());
     let alert = match (is_out, last_free.map(since), over(&demurrage), over(&detention)) {
-        _ if cargo.status == CargoStatus::EmptyReturned => None,
+        _ if cargo.empty_returned.is_some() => None,
         (true, _, _, Some(1..)) => Some("detention"),
         (true, _, _, days) => (days.is_some() || is_lately_out).then_some("empty-to-return"),
         (false, _, Some(1..), _) => Some("demurrage"),
@@ -153,7 +178,7 @@ pub(super) fn of_container(
         container: cargo.container.clone(),
         demurrage,
         detention,
-        next: next_status(cargo.status).map(str::to_owned),
+        next: next_status(cargo).map(str::to_owned),
         alert: alert.map(str::to_owned),
     })
 }
@@ -173,7 +198,7 @@ mod tests {
     #[test]
     #[rustfmt::skip]
     fn days_are_counted_at_the_port() {
-        use CargoStatus::{Delivered, Discharged, EmptyReturned, InTransit, PickedUp};
+        use CargoStatus::{Delivered, Discharged, InTransit, PickedUp};
         let rate = || parse_rate("EUR 72.5");
         let separate = Terms { free_days: Some(7), detention_days: Some(10), demurrage_rate: rate(), ..Terms::default() };
         let combined = Terms { combined_days: Some(7), detention_rate: rate(), ..Terms::default() };
@@ -191,7 +216,7 @@ mod tests {
             (&separate, Discharged, [0, 5, 0, 0, 0, 0], 300, "11+? | | "),
             (&separate, PickedUp, [0, 5, 0, 15, 0, 0], 24, "11+4=29000 |24+0 | empty-to-return"),
             (&separate, Delivered, [0, 5, 0, 15, 15, 0], 26, "11+? |~24+2 | detention"),
-            (&separate, EmptyReturned, [0, 5, 0, 15, 16, 22], 99, "11+4=29000 |24+0 | "),
+            (&separate, Delivered, [0, 5, 0, 15, 16, 22], 99, "11+4=29000 |24+0 | "),
             (&combined, PickedUp, [0, 5, 0, 15, 0, 0], 17, "11+4 |11+2=14500 | detention"),
         ] {
             let [eta, discharged, last_free_day, picked_up, delivered, empty_returned] = days.map(at);

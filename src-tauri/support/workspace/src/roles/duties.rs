@@ -29,7 +29,7 @@ const FIELDS: &[(Duty, &str)] = &[
     ),
     (
         Duty::Shipping,
-        "status_log parcel_events temperature_limits temperature_log",
+        "status_log cargo_loss parcel_events temperature_limits temperature_log",
     ),
     (
         Duty::Customs,
@@ -55,10 +55,11 @@ const FIELDS: &[(Duty, &str)] = &[
         Duty::Common,
         "receipt receipt_entry receipt_lines receipt_lots receipt_stock_kept",
     ),
+    (Duty::Common, "goods_answered goods_issues issued_for"),
     (Duty::Common, "arrives_in received_with carton_expiry rejected_disposal"),
     (
         Duty::Common,
-        "supplier_deliveries supplier_lots other_origins opening_quantities",
+        "advised_return supplier_deliveries supplier_lots other_origins opening_quantities",
     ),
     // Recalls.
     (
