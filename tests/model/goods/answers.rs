@@ -62,12 +62,18 @@ impl Firm<'_> {
             check(&|| self.export(*day));
         }
         check(&|| self.lots_list());
-        for product in 0..self.products.len() {
+        // The stock list shows it if a product without lots has any stock.
+        for product in (0..self.products.len()).filter(|product| self.book.lots_of(*product).count() > 0) {
             check(&|| self.stock_page(product));
             check(&|| self.product_list(product));
-        }
-        for lot in self.recallable_lots() {
-            check(&|| self.recall(lot));
+            match self.recallable_lots(product) {
+                Ok(lots) => {
+                    for (lot, subject) in lots {
+                        check(&|| self.recall(lot, &subject));
+                    }
+                }
+                Err(missing) => check(&|| Err(missing.clone())),
+            }
         }
         outcomes
     }
@@ -76,15 +82,21 @@ impl Firm<'_> {
         self.office.numbered("product", &self.products[product])
     }
 
-    /// A lot's row of the stock list.
-    pub fn listed_lot(&self, lot: usize, day: Day) -> Outcome<Value> {
-        let product = self.product(self.book.lots[lot].product);
-        let list = self
-            .office
-            .call(json!({ "call": "stock-list", "subject": product, "day": date(day), "with_spent": true }))?;
+    /// The stock list of a product, with its spent lots.
+    pub fn listed_lots(&self, product: usize, day: Day) -> Outcome<Value> {
+        let product = self.product(product);
+        self.office
+            .call(json!({ "call": "stock-list", "subject": product, "day": date(day), "with_spent": true }))
+    }
+
+    pub fn row_of(&self, lot: usize, list: &Value) -> Outcome<Value> {
         let mut rows = items(&list["products"]).flat_map(|product| items(&product["lots"]));
         let row = rows.find(|row| row["number"] == self.book.carton_number(lot));
         row.cloned().ok_or(format!("lot {lot} is not in {list}"))
+    }
+
+    pub fn listed_lot(&self, lot: usize, day: Day) -> Outcome<Value> {
+        self.row_of(lot, &self.listed_lots(self.book.lots[lot].product, day)?)
     }
 
     fn stock_by_product(&self, day: Day) -> BTreeMap<String, i64> {

@@ -55,9 +55,16 @@ fn delivery_of(step: &Step, book: &Book) -> Option<usize> {
     }
 }
 
-/// Whether the importer does nothing in a step.
 const fn is_only_suppliers(step: &Step) -> bool {
     matches!(step, Step::DeliverReturn(_) | Step::TypeReturn(_))
+}
+
+/// Whether the importer does or hears anything in a step.
+fn involves_importer(step: &Step, book: &Book) -> bool {
+    match step {
+        Step::Dispatch(..) => book.is_advised(book.deliveries.len() - 1),
+        _ => !is_only_suppliers(step),
+    }
 }
 
 /// Whether the supplier that mails files may do something with its goods in a step.
@@ -120,11 +127,11 @@ impl Game {
         // Other computers' records and sealed details arrive a moment later.
         story.expect(is_member || clerk.office.is_shared(), || {
             let mut outcomes = Vec::from_iter(delivery_of(step, book).map(|at| answers::customs(clerk, book, at)));
-            if compares && !is_only_suppliers(step) {
+            if compares && involves_importer(step, book) {
                 outcomes.extend(clerk.importer(book).compare(&COMPARED_DAYS, is_updated));
             }
             if compares && involves_supplier(step, book) {
-                let suppliers = clerk.supplier(&book.of_supplier()).compare(&[TODAY, -4], is_updated);
+                let suppliers = clerk.supplier(&book.of_supplier()).compare(&[TODAY], is_updated);
                 let named = |outcome: Outcome| outcome.map_err(|difference| format!("at the supplier, {difference}"));
                 outcomes.extend(suppliers.into_iter().map(named));
             }

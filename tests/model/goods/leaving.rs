@@ -73,6 +73,16 @@ fn goods_that_are_invoiced_and_then_packed_leave_once() -> Outcome {
 }
 
 #[test]
+fn a_packing_covers_no_more_than_it_holds() -> Outcome {
+    let steps = [
+        Step::InvoiceOnly(bill(4), Answer::No),
+        Step::PackInvoiced { invoice: 0, lot: 0 },
+        Step::InvoiceOnly(bill(2), Answer::Unasked),
+    ];
+    shelf_after(100, &steps, 94)
+}
+
+#[test]
 fn an_order_that_waited_during_a_count_leaves_after_it() {
     compare_after(&[Step::SentAfterCount(Load { lot: 0, pieces: 3 })]);
 }

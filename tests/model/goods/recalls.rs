@@ -44,25 +44,26 @@ fn possibly_held(book: &Book, source: usize, retailer: Option<usize>) -> i64 {
 }
 
 impl Firm<'_> {
-    /// The bought or made lots that the firm has had, or has lost on their way to it.
-    pub fn recallable_lots(&self) -> impl Iterator<Item = usize> {
+    /// The lots of a product that the firm has had or has lost on their way to it, each with a subject. A recall
+    /// reaches assembled lots through their input.
+    pub fn recallable_lots(&self, product: usize) -> Outcome<Vec<(usize, Value)>> {
         let book = self.book;
-        let is_known = move |lot| book.moves_of(lot).count() > 0 || book.sent_in(lot, |at| book.is_lost(at)) > 0;
-        (0..book.lots.len()).filter(move |lot| book.lots[*lot].input.is_none() && is_known(*lot))
+        let list = self.listed_lots(product, TODAY)?;
+        let mut lots = Vec::new();
+        for lot in book.lots_of(product).filter(|lot| book.lots[*lot].input.is_none()) {
+            if book.moves_of(lot).count() > 0 {
+                lots.push((lot, self.row_of(lot, &list)?["lot"].take()));
+            } else if book.sent_in(lot, |at| book.is_lost(at)) > 0 {
+                lots.push((lot, json!(self.office.subject("lot", lot))));
+            }
+        }
+        Ok(lots)
     }
 
-    pub fn recall(&self, lot: usize) -> Outcome {
-        let impact = self.impact(lot, &self.subject_of(lot)?)?;
+    pub fn recall(&self, lot: usize, subject: &Value) -> Outcome {
+        let impact = self.impact(lot, subject)?;
         self.holders(lot, &impact)?;
         balance(self.book, lot, &impact)
-    }
-
-    /// The stock list need not have a lot that has never arrived.
-    fn subject_of(&self, lot: usize) -> Outcome<Value> {
-        if self.book.moves_of(lot).count() == 0 {
-            return Ok(json!(self.office.subject("lot", lot)));
-        }
-        Ok(self.listed_lot(lot, TODAY)?["lot"].take())
     }
 
     /// The impact of the supplier's recall of a lot, or else that of recalling this subject.
