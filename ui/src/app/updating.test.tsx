@@ -5,8 +5,6 @@ import { expect, it } from "vitest";
 import { lotRow, READY_SESSION } from "../test/mock-core";
 import { renderApp } from "../test/render";
 
-const SLOWLY = { timeout: 10_000 };
-
 it("replaces outdated rows by the progress until the right ones are there", async () => {
   let left = 0;
   let row = lotRow(0);
@@ -25,10 +23,10 @@ it("replaces outdated rows by the progress until the right ones are there", asyn
   expect(screen.queryByTestId("problem")).toBeNull();
 
   left = 4_500;
-  await waitFor(() => expect(screen.getByRole("progressbar")).toHaveAttribute("aria-valuenow", "50"), SLOWLY);
+  await waitFor(() => expect(screen.getByRole("progressbar")).toHaveAttribute("aria-valuenow", "50"));
 
   left = 0;
   row = lotRow(1);
-  await screen.findByTestId(`row-${row.subject}`, {}, SLOWLY);
+  await screen.findByTestId(`row-${row.subject}`);
   await waitFor(() => expect(screen.queryByTestId("updating")).toBeNull());
 });
