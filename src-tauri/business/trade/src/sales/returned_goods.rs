@@ -12,26 +12,26 @@ use crate::packing::next_number;
 use crate::packing::query::catalogue::Catalogue;
 use crate::packing::query::shipped_of;
 use crate::packing::types::ShippedPart;
-use crate::purchases::arrival::{delivery_steps, shipment_state};
+use crate::returns::advised::AdvisedReturn;
+use crate::returns::from_customer::add_delivery;
 use crate::returns::shipment::{self, Return};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::inventory::booking::booking_day;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::BTreeMap;
+use systems::State;
 use systems::logistics::records::Content;
 use systems::marketplace::view::OrderShipmentView;
 use systems::shared::goods::{EventTime, PartyRef, Quantity};
 use systems::shared::stock::received;
 use systems::view::Stage;
-use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{parse_day, start_of, today};
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::Lookups;
-use workspace::records::compose::PrivateValues;
 use workspace::signing::correction::Correction;
 use workspace::signing::types::Review;
 
@@ -161,35 +161,18 @@ fn time_on(workspace: &Workspace, day: Option<&str>, goods: &[Content]) -> Resul
     Ok(at)
 }
 
-/// Adds the delivery of a shipment that has only the customer's goods receipt, at the time of that receipt.
-fn add_delivery(workspace: &Workspace, steps: &mut Correction, order: &Subject, shipment: &Subject) -> Result<()> {
-    let state = shipment_state(workspace, shipment)?;
-    if state.stage == Stage::Delivered {
-        return Ok(());
+pub(super) fn review(
+    workspace: &Workspace,
+    order: &Subject,
+    goods: &[Content],
+    day: Option<&str>,
+    same_as_file: Option<bool>,
+) -> Result<Review> {
+    let of_sale = deliveries(&PendingView::new(workspace), order)?.into_iter();
+    let of_sale = Vec::from_iter(of_sale.map(|delivery| delivery.shipment));
+    if let Some(advised) = AdvisedReturn::find(workspace, &of_sale, goods, same_as_file)? {
+        return advised.review(workspace, goods, time_on(workspace, day, goods)?);
     }
-    let undelivered = || ErrorCode::SalesReturnUndelivered.with("value", number_of(shipment));
-    let history = PendingView::new(workspace).history(order)?;
-    let received_at = history.iter().find_map(|decoded| match &decoded.payload {
-        Payload::GoodsReceived(receipt) if receipt.shipment == *shipment => Some(receipt.at.clone()),
-        _ => None,
-    });
-    let mut at = received_at.ok_or_else(undelivered)?;
-    at.time = at.time.min(workspace.clock.now());
-    at.time = state.last.map_or(at.time, |last| last.max(at.time));
-    for payload in delivery_steps(workspace, shipment, &at, None)? {
-        if let Err(error) = steps.add(workspace, vec![(payload, PrivateValues::new())]) {
-            // A carrier with a key may have custody.
-            return Err(if error.is_storage_failure() {
-                error
-            } else {
-                undelivered()
-            });
-        }
-    }
-    Ok(())
-}
-
-pub(super) fn review(workspace: &Workspace, order: &Subject, goods: &[Content], day: Option<&str>) -> Result<Review> {
     check_goods(goods, &returnable(workspace, order, true)?)?;
     let source = goods.first().and_then(|content| content.received_in.as_ref());
     let sent = shipment_view(&PendingView::new(workspace), source.ok_or_else(|| missing("goods"))?)?;
@@ -208,7 +191,7 @@ pub(super) fn review(workspace: &Workspace, order: &Subject, goods: &[Content], 
     };
     let mut steps = Correction::begin(None)?;
     for delivery in goods.iter().filter_map(|content| content.received_in.as_ref()) {
-        add_delivery(workspace, &mut steps, order, delivery)?;
+        add_delivery(workspace, &mut steps, delivery, None)?;
     }
     let back = Return {
         plan,
