@@ -73,6 +73,12 @@ fn eta_row(container: &Container, day: Day) -> String {
     )
 }
 
+/// Until its departure is read, the container seems to have been left behind by those that have sailed.
+fn gate_in_row(container: &Container) -> String {
+    let day = VESSELS[container.booked_vessel].departs - 1;
+    format!("{},Gate in,Yantian,{},\n", container.number, time(day))
+}
+
 fn status_rows(container: &Container, fact: Fact) -> String {
     let row = [
         container.number,
@@ -83,7 +89,8 @@ fn status_rows(container: &Container, fact: Fact) -> String {
     ]
     .join(",");
     let eta = (fact == Fact::Rolled).then(|| eta_row(container, container.eta));
-    format!("{row}\n{}", eta.unwrap_or_default())
+    let gate_in = (fact == Fact::Departed).then(|| gate_in_row(container));
+    format!("{}{row}\n{}", gate_in.unwrap_or_default(), eta.unwrap_or_default())
 }
 
 fn job_sheet(book: &Book) -> String {

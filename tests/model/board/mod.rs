@@ -107,6 +107,14 @@ fn a_job_arrives_with_its_last_container() -> Outcome {
 }
 
 #[test]
+fn containers_sail_together_after_another_was_rolled() -> Outcome {
+    tell(&[
+        Step::Sheet(vec![(0, Fact::Rolled)]),
+        Step::Sheet(vec![(1, Fact::Departed), (2, Fact::Departed)]),
+    ])
+}
+
+#[test]
 fn a_single_container_that_was_rolled_stays_behind() -> Outcome {
     tell(&[Step::Typed(5, Fact::Rolled), Step::BulkMissedVessel(2)])
 }

@@ -311,7 +311,7 @@ impl<'a, S: Sink> Intake<'a, S> {
                 && known.is_like(&report.status)
                 && self.is_on_route(known)
                 && !self.journey.is_taken_back(known)
-                && !self.is_rolled_since(known)
+                && !self.is_of_missed_vessel(known)
         };
         let Some(former) = self.journey.log.entries.iter().find(is_former).cloned() else {
             return Ok(None);

@@ -36,13 +36,12 @@ impl<S: Sink> Intake<'_, S> {
             && units.all(|unit| self.rollovers().any(|roll| roll.concerns(unit) && undoes(roll)))
     }
 
+    /// Only a container's own reports count. That others left without it is a guess, which its own departure refutes.
     pub(super) fn is_of_missed_vessel(&self, report: &Report) -> bool {
         let misses = |unit: Option<&String>| {
-            self.progress_until(&Report {
-                container: unit.cloned(),
-                ..report.clone()
-            })
-            .misses(&self.journey, report)
+            let mut own = self.journey.reports();
+            own.retain(|known| known.concerns(unit) && known.time() <= report.time());
+            walk::follow(&self.journey, &own, unit).misses(&self.journey, report)
         };
         let mut units = self.journey.units().into_iter().filter(|unit| report.concerns(*unit));
         self.rollovers().next().is_some() && (self.is_rolled_since(report) || units.all(misses))
