@@ -83,6 +83,53 @@ fn the_arrival_has_the_time_of_the_last_container_in_any_order() {
 }
 
 #[test]
+fn a_rollover_keeps_no_other_container_from_sailing() {
+    let firm = forwarder();
+    book(&firm, &["JOB1,CSNU6101003 / CSNU6101019 / CSNU6101024"], 9);
+    let rows = [
+        ("CSNU6101003,Gate in,Yantian,", -31),
+        ("CSNU6101019,Gate in,Yantian,", -31),
+        ("CSNU6101024,Rolled,Yantian,STAR 2W", -30),
+        // A line may list the sailing under every container that was booked on it.
+        ("CSNU6101024,Departed,Yantian,MOON 1W", -29),
+        ("CSNU6101003,Departed,Yantian,MOON 1W", -29),
+        ("CSNU6101019,Departed,Yantian,MOON 1W", -29),
+    ];
+    let of_containers = || texts(&progress(&firm, "JOB1")["containers"], "/status");
+    take(&firm, statuses(&firm, &rows));
+    assert_eq!(of_containers(), "in-transit in-transit rolled");
+    take(&firm, statuses(&firm, &[("CSNU6101024,Departed,Yantian,STAR 2W", -22)]));
+    assert_eq!(of_containers(), "in-transit in-transit in-transit");
+}
+
+#[test]
+fn no_vessel_goes_inland_and_each_movement_names_its_source() {
+    let firm = forwarder();
+    let job = "JOB1,TGHU4810373,FCL,Lux,Weber,Ningbo,Munich,Lamps,900";
+    take(
+        &firm,
+        format!("Job No,Container,Mode,Shipper,Consignee,From,To,Goods,Pkgs\n{job}\n"),
+    );
+    for (row, days) in [
+        ("Departed,Ningbo", -40),
+        ("Discharged,Hamburg", -9),
+        ("Arrived,Nuremberg", -7),
+        ("Departed by rail,Nuremberg", -6),
+    ] {
+        take(&firm, statuses(&firm, &[(&format!("TGHU4810373,{row},"), days)]));
+    }
+    let page = firm.call(json!({ "call": "open", "subject": firm.subject("shipment", "JOB1") }));
+    let records = page["timeline"].as_array().unwrap().iter();
+    let mut modes = Vec::from_iter(records.filter_map(|record| record["payload"]["body"]["mode"].as_str()));
+    modes.sort_unstable();
+    assert_eq!(modes, ["rail", "truck", "vessel", "vessel"]);
+    let progress = progress(&firm, "JOB1");
+    for event in progress["containers"][0]["history"].as_array().unwrap() {
+        assert_eq!(event["source"].is_string(), event["kind"] != "packed", "{event}");
+    }
+}
+
+#[test]
 fn a_typed_arrival_is_signed_at_once_and_stays() {
     let firm = forwarder();
     book(&firm, &["JOB1,CSNU6101003 / CSNU6101019"], -9);

@@ -16,8 +16,10 @@ calls!(
         /// The shipment.
         shipment: String,
     ) -> Result<Option<ShipmentProgress>> {
-        let progress = super::progress(&PendingView::new(workspace), &parse_subject(&shipment)?)?;
-        Ok(progress.map(ShipmentProgress::of_boxes))
+        let Some(journey) = super::load(&PendingView::new(workspace), &parse_subject(&shipment)?)? else {
+            return Ok(None);
+        };
+        Ok(Some(super::summarise(&journey.with_sources(workspace)?).of_boxes()))
     }
 
     /// Review entering a status, vessel or ETA by hand, removing a wrong one, or both.

@@ -33,11 +33,13 @@ use workspace::records::details::DetailsReader;
 
 /// None for a cancelled shipment. It reads neither the clock nor the read model, so a derivation may call it.
 pub fn progress(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<ShipmentProgress>> {
+    Ok(load(pending, shipment)?.as_ref().map(summarise))
+}
+
+fn load(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Journey>> {
     let reader = DetailsReader::sharing(pending)?;
-    let Some(journey) = Journey::load(pending, &reader, shipment)? else {
-        return Ok(None);
-    };
-    Ok(Some(summarise(&journey.with_loss(pending)?)))
+    let journey = Journey::load(pending, &reader, shipment)?;
+    journey.map(|journey| journey.with_loss(pending)).transpose()
 }
 
 impl ShipmentProgress {

@@ -4,6 +4,7 @@ use super::route::is_same_country;
 use crate::freight::{port_of_discharge, port_of_loading};
 use crate::tracking::journey::Journey;
 use crate::tracking::log::Report;
+use crate::tracking::types::ShipmentStatus;
 use base::sort::IndirectSort;
 use formats::gazetteer::is_seaport;
 use formats::status_words::{PlaceRole, StatusKind};
@@ -42,6 +43,20 @@ impl Journey {
             reported_legs,
             ..self.clone()
         })
+    }
+
+    /// Whether an event lies on the way from the port of discharge to a destination inland.
+    pub(crate) fn is_after_discharge(&self, status: &ShipmentStatus) -> bool {
+        let port = port_of_discharge(self.legs());
+        let is_landing = |known: &Report| {
+            matches!(known.kind(), StatusKind::Arrived | StatusKind::Discharged)
+                && known.is_at(port)
+                && known.time() < status.at.time
+        };
+        !self.is_overland()
+            && self.has_on_carriage()
+            && self.is_in_country_of_end(&Report::of(status.clone()))
+            && self.reports().iter().any(is_landing)
     }
 
     /// None while the plan is right, as far as is known.

@@ -30,6 +30,7 @@ impl Step {
             mode: self.mode,
             noted: Some(self.noted),
             origin: self.origin.clone(),
+            source: self.source.clone(),
             ..Report::of(self.status.clone())
         }
     }

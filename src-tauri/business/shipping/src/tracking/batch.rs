@@ -5,6 +5,7 @@ use super::journey::Journey;
 use super::judge::Setting;
 use super::log::{Report, signable};
 use super::matching::{Lines, Matched};
+use super::origin::SOURCE_FIELD;
 use super::part_deliveries::PackagesSent;
 use super::times;
 use super::types::{ShipmentStatus, StatusLine, StatusOutcome};
@@ -25,8 +26,6 @@ use workspace::signing::restatement::check_guarded;
 
 /// Rules that refuse an event for its own time or place. Any other also refuses the later events of its kind.
 const OWN_FAULTS: [&str; 3] = ["logistics.time-order", "logistics.elsewhere", "logistics.destination"];
-/// The private field of a movement, hold or release that names the file or feed which reported it.
-const SOURCE_FIELD: &str = "status_source";
 const MAX_SOURCE_CHARS: usize = 100;
 
 /// A record with the indexes of the lines that it stands for.

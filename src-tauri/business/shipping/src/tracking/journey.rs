@@ -42,6 +42,8 @@ pub(crate) struct Step {
     pub(crate) noted: Time,
     /// None until [`Journey::with_origins`] reads it.
     pub(crate) origin: Option<Box<Origin>>,
+    /// None until [`Journey::with_sources`] reads it.
+    pub(crate) source: Option<String>,
 }
 
 /// A shipment with its unconfirmed records.
@@ -246,6 +248,7 @@ impl Journey {
                 conveyance: None,
                 noted,
                 origin: None,
+                source: None,
             }
         };
         match payload {
@@ -439,6 +442,7 @@ impl Journey {
     }
 
     /// The mode of the leg that begins or ends at the place, else of the latest movement, else of the main leg.
+    /// No vessel or aircraft goes on from the port of discharge.
     pub(crate) fn mode_at(&self, status: &ShipmentStatus) -> Mode {
         let is_here = |place: &Place| status.place.as_ref().is_some_and(|here| is_same_place(here, place));
         let legs = self.legs();
@@ -448,7 +452,9 @@ impl Journey {
             .find(|leg| is_here(if departs { &leg.from } else { &leg.to }));
         let modes = legs.iter().map(|leg| leg.mode);
         let latest = self.movements.last().and_then(|step| step.mode);
-        let long_haul = latest.into_iter().chain(modes).find(|mode| *mode != Mode::Truck);
+        let is_over = |mode: Mode| mode == self.main_mode() && self.is_after_discharge(status);
+        let mut candidates = latest.into_iter().chain(modes);
+        let long_haul = candidates.find(|mode| *mode != Mode::Truck && !is_over(*mode));
         own.map(|leg| leg.mode).or(long_haul).unwrap_or(Mode::Truck)
     }
 

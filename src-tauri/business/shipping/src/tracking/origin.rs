@@ -18,6 +18,8 @@ use workspace::records::private::read_private_field;
 pub const SHIPMENT_READING: Role = Role::new("shipment-reading", &["shipment"]);
 /// The private field of a movement or hold that has no entry in the log.
 const ORIGIN_FIELD: &str = "status_origin";
+/// The private field of a movement, hold or release that names the file or feed which reported it.
+pub(super) const SOURCE_FIELD: &str = "status_source";
 const DIGEST_CHARS: usize = 16;
 
 /// A reading with the meaning that it had when it was applied. A stored form.
@@ -113,6 +115,15 @@ impl Journey {
         let holds = self.holds.iter_mut().map(|(hold, _)| hold);
         for step in self.movements.iter_mut().chain(holds) {
             step.origin = read_private_field(workspace, &step.record, ORIGIN_FIELD)?;
+        }
+        Ok(self)
+    }
+
+    /// Reads the sources of its movements and holds, which only a history shows.
+    pub(crate) fn with_sources(mut self, workspace: &Workspace) -> Result<Self> {
+        let holds = self.holds.iter_mut().map(|(hold, _)| hold);
+        for step in self.movements.iter_mut().chain(holds) {
+            step.source = read_private_field(workspace, &step.record, SOURCE_FIELD)?;
         }
         Ok(self)
     }
