@@ -35,7 +35,7 @@ struct Drawing {
 
 const AT_IMPORTER: Drawing = Drawing {
     choose: draw::choose,
-    steps: 35,
+    steps: 30,
 };
 const AT_BOTH_FIRMS: Drawing = Drawing {
     choose: draw::both_firms::choose,
