@@ -8,11 +8,14 @@ import { DaysOver, runningPeriods } from "../../../shared/shipping/FreightCells"
 import { isSamePlace } from "../../../shared/shipping/stops";
 import { type Journey, journeyOf } from "./journey";
 
-function useLocation({ stops, current, isUnderWay, cargo }: Journey, isMixed: boolean): KeyFigure | undefined {
+function useLocation(
+  { stops, current, isUnderWay, conveyance, cargo }: Journey,
+  isMixed: boolean,
+): KeyFigure | undefined {
   const { t, f } = useLocale();
   const place = stops[isUnderWay ? current + 1 : current]?.place;
   if (!place) return undefined;
-  const detail = isUnderWay ? cargo?.conveyance : cargo?.at && f.eventDay(cargo.at);
+  const detail = isUnderWay ? conveyance : cargo?.at && f.eventDay(cargo.at);
   return {
     label: t(isUnderWay ? "shipments.heading-for" : "goods.now"),
     value: f.town(isUnderWay || cargo?.empty_returned ? place : (cargo?.place ?? place)),

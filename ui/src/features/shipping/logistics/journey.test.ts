@@ -41,3 +41,17 @@ it("leaves the port with the pick-up", () => {
   expect(route({ status: "discharged", legs })).toBe("Ningbo Hamburg* Leipzig");
   expect(route({ status: "picked-up", legs })).toBe("Ningbo Hamburg > Leipzig");
 });
+
+it.each([
+  ["rail", [{ event: "departed", place: HAMBURG, at: AT, mode: "rail", conveyance: null }]],
+  [null, []],
+])("takes no vessel inland from a port that the plan lacks: %s", (mode, onward) => {
+  const view = { legs: [{ from: NINGBO, to: LEIPZIG, mode: "vessel" }], movements: [...VIEW.movements, ...onward] };
+  const legs = [{ from: NINGBO, to: HAMBURG, departed: AT, arrived: AT }];
+  const containers = [{ status: "picked-up", conveyance: "MOON 1W", legs }];
+  const progress = { containers, status: "picked-up", port_of_discharge: HAMBURG };
+  const journey = journeyOf(view as ShipmentView, progress as ShipmentProgress);
+  expect(journey.stops.at(-1)?.mode).toBe(mode);
+  expect(journey.isUnderWay).toBe(true);
+  expect(journey.conveyance ?? null).toBeNull();
+});

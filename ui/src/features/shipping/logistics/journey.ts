@@ -12,6 +12,8 @@ export interface Journey {
   /** Index of the last stop that was reached. */
   current: number;
   isUnderWay: boolean;
+  /** What carries it from the last stop. */
+  conveyance: string | null | undefined;
   cargo: ContainerProgress | undefined;
 }
 
@@ -33,6 +35,13 @@ function addReports(stops: JourneyStop[], cargo: ContainerProgress) {
   }
 }
 
+/** From the port of discharge on, a leg has the mode of its departure. The plan's vessel ends at that port. */
+function setOnCarriageModes(stops: JourneyStop[]) {
+  for (const [index, stop] of stops.slice(1).entries()) {
+    stop.mode = stops[index]?.departed?.mode ?? (stop.mode === "vessel" ? null : stop.mode);
+  }
+}
+
 export function journeyOf(view: ShipmentView, progress: ShipmentProgress | undefined): Journey {
   const cargo = progress?.containers.find(({ status }) => status === progress.status);
   // The ledger's movements may be those of the containers that are ahead.
@@ -43,6 +52,7 @@ export function journeyOf(view: ShipmentView, progress: ShipmentProgress | undef
     addReports(stops, cargo);
     const port = progress?.port_of_discharge;
     const discharge = stops.find((stop) => port && isSamePlace(stop.place, port)) ?? destination;
+    setOnCarriageModes(stops.slice(stops.indexOf(discharge)));
     if (cargo.eta) discharge.reported.eta = cargo.eta;
     if (cargo.final_eta) destination.reported.eta = cargo.final_eta;
     destination.reached ||= Boolean(cargo.delivered);
@@ -51,5 +61,6 @@ export function journeyOf(view: ShipmentView, progress: ShipmentProgress | undef
   const stop = stops[current];
   const hasLeft = Boolean(stop?.departed ?? stop?.reported.departed) && cargo?.status !== "rolled";
   const isOnTheRoad = cargo?.status === "picked-up" && !cargo.back_in_terminal;
-  return { stops, current, cargo, isUnderWay: stop !== destination && (hasLeft || isOnTheRoad) };
+  const conveyance = cargo?.status === "picked-up" ? stop?.departed?.conveyance : cargo?.conveyance;
+  return { stops, current, cargo, conveyance, isUnderWay: stop !== destination && (hasLeft || isOnTheRoad) };
 }
