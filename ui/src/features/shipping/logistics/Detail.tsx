@@ -253,6 +253,9 @@ const LANDED = [
   "lost",
 ];
 
+/** Returned or lost cargo has no next step, wherever the ledger has it. */
+const isUndeliverable = (row: Row) => ["returned", "lost"].includes(row.transport?.working?.code ?? "");
+
 /** The ledger may lag behind the carrier's reports, or stand in a port near the planned one. */
 function hasNoDepartureAhead(view: ShipmentView, row: Row): boolean {
   const last = view.movements.at(-1);
@@ -265,6 +268,7 @@ function hasNoDepartureAhead(view: ShipmentView, row: Row): boolean {
  * accept one.
  */
 function suggestedAction(view: ShipmentView, row: Row): string | null {
+  if (isUndeliverable(row)) return null;
   if (view.stage === "packed" && !hasNoDepartureAhead(view, row)) return "logistics.departed";
   if (!isAtDestination(view)) return null;
   const delivers = "partner" in view.consignee || idOf(view.holder) === idOf(view.consignee);
@@ -276,6 +280,7 @@ function secondaryActions(view: ShipmentView, row: Row): string[] {
   // A party with a key uses a two-sided handover; a one-sided custody statement is for those without.
   const stated = "party" in view.holder ? ["logistics.custody-stated"] : [];
   if (view.stage === "packed") stated.push("logistics.packed");
+  if (isUndeliverable(row)) stated.push("logistics.delivered", "logistics.arrived");
   const offered = "partner" in view.consignee ? ["logistics.handover-offered"] : [];
   if (isAtDestination(view) || hasNoDepartureAhead(view, row)) return [...stated, ...offered, "logistics.departed"];
   return idOf(view.holder) === idOf(view.consignee) ? stated : [...stated, "logistics.delivered"];

@@ -58,8 +58,9 @@ function shipmentDetail(): Detail {
 }
 
 describe("a shipment for a consignee without the app", () => {
-  async function buttonsAt(place: MovementView["place"]) {
+  async function buttonsAt(place: MovementView["place"], code?: string) {
     const page = shipmentDetail();
+    if (code) Object.assign(page.row, { transport: { working: { code, label: `containers.status.${code}` } } });
     const view = page.view as ShipmentView & { type: "shipment" };
     const movements = view.movements.map((move) => ({ ...move, event: "arrived" as const, place }));
     const consignee = { partner: `partner:${ME}:K` };
@@ -73,6 +74,10 @@ describe("a shipment for a consignee without the app", () => {
   it("offers delivery first at the destination", async () => {
     expect(await buttonsAt(PLACE)).toEqual(["action-logistics.delivered", "action-logistics.exception-raised"]);
     expect(screen.queryByTestId("count-packages")).toBeNull();
+  });
+
+  it("does not suggest delivering what was returned", async () => {
+    expect(await buttonsAt(PLACE, "returned")).toEqual(["action-logistics.exception-raised"]);
   });
 
   it("offers departure but not delivery en route", async () => {
