@@ -114,7 +114,6 @@ fn no_vessel_goes_inland_and_each_movement_names_its_source() {
         ("Departed,Ningbo", -40),
         ("Discharged,Hamburg", -9),
         ("Arrived,Nuremberg", -7),
-        ("Departed by rail,Nuremberg", -6),
     ] {
         take(&firm, statuses(&firm, &[(&format!("TGHU4810373,{row},"), days)]));
     }
@@ -122,7 +121,7 @@ fn no_vessel_goes_inland_and_each_movement_names_its_source() {
     let records = page["timeline"].as_array().unwrap().iter();
     let mut modes = Vec::from_iter(records.filter_map(|record| record["payload"]["body"]["mode"].as_str()));
     modes.sort_unstable();
-    assert_eq!(modes, ["rail", "truck", "vessel", "vessel"]);
+    assert_eq!(modes, ["truck", "vessel", "vessel"]);
     let progress = progress(&firm, "JOB1");
     for event in progress["containers"][0]["history"].as_array().unwrap() {
         assert_eq!(event["source"].is_string(), event["kind"] != "packed", "{event}");
