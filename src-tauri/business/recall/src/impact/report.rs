@@ -145,6 +145,23 @@ fn event_holder(destination: Option<String>, lines: Vec<ImpactLine>) -> ImpactHo
     }
 }
 
+/// The millionths that only events have shipped or used, and that a lot's stocks still include.
+struct TakenByEvents {
+    sent: i64,
+    used: i64,
+}
+
+impl TakenByEvents {
+    /// The parts of both that come from a stock.
+    fn take(&mut self, held: i64) -> (i64, i64) {
+        let sent = self.sent.min(held).max(0);
+        let used = self.used.min(held - sent).max(0);
+        self.sent -= sent;
+        self.used -= used;
+        (sent, used)
+    }
+}
+
 struct Report<'a> {
     snapshot: &'a Snapshot<'a>,
     pending: PendingView<'a>,
@@ -333,6 +350,17 @@ impl<'a> Report<'a> {
         total
     }
 
+    /// Adds the lines of a lot's events, and returns what they have taken from its stocks.
+    fn add_events(&mut self, subject: &Subject, lot: &ReachedLot, goods: &ImpactGoods, unit: Unit) -> TakenByEvents {
+        let reported = self.add_event_deliveries(subject, lot, goods, unit);
+        let (sent, used) = match self.by_events.get(subject) {
+            _ if !lot.is_whole => (reported, 0),
+            Some(left) => (left.at_least.millionths_in(unit) - left.used, left.used),
+            None => (0, 0),
+        };
+        TakenByEvents { sent, used }
+    }
+
     /// Takes the items that only events have shipped out of a line of our stock.
     fn remove_event_serials(&self, lot: &Subject, line: &mut ImpactLine) {
         if line.stage == ImpactStage::Stock {
@@ -371,23 +399,13 @@ impl<'a> Report<'a> {
         let mut at = BTreeMap::<ImpactStage, i64>::new();
         let mut used = 0_i64;
         let mut written_off = 0_i64;
-        let reported = self.add_event_deliveries(subject, lot, &goods, unit);
-        // The lots' stocks still include what only events have shipped or used.
-        let (mut sent, mut consumed) = match self.by_events.get(subject) {
-            _ if !lot.is_whole => (reported, 0),
-            Some(left) => (left.at_least.millionths_in(unit) - left.used, left.used),
-            None => (0, 0),
-        };
+        let mut by_events = self.add_events(subject, lot, &goods, unit);
         let mut parts = Vec::new();
         for (shipment, account) in booked.into_iter().flat_map(|booked| &booked.accounts) {
             let (holder, stage) = self.locate(shipment.as_ref(), account);
             let lost = account.written_off + account.missing();
-            let in_stock = account.held().max(0) * i64::from(stage == ImpactStage::Stock);
-            let gone = sent.min(in_stock);
-            let processed = consumed.min(in_stock - gone);
+            let (gone, processed) = by_events.take(account.held() * i64::from(stage == ImpactStage::Stock));
             let held = account.held() - gone - processed;
-            sent -= gone;
-            consumed -= processed;
             let line = ImpactLine {
                 goods: goods.clone(),
                 stage,
