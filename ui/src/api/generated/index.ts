@@ -2973,6 +2973,28 @@ count_holds: boolean, }
  * True to give the lots the origins of their products; false to keep their own.
  */
 product_holds: boolean, }
+| { "call": "review-cargo-loss", 
+/**
+ * A shipment that is packed and not delivered. A parcel is lost by its status.
+ */
+shipment: string, 
+/**
+ * When it was lost; needed unless it is found.
+ */
+day?: string, 
+/**
+ * What has happened.
+ */
+reason?: string, 
+/**
+ * Takes the loss back.
+ */
+found?: boolean, }
+| { "call": "cargo-loss", 
+/**
+ * The shipment.
+ */
+shipment: string, }
 | { "call": "stock-list", 
 /**
  * At the end of this day; without it, now.
@@ -3333,7 +3355,12 @@ input: BillingInput,
 /**
  * The invoice or credit note that this replaces.
  */
-corrects?: Correcting, }
+corrects?: Correcting, 
+/**
+ * Of an invoice without an order: whether its goods have left. A strict call is asked; for any other they
+ * count as gone, with their lot unknown.
+ */
+goods?: GoodsIssue, }
 | { "call": "payment-review", 
 /**
  * What was entered.
@@ -3463,6 +3490,29 @@ contract: string,
  */
 height: number | null, }
 | { "call": "credit-entries", }
+| { "call": "unshipped-goods", 
+/**
+ * The order, or an invoice that has none.
+ */
+subject: string, }
+| { "call": "goods-issue-lots", 
+/**
+ * The goods.
+ */
+lines: Array<IssueLine>, 
+/**
+ * The day on which they left.
+ */
+day: string, }
+| { "call": "goods-issue-review", 
+/**
+ * The order, or an invoice that has none.
+ */
+subject: string, 
+/**
+ * Whether they have left.
+ */
+goods: GoodsIssue, }
 | { "call": "invoice-reminder-dismiss", 
 /**
  * The order.
@@ -3884,10 +3934,15 @@ step: OrderStep,
 /**
  * Why.
  */
-reason?: string, }
+reason?: string, 
+/**
+ * By sale that is closed: whether its invoiced and unshipped goods have left. A strict call is asked; for any
+ * other they count as gone, with their lot unknown.
+ */
+goods?: Record<string, GoodsIssue>, }
 | { "call": "returnable-lots", 
 /**
- * The order.
+ * The order, or an invoice that has none.
  */
 order: string, 
 /**
@@ -3896,7 +3951,7 @@ order: string,
 with_packed?: boolean, }
 | { "call": "return-review", 
 /**
- * The order.
+ * The order, or an invoice that has none.
  */
 order: string, 
 /**
@@ -3906,7 +3961,11 @@ goods: Array<Content>,
 /**
  * The day on which they came back; without it, today.
  */
-day?: string, }
+day?: string, 
+/**
+ * Whether they are a return that the customer's file has entered; without it, if the quantities are equal.
+ */
+same_as_file?: boolean, }
 | { "call": "order-amounts", 
 /**
  * Only its purpose, lines, currency, freight, discount, fees and VAT are read.
@@ -5175,7 +5234,11 @@ days: number, }
 /**
  * The consumer's order.
  */
-order: string, }
+order: string, 
+/**
+ * Begin with the reports of replaced tracking numbers, which give no status.
+ */
+with_earlier?: boolean, }
 | { "call": "parcels-set-status", 
 /**
  * The orders.
@@ -5298,7 +5361,7 @@ replace?: boolean,
  */
 is_edit?: boolean, 
 /**
- * The replaced number was of the same parcel, so the carrier's statuses stay.
+ * The replaced number was of the same parcel, so its status stays until the new number has one.
  */
 keep_statuses?: boolean, 
 /**
@@ -5477,6 +5540,15 @@ file: string,
  * A new sender needs `code` or `anchor`.
  */
 choices?: PartnerFileChoices, }
+| { "call": "review-bought-return", 
+/**
+ * The shipment.
+ */
+shipment: string, 
+/**
+ * True if they are our goods that came back, false if they were bought.
+ */
+returned: boolean, }
 | { "call": "sender-code", }
 | { "call": "partner-mail-answer", 
 /**
@@ -5765,7 +5837,7 @@ is_held: boolean,
  */
 is_held_by_carrier: boolean, };
 
-export type CargoStatus = "rolled" | "booked" | "empty-picked-up" | "gate-in" | "on-board" | "in-transit" | "at-transshipment" | "arrived" | "discharged" | "available" | "picked-up" | "at-destination" | "delivered" | "empty-returned";
+export type CargoStatus = "rolled" | "booked" | "empty-picked-up" | "gate-in" | "on-board" | "in-transit" | "at-transshipment" | "arrived" | "discharged" | "available" | "picked-up" | "at-destination" | "delivered" | "returned" | "lost" | "empty-returned";
 
 export type CaseCertificate = { 
 /**
@@ -7302,7 +7374,11 @@ conveyance: string | null,
 /**
  * The source's own words.
  */
-text: string | null, };
+text: string | null, 
+/**
+ * The file or feed that reported it, if that is known.
+ */
+source?: string, };
 
 export type ContainerLeg = { 
 /**
@@ -7347,6 +7423,10 @@ container: string | null,
  * How far it has come.
  */
 status: CargoStatus, 
+/**
+ * How far its cargo has come, if `status` is `empty-returned`.
+ */
+cargo_status?: CargoStatus, 
 /**
  * Where it was last reported.
  */
@@ -11606,7 +11686,7 @@ orders: Array<string>,
  */
 numbers: Array<string>, problems: Array<ParcelProblem>, };
 
-export type GapCode = "incomplete" | "shortage" | "shortage-deducted" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events" | "lot-unknown" | "possibly-same-lot" | "not-marked" | "sold-unpacked" | "late-holder" | "sold-earlier";
+export type GapCode = "incomplete" | "shortage" | "shortage-deducted" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events" | "lot-unknown" | "possibly-same-lot" | "not-marked" | "sold-unpacked" | "late-holder" | "sold-earlier" | "sales-updating";
 
 export type GeneratedFile = { 
 /**
@@ -11733,6 +11813,24 @@ maker?: PartyRef,
  * Explanation, 1–1,000 code points.
  */
 note: string, };
+
+export type GoodsIssue = { 
+/**
+ * If they have not, the other members are ignored.
+ */
+has_left: boolean, 
+/**
+ * The day on which they left; none: that of `unshipped-goods`.
+ */
+day?: string, 
+/**
+ * What has left, so the rest has not; none: all of them.
+ */
+lines?: Array<IssueLine>, 
+/**
+ * Country of origin of lots that are made because stock is short; none: the product's.
+ */
+origin?: string, };
 
 export type GoodsReceipt = { 
 /**
@@ -13613,6 +13711,20 @@ after_departure?: AfterDeparture,
  */
 payment_period?: PaymentPeriod, };
 
+export type IssueLine = { 
+/**
+ * The product.
+ */
+product: string, 
+/**
+ * How much.
+ */
+quantity: Quantity, 
+/**
+ * The number of the lot; none: those that expire first, then the oldest, then a new one.
+ */
+lot?: string | null, };
+
 export type IssuedPaper = { 
 /**
  * Its type.
@@ -15001,6 +15113,16 @@ count: number,
  */
 first: Array<LostItem>, };
 
+export type LostCargo = { 
+/**
+ * `2027-03-15`.
+ */
+day: string, 
+/**
+ * Empty for a parcel.
+ */
+reason: string, };
+
 export type LostItem = { 
 /**
  * What it is.
@@ -16153,7 +16275,7 @@ warnings: Array<ParcelNumberProblem>,
  */
 conflicts: number, 
 /**
- * Whether `replace` would remove the statuses of an earlier number, or has done so.
+ * Whether `replace` would end the statuses of an earlier number, or has done so.
  */
 has_statuses: boolean, 
 /**
@@ -18385,7 +18507,15 @@ needs_attention?: boolean,
 /**
  * Empty once erased, as is the text.
  */
-place: string, text: string, by_hand: boolean, };
+place: string, text: string, 
+/**
+ * The file that reported it, if that is known.
+ */
+source?: string, by_hand: boolean, 
+/**
+ * Set if it was reported for a tracking number that has been replaced.
+ */
+is_earlier?: boolean, };
 
 export type ParcelException = { cause: ParcelCause, 
 /**
@@ -18962,11 +19092,15 @@ own_lot_numbers?: boolean,
  * The subject or number of the shipment that we have entered for the sender's, or `new`; none: the likeliest.
  * Several, separated by commas, if it was received in parts.
  */
-shipment?: string, };
+shipment?: string, 
+/**
+ * Whether the lots of the preview's `may_be_returned` are our own goods that come back.
+ */
+returned?: boolean, };
 
 export type PartnerFileEntry = { 
 /**
- * `purchase`, `sale`, `invoice`, `shipment`, `lot`, `recall`, or the `answer` to our recall.
+ * `purchase`, `sale`, `invoice`, `shipment`, `lot`, the `return` of our lot, `recall`, or the `answer` to our recall.
  */
 kind: string, 
 /**
@@ -19070,7 +19204,11 @@ own_lot_numbers?: boolean,
 /**
  * Present if we may have entered its shipment before.
  */
-shipment?: ShipmentMatch, };
+shipment?: ShipmentMatch, 
+/**
+ * The numbers of its lots of which only a person can say whether they are our own goods.
+ */
+may_be_returned?: Array<string>, };
 
 export type PartnerLinked = { 
 /**
@@ -20509,6 +20647,10 @@ brought?: Provenance, };
 
 export type ProductStock = { product: string, number: string, name: LocalText, 
 /**
+ * What is on the shelf: `on_hand` and `items`, less `gone`.
+ */
+remaining: Array<Quantity>, 
+/**
  * The sum of its lots, once for each unit that cannot be converted.
  */
 on_hand: Array<Quantity>, 
@@ -20516,6 +20658,10 @@ on_hand: Array<Quantity>,
  * The single items that are with us, which `on_hand` leaves out.
  */
 items?: Array<Quantity>, 
+/**
+ * What has left without being taken from a lot, and is still included in `on_hand` and `items`.
+ */
+gone?: Quantity, 
 /**
  * At most this much of the stock has left according to EPCIS events.
  */
@@ -22064,6 +22210,8 @@ export type Replies = {
 "review-stock-entry": Review,
 "review-count-settlement": Review,
 "review-lot-origins": Review,
+"review-cargo-loss": Review,
+"cargo-loss": LostCargo | null,
 "stock-list": StockList,
 "stock-on-hand": StockOnHand,
 "stock-movements": StockMovements,
@@ -22129,6 +22277,9 @@ export type Replies = {
 "contract-clause": LocalText,
 "contract-replay": ContractReplay,
 "credit-entries": Array<ContestableEntry>,
+"unshipped-goods": UnshippedGoods,
+"goods-issue-lots": Array<IssueLine>,
+"goods-issue-review": Review,
 "invoice-reminder-dismiss": SignResult,
 "picture-keep": StoredPicture,
 "picture": PictureReply,
@@ -22353,6 +22504,7 @@ export type Replies = {
 "parcel-declared": ParcelDeclared,
 "partner-file-preview": PartnerFileReport,
 "partner-file-import": PartnerFileReport,
+"review-bought-return": Review,
 "sender-code": string,
 "partner-mail-answer": null,
 "feeds": FeedsPage,
@@ -23258,7 +23410,11 @@ outstanding: Array<Quantity>,
  */
 uninvoiced: Array<Money>, 
 /**
- * What is on hand of a product.
+ * What is on the shelf of a product: `stock` less `lot_unknown`.
+ */
+remaining: Array<Quantity>, 
+/**
+ * What the lots and single items of a product have on hand.
  */
 stock: Array<Quantity>, 
 /**
@@ -24627,7 +24783,7 @@ final_eta: EventTime | null,
  */
 mistaken_etas?: Array<string>, 
 /**
- * The end of the main carriage.
+ * The end of the main carriage: where a vessel has discharged it, or else as planned.
  */
 port_of_discharge: Place | null, 
 /**
@@ -25395,7 +25551,7 @@ withdrawn: boolean,
  */
 error: UserError | null, };
 
-export type StatusKind = "departed" | "arrived" | "delivered" | "eta" | "held" | "released" | "packed" | "loaded" | "discharged" | "gate-in" | "gate-out" | "transloaded" | "booked" | "empty-picked-up" | "empty-returned" | "rolled" | "carrier-held" | "carrier-released" | "available" | "last-free-day" | "etd" | "other";
+export type StatusKind = "departed" | "arrived" | "delivered" | "eta" | "held" | "released" | "packed" | "loaded" | "discharged" | "gate-in" | "gate-out" | "transloaded" | "booked" | "empty-picked-up" | "empty-returned" | "rolled" | "carrier-held" | "carrier-released" | "available" | "last-free-day" | "etd" | "returned" | "other";
 
 export type StatusLine = { 
 /**
@@ -25628,7 +25784,11 @@ export type StockMovements = { total: number, rows: Array<StockMovement>, };
 
 export type StockOnHand = { 
 /**
- * The sum, once for each unit that cannot be converted.
+ * What is on the shelf: `totals` and `items`, less what has left without being taken from a lot.
+ */
+remaining: Array<Quantity>, 
+/**
+ * The sum of the loose goods of its lots, once for each unit that cannot be converted.
  */
 totals: Array<Quantity>, 
 /**
@@ -25651,6 +25811,10 @@ recalled?: Array<Quantity>,
  * Our single items that are with us today, which `totals` leaves out.
  */
 items?: Array<Quantity>, 
+/**
+ * What has left, and is still included in `totals` and `items`.
+ */
+gone?: Quantity, 
 /**
  * At most this much of today's stock has left according to EPCIS events.
  */
@@ -26950,6 +27114,32 @@ lender: LendingFirm,
  * Whether we are a party to it.
  */
 can_grant: boolean, };
+
+export type UnshippedGoods = { 
+/**
+ * The order, or the invoice that has none.
+ */
+subject: string, 
+/**
+ * One for each product, without a lot.
+ */
+lines: Array<IssueLine>, 
+/**
+ * Whether any of them count as having left, because nobody has answered.
+ */
+has_left: boolean, 
+/**
+ * The day on which they then left, or else today.
+ */
+day: string, 
+/**
+ * Whether this computer may sign a shipment.
+ */
+may_book: boolean, 
+/**
+ * Of an invoice: the shipments that hold its other goods.
+ */
+shipments: Array<string>, };
 
 export type UnshippedParcels = { unshipped: Array<string>, problems: Array<ParcelProblem>, 
 /**
