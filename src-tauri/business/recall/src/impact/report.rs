@@ -372,8 +372,9 @@ impl<'a> Report<'a> {
 
     fn add_line(&mut self, lot: &Subject, holder: PartyRef, mut line: ImpactLine) {
         self.remove_event_serials(lot, &mut line);
-        // An empty shelf of our own is not worth a line.
-        if line.quantity.value > 0 || !self.snapshot.is_us(&holder) {
+        // An empty shelf of our own is not worth a line, unless its goods count as recovered.
+        let is_sent_back = line.returned.value > 0 && !line.is_return;
+        if line.quantity.value > 0 || is_sent_back || !self.snapshot.is_us(&holder) {
             let (lines, is_customer) = self.lines.entry(holder).or_default();
             *is_customer |= !line.is_return;
             lines.push(line);

@@ -189,3 +189,16 @@ fn packing_an_item_warns_while_its_receipt_rejects_any() {
         );
     }
 }
+
+#[test]
+fn a_delivery_that_is_sent_back_whole_stays_affected_and_recovered() {
+    let mut firm = Firm::new(&["Maker"]);
+    firm.go_back(3);
+    firm.make("L1", 30, Some("Maker"));
+    let lot = firm.own("lot", "L1");
+    firm.ship("BACK", [US, "Maker"], &[firm.take("subject", &lot, 30, None)], 1);
+    firm.sign();
+    let id = start(&firm.machine, json!({ "subjects": [lot] }));
+    let own = firm.machine.call(page(&id))["holdings"]["own"]["amounts"][0].take();
+    assert_eq!([&own["affected"], &own["recovered"]], [&pieces(30), &pieces(30)]);
+}
