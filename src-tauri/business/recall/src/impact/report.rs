@@ -17,7 +17,7 @@ use goods::events::links::{EventDelivery, EventLinks};
 use goods::serials::query::local_part;
 use goods::supply_chain::inventory::event_shipments::{self, ShippedByEvents};
 use goods::supply_chain::inventory::items::PIECE;
-use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::lot_identity::{carton_number, filed_serials};
 use goods::supply_chain::lots::making;
 use goods::supply_chain::products::articles;
 use goods::supply_chain::receiving::receipts;
@@ -454,13 +454,17 @@ impl<'a> Report<'a> {
         }))
     }
 
-    /// Adds the serial numbers of series that we have entered for our shipments.
+    /// Adds the serial numbers that we have entered for our shipments: those of series, and of suppliers' files.
     fn add_entered_serials(&mut self, lots: &[ImpactLot]) -> Result<()> {
-        let with_series = lots.iter().filter(|lot| !lot.series.is_empty());
-        let with_series: BTreeSet<&str> = with_series.map(|lot| lot.goods.lot.as_str()).collect();
+        let mut numbered = BTreeSet::new();
+        for lot in lots.iter().filter(|lot| lot.whole) {
+            if !lot.series.is_empty() || !filed_serials(&self.pending, &parse_subject(&lot.goods.lot)?)?.is_empty() {
+                numbered.insert(lot.goods.lot.as_str());
+            }
+        }
         let mut entered: BTreeMap<Subject, BTreeMap<Subject, Vec<String>>> = BTreeMap::new();
         for line in self.lines.values_mut().flat_map(|(lines, _)| lines) {
-            let is_wanted = line.quantity.value > 0 && with_series.contains(line.goods.lot.as_str());
+            let is_wanted = line.quantity.value > 0 && numbered.contains(line.goods.lot.as_str());
             let Some(shipment) = line.shipment.as_ref().filter(|_| is_wanted) else {
                 continue;
             };
