@@ -105,6 +105,7 @@ const LEDGER_CALLS = [
   "payable-history",
   "invoice-match",
   "returnable-lots",
+  "cargo-loss",
   "unshipped-goods",
   "goods-issue-lots",
   "customer-account",
@@ -247,6 +248,9 @@ export function resetQueriesForParty(
   client.resetQueries({ predicate: ({ queryKey: [name] }) => name !== "session" && name !== "settings" });
 }
 
+/** After an import their next reply may take long, so a page that is opened again must not show the former one. */
+const STOCK_CALLS = ["stock-list", "stock-on-hand", "stock-movements", "list-figures"];
+
 /** Invalidates the queries that an event affects. */
 function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
   if (event.event === "import") {
@@ -315,6 +319,8 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
         ]
       : LEDGER_CALLS;
   for (const name of names) client.invalidateQueries({ queryKey: [name] });
+  if (event.event !== "touched") return;
+  for (const name of STOCK_CALLS) client.removeQueries({ queryKey: [name], type: "inactive" });
 }
 
 /** Invalidates queries on core events while the caller is mounted. */
