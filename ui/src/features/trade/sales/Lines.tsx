@@ -73,11 +73,13 @@ interface QuantityColumn {
 }
 
 function quantityColumns(detail: Detail, view: OrderView, before: Quantity[], back: Quantity[] = []): QuantityColumn[] {
-  // A buyer without a key counts nothing, so the arrival ends the transit.
-  const uncounted = (isDelivered: boolean, index: number) => {
-    const shipments = view.shipments.filter(
-      (sent) => ("partner" in view.buyer && !!sent.arrived && !isMoving(detail, sent)) === isDelivered,
-    );
+  const stageOf = (sent: OrderView["shipments"][number]) => {
+    if (detail.names[sent.subject]?.transport?.working?.code === "lost") return "lost";
+    // A buyer without a key counts nothing, so the arrival ends the transit.
+    return "partner" in view.buyer && sent.arrived && !isMoving(detail, sent) ? "delivered" : "on-the-way";
+  };
+  const uncounted = (stage: ReturnType<typeof stageOf>, index: number) => {
+    const shipments = view.shipments.filter((sent) => stageOf(sent) === stage);
     return quantityInTransit({ ...view, shipments }, index);
   };
   const pending = view.returns.flatMap(({ standing, lines }) => (["asked", "agreed"].includes(standing) ? lines : []));
@@ -92,8 +94,9 @@ function quantityColumns(detail: Detail, view: OrderView, before: Quantity[], ba
   const all: QuantityColumn[] = [
     { name: "ordered", quantity: (line) => line.ordered, always: true },
     { name: "before", quantity: (_, index) => before[index] ?? null },
-    { name: "on-the-way", quantity: (_, index) => uncounted(false, index) },
-    { name: "delivered", quantity: (_, index) => uncounted(true, index) },
+    { name: "on-the-way", quantity: (_, index) => uncounted("on-the-way", index) },
+    { name: "lost", quantity: (_, index) => uncounted("lost", index) },
+    { name: "delivered", quantity: (_, index) => uncounted("delivered", index) },
     { name: "received", quantity: (line) => line.received, always: view.stage === "agreed" },
     { name: "rejected", quantity: (line) => line.rejected },
     { name: "return-pending", quantity: (line, index) => subtractQuantity(line.returned, returned(line, index)) },
