@@ -5,7 +5,7 @@ import { useState } from "react";
 import { asUserError } from "../../../api/errors";
 import type { GoodsIssue, IssueLine, Review, UnshippedGoods, UserError } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { ButtonRow, Hint, Paragraph, QuietButton } from "../../../components/Blocks";
+import { Hint, Paragraph, QuietButton } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { countryChoices } from "../../../shared/form/countries";
 import { localiseDateInput, parseDate } from "../../../shared/form/dates";
@@ -118,7 +118,7 @@ export function GoodsQuestion({ goods, onAnswer, onClose }: QuestionProps) {
         />
       )}
       <ErrorBanner error={error} />
-      <ButtonRow>
+      <Group gap="xs" mt="md">
         <Button
           disabled={isBusy || !issue.isValid}
           onClick={() => answer({ has_left: true, day, lines, origin })}
@@ -129,7 +129,7 @@ export function GoodsQuestion({ goods, onAnswer, onClose }: QuestionProps) {
         <Button variant="default" disabled={isBusy} onClick={() => answer({ has_left: false })} data-testid="issue-no">
           {t("goods-issue.no")}
         </Button>
-      </ButtonRow>
+      </Group>
     </Dialog>
   );
 }
