@@ -17,7 +17,7 @@ use goods::events::links::{EventDelivery, EventLinks};
 use goods::serials::query::local_part;
 use goods::supply_chain::inventory::event_shipments::{self, ShippedByEvents};
 use goods::supply_chain::inventory::items::PIECE;
-use goods::supply_chain::lot_identity::carton_number;
+use goods::supply_chain::lot_identity::{carton_number, filed_serials};
 use goods::supply_chain::lots::making;
 use goods::supply_chain::products::articles;
 use goods::supply_chain::receiving::receipts;
@@ -142,6 +142,23 @@ fn event_holder(destination: Option<String>, lines: Vec<ImpactLine>) -> ImpactHo
         role: HolderRole::Customer,
         totals: totals(&lines),
         lines,
+    }
+}
+
+/// The millionths that only events have shipped or used, and that a lot's stocks still include.
+struct TakenByEvents {
+    sent: i64,
+    used: i64,
+}
+
+impl TakenByEvents {
+    /// The parts of both that come from a stock.
+    fn take(&mut self, held: i64) -> (i64, i64) {
+        let sent = self.sent.min(held).max(0);
+        let used = self.used.min(held - sent).max(0);
+        self.sent -= sent;
+        self.used -= used;
+        (sent, used)
     }
 }
 
@@ -333,6 +350,17 @@ impl<'a> Report<'a> {
         total
     }
 
+    /// Adds the lines of a lot's events, and returns what they have taken from its stocks.
+    fn add_events(&mut self, subject: &Subject, lot: &ReachedLot, goods: &ImpactGoods, unit: Unit) -> TakenByEvents {
+        let reported = self.add_event_deliveries(subject, lot, goods, unit);
+        let (sent, used) = match self.by_events.get(subject) {
+            _ if !lot.is_whole => (reported, 0),
+            Some(left) => (left.at_least.millionths_in(unit) - left.used, left.used),
+            None => (0, 0),
+        };
+        TakenByEvents { sent, used }
+    }
+
     /// Takes the items that only events have shipped out of a line of our stock.
     fn remove_event_serials(&self, lot: &Subject, line: &mut ImpactLine) {
         if line.stage == ImpactStage::Stock {
@@ -344,8 +372,9 @@ impl<'a> Report<'a> {
 
     fn add_line(&mut self, lot: &Subject, holder: PartyRef, mut line: ImpactLine) {
         self.remove_event_serials(lot, &mut line);
-        // An empty shelf of our own is not worth a line.
-        if line.quantity.value > 0 || !self.snapshot.is_us(&holder) {
+        // An empty shelf of our own is not worth a line, unless its goods count as recovered.
+        let is_sent_back = line.returned.value > 0 && !line.is_return;
+        if line.quantity.value > 0 || is_sent_back || !self.snapshot.is_us(&holder) {
             let (lines, is_customer) = self.lines.entry(holder).or_default();
             *is_customer |= !line.is_return;
             lines.push(line);
@@ -371,23 +400,13 @@ impl<'a> Report<'a> {
         let mut at = BTreeMap::<ImpactStage, i64>::new();
         let mut used = 0_i64;
         let mut written_off = 0_i64;
-        let reported = self.add_event_deliveries(subject, lot, &goods, unit);
-        // The lots' stocks still include what only events have shipped or used.
-        let (mut sent, mut consumed) = match self.by_events.get(subject) {
-            _ if !lot.is_whole => (reported, 0),
-            Some(left) => (left.at_least.millionths_in(unit) - left.used, left.used),
-            None => (0, 0),
-        };
+        let mut by_events = self.add_events(subject, lot, &goods, unit);
         let mut parts = Vec::new();
         for (shipment, account) in booked.into_iter().flat_map(|booked| &booked.accounts) {
             let (holder, stage) = self.locate(shipment.as_ref(), account);
             let lost = account.written_off + account.missing();
-            let in_stock = account.held().max(0) * i64::from(stage == ImpactStage::Stock);
-            let gone = sent.min(in_stock);
-            let processed = consumed.min(in_stock - gone);
+            let (gone, processed) = by_events.take(account.held() * i64::from(stage == ImpactStage::Stock));
             let held = account.held() - gone - processed;
-            sent -= gone;
-            consumed -= processed;
             let line = ImpactLine {
                 goods: goods.clone(),
                 stage,
@@ -435,13 +454,17 @@ impl<'a> Report<'a> {
         }))
     }
 
-    /// Adds the serial numbers of series that we have entered for our shipments.
+    /// Adds the serial numbers that we have entered for our shipments: those of series, and of suppliers' files.
     fn add_entered_serials(&mut self, lots: &[ImpactLot]) -> Result<()> {
-        let with_series = lots.iter().filter(|lot| !lot.series.is_empty());
-        let with_series: BTreeSet<&str> = with_series.map(|lot| lot.goods.lot.as_str()).collect();
+        let mut numbered = BTreeSet::new();
+        for lot in lots.iter().filter(|lot| lot.whole) {
+            if !lot.series.is_empty() || !filed_serials(&self.pending, &parse_subject(&lot.goods.lot)?)?.is_empty() {
+                numbered.insert(lot.goods.lot.as_str());
+            }
+        }
         let mut entered: BTreeMap<Subject, BTreeMap<Subject, Vec<String>>> = BTreeMap::new();
         for line in self.lines.values_mut().flat_map(|(lines, _)| lines) {
-            let is_wanted = line.quantity.value > 0 && with_series.contains(line.goods.lot.as_str());
+            let is_wanted = line.quantity.value > 0 && numbered.contains(line.goods.lot.as_str());
             let Some(shipment) = line.shipment.as_ref().filter(|_| is_wanted) else {
                 continue;
             };
