@@ -40,22 +40,32 @@ fn taken(moved: &StockMove, unit: Unit) -> i64 {
 
 /// Reduces what was invoiced to a firm without an order by what was then packed for it without an order or invoice.
 fn deduct_packed(model: ReadModel<'_>, product: &Subject, customer: &Subject, all: &mut [StoredMove]) -> Result<()> {
-    for StoredMove { source, moved: packed } in model.packings_without_order(customer)? {
+    for StoredMove {
+        source,
+        moved: mut packed,
+    } in model.packings_without_order(customer)?
+    {
         if packed.product.as_ref() != Some(product) || model.related(INVOICED.name, source.as_str(), 0, 0)?.total > 0 {
             continue;
         }
-        // A possible move includes the certain one of its sale.
-        for is_certain in [true, false] {
-            let mut open = packed.clone();
-            for StoredMove { moved: sale, .. } in all.iter_mut() {
-                if sale.is_certain == is_certain && sale.customer == packed.customer && sale.day <= packed.day {
-                    let unit = sale.unit.or(open.unit).unwrap_or(Unit::H87);
-                    let available = taken(&open, unit);
-                    let share = available.min(-sale.millionths);
-                    sale.millionths += share;
-                    open.millionths = share - available;
-                    open.unit = Some(unit);
-                }
+        let earlier = all
+            .iter()
+            .filter(|sale| sale.moved.customer == packed.customer && sale.moved.day <= packed.day);
+        for invoice in Vec::from_iter(earlier.map(|sale| sale.source.clone())) {
+            // The possible move of an invoice includes its certain one, so the same goods cover both.
+            let mut moves = Vec::from_iter(all.iter_mut().filter(|sale| sale.source == invoice));
+            let unit = moves.first().and_then(|sale| sale.moved.unit).unwrap_or(Unit::H87);
+            let available = taken(&packed, unit);
+            let mut covered = 0;
+            for StoredMove { moved: sale, .. } in &mut moves {
+                let share = available.min(-sale.millionths);
+                sale.millionths += share;
+                covered = covered.max(share);
+            }
+            packed.millionths = covered - available;
+            packed.unit = Some(unit);
+            if covered == available {
+                break;
             }
         }
     }
