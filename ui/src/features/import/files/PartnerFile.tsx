@@ -67,6 +67,24 @@ interface ChoicesProps {
   onChange(choices: PartnerFileChoices): void;
 }
 
+/** Asks whether lots that bear numbers of ours are our own goods coming back. */
+function ReturnQuestion({ report, choices, onChange }: ChoicesProps) {
+  const { t } = useLocale();
+  if (!report.may_be_returned) return null;
+  return (
+    <Radio.Group
+      label={t("partner-file.returned", { lots: report.may_be_returned.join(", ") })}
+      withAsterisk
+      value={choices.returned?.toString() ?? null}
+      onChange={(answer) => onChange({ ...choices, returned: answer === "true" })}
+    >
+      {["true", "false"].map((answer) => (
+        <Radio key={answer} mt={6} value={answer} label={t(`partner-file.returned-${answer}`)} />
+      ))}
+    </Radio.Group>
+  );
+}
+
 function Choices({ report, choices, onChange }: ChoicesProps) {
   const { t, f } = useLocale();
   const match = (theirs: string, ours: string) =>
@@ -104,18 +122,7 @@ function Choices({ report, choices, onChange }: ChoicesProps) {
           onChange={(shipment) => onChange({ ...choices, shipment })}
         />
       )}
-      {report.may_be_returned && (
-        <Radio.Group
-          label={t("partner-file.returned", { lots: report.may_be_returned.join(", ") })}
-          withAsterisk
-          value={choices.returned?.toString() ?? null}
-          onChange={(answer) => onChange({ ...choices, returned: answer === "true" })}
-        >
-          {["true", "false"].map((answer) => (
-            <Radio key={answer} mt={6} value={answer} label={t(`partner-file.returned-${answer}`)} />
-          ))}
-        </Radio.Group>
-      )}
+      <ReturnQuestion {...{ report, choices, onChange }} />
       {(hasNewLots(report) || report.shipment?.chosen) && (
         <Checkbox
           label={t("partner-file.own-lots")}
