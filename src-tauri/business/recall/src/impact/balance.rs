@@ -382,6 +382,16 @@ pub(super) fn count(snapshot: &Snapshot<'_>, reach: &Reach) -> Result<Balance> {
     balance.book_moves(snapshot, &others);
     balance.book_shortages(snapshot, reach)?;
     balance.book_reuse();
+    // A shipment of which only the index knows has no moves.
+    for shipment in reach
+        .shipments
+        .iter()
+        .filter(|one| !balance.shipments.contains_key(*one))
+    {
+        if snapshot.state(shipment)?.is_none() {
+            balance.gaps.insert((GapCode::Incomplete, shipment.clone()));
+        }
+    }
     for related in model.related(INCOMPLETE.name, "", 0, u32::MAX)?.rows {
         if reach.lots.contains_key(&related.subject) || reach.shipments.contains(&related.subject) {
             balance.gaps.insert((GapCode::Incomplete, related.subject));
