@@ -47,7 +47,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
-        self.read_with_archive(|store| Ok(store.subject(subject)?.map(|row| row.entry)))
+        self.read(|store| store.cached_entry(subject))
     }
 
     /// The confirmed states of several subjects, in their order and far faster than one by one.
@@ -229,16 +229,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn history(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<StoredRecord>> {
-        self.read_pinned(|store| {
-            // Without the state, so that the records can be read if that is damaged.
-            let Some(number) = store
-                .archived_number(subject)?
-                .or(store.subject_number(&subject.index_key())?)
-            else {
-                return Ok(Vec::new());
-            };
-            store.stored_records(&store.record_numbers(number, from, limit)?)
-        })
+        self.read(|store| store.cached_history(subject, from, limit))
     }
 
     /// The confirmed record that created a subject: its first, unless that is void and the number was used again.

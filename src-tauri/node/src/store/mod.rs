@@ -21,6 +21,7 @@ mod openness;
 mod parsed_blocks;
 mod pending;
 pub mod protection;
+mod read_cache;
 mod recent_hashes;
 pub mod restores;
 mod rule_sets;
@@ -251,6 +252,7 @@ pub struct Store {
     has_scattered_writes: Cell<bool>,
     last_chunk: RefCell<chunks::LastChunk>,
     parsed_blocks: RefCell<Vec<ParsedBlock>>,
+    read_cache: RefCell<read_cache::ReadCache>,
 }
 
 impl Store {
@@ -282,6 +284,7 @@ impl Store {
             has_scattered_writes: Cell::new(false),
             last_chunk: RefCell::default(),
             parsed_blocks: RefCell::default(),
+            read_cache: RefCell::default(),
         };
         store.light = store.meta(light::TRUSTED_KEY)?.is_some();
         store.archive = Archive::open(folder, &store)?.map(Box::new);
