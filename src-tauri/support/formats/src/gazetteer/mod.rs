@@ -194,11 +194,9 @@ pub fn is_seaport(place: &Place) -> bool {
 
 /// Whether two places are the same town, in whatever language and by whichever of its codes they are named.
 pub fn is_same_place(a: &Place, b: &Place) -> bool {
-    fn town_code(code: &str) -> &str {
-        places::trade_place(code).map_or(code, |town| town.code)
-    }
+    let has_code = |town: &TradePlace, code: &str| town.code == code || town.other_codes.contains(&code);
     match (&a.locode, &b.locode) {
-        (Some(a), Some(b)) => town_code(a) == town_code(b),
+        (Some(a), Some(b)) => a == b || places::trade_place(a).is_some_and(|town| has_code(town, b)),
         _ => a.name == b.name || (a.point.is_some() && a.point == b.point) || english_key(a) == english_key(b),
     }
 }
