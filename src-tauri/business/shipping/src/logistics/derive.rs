@@ -50,7 +50,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     if row.status == "cancelled" {
         return Ok(());
     }
-    derivation.or_mark(carried::derive(derivation, view, &fields))?;
+    carried::derive(derivation, view, &fields, read.as_ref().map(|read| &read.progress));
     if read.as_ref().is_some_and(Freight::is_called_off) {
         return Ok(());
     }

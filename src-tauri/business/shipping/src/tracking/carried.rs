@@ -2,7 +2,7 @@
 
 use super::documents::{is_same_document, is_same_series, listed};
 use super::types::StatusEvent;
-use crate::containers;
+use crate::containers::types::ShipmentProgress;
 use crate::freight::{port_of_discharge, port_of_loading};
 use base::error::{Result, UserError};
 use ledger::{DAY_MILLIS, Time};
@@ -80,7 +80,12 @@ impl CarriedShipment {
     }
 }
 
-pub(crate) fn derive(derivation: &Derivation<'_>, view: &ShipmentView, fields: &PlanFields) -> Result<()> {
+pub(crate) fn derive(
+    derivation: &Derivation<'_>,
+    view: &ShipmentView,
+    fields: &PlanFields,
+    progress: Option<&ShipmentProgress>,
+) {
     let plan = view.plan.as_deref();
     let more = plan.into_iter().flat_map(|plan| plan.more_containers.iter().flatten());
     let mut containers = Vec::from_iter(view.container.iter().chain(more).cloned());
@@ -95,15 +100,14 @@ pub(crate) fn derive(derivation: &Derivation<'_>, view: &ShipmentView, fields: &
     let bill_of_lading = fields.text("master_bill").or_else(|| plan?.bill_of_lading.clone());
     let booking = fields.text("booking");
     if !is_awaited || (containers.is_empty() && bill_of_lading.is_none() && booking.is_none()) {
-        return Ok(());
+        return;
     }
-    let progress = containers::progress(derivation.pending, derivation.subject)?;
-    let all = progress.into_iter().flat_map(|progress| progress.containers);
+    let all = progress.into_iter().flat_map(|progress| &progress.containers);
     let returned = all.filter(|container| container.empty_returned.is_some());
-    let returned: Vec<String> = returned.filter_map(|container| container.container).collect();
+    let returned: Vec<String> = returned.filter_map(|container| container.container.clone()).collect();
     containers.retain(|container| !returned.contains(container));
     if containers.is_empty() && !returned.is_empty() {
-        return Ok(());
+        return;
     }
     let origins = [view.legs.first().map(|leg| &leg.from), port_of_loading(&view.legs)];
     let destinations = [port_of_discharge(&view.legs), view.legs.last().map(|leg| &leg.to)];
@@ -127,7 +131,6 @@ pub(crate) fn derive(derivation: &Derivation<'_>, view: &ShipmentView, fields: &
         0,
         Some(json!(shipment).to_string()),
     );
-    Ok(())
 }
 
 /// Of several spellings one must begin a word, since they include short codes: `MSK` is not in `Omsk`.
