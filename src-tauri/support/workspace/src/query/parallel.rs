@@ -11,7 +11,15 @@ const MIN_SHARE: usize = 4;
 
 /// Reads something for each item, and returns the results in the items' order.
 pub fn read_each<I: Sync, T: Send>(items: &[I], read: impl Fn(&I) -> Result<T> + Sync) -> Result<Vec<T>> {
-    let read_share = |share: &[I]| share.iter().map(&read).collect::<Result<Vec<T>>>();
+    read_in_shares(items, |share| share.iter().map(&read).collect())
+}
+
+/// Like [`read_each`], for a reader that takes all neighbouring items of one thread together.
+pub fn read_in_shares<I: Sync, T: Send>(
+    items: &[I],
+    read_share: impl Fn(&[I]) -> Result<Vec<T>> + Sync,
+) -> Result<Vec<T>> {
+    let read_share = &read_share;
     if is_bound_to_thread() || items.len() < 2 * MIN_SHARE {
         return read_share(items);
     }

@@ -4,10 +4,11 @@ use super::{SharedReads, derivation, derived_types, updating};
 use crate::context::CONTEXT;
 use crate::open_ledger::Workspace;
 use crate::query::outbox::OutboxSnapshot;
+use crate::query::parallel::read_in_shares;
 use crate::query::pending::PendingView;
 use base::error::{Result, UserError};
 use ledger::{Party, Record, Subject};
-use node::model::{ModelScope, ReadModel};
+use node::model::{ModelScope, ReadModel, StaleSubject};
 use node::time_zone::firm_zone;
 use node::{NodeError, Participation, RowPage, RowQuery, Tables};
 use parking_lot::Mutex;
@@ -102,7 +103,7 @@ impl Collected {
         self.collect(workspace)
     }
 
-    /// Derives up to `limit` stale subjects of these types; false if there are none.
+    /// Derives up to `limit` stale subjects of these types on several cores, and saves them together; false if there are none.
     pub(super) fn derive_batch(&mut self, workspace: &Workspace, types: &[&str], limit: u32) -> Result<bool> {
         let _without_plan = node::PlannedRecords::begin();
         let node = &workspace.node;
@@ -117,20 +118,27 @@ impl Collected {
         }
         let confirmed =
             node.with_confirmed(|tables| read_rows(tables, &us, batch.iter().map(|stale| &stale.subject)))?;
-        let _pinned = self.outbox.pin();
-        let pending = PendingView::new(workspace);
-        let mut derived = Vec::new();
-        let reads = Rc::new(SharedReads::default());
-        for stale in batch {
-            let row = self
-                .pending_rows
-                .iter()
-                .chain([&confirmed])
-                .find_map(|rows| rows.get(&stale.subject));
-            let rows = row
-                .map(|(row, participation)| derivation::derive(&pending, &stale.subject, row, *participation, &reads));
-            derived.push((stale, rows.transpose()?));
-        }
+        let row_of = |subject: &Subject| {
+            let mut rows = self.pending_rows.iter().chain([&confirmed]);
+            rows.find_map(|rows| rows.get(subject))
+        };
+        let rows = read_in_shares(&batch, |share| {
+            let _pinned = self.outbox.pin();
+            let pending = PendingView::new(workspace);
+            let reads = Rc::new(SharedReads::default());
+            let derive = |stale: &StaleSubject| {
+                let (row, participation) = row_of(&stale.subject)?;
+                Some(derivation::derive(
+                    &pending,
+                    &stale.subject,
+                    row,
+                    *participation,
+                    &reads,
+                ))
+            };
+            share.iter().map(|stale| derive(stale).transpose()).collect()
+        })?;
+        let derived = Vec::from_iter(batch.into_iter().zip(rows));
         // The sample may have switched to another firm.
         if self.party == Some(us) && us == workspace.party() {
             node.read_model()
