@@ -25,17 +25,20 @@ pub enum RuleSet {
     Three,
     /// Set 3 with the additions that `rule_set_4.json` lists. Frozen too.
     Four,
+    /// Set 4 with another model of credit scores. It accepts the same records and gives the same states.
+    Five,
 }
 
-static DOCUMENT_HASHES: LazyLock<[Hash; 4]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
+static DOCUMENT_HASHES: LazyLock<[Hash; 5]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
 
-static CONTENTS: LazyLock<[Contents; 4]> = LazyLock::new(|| {
+static CONTENTS: LazyLock<[Contents; 5]> = LazyLock::new(|| {
     let mut all = Contents::default();
     [
         include_str!("rule_set_1.json"),
         include_str!("rule_set_2.json"),
         include_str!("rule_set_3.json"),
         include_str!("rule_set_4.json"),
+        include_str!("rule_set_5.json"),
     ]
     .map(|text| {
         // The files are constants, which tests read.
@@ -60,9 +63,9 @@ fn hash_of(document: &Value) -> Hash {
 
 impl RuleSet {
     /// Every set this program has, oldest first.
-    pub const ALL: [Self; 4] = [Self::One, Self::Two, Self::Three, Self::Four];
+    pub const ALL: [Self; 5] = [Self::One, Self::Two, Self::Three, Self::Four, Self::Five];
     /// The set under which new ledgers begin.
-    pub const NEWEST: Self = Self::Four;
+    pub const NEWEST: Self = Self::Five;
 
     /// Its number, from 1.
     #[must_use]
@@ -78,6 +81,7 @@ impl RuleSet {
             Self::Two => json!({ "extends": hash_of(&Self::One.document()), "form": "sealroad-rules.2" }),
             Self::Three => json!({ "extends": hash_of(&Self::Two.document()), "form": "sealroad-rules.3" }),
             Self::Four => json!({ "extends": hash_of(&Self::Three.document()), "form": "sealroad-rules.4" }),
+            Self::Five => json!({ "extends": hash_of(&Self::Four.document()), "form": "sealroad-rules.5" }),
         }
     }
 
@@ -149,7 +153,7 @@ impl RuleSet {
                 require(!borrows, "shared.rule-set", "profile.roles")?;
                 require(!has_later_members(payload), "shared.rule-set", "")
             }
-            Self::Two | Self::Three | Self::Four => Ok(()),
+            Self::Two | Self::Three | Self::Four | Self::Five => Ok(()),
         }
     }
 }
@@ -221,6 +225,7 @@ mod tests {
             "8ffd37bcf659002038271d0b06ef422096040e613557ceb0322aa9848ffd5a32",
             "68aed8f1264470e095893b6e2e11bcdc1ffd8a1f597384924476ef773940a709",
             "9c102de174185ff7b615bb6d8b22edd4309e03a7610560d82c7d8186b30b1053",
+            "18f903e2e98555c75b03373bc960f152cfbc9ff4d15b51aef202a557b5d0ab0e",
         ];
         assert_eq!(RuleSet::ALL.map(|set| set.hash().to_string()), pinned);
         for set in RuleSet::ALL {
@@ -244,7 +249,7 @@ mod tests {
                 "9ae4b810e07c663eaf0e0c699c2b368dbe7bb07338a291411094bb2716f503ec"
             ]
         );
-        assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137, 140]);
+        assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137, 140, 140]);
     }
 
     /// A set includes those before it, so nothing is removed, and nothing is added without a new set.

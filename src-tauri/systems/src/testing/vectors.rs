@@ -205,6 +205,13 @@ fn frozen_sets_give_the_frozen_outcomes() {
     }
 }
 
+#[test]
+fn set_5_judges_every_record_as_set_4_does() {
+    for vector in vectors_of(RuleSet::Four) {
+        assert_eq!(vector.replay(RuleSet::Five), vector.outcome, "{}", vector.record);
+    }
+}
+
 /// The kinds and rules of a set that none of its vectors has.
 fn without_vector(set: RuleSet) -> Vec<String> {
     let mut kinds = set.kinds().clone();
