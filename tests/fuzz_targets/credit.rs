@@ -23,12 +23,13 @@ pub fn seeds() -> Vec<Vec<u8>> {
     let graph = TradeGraph {
         is_operator: &|_| false,
         partners: &|_| Vec::new(),
+        vouchers: &|_| Vec::new(),
     };
     let as_of = AsOf {
         height: 1,
         time: Time::MIN,
     };
-    let report = CreditReport::new(&Profile::new(party), &graph, as_of, Model::Two);
+    let report = CreditReport::new(&Profile::new(party), &graph, as_of, Model::Three);
     let messages = [
         json!(CreditQuestion::Firm(party)),
         json!({ "inquiry": format!("inquiry:{party}:Q-1") }),

@@ -89,7 +89,7 @@ impl<'a> Snapshots<'a> {
             }
             *read += 1;
         }
-        let [seller, buyer] = [Side::Seller, Side::Buyer].map(|side| profile.facts(side, time, Model::Two));
+        let [seller, buyer] = [Side::Seller, Side::Buyer].map(|side| profile.facts(side, time, Model::Three));
         Ok(json!({ "seller": seller, "buyer": buyer }))
     }
 }

@@ -209,6 +209,9 @@ fn holding_subject(committed: &CommittedRecord<'_>) -> Option<Subject> {
     }
 }
 
+/// For each party; they are needed for the seller's score and again for the buyer's.
+type Links = RefCell<BTreeMap<Party, Vec<Party>>>;
+
 /// A view of all credit files at a block height.
 pub(super) struct FilesAtHeight<'a> {
     node: &'a Node,
@@ -223,8 +226,8 @@ pub(super) struct FilesAtHeight<'a> {
     light: bool,
     /// Subjects that were needed and are not held, each with the order in which it was needed.
     missing: RefCell<BTreeMap<Subject, usize>>,
-    /// Cached trading partners per party, needed once for the seller's score and again for the buyer's.
-    partners: RefCell<BTreeMap<Party, Vec<Party>>>,
+    partners: Links,
+    vouchers: Links,
     /// A read error from a callback that could not return it.
     error: RefCell<Option<NodeError>>,
 }
@@ -239,7 +242,8 @@ impl<'a> FilesAtHeight<'a> {
             budget: Cell::new(budget),
             light: node.is_light()?,
             missing: RefCell::default(),
-            partners: RefCell::default(),
+            partners: Links::default(),
+            vouchers: Links::default(),
             error: RefCell::default(),
         })
     }
@@ -275,30 +279,34 @@ impl<'a> FilesAtHeight<'a> {
         missing.entry(subject).or_insert(next);
     }
 
-    /// The parties with which a party has settled trades, and the operators that vouch for it as a trader.
+    /// The parties with which a party has settled trades.
     pub(super) fn partners(&self, party: &Party) -> Vec<Party> {
-        if let Some(known) = self.partners.borrow().get(party) {
-            return known.clone();
+        self.links(&self.partners, party, || self.cached_partners(party))
+    }
+
+    /// The operators that vouch for a party as a trader.
+    pub(super) fn vouchers(&self, party: &Party) -> Vec<Party> {
+        if self.model == Model::One {
+            return Vec::new();
+        }
+        let read = || self.node.vouchers(party, VouchedRole::Trader, self.height);
+        self.links(&self.vouchers, party, read)
+    }
+
+    /// Reads a party's links once, and keeps an error for later.
+    fn links(&self, known: &Links, party: &Party, read: impl FnOnce() -> Result<Vec<Party>>) -> Vec<Party> {
+        if let Some(links) = known.borrow().get(party) {
+            return links.clone();
         }
         if self.error.borrow().is_some() {
             return Vec::new();
         }
-        let partners = self.read_partners(party).unwrap_or_else(|error| {
+        let links = read().unwrap_or_else(|error| {
             self.error.borrow_mut().get_or_insert(error);
             Vec::new()
         });
-        self.partners.borrow_mut().insert(*party, partners.clone());
-        partners
-    }
-
-    fn read_partners(&self, party: &Party) -> Result<Vec<Party>> {
-        let mut partners = self.cached_partners(party)?;
-        if self.model >= Model::Two {
-            partners.extend(self.node.vouchers(party, VouchedRole::Trader, self.height)?);
-            partners.sort_unstable();
-            partners.dedup();
-        }
-        Ok(partners)
+        known.borrow_mut().insert(*party, links.clone());
+        links
     }
 
     /// A score needs only the partners of other firms, so they are cached separately under the party; a long file is

@@ -97,6 +97,7 @@ impl Node {
         let graph = TradeGraph {
             is_operator: &|party| is_operator(party, &validators),
             partners: &|party| files.partners(party),
+            vouchers: &|party| files.vouchers(party),
         };
         let report = CreditReport::new(&file.profile, &graph, as_of, files.model);
         Ok((report, files.into_missing_subjects()?))

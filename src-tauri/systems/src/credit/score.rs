@@ -1,17 +1,16 @@
 //! Computes a firm's credit score, 0 to 1,000, deterministically from its credit file.
 //!
 //! **Evidence.** A credit file receives every event on its party's orders. The [`Profile`] groups them into *deals*,
-//! each with its promises and their outcomes. A party's own statement never counts in its favour: goods were on time if
-//! the buyer confirms it or counts them soon after, a payment if the payee confirms it; they were late if the debtor or
-//! a third party reports it. Anything else is a dispute. Refunds and penalties settled between the two count neither
-//! way once paid, so that denying them never pays; an overdue award is a broken promise (`deal/award.rs`). The default
-//! of a loan is the one fault that needs only the other side's word (`loan.rs`).
+//! each with its promises and their outcomes (`deal/delivery.rs`, `deal/payment.rs`). Only an order or invoice that the
+//! firm has accepted can count against it. The creditor dates the outcome: the buyer by counting the ordered quantity,
+//! the payee by confirming the payment. The debtor's own report earns nothing and costs nothing, but one that came in
+//! time keeps a later date from counting against it. Refunds and penalties settled between the two count neither way
+//! once paid, so that denying them never pays; an overdue award is a broken promise (`deal/award.rs`), and so is the
+//! default of a loan (`loan.rs`).
 //!
 //! **Partners.** Firms could trade with their own shells without limit. So a partner counts only if an *outsider*
-//! corroborates it: a path of settled trade leads from it, avoiding the scored firm, to a validator's operator
-//! ([`TradeGraph`]), and the paths of different partners are disjoint (`outsiders.rs`). Each partner then counts for at
-//! most four promises. An operator's vouching is an edge from the member to the operator. So a vouched member carries
-//! one path, like any outsider, and none for the operator itself. A firm without a counting partner is [`Unrated`].
+//! corroborates it (`outsiders.rs`), and then for at most four kept and four broken promises. The other partners
+//! together count for at most four broken ones. A firm without a counting partner is [`Unrated`].
 //!
 //! **Formula.** `1000 × (4 + kept) ÷ (20 + kept + 3 × broken)`: a new firm starts as if it had honoured 4 of 20
 //! promises (Beta prior), which gives a score of 200.
@@ -20,7 +19,8 @@
 //! | attack | result |
 //! |---|---|
 //! | a ring of firms that trades with nobody else | 200, like a new firm |
-//! | a ring with *g* outsiders or vouched members | the score of *g* partners, whatever its size: 333 for one, 428 for two |
+//! | a ring that trades with *g* outsiders or operators, or has *g* vouched members | the score of *g* partners, whatever its size: 333 for one, 428 for two |
+//! | many small kept promises beside a broken one | no effect on its weight |
 //! | a ring that lends among itself | no effect: a repaid loan counts neither way |
 //! | returning under a new name | 200: no score is lower, so there is nothing to gain |
 //! | a partner that disputes, denies and rejects everything | no effect: the partner with the most disputes is not counted |
@@ -36,11 +36,13 @@
 
 mod contests;
 mod deal;
-mod frozen_wording;
 mod loan;
 mod outsiders;
+mod paths;
 mod profile;
 pub mod quorum;
+mod set_3_wording;
+mod set_4;
 mod summary;
 #[cfg(test)]
 mod tests;
@@ -64,15 +66,21 @@ use ts_rs::TS;
 pub enum Model {
     /// Up to rule set 3, and frozen with it, wording included. It takes every award for paid.
     One,
-    /// The model described above.
+    /// Rule set 4, and frozen with it (`set_4.rs`, `deal/set_4.rs`).
     Two,
+    /// The model described above.
+    Three,
 }
 
 impl Model {
     /// The model of blocks under a rule set.
     #[must_use]
     pub fn under(rules: RuleSet) -> Self {
-        if rules >= RuleSet::Four { Self::Two } else { Self::One }
+        match rules {
+            RuleSet::One | RuleSet::Two | RuleSet::Three => Self::One,
+            RuleSet::Four => Self::Two,
+            RuleSet::Five => Self::Three,
+        }
     }
 
     /// Its name in reports and proofs.
@@ -81,6 +89,7 @@ impl Model {
         match self {
             Self::One => "score-1",
             Self::Two => "score-2",
+            Self::Three => "score-3",
         }
     }
 }
@@ -89,7 +98,7 @@ impl Model {
 const FULL_WEIGHT: i64 = 1_000_000;
 /// The prior: promises honoured, and promises in total.
 const PRIOR: [i64; 2] = [4 * FULL_WEIGHT, 20 * FULL_WEIGHT];
-/// The maximum weight that one partner can contribute.
+/// The maximum weight of the kept promises to one partner, and of the broken ones.
 const MAX_PARTNER_WEIGHT: i64 = 4 * FULL_WEIGHT;
 /// The weight of a broken promise relative to an honoured one.
 const BROKEN_FACTOR: i64 = 3;
@@ -112,9 +121,10 @@ pub struct AsOf {
 pub struct TradeGraph<'a> {
     /// Whether a party runs a validator, and so is publicly known.
     pub is_operator: &'a dyn Fn(&Party) -> bool,
-    /// A party's partners in settled trade, from its own file ([`Profile::partners`]), and the operators that vouch for
-    /// it as a trader.
+    /// A party's partners in settled trade, from its own file ([`Profile::partners`]).
     pub partners: &'a dyn Fn(&Party) -> Vec<Party>,
+    /// The operators that vouch for a party as a trader; none before rule set 4.
+    pub vouchers: &'a dyn Fn(&Party) -> Vec<Party>,
 }
 
 /// A score with its reasons.
@@ -166,8 +176,17 @@ enum Reason {
 /// Scores a firm as a seller or as a buyer.
 #[must_use]
 pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf, model: Model) -> Score {
-    let sums = weighing::totals_by_reason(profile, side, graph, as_of.time, model);
-    let summary = (model >= Model::Two).then(|| ScoreSummary::from_totals(&sums));
+    let contests = profile.undecided_contests(side, as_of.time, model);
+    let (sums, summary) = if model == Model::Three {
+        let (sums, counted) = weighing::totals_by_reason(profile, side, graph, as_of.time);
+        let facts = profile.facts_with(side, as_of.time, model, &|partner| counted.partners.contains(partner));
+        let summary = ScoreSummary::with_backing(&sums, contests.len(), counted.operators.len(), facts);
+        (sums, Some(summary))
+    } else {
+        let sums = set_4::totals_by_reason(profile, side, graph, as_of.time, model);
+        let summary = (model == Model::Two).then(|| ScoreSummary::from_totals(&sums));
+        (sums, summary)
+    };
     let mut honoured = 0;
     let mut broken = 0;
     let mut faults = 0;
@@ -193,12 +212,11 @@ pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf,
         });
         before = after;
     }
-    let records = profile.undecided_contests(side, as_of.time, model);
-    if !records.is_empty() {
+    if !contests.is_empty() {
         parts.push(ScoreComponent {
             points: 0,
-            reason: wording::contested_reason(records.len(), model),
-            records,
+            reason: wording::contested_reason(contests.len(), model),
+            records: contests,
         });
     }
     Score {
@@ -210,6 +228,11 @@ pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf,
         parts,
         summary,
     }
+}
+
+/// A number of things as a report states it.
+fn count_of(things: usize) -> u32 {
+    u32::try_from(things).unwrap_or(u32::MAX)
 }
 
 /// Chooses the role for a single overall score: the one with faults, else the better one. So good payments do not

@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 use systems::alliance::state::MemberStatus;
-use systems::credit::score::AsOf;
 use systems::credit::score::quorum::{BuyerVoice, OpinionTally, QUORUM, SellerReply, VoiceStatus, count_voices};
+use systems::credit::score::{AsOf, TradeGraph};
 use systems::marketplace::records::{MAX_PLEDGES, OpinionStance, opinion_subject, pledges_subject};
 use systems::marketplace::state::{OpinionState, OrderStage};
 use systems::marketplace::view::{GroupPledge, PledgeTotals};
@@ -170,7 +170,12 @@ impl Node {
         }
         let validators = self.validators_of(as_of.height)?;
         let operators: BTreeSet<Party> = validators.validators().iter().map(|one| one.party).collect();
-        let count = |voices| count_voices(seller, voices, &operators, &|party| files.partners(party), as_of.time);
+        let graph = TradeGraph {
+            is_operator: &|party| operators.contains(party),
+            partners: &|party| files.partners(party),
+            vouchers: &|party| files.vouchers(party),
+        };
+        let count = |voices| count_voices(seller, voices, &operators, &graph, as_of.time, files.model);
         let flags = count(flags);
         let endorsements = count(endorsements);
         // Reports an error in reading a file.

@@ -187,6 +187,7 @@ fn score_of(world: &World, name: &str, side: Side) -> Score {
     let graph = TradeGraph {
         is_operator: &|other| *other != party(name),
         partners: &|_| Vec::new(),
+        vouchers: &|_| Vec::new(),
     };
     let time = World::start_time();
     score(
@@ -194,7 +195,7 @@ fn score_of(world: &World, name: &str, side: Side) -> Score {
         side,
         &graph,
         AsOf { height: 1, time },
-        Model::Two,
+        Model::Three,
     )
 }
 
@@ -250,9 +251,9 @@ fn contested(with_arbitrator: bool) -> World {
     steps.extend(trade::delivery_steps(26));
     steps.push(step("", "B", "marketplace.received", received, ""));
     let world = new_world(steps);
-    assert_eq!(score_of(&world, "M", Side::Seller).score, 208);
+    assert_eq!(score_of(&world, "M", Side::Seller).score, 209);
     let entry = profile_of(&world, "M")
-        .adverse_entries(World::start_time(), Model::Two)
+        .adverse_entries(World::start_time(), Model::Three)
         .remove(0);
     let mut body = json!({"number": "W1", "about": entry.about, "against": entry.against, "fault": entry.fault, "records": entry.records});
     if with_arbitrator {
@@ -268,12 +269,12 @@ fn contest_shows_in_the_score_and_only_others_can_strike_the_entry() {
     let open = Some(Some(Contested));
     let refused = "contracts.answer";
     for (with_arbitrator, who, answer, rule, points, stage) in [
-        (false, "M", "concede", refused, 208, open),
-        (true, "M", "uphold", refused, 208, open),
-        (false, "T", "uphold", "contracts.stranger", 208, open),
-        (true, "T", "decline", "", 208, open),
-        (true, "T", "dismiss", "", 208, Some(Some(Dismissed))),
-        (false, "M", "withdraw", "", 208, Some(None)),
+        (false, "M", "concede", refused, 209, open),
+        (true, "M", "uphold", refused, 209, open),
+        (false, "T", "uphold", "contracts.stranger", 209, open),
+        (true, "T", "decline", "", 209, open),
+        (true, "T", "dismiss", "", 209, Some(Some(Dismissed))),
+        (false, "M", "withdraw", "", 209, Some(None)),
         (false, "B", "concede", "", 238, None),
         (true, "T", "uphold", "", 238, None),
     ] {
@@ -281,7 +282,7 @@ fn contest_shows_in_the_score_and_only_others_can_strike_the_entry() {
         let answered = step("", who, "contracts.dispute-answered", body, rule);
         let world = run(contested(with_arbitrator), vec![answered]);
         let score = score_of(&world, "M", Side::Seller);
-        let entries = profile_of(&world, "M").adverse_entries(World::start_time(), Model::Two);
+        let entries = profile_of(&world, "M").adverse_entries(World::start_time(), Model::Three);
         let is_shown = (score.parts.iter()).any(|part| part.reason.texts().any(|text| text.contains("contests")));
         assert_eq!(
             (score.score, entries.first().map(|entry| entry.stage), is_shown),

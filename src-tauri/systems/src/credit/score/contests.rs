@@ -1,6 +1,7 @@
 //! The entries of a credit file that its firm contests. A contest changes no score; an entry stops counting only when
 //! the other side concedes it or the arbitrator strikes it.
 
+use super::Model;
 use super::deal::{DealMark, Mark};
 use crate::Payload;
 use crate::contracts::records::{DisputeAnswer, Fault, MAX_CONTESTED_RECORDS};
@@ -67,7 +68,7 @@ pub struct AdverseEntry {
 /// What a mark holds against the firm. A hold is appealed with its authority, and a default contested on its loan.
 const fn fault_of(mark: Mark) -> Option<Fault> {
     match mark {
-        Mark::Late => Some(Fault::Late),
+        Mark::Late | Mark::Undelivered => Some(Fault::Late),
         Mark::PaidLate => Some(Fault::PaidLate),
         Mark::Overdue | Mark::AwardOverdue => Some(Fault::Overdue),
         Mark::Disputed => Some(Fault::Disputed),
@@ -78,13 +79,15 @@ const fn fault_of(mark: Mark) -> Option<Fault> {
 impl Contest {
     /// A further report does not revive an entry that was struck. But all disputes of an order share one mark, and
     /// striking it must not hide a later one.
-    fn covers(&self, about: &Subject, mark: &DealMark) -> bool {
+    fn covers(&self, about: &Subject, mark: &DealMark, model: Model) -> bool {
         let is_named = |record: &Hash| self.records.binary_search(record).is_ok();
-        let is_same = match self.fault {
-            Fault::Disputed => mark.records.iter().all(is_named),
-            _ => mark.records.iter().any(is_named),
+        let is_same = match (self.fault, fault_of(mark.mark)) {
+            (Fault::Disputed, Some(Fault::Disputed)) => mark.records.iter().all(is_named),
+            // Earlier models listed a missing or late delivery as a dispute, and what was struck stays struck.
+            (Fault::Disputed, Some(Fault::Late)) => model >= Model::Three && mark.records.iter().any(is_named),
+            (contested, fault) => Some(contested) == fault && mark.records.iter().any(is_named),
         };
-        is_same && (&self.about, self.against, Some(self.fault)) == (about, mark.counterparty, fault_of(mark.mark))
+        is_same && (&self.about, self.against) == (about, mark.counterparty)
     }
 }
 
@@ -124,15 +127,15 @@ impl Contests {
         }
     }
 
-    fn of(&self, about: &Subject, mark: &DealMark) -> Option<(&Subject, &Contest)> {
-        let covering = self.0.iter().filter(|(_, contest)| contest.covers(about, mark));
+    fn of(&self, about: &Subject, mark: &DealMark, model: Model) -> Option<(&Subject, &Contest)> {
+        let covering = self.0.iter().filter(|(_, contest)| contest.covers(about, mark, model));
         covering.max_by_key(|(_, contest)| contest.stage)
     }
 
     /// The marks of one order without those that were struck.
-    pub(super) fn standing(&self, about: &Subject, marks: Vec<DealMark>) -> Vec<DealMark> {
+    pub(super) fn standing(&self, about: &Subject, marks: Vec<DealMark>, model: Model) -> Vec<DealMark> {
         let is_struck = |mark: &DealMark| {
-            let contest = self.of(about, mark);
+            let contest = self.of(about, mark, model);
             contest.is_some_and(|(_, contest)| contest.stage == ContestStage::Struck)
         };
         let (struck, mut standing): (Vec<DealMark>, Vec<DealMark>) = marks.into_iter().partition(is_struck);
@@ -145,15 +148,15 @@ impl Contests {
     }
 
     /// The record that contests a mark, while nobody has decided.
-    pub(super) fn undecided(&self, about: &Subject, mark: &DealMark) -> Option<Hash> {
-        let (_, contest) = self.of(about, mark)?;
+    pub(super) fn undecided(&self, about: &Subject, mark: &DealMark, model: Model) -> Option<Hash> {
+        let (_, contest) = self.of(about, mark, model)?;
         (contest.stage == ContestStage::Contested).then_some(contest.record)
     }
 
     /// A mark as an entry that can be contested.
-    pub(super) fn entry(&self, about: &Subject, mark: DealMark) -> Option<AdverseEntry> {
+    pub(super) fn entry(&self, about: &Subject, mark: DealMark, model: Model) -> Option<AdverseEntry> {
         let fault = fault_of(mark.mark)?;
-        let contest = self.of(about, &mark);
+        let contest = self.of(about, &mark, model);
         let mut records = mark.records;
         records.sort_unstable();
         records.dedup();

@@ -15,13 +15,18 @@ use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
+mod arrivals;
 mod award;
 mod customs_hold;
+mod delivery;
 mod dispute;
-mod goods;
 mod invoice;
+mod payment;
+mod quantity;
+mod set_4;
 mod verdict;
 
+use quantity::OrderedQuantity;
 pub(super) use verdict::{DealMark, Mark, MarkEffect};
 
 /// An order that binds both sides, with its events.
@@ -38,8 +43,12 @@ pub(super) struct Deal {
     by: Time,
     /// The delivery terms.
     incoterm: Incoterm,
+    /// What the seller has to deliver.
+    quantity: OrderedQuantity,
     /// Whether both sides agreed to cancel it.
     cancelled: bool,
+    /// Whether both sides agreed that no further goods are awaited.
+    closed: bool,
     /// Whether one side entered it for the other. Events before its confirmation are in no credit file.
     entered: bool,
     /// Later events by RecordId, so that records that commute on the ledger commute here.
@@ -86,12 +95,13 @@ enum DealEventKind {
     /// The shipment was at the place of delivery.
     There { shipment: Subject, at: Time },
     /// A goods receipt. `more` is the change in quantity, in millionths summed over all units; `taken` is whether the
-    /// buyer accepted any.
+    /// buyer accepted any. `lines` has the change for each product, unless the order is in parts.
     Counted {
         shipment: Subject,
         at: Time,
         more: i64,
         taken: bool,
+        lines: BTreeMap<Subject, i64>,
     },
     /// The seller issued an invoice.
     Billed {
@@ -104,8 +114,16 @@ enum DealEventKind {
     Owed { invoice: Subject, owed: bool },
     /// The buyer reported payment.
     Paid { invoice: Subject, at: Time },
-    /// The payee confirmed full payment; `both` is whether the buyer reported it too.
-    Settled { invoice: Subject, at: Time, both: bool },
+    /// The payee confirmed a payment. `report` is the buyer's record of it, and `whole` whether nothing is left to pay.
+    Confirmed {
+        invoice: Subject,
+        at: Time,
+        report: Option<Hash>,
+        whole: bool,
+        has_amount: bool,
+    },
+    /// The seller issued a credit note.
+    Credited { invoice: Subject },
     /// A return request, because the buyer withdraws or the goods are faulty.
     Return { withdrawn: bool },
     /// The return was approved or refused.
@@ -169,7 +187,9 @@ impl Deal {
             place: StoredPlace::from_place(&delivery.place),
             by: delivery.by,
             incoterm: delivery.incoterm,
+            quantity: OrderedQuantity::of(agreed)?,
             cancelled: false,
+            closed: false,
             entered: matches!(agreed, Payload::OrderEntered(_)),
             said: BTreeMap::new(),
             departures: BTreeMap::new(),
@@ -208,6 +228,7 @@ impl Deal {
 
     /// Applies one more record about the order; `answered` is the record it answers, for kinds that do not repeat it.
     pub(super) fn apply(&mut self, committed: &CommittedRecord<'_>, answered: Option<&Payload>, rules: RuleSet) {
+        self.quantity.apply(committed.payload);
         if let Some(void) = committed.payload.void() {
             self.forget(&void.record);
         }
@@ -224,8 +245,10 @@ impl Deal {
             Payload::ChangeAnswered(record) => match &record.agreed {
                 Some(Change::Delivery(delivery)) => self.change_delivery(delivery),
                 Some(Change::Cancel {}) => self.cancelled = true,
+                Some(Change::Close {}) => self.closed = true,
                 Some(Change::Reopen {}) => {
                     self.cancelled = false;
+                    self.closed = false;
                     self.said.retain(|_, event| event.word != DealEventKind::InVain);
                 }
                 _ => {}
@@ -291,24 +314,7 @@ impl Deal {
                 at: record.at.time,
                 more: record.total_delta(),
                 taken: record.accepts_goods(),
-            },
-            Payload::Invoiced(record) => DealEventKind::Billed {
-                invoice: own_subject("invoice", committed.record.party(), &record.number).ok()?,
-                due: record.late_after(committed.time),
-                after_departure: record.after_departure.clone(),
-            },
-            Payload::InvoiceAnswered(record) => DealEventKind::Owed {
-                invoice: record.invoice.clone(),
-                owed: record.owed,
-            },
-            Payload::InvoicePaid(record) => DealEventKind::Paid {
-                invoice: record.invoice.clone(),
-                at: record.at.time,
-            },
-            Payload::PaymentConfirmed(record) if record.whole => DealEventKind::Settled {
-                invoice: record.invoice.clone(),
-                at: record.at.time,
-                both: record.payment.is_some(),
+                lines: quantity::received_lines(record),
             },
             Payload::ReturnAsked(record) => DealEventKind::Return {
                 withdrawn: record.reason == ReturnReason::Withdrawal,
@@ -333,7 +339,7 @@ impl Deal {
                 undone: None,
             },
             Payload::FinanceRepaid(_) => DealEventKind::Repaid,
-            other => return penalty_event(other, answered),
+            other => return invoice_event(committed).or_else(|| penalty_event(other, answered)),
         })
     }
 
@@ -380,6 +386,36 @@ impl Deal {
             *at = right.time;
         }
     }
+}
+
+/// Converts a record about an invoice to an event.
+fn invoice_event(committed: &CommittedRecord<'_>) -> Option<DealEventKind> {
+    Some(match committed.payload {
+        Payload::Invoiced(record) => DealEventKind::Billed {
+            invoice: own_subject("invoice", committed.record.party(), &record.number).ok()?,
+            due: record.late_after(committed.time),
+            after_departure: record.after_departure.clone(),
+        },
+        Payload::InvoiceAnswered(record) => DealEventKind::Owed {
+            invoice: record.invoice.clone(),
+            owed: record.owed,
+        },
+        Payload::InvoicePaid(record) => DealEventKind::Paid {
+            invoice: record.invoice.clone(),
+            at: record.at.time,
+        },
+        Payload::PaymentConfirmed(record) => DealEventKind::Confirmed {
+            invoice: record.invoice.clone(),
+            at: record.at.time,
+            report: record.payment,
+            whole: record.whole,
+            has_amount: committed.record.commits().iter().any(|field| field.name == "amount"),
+        },
+        Payload::Credited(record) => DealEventKind::Credited {
+            invoice: record.invoice.clone(),
+        },
+        _ => return None,
+    })
 }
 
 /// Converts a record about a contract's penalty to an event.

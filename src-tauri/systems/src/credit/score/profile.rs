@@ -4,7 +4,7 @@
 use super::contests::{AdverseEntry, Contests};
 use super::deal::{Deal, DealMark, Mark, MarkEffect};
 use super::loan::LoanHistory;
-use super::{FAULT_RETENTION, Model, Side};
+use super::{FAULT_RETENTION, Model, Side, count_of};
 use crate::shared::context::{CommittedRecord, type_of};
 use crate::shared::money::Bps;
 use crate::{Payload, RuleSet};
@@ -30,7 +30,7 @@ pub struct Profile {
 pub struct MissingRecord(pub Hash);
 
 /// Statistics of a firm as a seller or as a buyer. Negative events count for five years.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(rename = "CreditFacts")]
 pub struct CreditFacts {
     /// Orders that both sides signed and did not cancel.
@@ -41,7 +41,7 @@ pub struct CreditFacts {
     pub settled: u32,
     /// The on-time share of those known to be on time or late.
     pub in_time: Option<Bps>,
-    /// Late deliveries, or late and missing payments.
+    /// Late and missing deliveries or payments.
     pub late: u32,
     /// Returns refunded and penalties paid.
     pub made_good: u32,
@@ -65,7 +65,8 @@ pub fn code_hash() -> String {
         include_str!("deal/award.rs"),
         include_str!("deal/invoice.rs"),
         include_str!("deal/customs_hold.rs"),
-        include_str!("deal/goods.rs"),
+        include_str!("deal/arrivals.rs"),
+        include_str!("deal/quantity.rs"),
         include_str!("deal/dispute.rs"),
         include_str!("deal/verdict.rs"),
     );
@@ -165,30 +166,37 @@ impl Profile {
     /// The firms whose orders the party has accepted.
     #[must_use]
     pub fn customers(&self) -> BTreeSet<Party> {
-        let sales = self
-            .deals
-            .values()
-            .filter(|deal| deal.side_of(&self.party) == Some(Side::Seller));
-        sales.map(|deal| deal.counterparty(Side::Seller)).collect()
+        self.counterparties(Side::Seller)
+    }
+
+    /// The other firms of the deals in which the party is on this side.
+    pub(super) fn counterparties(&self, side: Side) -> BTreeSet<Party> {
+        self.deals_on(side).map(|(_, deal)| deal.counterparty(side)).collect()
+    }
+
+    fn deals_on(&self, side: Side) -> impl Iterator<Item = (&Subject, &Deal)> {
+        let deals = self.deals.iter();
+        deals.filter(move |(_, deal)| deal.side_of(&self.party) == Some(side))
     }
 
     /// The marks of its deals on one side that count, each with its order.
     fn marks_by_subject(&self, side: Side, now: Time, model: Model) -> Vec<(&Subject, DealMark)> {
-        let deals = (self.deals.iter()).filter(|(_, deal)| deal.side_of(&self.party) == Some(side));
+        let deals = self.deals_on(side);
         let all = deals.map(|(subject, deal)| (subject, deal.marks(side, now, model)));
         let standing = all.flat_map(|(subject, marks)| {
-            let marks = self.contests.standing(subject, marks).into_iter();
+            let marks = self.contests.standing(subject, marks, model).into_iter();
             marks.map(move |mark| (subject, mark))
         });
         standing.filter(|(_, mark)| is_kept(mark, now)).collect()
     }
 
-    /// The marks that count on one side.
-    pub(super) fn marks(&self, side: Side, now: Time, model: Model) -> Vec<DealMark> {
-        let marks = self.marks_by_subject(side, now, model).into_iter();
-        let loans = self.loans.values().filter(|_| side == Side::Buyer);
-        let defaults = loans.filter_map(LoanHistory::mark).filter(|mark| is_kept(mark, now));
-        marks.map(|(_, mark)| mark).chain(defaults).collect()
+    /// The marks that count on one side, each with its order or loan.
+    pub(super) fn marks(&self, side: Side, now: Time, model: Model) -> Vec<(&Subject, DealMark)> {
+        let mut marks = self.marks_by_subject(side, now, model);
+        let loans = self.loans.iter().filter(|_| side == Side::Buyer);
+        let defaults = loans.filter_map(|(subject, loan)| Some((subject, loan.mark()?)));
+        marks.extend(defaults.filter(|(_, mark)| is_kept(mark, now)));
+        marks
     }
 
     /// The records that contest entries of one side and are undecided; sorted.
@@ -202,7 +210,7 @@ impl Profile {
             .collect();
         if !self.contests.is_empty() {
             let marks = self.marks_by_subject(side, now, model).into_iter();
-            records.extend(marks.filter_map(|(about, mark)| self.contests.undecided(about, &mark)));
+            records.extend(marks.filter_map(|(about, mark)| self.contests.undecided(about, &mark, model)));
         }
         records.into_iter().collect()
     }
@@ -213,7 +221,7 @@ impl Profile {
         let marks = [Side::Seller, Side::Buyer].map(|side| self.marks_by_subject(side, now, model));
         let marks = marks.into_iter().flatten();
         let mut entries: Vec<_> = marks
-            .filter_map(|(about, mark)| self.contests.entry(about, mark))
+            .filter_map(|(about, mark)| self.contests.entry(about, mark, model))
             .collect();
         entries.sort_by_key(|entry| std::cmp::Reverse(entry.time));
         entries
@@ -222,37 +230,45 @@ impl Profile {
     /// Computes the statistics for one side.
     #[must_use]
     pub fn facts(&self, side: Side, now: Time, model: Model) -> CreditFacts {
-        let found = self.marks(side, now, model);
-        let count = |marks: &[Mark]| {
-            let found = found.iter().filter(|found| marks.contains(&found.mark));
-            u32::try_from(found.count()).unwrap_or(u32::MAX)
-        };
-        let deals = || {
-            let deals = self
-                .deals
-                .values()
-                .filter(|deal| deal.side_of(&self.party) == Some(side));
-            deals.filter(|deal| !deal.is_cancelled())
-        };
-        let many = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
+        self.facts_with(side, now, model, &|_| true)
+    }
+
+    /// The statistics of the business with some partners.
+    pub(super) fn facts_with(
+        &self,
+        side: Side,
+        now: Time,
+        model: Model,
+        is_included: &dyn Fn(&Party) -> bool,
+    ) -> CreditFacts {
+        let mut marks = self.marks(side, now, model);
+        marks.retain(|(_, found)| is_included(&found.counterparty));
+        let count = |wanted: &[Mark]| count_of(marks.iter().filter(|(_, found)| wanted.contains(&found.mark)).count());
+        let mut deals = Vec::from_iter(self.deals_on(side).map(|(_, deal)| deal));
+        deals.retain(|deal| !deal.is_cancelled() && is_included(&deal.counterparty(side)));
         let in_time = count(&[Mark::InTime, Mark::PaidInTime]);
-        let late = count(&[Mark::Late, Mark::PaidLate, Mark::Overdue, Mark::Defaulted]);
+        let late = count(&[
+            Mark::Late,
+            Mark::Undelivered,
+            Mark::PaidLate,
+            Mark::Overdue,
+            Mark::Defaulted,
+        ]);
         let share = (u64::from(in_time) * 10_000).checked_div(u64::from(in_time) + u64::from(late));
+        let disputed = marks.iter().filter(|(about, found)| {
+            let is_contested = || self.contests.undecided(about, found, model).is_some();
+            found.mark == Mark::Disputed || (model >= Model::Three && is_contested())
+        });
         CreditFacts {
-            orders: many(deals().count()),
-            open: many(deals().filter(|deal| deal.is_open(side)).count()),
+            orders: count_of(deals.len()),
+            open: count_of(deals.iter().filter(|deal| deal.is_open(side, model)).count()),
             settled: count(&[Mark::Delivered, Mark::Paid]),
             in_time: share.and_then(|share| u32::try_from(share).ok()).map(Bps),
             late,
             made_good: count(&[Mark::Remedied]),
             held: count(&[Mark::Held]),
-            disputed: count(&[Mark::Disputed]),
-            partners: many(
-                deals()
-                    .map(|deal| deal.counterparty(side))
-                    .collect::<BTreeSet<_>>()
-                    .len(),
-            ),
+            disputed: count_of(BTreeSet::from_iter(disputed.map(|(about, _)| about)).len()),
+            partners: count_of(BTreeSet::from_iter(deals.iter().map(|deal| deal.counterparty(side))).len()),
         }
     }
 }

@@ -3,10 +3,9 @@
 //! Firms and small purchases cost next to nothing, so heads are not counted. A voice counts if its author is
 //! corroborated as a partner is for a score (`outsiders.rs`): by a path of trade or vouching to an operator that avoids the
 //! seller and shares no firm with the path of another voice. A ring then has no more voices than it has links to
-//! outsiders. Since any number of paths may end at one operator, a quorum must not rest on a single one.
+//! outsiders. Since one operator may vouch for any number of firms, a quorum must not rest on a single one.
 
-use super::TradeGraph;
-use super::outsiders::corroborated_partners;
+use super::{Model, TradeGraph, outsiders, set_4};
 use crate::shared::goods::LocalText;
 use ledger::{DAY_MILLIS, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -89,15 +88,16 @@ pub struct OpinionTally {
     pub reply: Option<SellerReply>,
 }
 
-/// Counts the voices of one stance, which come with the status `Counts` or `Suspended`. `partners` is
-/// [`TradeGraph::partners`]. Older voices take priority, so that a later one displaces none.
+/// Counts the voices of one stance, which come with the status `Counts` or `Suspended`. Older voices take priority, so
+/// that a later one displaces none.
 #[must_use]
 pub fn count_voices(
     seller: &Party,
     mut voices: Vec<BuyerVoice>,
     operators: &BTreeSet<Party>,
-    partners: &dyn Fn(&Party) -> Vec<Party>,
+    graph: &TradeGraph<'_>,
     now: Time,
+    model: Model,
 ) -> VoiceCount {
     voices.sort_by_key(|voice| (voice.time, voice.party));
     for voice in &mut voices {
@@ -107,7 +107,7 @@ pub fn count_voices(
     }
     let live = voices.iter().filter(|voice| voice.status == VoiceStatus::Counts);
     let live: Vec<Party> = live.map(|voice| voice.party).collect();
-    let independent = independent_buyers(seller, &live, operators, partners);
+    let independent = independent_buyers(seller, &live, operators, graph, model);
     for voice in &mut voices {
         if voice.status == VoiceStatus::Counts && !independent.contains(&voice.party) {
             voice.status = VoiceStatus::Dependent;
@@ -124,20 +124,27 @@ fn independent_buyers(
     seller: &Party,
     buyers: &[Party],
     operators: &BTreeSet<Party>,
-    partners: &dyn Fn(&Party) -> Vec<Party>,
+    graph: &TradeGraph<'_>,
+    model: Model,
 ) -> BTreeSet<Party> {
     let corroborated_without = |left_out: Option<&Party>| {
-        let graph = TradeGraph {
-            is_operator: &|party| operators.contains(party) && Some(party) != left_out,
-            partners: &|party| {
-                if Some(party) == left_out {
-                    Vec::new()
-                } else {
-                    partners(party)
-                }
-            },
+        let links_of = |party: &Party, links: &dyn Fn(&Party) -> Vec<Party>| {
+            if Some(party) == left_out {
+                return Vec::new();
+            }
+            let mut links = links(party);
+            links.retain(|other| Some(other) != left_out);
+            links
         };
-        corroborated_partners(seller, buyers.iter(), &graph)
+        let graph = TradeGraph {
+            is_operator: &|party| (graph.is_operator)(party) && Some(party) != left_out,
+            partners: &|party| links_of(party, graph.partners),
+            vouchers: &|party| links_of(party, graph.vouchers),
+        };
+        match model {
+            Model::One | Model::Two => set_4::corroborated_partners(seller, buyers.iter(), &graph),
+            Model::Three => outsiders::corroborate(seller, buyers.iter(), &graph).partners,
+        }
     };
     let found = corroborated_without(None);
     let others: Vec<&Party> = operators.iter().filter(|operator| *operator != seller).collect();

@@ -2,7 +2,7 @@
 
 use super::deal::{Mark, MarkEffect};
 use super::weighing::ReasonTotal;
-use super::{Model, Reason, Score, wording};
+use super::{CreditFacts, Model, Reason, Score, count_of, wording};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use ts_rs::TS;
@@ -32,6 +32,22 @@ pub struct ScoreSummary {
     pub overdue_awards: u32,
     /// Orders with an award that is unpaid and not yet overdue.
     pub open_awards: u32,
+    /// From `score-3` on: accepted orders whose quantity has not arrived 30 days after the deadline.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub overdue_orders: Option<u32>,
+    /// From `score-3` on: entries that the firm contests, and that nobody has decided.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub contested: Option<u32>,
+    /// From `score-3` on: the different operators that stand behind the partners that count.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub operators: Option<u32>,
+    /// From `score-3` on: the statistics of the partners that count.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub counted: Option<CreditFacts>,
 }
 
 impl ScoreSummary {
@@ -42,6 +58,7 @@ impl ScoreSummary {
             overdue_invoices: times(Mark::Overdue),
             overdue_awards: times(Mark::AwardOverdue),
             open_awards: times(Mark::AwardOpen),
+            ..Self::default()
         }
     }
 
@@ -61,6 +78,23 @@ impl ScoreSummary {
         Self::counting(unrated, |mark| {
             totals.get(&Reason::Mark(mark)).map_or(0, |total| total.times)
         })
+    }
+
+    /// Like [`Self::from_totals`], with the members of `score-3`.
+    pub(super) fn with_backing(
+        totals: &BTreeMap<Reason, ReasonTotal>,
+        contests: usize,
+        operators: usize,
+        counted: CreditFacts,
+    ) -> Self {
+        let undelivered = totals.get(&Reason::Mark(Mark::Undelivered));
+        Self {
+            overdue_orders: Some(undelivered.map_or(0, |total| total.times)),
+            contested: Some(count_of(contests)),
+            operators: Some(count_of(operators)),
+            counted: Some(counted),
+            ..Self::from_totals(totals)
+        }
     }
 }
 

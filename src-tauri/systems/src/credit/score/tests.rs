@@ -3,14 +3,20 @@
 mod attacks;
 mod awards;
 mod customs_holds;
+mod deliveries;
 mod empty_receipts;
 
 mod cases;
 mod disjoint_paths;
+mod frozen;
+mod honesty;
 mod market;
 mod overdue;
+mod payments;
 mod propagation;
 mod quorum;
+mod random_market;
+mod shells;
 mod simulated_year;
 
 use super::{Model, Side};
@@ -28,7 +34,7 @@ fn points_add_up_and_reasons_have_three_languages() {
     for side in [Side::Seller, Side::Buyer] {
         let score = market.score("M", side, 100);
         assert_eq!(score.parts.iter().map(|part| part.points).sum::<i32>(), score.score);
-        assert_eq!((score.model.as_str(), score.as_of), ("score-2", market.height()));
+        assert_eq!((score.model.as_str(), score.as_of), ("score-3", market.height()));
         for part in &score.parts {
             assert_eq!(part.reason.texts().count(), 3);
             assert!(part.records.iter().all(|record| market.has_record(record)));
@@ -98,13 +104,13 @@ fn statistics_match_the_events() {
     market.receive_goods(&late, 41, true);
     market.complete_trade("B", "M", 60);
     market.place_order("K", "M", 90);
-    let facts = market.profile("M").facts(Side::Seller, day(100), Model::Two);
+    let facts = market.profile("M").facts(Side::Seller, day(100), Model::Three);
     assert_eq!((facts.orders, facts.open, facts.settled, facts.partners), (3, 1, 2, 2));
     assert_eq!(
         (facts.late, facts.in_time.unwrap().0, facts.held, facts.disputed),
         (1, 5_000, 0, 0)
     );
-    let buyer = market.profile("B").facts(Side::Buyer, day(100), Model::Two);
+    let buyer = market.profile("B").facts(Side::Buyer, day(100), Model::Three);
     assert_eq!((buyer.orders, buyer.open, buyer.settled), (2, 0, 1));
 }
 

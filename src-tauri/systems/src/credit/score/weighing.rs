@@ -1,9 +1,12 @@
 //! Weights a firm's marks by their age and counterparty, and sums them per reason.
+//!
+//! Kept promises, broken ones and disputes are each weighed alone, so that none of them lessens another.
 
 use super::deal::{DealMark, Mark, MarkEffect};
-use super::{MAX_PARTNER_WEIGHT, Model, Profile, Reason, Side, TradeGraph, decayed_weight, outsiders};
+use super::outsiders::{Corroborated, corroborate};
+use super::{MAX_PARTNER_WEIGHT, Model, Profile, Reason, Side, TradeGraph, decayed_weight};
 use crate::credit::mul_div;
-use ledger::{Hash, Party, Time};
+use ledger::{Hash, Party, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The totals for one reason.
@@ -20,87 +23,117 @@ pub(super) struct ReasonTotal {
 }
 
 /// A mark with its weight after decay.
-struct WeightedMark {
-    found: DealMark,
-    weight: i64,
+pub(super) struct WeightedMark {
+    pub(super) found: DealMark,
+    pub(super) weight: i64,
 }
 
-/// Sums the weighted marks of a firm on one side of its deals.
+/// The weight of one sort of marks for each partner, and which of these partners count.
+struct PartnerWeights {
+    weights: BTreeMap<Party, i64>,
+    counted: Corroborated,
+}
+
+impl PartnerWeights {
+    /// The heaviest partners are tried first, so that none displaces a heavier one. `others` come last.
+    fn of(
+        effect: MarkEffect,
+        marks: &[WeightedMark],
+        others: BTreeSet<Party>,
+        us: &Party,
+        graph: &TradeGraph<'_>,
+    ) -> Self {
+        let mut weights = BTreeMap::from_iter(others.into_iter().map(|partner| (partner, 0)));
+        for marked in marks.iter().filter(|marked| marked.found.mark.effect() == effect) {
+            *weights.entry(marked.found.counterparty).or_default() += marked.weight;
+        }
+        let mut order = Vec::from_iter(&weights);
+        order.sort_by_key(|(partner, weight)| (-**weight, **partner));
+        let counted = corroborate(us, order.into_iter().map(|(partner, _)| partner), graph);
+        Self { weights, counted }
+    }
+
+    fn counts(&self, partner: &Party) -> bool {
+        self.counted.partners.contains(partner)
+    }
+
+    /// The weight of all partners that do not count. Together they are capped as one is.
+    fn uncounted_weight(&self) -> i64 {
+        let uncounted = self.weights.iter().filter(|(partner, _)| !self.counts(partner));
+        uncounted.map(|(_, weight)| (*weight).min(MAX_PARTNER_WEIGHT)).sum()
+    }
+
+    /// A mark's part of what its partner may contribute.
+    fn capped(&self, marked: &WeightedMark) -> i64 {
+        let all = self.weights.get(&marked.found.counterparty);
+        share_of_cap(marked.weight, all.copied().unwrap_or_default())
+    }
+}
+
+/// What is left of `weight` if `all`, of which it is a part, is cut to the most that one partner can contribute.
+fn share_of_cap(weight: i64, all: i64) -> i64 {
+    mul_div(weight, MAX_PARTNER_WEIGHT, all.max(MAX_PARTNER_WEIGHT))
+}
+
+/// Sums the weighted marks of a firm on one side of its deals. Also returns the partners that count in its favour.
 pub(super) fn totals_by_reason(
     profile: &Profile,
     side: Side,
     graph: &TradeGraph<'_>,
     now: Time,
-    model: Model,
-) -> BTreeMap<Reason, ReasonTotal> {
-    let weighted = weighted_marks(profile, side, now, model);
-    let mut weight_by_partner: BTreeMap<Party, i64> = BTreeMap::new();
-    for promise in &weighted {
-        let counts = matches!(promise.found.mark.effect(), MarkEffect::Honoured | MarkEffect::Broken);
-        *weight_by_partner.entry(promise.found.counterparty).or_default() += if counts { promise.weight } else { 0 };
-    }
-    let counted = counting_partners(profile.party(), &weight_by_partner, graph);
-    let uncorroborated = weighted
-        .iter()
-        .filter(|promise| !counted.contains(&promise.found.counterparty));
-    let uncorroborated = uncorroborated.filter(|promise| promise.found.mark.effect() == MarkEffect::Broken);
-    let uncorroborated: i64 = uncorroborated.map(|promise| promise.weight).sum();
-    let disputes = dispute_weight(&weighted, &counted);
+) -> (BTreeMap<Reason, ReasonTotal>, Corroborated) {
+    let marks = weighted_marks(profile, side, now);
+    let weigh = |effect, others| PartnerWeights::of(effect, &marks, others, profile.party(), graph);
+    let kept = weigh(MarkEffect::Honoured, profile.counterparties(side));
+    let broken = weigh(MarkEffect::Broken, BTreeSet::new());
+    let disputed = weigh(MarkEffect::Disputed, BTreeSet::new());
+    let uncounted_broken = broken.uncounted_weight();
 
-    let mut sums: BTreeMap<Reason, ReasonTotal> = BTreeMap::new();
-    for WeightedMark { found, weight } in weighted {
-        let of = |all: i64| {
-            if all > MAX_PARTNER_WEIGHT {
-                mul_div(weight, MAX_PARTNER_WEIGHT, all)
-            } else {
-                weight
-            }
+    let mut totals: BTreeMap<Reason, ReasonTotal> = BTreeMap::new();
+    for marked in &marks {
+        let partner = &marked.found.counterparty;
+        let reason = Reason::Mark(marked.found.mark);
+        let (reason, weight, is_corroborated) = match marked.found.mark.effect() {
+            MarkEffect::Honoured if kept.counts(partner) => (reason, kept.capped(marked), true),
+            MarkEffect::Honoured => (Reason::Uncorroborated, 0, false),
+            MarkEffect::Broken if broken.counts(partner) => (reason, broken.capped(marked), true),
+            MarkEffect::Broken => (reason, share_of_cap(broken.capped(marked), uncounted_broken), false),
+            MarkEffect::Neutral => (reason, 0, false),
+            MarkEffect::Disputed if disputed.counts(partner) => (reason, 0, true),
+            MarkEffect::Disputed => continue,
         };
-        let corroborated = counted.contains(&found.counterparty);
-        let (reason, weight) = match (found.mark.effect(), corroborated) {
-            (MarkEffect::Honoured | MarkEffect::Broken, true) => {
-                (Reason::Mark(found.mark), of(weight_by_partner[&found.counterparty]))
-            }
-            // All uncorroborated partners together count as one, and only against the firm.
-            (MarkEffect::Broken, false) => (Reason::Mark(found.mark), of(uncorroborated)),
-            (MarkEffect::Honoured, false) => (Reason::Uncorroborated, 0),
-            (MarkEffect::Neutral, _) => (Reason::Mark(found.mark), 0),
-            (MarkEffect::Disputed, true) => (Reason::Mark(found.mark), 0),
-            (MarkEffect::Disputed, false) => continue,
-        };
-        let sum = sums.entry(reason).or_default();
-        sum.weight += weight;
-        sum.times += 1;
-        sum.is_corroborated |= corroborated;
-        sum.records.extend(found.records);
+        let total = totals.entry(reason).or_default();
+        total.weight += weight;
+        total.times += 1;
+        total.is_corroborated |= is_corroborated;
+        total.records.extend(&marked.found.records);
     }
-    if let Some(sum) = sums.get_mut(&Reason::Mark(Mark::Disputed)) {
-        sum.weight = disputes;
+    if let Some(total) = totals.get_mut(&Reason::Mark(Mark::Disputed)) {
+        total.weight = dispute_weight(&marks, &disputed.counted.partners);
     }
-    sums
+    (totals, kept.counted)
 }
 
-/// The marks with their decayed weights; negative ones older than five years are dropped.
-fn weighted_marks(profile: &Profile, side: Side, now: Time, model: Model) -> Vec<WeightedMark> {
-    let found = profile.marks(side, now, model).into_iter();
-    found
-        .map(|found| WeightedMark {
-            // The faults of one deal share one weight.
-            weight: decayed_weight(found.time, now) / found.shared_by,
+/// The marks with their decayed weights. The faults of one order share the weight of the newest.
+fn weighted_marks(profile: &Profile, side: Side, now: Time) -> Vec<WeightedMark> {
+    let marks = profile.marks(side, now, Model::Three);
+    let mut newest_faults: BTreeMap<&Subject, Time> = BTreeMap::new();
+    for (about, found) in marks.iter().filter(|(_, found)| found.mark.shares_weight()) {
+        let newest = newest_faults.entry(about).or_insert(found.time);
+        *newest = found.time.max(*newest);
+    }
+    let weigh = |(about, found): (&Subject, DealMark)| {
+        let shared = newest_faults.get(about).filter(|_| found.mark.shares_weight());
+        WeightedMark {
+            weight: decayed_weight(*shared.unwrap_or(&found.time), now) / found.shared_by,
             found,
-        })
-        .collect()
-}
-
-/// The corroborated partners. Those with the highest weight are tried first, so that none displaces a better one.
-fn counting_partners(us: &Party, weight_by_partner: &BTreeMap<Party, i64>, graph: &TradeGraph<'_>) -> BTreeSet<Party> {
-    let mut partners: Vec<(&Party, &i64)> = weight_by_partner.iter().collect();
-    partners.sort_by_key(|(party, weight)| (-**weight, **party));
-    outsiders::corroborated_partners(us, partners.into_iter().map(|(party, _)| party), graph)
+        }
+    };
+    marks.into_iter().map(weigh).collect()
 }
 
 /// The weight of disputes, once per partner and without the heaviest: a single partner may itself be in the wrong.
-fn dispute_weight(weighted: &[WeightedMark], counted: &BTreeSet<Party>) -> i64 {
+pub(super) fn dispute_weight(weighted: &[WeightedMark], counted: &BTreeSet<Party>) -> i64 {
     let mut heaviest: BTreeMap<&Party, i64> = BTreeMap::new();
     for WeightedMark { found, weight } in weighted {
         if found.mark.effect() == MarkEffect::Disputed && counted.contains(&found.counterparty) {

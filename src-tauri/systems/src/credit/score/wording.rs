@@ -1,9 +1,9 @@
 //! The reasons of a credit score in three languages. Each is a heading plus a count, which avoids plural forms.
 //!
-//! Validators sign the second model's reasons, so rewording one needs a new model.
+//! Validators sign the reasons, so rewording one needs a new model.
 
 use super::deal::Mark;
-use super::{Model, Reason, frozen_wording};
+use super::{Model, Reason, set_3_wording, set_4};
 use crate::shared::goods::LocalText;
 
 /// English, Chinese and German.
@@ -25,6 +25,30 @@ const NOT_VOUCHED_FOR: Heading = [
     "Deliveries and payments that count once an independent network operator vouches for the partner",
     "暂不计分的交付和付款（独立的网络运营方认可该伙伴后计分）",
     "Lieferungen und Zahlungen, die zählen, sobald ein unabhängiger Netzbetreiber den Partner anerkennt",
+];
+
+const UNCONFIRMED: Heading = [
+    "Reported on time, but dated later by the partner (no effect on the score)",
+    "已按时报告，但伙伴登记的日期较晚；不加分也不扣分",
+    "Pünktlich gemeldet, vom Partner aber später datiert (ohne Einfluss auf die Bonität)",
+];
+
+const UNANSWERED: Heading = [
+    "Orders received whose invoices are neither accepted nor paid (no effect on the score)",
+    "已收货但发票既未承认也未支付的订单；不加分也不扣分",
+    "Erhaltene Aufträge, deren Rechnungen weder anerkannt noch bezahlt sind (ohne Einfluss auf die Bonität)",
+];
+
+const UNDELIVERED: Heading = [
+    "Orders not delivered in full 30 days after the deadline",
+    "超过期限30天仍未全部交付的订单",
+    "Aufträge, die 30 Tage nach dem Termin nicht vollständig geliefert sind",
+];
+
+const AWARD_OVERDUE: Heading = [
+    "Awards overdue, or paid by a guarantor and not repaid",
+    "逾期未付或由担保人代偿后未偿还的裁决款",
+    "Zuerkannte Beträge, überfällig oder vom Bürgen bezahlt und nicht erstattet",
 ];
 
 /// Displayed for the first model, which has no vouching.
@@ -52,8 +76,8 @@ fn local_text(en: String, zh: String, de: String) -> LocalText {
 /// The reason for the base points.
 pub(super) fn base_reason(model: Model) -> LocalText {
     let [en, zh, de] = match model {
-        Model::One => frozen_wording::BASE,
-        Model::Two => BASE,
+        Model::One => set_3_wording::BASE,
+        Model::Two | Model::Three => BASE,
     };
     local_text(en.to_owned(), zh.to_owned(), de.to_owned())
 }
@@ -61,8 +85,8 @@ pub(super) fn base_reason(model: Model) -> LocalText {
 /// The note on entries that the firm contests.
 pub(super) fn contested_reason(times: usize, model: Model) -> LocalText {
     let heading = match model {
-        Model::One => frozen_wording::CONTESTED,
-        Model::Two => CONTESTED,
+        Model::One => set_3_wording::CONTESTED,
+        Model::Two | Model::Three => CONTESTED,
     };
     counted_text(heading, u32::try_from(times).unwrap_or(u32::MAX))
 }
@@ -91,11 +115,12 @@ pub(super) fn reworded(text: &LocalText) -> Option<LocalText> {
     if *text == base_reason(Model::One) {
         return Some(base_reason(Model::Two));
     }
-    let marks = frozen_wording::REWORDED_MARKS.map(|mark| (frozen_wording::mark_heading(mark), mark_heading(mark)));
+    let marks =
+        set_3_wording::REWORDED_MARKS.map(|mark| (set_3_wording::mark_heading(mark), set_4::mark_heading(mark)));
     let others = [
-        (frozen_wording::CONTESTED, CONTESTED),
-        (frozen_wording::UNCORROBORATED, NO_OPERATOR_TRADE),
-        (frozen_wording::mark_heading(Mark::Remedied), REMEDY_UNCHECKED),
+        (set_3_wording::CONTESTED, CONTESTED),
+        (set_3_wording::UNCORROBORATED, NO_OPERATOR_TRADE),
+        (set_3_wording::mark_heading(Mark::Remedied), REMEDY_UNCHECKED),
     ];
     marks
         .into_iter()
@@ -113,19 +138,20 @@ fn counted_text([en, zh, de]: Heading, times: u32) -> LocalText {
 
 const fn reason_heading(reason: Reason, model: Model) -> Heading {
     match (reason, model) {
-        (Reason::Mark(mark), Model::One) => frozen_wording::mark_heading(mark),
-        (Reason::Mark(mark), Model::Two) => mark_heading(mark),
-        (Reason::Uncorroborated, Model::One) => frozen_wording::UNCORROBORATED,
-        (Reason::Uncorroborated, Model::Two) => NOT_VOUCHED_FOR,
+        (Reason::Mark(mark), Model::One) => set_3_wording::mark_heading(mark),
+        (Reason::Mark(mark), Model::Two) => set_4::mark_heading(mark),
+        (Reason::Mark(mark), Model::Three) => mark_heading(mark),
+        (Reason::Uncorroborated, Model::One) => set_3_wording::UNCORROBORATED,
+        (Reason::Uncorroborated, Model::Two | Model::Three) => NOT_VOUCHED_FOR,
     }
 }
 
-const fn mark_heading(mark: Mark) -> Heading {
+pub(super) const fn mark_heading(mark: Mark) -> Heading {
     match mark {
         Mark::Delivered => [
-            "Orders delivered and accepted by the buyer",
-            "已交付并由买方验收的订单",
-            "Aufträge geliefert und vom Käufer angenommen",
+            "Orders delivered in full and accepted by the buyer",
+            "已全部交付并由买方验收的订单",
+            "Aufträge vollständig geliefert und vom Käufer angenommen",
         ],
         Mark::InTime => [
             "Delivered on time, confirmed by another company",
@@ -133,9 +159,9 @@ const fn mark_heading(mark: Mark) -> Heading {
             "Pünktlich geliefert, von einem anderen Unternehmen bestätigt",
         ],
         Mark::Paid => [
-            "Invoices paid, confirmed by buyer and payee",
-            "双方确认已付清的发票",
-            "Rechnungen bezahlt, von Käufer und Empfänger bestätigt",
+            "Invoices paid, confirmed by the payee",
+            "收款方确认已付清的发票",
+            "Rechnungen bezahlt, vom Empfänger bestätigt",
         ],
         Mark::PaidInTime => [
             "Paid on time, confirmed by the payee",
@@ -152,21 +178,20 @@ const fn mark_heading(mark: Mark) -> Heading {
             "双方已协商解决，不加分也不扣分",
             "Einvernehmlich gelöste Probleme (ohne Einfluss auf die Bonität)",
         ],
+        Mark::Unconfirmed => UNCONFIRMED,
+        Mark::Unanswered => UNANSWERED,
         Mark::AwardOpen => [
             "Awards not yet paid (they lower the score after 30 days)",
             "尚未支付的裁决款；30天后计为不良记录",
             "Zuerkannte Beträge, noch nicht bezahlt (sie senken die Bonität nach 30 Tagen)",
         ],
-        Mark::AwardOverdue => [
-            "Awards overdue, or paid by a guarantor and not repaid",
-            "逾期未付或由担保人代偿后未偿还的裁决款",
-            "Zuerkannte Beträge, überfällig oder vom Bürgen bezahlt und nicht erstattet",
-        ],
+        Mark::AwardOverdue => AWARD_OVERDUE,
         Mark::Late => [
             "Orders delivered late",
             "逾期交付的订单",
             "Aufträge verspätet geliefert",
         ],
+        Mark::Undelivered => UNDELIVERED,
         Mark::Held => [
             "Goods held by an authority through the company's fault",
             "因企业自身原因被主管机关扣留的货物",
@@ -214,7 +239,7 @@ mod tests {
             Mark::Disputed,
         ];
         let mut headings = vec![BASE, CONTESTED, NOT_VOUCHED_FOR];
-        headings.extend(marks.map(mark_heading));
+        headings.extend(marks.map(set_4::mark_heading));
         let text = headings.as_flattened().join("\n");
         assert_eq!(
             ledger::Hash::of(text.as_bytes()).to_string(),

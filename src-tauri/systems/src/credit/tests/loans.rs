@@ -177,10 +177,11 @@ pub(super) fn report_of(world: &World, name: &str) -> CreditReport {
     let graph = TradeGraph {
         is_operator: &|_| true,
         partners: &|_| Vec::new(),
+        vouchers: &|_| Vec::new(),
     };
     let height = 1;
     let time = world.time();
-    CreditReport::new(&profile_of(world, name), &graph, AsOf { height, time }, Model::Two)
+    CreditReport::new(&profile_of(world, name), &graph, AsOf { height, time }, Model::Three)
 }
 
 #[test]

@@ -2,9 +2,8 @@
 
 use super::super::{Model, Side};
 use super::award::Penalty;
-use super::invoice::{CONFIRMATION_TIMEOUT, InvoiceHistory};
 use super::verdict::SupportingRecords;
-use super::{Deal, DealEvent, DealEventKind, Reporter};
+use super::{Deal, DealEventKind, Reporter};
 use ledger::{DAY_MILLIS, Time};
 use std::collections::BTreeMap;
 
@@ -48,54 +47,10 @@ impl Disputes {
         }
         disputes.add_claims(claims, side, &past);
         disputes.add_returns(deal, side, &past);
-        // A buyer that has the goods and ignores their invoice counts like one that denies it; this is not held against
-        // the seller. A buyer that denies delivery has the goods if a third party reports their arrival.
-        let others = |event: &DealEvent| {
-            matches!(
-                (event.voice, &event.word),
-                (Reporter::Other(_), DealEventKind::There { .. })
-            )
-        };
-        let has_goods = side == Side::Buyer && (!deal.arrivals().is_empty() || deal.said.values().any(others));
-        for invoice in deal.invoices().into_values().filter(InvoiceHistory::is_open) {
-            let unconfirmed = past(invoice.paid.time, CONFIRMATION_TIMEOUT);
-            let ignored = has_goods && invoice.is_ignored() && past(invoice.due, CONFIRMATION_TIMEOUT);
-            let event = [
-                (invoice.is_denied(), invoice.denied),
-                (unconfirmed, invoice.paid),
-                (ignored, invoice.issued),
-            ];
-            event
-                .into_iter()
-                .filter(|(open, _)| *open)
-                .for_each(|(_, proof)| disputes.open.merge(proof));
-        }
-        if side == Side::Seller {
-            disputes.add_deliveries(
-                deal,
-                past(Some(deal.extended_deadline(Some(now))), CONFIRMATION_TIMEOUT),
-            );
+        if model <= Model::Two {
+            disputes.open.merge(deal.set_4_disputes(side, now));
         }
         disputes
-    }
-
-    /// Adds deliveries that never arrived, or that only the buyer reports as late.
-    fn add_deliveries(&mut self, deal: &Deal, overdue: bool) {
-        let arrivals = deal.arrivals();
-        // An entered order may have been delivered before any file tracked it, so it counts only if the buyer cancels
-        // it.
-        let cancelled_by_buyer =
-            |event: &DealEvent| event.voice == Reporter::Side(Side::Buyer) && event.word == DealEventKind::InVain;
-        let known = !deal.entered || deal.said.values().any(cancelled_by_buyer);
-        if overdue && known && arrivals.is_empty() {
-            let time = Some(deal.by);
-            let records = vec![deal.record];
-            self.open.merge(SupportingRecords { time, records });
-        }
-        let blamed = arrivals
-            .into_values()
-            .filter(|arrival| arrival.is_late_by_buyer_only(deal.extended_deadline(arrival.earliest())));
-        blamed.for_each(|arrival| self.open.merge(arrival.proof));
     }
 
     /// Moves the awards that this side has not paid out of `claims`. Its other debts count as met only if paid in full.

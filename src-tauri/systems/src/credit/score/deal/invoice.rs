@@ -1,9 +1,9 @@
-//! Derives the buyer's payment marks from the invoice events of a deal.
+//! Collects the events of each invoice of a deal.
 
-use super::verdict::{DealMark, Mark, SupportingRecords};
+use super::verdict::SupportingRecords;
 use super::{Deal, DealEventKind};
 use crate::marketplace::records::AfterDeparture;
-use ledger::{DAY_MILLIS, Party, Subject, Time};
+use ledger::{DAY_MILLIS, Hash, Subject, Time};
 use std::collections::BTreeMap;
 
 /// The time allowed for a bank transfer.
@@ -19,16 +19,39 @@ pub(super) struct InvoiceHistory {
     /// The seller issued it.
     pub(super) issued: SupportingRecords,
     /// The buyer acknowledged it.
-    acknowledged: SupportingRecords,
+    pub(super) acknowledged: SupportingRecords,
     /// The buyer denied owing it.
     pub(super) denied: SupportingRecords,
     /// The buyer's reports of payment, and the latest payment time.
     pub(super) paid: SupportingRecords,
-    sent_at: Option<Time>,
+    pub(super) sent_at: Option<Time>,
+    pub(super) reports: Vec<PaymentReport>,
     /// The payee's confirmation of full payment, the time of receipt, and whether it answers a report by the buyer.
-    settled: SupportingRecords,
-    received_at: Option<Time>,
+    pub(super) settled: SupportingRecords,
+    pub(super) received_at: Option<Time>,
     confirmed_by_both: bool,
+    /// All of the payee's confirmations, of parts too.
+    pub(super) confirmations: Vec<Confirmation>,
+    /// The witnessed times of its credit notes.
+    pub(super) credited: Vec<Time>,
+}
+
+/// The buyer's word that it has paid.
+pub(super) struct PaymentReport {
+    pub(super) record: Hash,
+    pub(super) sent: Time,
+    pub(super) witnessed: Time,
+}
+
+/// The payee's word that it has received a payment, or that nothing is left to pay.
+pub(super) struct Confirmation {
+    pub(super) record: Hash,
+    pub(super) received: Time,
+    pub(super) witnessed: Time,
+    /// The buyer's report that it answers.
+    pub(super) report: Option<Hash>,
+    pub(super) is_whole: bool,
+    pub(super) has_amount: bool,
 }
 
 impl Deal {
@@ -57,16 +80,40 @@ impl Deal {
                     let history = invoices.entry(invoice).or_default();
                     history.paid.add(record, event);
                     history.sent_at = history.sent_at.max(Some(*at));
+                    history.reports.push(PaymentReport {
+                        record: *record,
+                        sent: *at,
+                        witnessed: event.time,
+                    });
                 }
-                DealEventKind::Settled { invoice, at, both } => {
+                DealEventKind::Confirmed {
+                    invoice,
+                    at,
+                    report,
+                    whole,
+                    has_amount,
+                } => {
                     let history = invoices.entry(invoice).or_default();
-                    history.settled.add(record, event);
-                    (history.received_at, history.confirmed_by_both) =
-                        (history.received_at.max(Some(*at)), history.confirmed_by_both || *both);
+                    history.confirmations.push(Confirmation {
+                        record: *record,
+                        received: *at,
+                        witnessed: event.time,
+                        report: *report,
+                        is_whole: *whole,
+                        has_amount: *has_amount,
+                    });
+                    if *whole {
+                        history.settled.add(record, event);
+                        history.received_at = history.received_at.max(Some(*at));
+                        history.confirmed_by_both |= report.is_some();
+                    }
                 }
+                DealEventKind::Credited { invoice } => invoices.entry(invoice).or_default().credited.push(event.time),
                 _ => {}
             }
         }
+        // An invoice that is void, or older than the deal, is not known by a part payment or a credit note alone.
+        invoices.retain(|_, history| history.is_stated());
         invoices
     }
 
@@ -88,17 +135,20 @@ impl Deal {
         });
         has_arrived.then_some(signed)
     }
-
-    /// The marks for the buyer's promises to pay, and to pay on time.
-    pub(super) fn payment_marks(&self, now: Time) -> Vec<DealMark> {
-        let invoices = self.invoices().into_values();
-        invoices
-            .flat_map(|history| history.into_marks(self.seller, now))
-            .collect()
-    }
 }
 
 impl InvoiceHistory {
+    fn is_stated(&self) -> bool {
+        let statements = [
+            &self.issued,
+            &self.acknowledged,
+            &self.denied,
+            &self.paid,
+            &self.settled,
+        ];
+        statements.iter().any(|statement| statement.time.is_some())
+    }
+
     pub(super) const fn is_settled_by_both(&self) -> bool {
         self.confirmed_by_both
     }
@@ -108,47 +158,13 @@ impl InvoiceHistory {
         self.settled.time.is_none()
     }
 
-    /// Whether the buyer denied it and never acknowledged it.
-    pub(super) const fn is_denied(&self) -> bool {
-        self.acknowledged.time.is_none() && self.denied.time.is_some()
+    /// Whether the buyer has acknowledged the debt.
+    pub(super) const fn is_accepted(&self) -> bool {
+        self.acknowledged.time.is_some()
     }
 
-    /// Whether the buyer has not responded to it.
-    pub(super) const fn is_ignored(&self) -> bool {
-        self.acknowledged.time.is_none() && self.denied.time.is_none() && self.paid.time.is_none()
-    }
-
-    fn into_marks(self, with: Party, now: Time) -> Vec<DealMark> {
-        let late = self.due.map_or(now, |due| due.plus_millis(TRANSFER_GRACE));
-        if self.is_open() {
-            // Every defaulter could report a payment, so a report only gives the payee time to confirm it, and only if
-            // it came before the invoice was overdue.
-            let deadline = match self.paid.time {
-                Some(reported) if reported <= late => late.plus_millis(CONFIRMATION_TIMEOUT),
-                _ => late,
-            };
-            // The buyer acknowledged the debt. It stays overdue until paid, so the mark does not age.
-            let overdue = self.acknowledged.time.is_some() && now > deadline;
-            let time = overdue.then_some(now);
-            let records = self.acknowledged.records;
-            return SupportingRecords { time, records }
-                .into_mark(Mark::Overdue, with)
-                .into_iter()
-                .collect();
-        }
-        let in_time = match (self.received_at, self.sent_at) {
-            (Some(got), _) if got <= late => Some(Mark::PaidInTime),
-            (_, sent) if sent > self.due => Some(Mark::PaidLate),
-            _ => None,
-        };
-        let time = self.settled.time.filter(|_| self.confirmed_by_both);
-        let mut records = self.paid.records;
-        records.extend(self.settled.records);
-        let marks = [Some(Mark::Paid), in_time].into_iter().flatten();
-        let proof = || SupportingRecords {
-            time,
-            records: records.clone(),
-        };
-        marks.filter_map(|mark| proof().into_mark(mark, with)).collect()
+    /// The last time at which money that is received was paid in time. One that waits for a departure is not late yet.
+    pub(super) fn late_after(&self, now: Time) -> Time {
+        self.due.map_or(now, |due| due.plus_millis(TRANSFER_GRACE))
     }
 }

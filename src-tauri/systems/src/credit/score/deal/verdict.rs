@@ -9,11 +9,11 @@ use ledger::{Hash, Party, Time};
 /// The outcome of a promise, in the order in which points are summed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in super::super) enum Mark {
-    /// The buyer accepted the goods.
+    /// The ordered quantity arrived, and the buyer accepted goods.
     Delivered,
     /// The goods arrived on time.
     InTime,
-    /// Both sides confirm that the invoice is paid.
+    /// The payee confirms that the invoice is paid.
     Paid,
     /// The payment arrived on time.
     PaidInTime,
@@ -21,13 +21,19 @@ pub(in super::super) enum Mark {
     Repaid,
     /// The two sides remedied a problem.
     Remedied,
+    /// It was reported on time, and the other side dates it later.
+    Unconfirmed,
+    /// The firm has the goods, and has neither accepted nor paid an invoice for them.
+    Unanswered,
     /// An award is unpaid and not yet overdue.
     AwardOpen,
     /// The goods came late.
     Late,
+    /// The ordered quantity has not arrived long after the deadline.
+    Undelivered,
     /// An authority held the goods through the firm's fault.
     Held,
-    /// The payment was sent late.
+    /// The payment came late.
     PaidLate,
     /// The firm acknowledged an invoice and has not reported paying it.
     Overdue,
@@ -52,10 +58,14 @@ impl Mark {
     pub(in super::super) const fn effect(self) -> MarkEffect {
         match self {
             Self::Delivered | Self::InTime | Self::Paid | Self::PaidInTime | Self::Repaid => MarkEffect::Honoured,
-            Self::Remedied | Self::AwardOpen => MarkEffect::Neutral,
-            Self::Late | Self::Held | Self::PaidLate | Self::Overdue | Self::Defaulted | Self::AwardOverdue => {
-                MarkEffect::Broken
-            }
+            Self::Remedied | Self::Unconfirmed | Self::Unanswered | Self::AwardOpen => MarkEffect::Neutral,
+            Self::Late
+            | Self::Undelivered
+            | Self::Held
+            | Self::PaidLate
+            | Self::Overdue
+            | Self::Defaulted
+            | Self::AwardOverdue => MarkEffect::Broken,
             Self::Disputed => MarkEffect::Disputed,
         }
     }
@@ -134,9 +144,11 @@ impl Deal {
             // Cancelling the order does not waive them.
             return awards;
         }
-        let mut marks = match side {
-            Side::Seller => self.delivery_marks(),
-            Side::Buyer => self.payment_marks(now),
+        let mut marks = match (side, model) {
+            (Side::Seller, Model::Three) => self.delivery_marks(now),
+            (Side::Buyer, Model::Three) => self.payment_marks(now),
+            (Side::Seller, Model::One | Model::Two) => self.set_4_delivery_marks(),
+            (Side::Buyer, Model::One | Model::Two) => self.set_4_payment_marks(now),
         };
         let held = self.holds_caused_by(self.party_on(side));
         marks.extend(held.into_mark(Mark::Held, self.counterparty(side)));
@@ -179,8 +191,9 @@ impl Deal {
     }
 
     /// Whether this side still has to deliver or pay.
-    pub(in super::super) fn is_open(&self, side: Side) -> bool {
+    pub(in super::super) fn is_open(&self, side: Side, model: Model) -> bool {
         match side {
+            Side::Seller if model >= Model::Three => self.awaits_goods(),
             Side::Seller => self.accepted_receipts().time.is_none(),
             Side::Buyer => self.invoices().values().any(InvoiceHistory::is_open),
         }

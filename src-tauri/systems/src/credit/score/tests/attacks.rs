@@ -118,8 +118,8 @@ fn disputes_with_many_partners_lower_score() {
     let before = market.score("B", Buyer, 30).score;
     for seller in ["K", "R", "S", "M"] {
         let order = market.place_order("B", seller, 10);
-        market.issue_invoice(&order, 12, 25);
-        market.answer_invoice(&order, 13, false);
+        let claim = market.make_claim(&order, seller, 12, 0);
+        market.dispute_claim(&order, "B", 13, claim);
     }
     let after = market.score("B", Buyer, 30);
     assert!(after.score < before && after.faults == 4, "{before} {after:?}");
@@ -131,7 +131,7 @@ fn uncorroborated_trades_do_not_offset_faults() {
     market.build_reputation("M");
     let before = market.score("M", Seller, 60).score;
     let order = market.place_order("X", "M", 10);
-    market.report_arrival(&order, "M", 50);
+    market.report_arrival(&order, "C", 50);
     let after = market.score("M", Seller, 60).score;
     (0..9).for_each(|puppet| drop(market.complete_trade(&format!("puppet{puppet}"), "M", 10)));
     assert!(after < before);

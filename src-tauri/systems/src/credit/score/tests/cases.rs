@@ -1,6 +1,7 @@
 //! Table tests of how a trade affects each side's score. M sells and B buys; B, K and R also trade with others, X does
 //! not.
 
+use super::super::Model;
 use super::super::Side::{self, Buyer, Seller};
 use super::customs_holds::CUSTOMS_CASES;
 use super::empty_receipts::EMPTY_RECEIPT_CASES;
@@ -428,7 +429,7 @@ const DECAY_CASES: &[ScoreCase] = &[
 ];
 
 #[test]
-fn cases_give_expected_score_components() {
+fn cases_give_expected_score_components_under_set_4() {
     let mut wrong = Vec::new();
     for ScoreCase(description, setup, (name, side, on), parts) in [
         DELIVERY_CASES,
@@ -443,7 +444,7 @@ fn cases_give_expected_score_components() {
     {
         let mut market = Market::with_known(&["B", "K", "R"]);
         setup(&mut market);
-        let score = market.score(name, *side, *on);
+        let score = market.score_under(Model::Two, name, *side, *on);
         let found: Vec<(&str, i32)> = score.parts[1..]
             .iter()
             .map(|part| (part.reason.en.as_deref().unwrap(), part.points))

@@ -1,6 +1,6 @@
 //! Checks the search for disjoint paths against a brute-force minimum cut on small random graphs.
 
-use super::super::{TradeGraph, outsiders};
+use super::super::{TradeGraph, outsiders, set_4};
 use crate::testing::party;
 use ledger::Party;
 use std::collections::BTreeSet;
@@ -61,19 +61,31 @@ fn corroborated_partners_equal_minimum_cut() {
         let graph = TradeGraph {
             is_operator: &|party| *party == names[1],
             partners: &partners,
+            vouchers: &|_| Vec::new(),
         };
         let ours = partners(&names[0]);
-        let counted = outsiders::corroborated_partners(&names[0], ours.iter(), &graph);
-        let backwards = outsiders::corroborated_partners(&names[0], ours.iter().rev(), &graph);
+        let counted = set_4::corroborated_partners(&names[0], ours.iter(), &graph);
+        let backwards = set_4::corroborated_partners(&names[0], ours.iter().rev(), &graph);
         let most = usize::try_from(min_vertex_cut(&trades, names.len())).unwrap();
         assert_eq!((counted.len(), backwards.len()), (most, most), "{trades:?}");
+        // From set 5 on the operator carries one path by trading, and the same number only by vouching.
+        let one_path = outsiders::corroborate(&names[0], ours.iter(), &graph);
+        assert_eq!([one_path.partners.len(), one_path.operators.len()], [most.min(1); 2]);
+        let vouching = TradeGraph {
+            vouchers: &|party| Vec::from_iter(partners(party).into_iter().filter(|other| *other == names[1])),
+            ..graph
+        };
+        assert_eq!(
+            outsiders::corroborate(&names[0], ours.iter(), &vouching).partners,
+            counted
+        );
         // The first partner counts if it has any path.
         for partner in &ours {
-            let alone = !outsiders::corroborated_partners(&names[0], std::iter::once(partner), &graph).is_empty();
+            let alone = !set_4::corroborated_partners(&names[0], std::iter::once(partner), &graph).is_empty();
             let first: Vec<&Party> = std::iter::once(partner)
                 .chain(ours.iter().filter(|other| *other != partner))
                 .collect();
-            let counted: BTreeSet<Party> = outsiders::corroborated_partners(&names[0], first.into_iter(), &graph);
+            let counted: BTreeSet<Party> = set_4::corroborated_partners(&names[0], first.into_iter(), &graph);
             assert_eq!(counted.contains(partner), alone);
         }
     }

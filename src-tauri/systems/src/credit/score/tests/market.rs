@@ -22,7 +22,7 @@ pub(super) struct Order {
 }
 
 impl Order {
-    fn shipment(&self) -> String {
+    pub(super) fn shipment(&self) -> String {
         format!(
             "shipment:{}:{}",
             party(&self.seller),
@@ -30,7 +30,7 @@ impl Order {
         )
     }
 
-    fn invoice(&self) -> String {
+    pub(super) fn invoice(&self) -> String {
         self.shipment().replace("shipment:", "invoice:")
     }
 
@@ -43,23 +43,32 @@ impl Order {
 pub(super) struct Market {
     pub(super) records: Vec<(Record, Payload, Time)>,
     operators: BTreeSet<Party>,
+    vouchers: BTreeMap<Party, Vec<Party>>,
 }
 
 /// The trade graph of all firms, as a node would cache it.
 pub(super) struct GraphFixture {
     partners: BTreeMap<Party, Vec<Party>>,
     operators: BTreeSet<Party>,
+    vouchers: BTreeMap<Party, Vec<Party>>,
 }
 
 impl Market {
-    /// A market in which V is the operator, and `known` traded with V long ago.
+    /// A market in which V is the operator, and `known` traded with V long ago and have its word.
     pub(super) fn with_known(known: &[&str]) -> Self {
         let mut market = Self::default();
         market.operators.insert(party("V"));
-        known
-            .iter()
-            .for_each(|name| drop(market.complete_trade("V", name, -700)));
+        for name in known {
+            market.complete_trade("V", name, -700);
+            market.vouch("V", name);
+        }
         market
+    }
+
+    /// Makes a firm an operator, which vouches for a member.
+    pub(super) fn vouch(&mut self, operator: &str, member: &str) {
+        self.operators.insert(party(operator));
+        self.vouchers.entry(party(member)).or_default().push(party(operator));
     }
 
     pub(super) fn height(&self) -> u64 {
@@ -130,6 +139,12 @@ impl Market {
         let body = json!({"order": order.subject, "offer": offer});
         self.submit(&order.seller, on, "marketplace.accepted", &[], &order, body);
         order
+    }
+
+    /// Both agree on a change, such as `{"close": {}}`.
+    pub(super) fn agree(&mut self, order: &Order, on: i64, change: Value) {
+        let body = json!({"order": order.subject, "offer": Hash::of(b"offer"), "agreed": change});
+        self.submit(&order.seller, on, "marketplace.change-answered", &[], order, body);
     }
 
     pub(super) fn report_arrival(&mut self, order: &Order, who: &str, on: i64) -> Hash {
@@ -401,15 +416,13 @@ impl Market {
     }
 
     pub(super) fn cancel_order(&mut self, order: &Order, on: i64) {
-        let body = json!({"order": order.subject, "offer": Hash::of(b"offer"), "agreed": {"cancel": {}}});
-        self.submit(&order.seller, on, "marketplace.change-answered", &[], order, body);
+        self.agree(order, on, json!({"cancel": {}}));
     }
 
     /// Both agree on another place of delivery, with the deadline `by`.
     pub(super) fn redirect_order(&mut self, order: &Order, on: i64, by: i64) {
         let delivery = json!({"delivery": {"incoterm": "DAP", "place": place("DEHAM"), "by": day(by)}});
-        let body = json!({"order": order.subject, "offer": Hash::of(b"offer"), "agreed": delivery});
-        self.submit(&order.seller, on, "marketplace.change-answered", &[], order, body);
+        self.agree(order, on, delivery);
     }
 
     /// Adds the records from index `from` on to a profile.
@@ -448,11 +461,19 @@ impl Market {
                 .map(|(party, file)| (party, file.partners()))
                 .collect(),
             operators: self.operators.clone(),
+            vouchers: self.vouchers.clone(),
         }
     }
 
     pub(super) fn score(&self, name: &str, side: Side, on: i64) -> Score {
-        self.score_under(Model::Two, name, side, on)
+        self.score_under(Model::Three, name, side, on)
+    }
+
+    /// The English reasons after the first, without their counts.
+    pub(super) fn reasons(&self, name: &str, side: Side, on: i64) -> Vec<String> {
+        let parts = self.score(name, side, on).parts.into_iter().skip(1);
+        let heading = |reason: String| reason.rsplit_once(": ").unwrap().0.to_owned();
+        parts.map(|part| heading(part.reason.en.unwrap())).collect()
     }
 
     pub(super) fn score_under(&self, model: Model, name: &str, side: Side, on: i64) -> Score {
@@ -468,6 +489,7 @@ impl GraphFixture {
         ask(&TradeGraph {
             is_operator: &|party| self.operators.contains(party),
             partners: &|party| self.partners.get(party).cloned().unwrap_or_default(),
+            vouchers: &|party| self.vouchers.get(party).cloned().unwrap_or_default(),
         })
     }
 }

@@ -72,8 +72,9 @@ pub(super) fn score_at(world: &World, name: &str, side: Side, now: ledger::Time)
     let graph = TradeGraph {
         is_operator: &|other| *other != party(name),
         partners: &|_| Vec::new(),
+        vouchers: &|_| Vec::new(),
     };
-    score(&profile, side, &graph, AsOf { height: 1, time: now }, Model::Two)
+    score(&profile, side, &graph, AsOf { height: 1, time: now }, Model::Three)
 }
 
 /// The first three words of each reason in a score.
@@ -128,15 +129,16 @@ fn entered_order_counts_once_confirmed() {
         let mut steps = trade::plan_and_pack();
         steps[0].3["orders"] = json!([ENTERED_ORDER]);
         steps.extend(trade::transport_steps(25));
+        steps.extend(trade::delivery_steps(26));
         steps
     };
     assert_eq!(entered_order_headings(Vec::new(), late()), ["Orders delivered late"]);
-    // Events before the confirmation are in no file, so non-delivery counts only if the buyer reports it.
+    // Events before the confirmation are in no file, so non-delivery counts only if the order is cancelled for it.
     assert!(entered_order_headings(late(), Vec::new()).is_empty());
     let cancellation = Step("", "B", "marketplace.declined", json!({"order": ENTERED_ORDER}), "");
     assert_eq!(
         entered_order_headings(Vec::new(), vec![cancellation]),
-        ["Orders in dispute"]
+        ["Orders not delivered"]
     );
 }
 
@@ -145,7 +147,7 @@ fn trade_records_score_both_sides() {
     let world = settled_trade();
     assert_eq!(
         reason_headings(score_of(&world, "M", Seller)),
-        ["Orders delivered and", "Orders delivered late"]
+        ["Orders delivered in", "Orders delivered late"]
     );
     assert_eq!(
         reason_headings(score_of(&world, "B", Buyer)),

@@ -1,14 +1,15 @@
 //! Tests that a ring gains no quorum of flags or endorsements, and that independent buyers do.
 
+use super::super::Model;
 use super::super::quorum::{BuyerVoice, QUORUM, VoiceCount, VoiceStatus, count_voices};
 use super::market::{Market, day};
 use crate::shared::goods::LocalText;
 use crate::testing::party;
 
-/// V and W are the operators. B and K have traded with V, and R with W.
+/// V and W are the operators. V vouches for B and K, and W for R.
 fn market() -> Market {
     let mut market = Market::with_known(&["B", "K"]);
-    market.complete_trade("W", "R", -700);
+    market.vouch("W", "R");
     market
 }
 
@@ -24,6 +25,16 @@ fn ring(market: &mut Market) -> Vec<String> {
 
 /// The count on a day if these buyers of the seller have spoken, one on each day from day 50 on.
 fn count(market: &Market, seller: &str, buyers: &[impl AsRef<str>], on: i64) -> VoiceCount {
+    count_under(Model::Three, market, seller, buyers, on)
+}
+
+pub(super) fn count_under(
+    model: Model,
+    market: &Market,
+    seller: &str,
+    buyers: &[impl AsRef<str>],
+    on: i64,
+) -> VoiceCount {
     let customers = market.profile(seller).customers();
     let voices = buyers.iter().zip(50..).map(|(buyer, on)| BuyerVoice {
         party: party(buyer.as_ref()),
@@ -36,7 +47,7 @@ fn count(market: &Market, seller: &str, buyers: &[impl AsRef<str>], on: i64) -> 
     assert!(voices.iter().all(|voice| customers.contains(&voice.party)));
     let operators = [party("V"), party("W")].into();
     let graph = market.graph_fixture();
-    graph.with_graph(|graph| count_voices(&party(seller), voices.clone(), &operators, graph.partners, day(on)))
+    graph.with_graph(|graph| count_voices(&party(seller), voices.clone(), &operators, graph, day(on), model))
 }
 
 #[test]
@@ -60,12 +71,14 @@ fn ring_of_twenty_reaches_no_quorum() {
     assert_eq!((flagged.counted, flagged.total), (0, 20));
     assert_eq!(endorsed(&market).counted, 1);
 
-    // Nor does it help if their victim is an operator, at which any number of paths may end.
+    // Nor does it help if their victim is an operator.
     for member in &ring {
         market.complete_trade(member, "V", 20);
     }
-    assert_eq!(endorsed(&market).counted, QUORUM - 1);
-    assert_eq!(count(&market, "B", &ring, 100).counted, QUORUM - 1);
+    assert_eq!(endorsed(&market).counted, 2);
+    assert_eq!(count(&market, "B", &ring, 100).counted, 1);
+    // Under set 4 any number of paths may end there.
+    assert_eq!(count_under(Model::Two, &market, "B", &ring, 100).counted, QUORUM - 1);
     assert_eq!(count(&market, "V", &ring, 100).counted, 0);
 }
 

@@ -53,7 +53,7 @@ impl Chain {
             alliance: Alliance {
                 profile: ledger::Profile::Alliance,
                 validators: ValidatorSet::new(validators.collect()).unwrap(),
-                rules: RuleSet::Four,
+                rules: RuleSet::Five,
             },
             entries: BTreeMap::new(),
             offers: BTreeMap::new(),
@@ -137,26 +137,25 @@ impl Chain {
     /// Today's overall score of every party with a credit file.
     pub(super) fn scores(&self) -> BTreeMap<Party, Score> {
         let set = &self.alliance.validators;
-        let mut links: BTreeMap<Party, Vec<Party>> = BTreeMap::new();
-        for (party, file) in &self.files {
-            let mut partners = file.partners();
-            let entry = self.entries.get(&Subject::member(party));
-            if let Some(State::Member(member)) = entry.map(|entry| &*entry.state) {
-                partners.extend(counting_vouchers(party, member, VouchedRole::Trader, set, false));
-            }
-            partners.sort_unstable();
-            links.insert(*party, partners);
-        }
+        let partners: BTreeMap<&Party, Vec<Party>> = self
+            .files
+            .iter()
+            .map(|(party, file)| (party, file.partners()))
+            .collect();
         let graph = TradeGraph {
             is_operator: &|party| is_operator(party, set),
-            partners: &|party| links[party].clone(),
+            partners: &|party| partners[party].clone(),
+            vouchers: &|party| match self.entries.get(&Subject::member(party)).map(|entry| &*entry.state) {
+                Some(State::Member(member)) => counting_vouchers(party, member, VouchedRole::Trader, set, false),
+                _ => Vec::new(),
+            },
         };
         let as_of = AsOf {
             height: self.height,
             time: day(self.today),
         };
         let overall = |file: &Profile| {
-            let report = CreditReport::new(file, &graph, as_of, Model::Two);
+            let report = CreditReport::new(file, &graph, as_of, Model::Three);
             match report.overall {
                 Side::Seller => report.merchant.score,
                 Side::Buyer => report.buyer.score,

@@ -21,9 +21,14 @@ pub(super) struct Deal<'a> {
 #[derive(Clone, Copy)]
 pub(super) enum Step {
     Order,
-    Deliver,
+    /// Unless the seller reports the arrival, it only hands the goods over.
+    Deliver {
+        is_reported: bool,
+    },
     Acknowledge,
-    Pay,
+    Pay {
+        is_reported: bool,
+    },
     Lend,
     ConfirmRepayment,
     DeclareDefault,
@@ -60,13 +65,13 @@ impl Deal<'_> {
     pub(super) fn take(&self, step: Step, chain: &mut Chain) {
         match step {
             Step::Order => self.order(chain),
-            Step::Deliver => self.deliver(chain),
+            Step::Deliver { is_reported } => self.deliver(chain, is_reported),
             Step::Acknowledge => {
                 let body =
                     json!({"invoice": self.subject("invoice"), "owed": true, "amount": commitment("amount").hash});
                 chain.submit(self.buyer, "marketplace.invoice-answered", body);
             }
-            Step::Pay => self.pay(chain),
+            Step::Pay { is_reported } => self.pay(chain, is_reported),
             Step::Lend => self.lend(chain),
             Step::ConfirmRepayment => self.end_loan(chain, "repayment-confirmed"),
             Step::DeclareDefault => self.end_loan(chain, "defaulted"),
@@ -95,7 +100,7 @@ impl Deal<'_> {
         chain.submit(self.seller, "marketplace.accepted", accepted);
     }
 
-    fn deliver(&self, chain: &mut Chain) {
+    fn deliver(&self, chain: &mut Chain, is_reported: bool) {
         let number = self.number.to_string();
         let order = self.subject("order");
         let shipment = self.subject("shipment");
@@ -108,9 +113,17 @@ impl Deal<'_> {
         let packed = json!({"shipment": shipment, "place": place("CNXIA"), "at": at,
             "packages": [{"mark": "1/1", "kind": "CT", "contents": contents, "gross_grams": 1_000}]});
         chain.submit(self.seller, "logistics.packed", packed);
-        let arrived =
-            json!({"shipment": shipment, "place": place("DEDUI"), "at": at, "mode": "rail", "reported": true});
-        chain.submit(self.seller, "logistics.arrived", arrived);
+        if is_reported {
+            let arrived =
+                json!({"shipment": shipment, "place": place("DEDUI"), "at": at, "mode": "rail", "reported": true});
+            chain.submit(self.seller, "logistics.arrived", arrived);
+        } else {
+            let offered = json!({"shipment": shipment, "to": {"party": self.buyer.party}, "place": place("CNXIA"),
+                "at": at, "packages": 1});
+            let offer = chain.submit(self.seller, "logistics.handover-offered", offered);
+            let accepted = json!({"shipment": shipment, "offer": offer, "at": at, "packages": 1});
+            chain.submit(self.buyer, "logistics.handover-accepted", accepted);
+        }
         let received = json!({"order": order, "shipment": shipment, "at": at,
             "lines": [{"product": self.product(), "received": amount(1, "H87")}]});
         chain.submit(self.buyer, "marketplace.received", received);
@@ -118,11 +131,14 @@ impl Deal<'_> {
         chain.submit(self.seller, "marketplace.invoiced", invoiced);
     }
 
-    fn pay(&self, chain: &mut Chain) {
+    fn pay(&self, chain: &mut Chain, is_reported: bool) {
         let invoice = self.subject("invoice");
         let at = now(chain);
-        let payment = chain.submit(self.buyer, "marketplace.paid", json!({"invoice": invoice, "at": at}));
-        let confirmed = json!({"invoice": invoice, "payment": payment, "whole": true, "at": at});
+        let mut confirmed = json!({"invoice": invoice, "whole": true, "at": at});
+        if is_reported {
+            let report = chain.submit(self.buyer, "marketplace.paid", json!({"invoice": invoice, "at": at}));
+            confirmed["payment"] = json!(report);
+        }
         chain.submit(self.seller, "marketplace.payment-confirmed", confirmed);
     }
 

@@ -1,7 +1,7 @@
 //! The reasons as reports of the first model store them. Validators sign these bytes, so they never change.
 
 use super::deal::Mark;
-use super::wording::Heading;
+use super::wording::{self, Heading};
 
 pub(super) const BASE: Heading = [
     "Where every firm begins",
@@ -100,5 +100,7 @@ pub(super) const fn mark_heading(mark: Mark) -> Heading {
             "存在争议的订单；仅与一家伙伴有争议时不扣分",
             "Strittige Aufträge; ein Partner allein zählt nicht",
         ],
+        // The first model never gives these.
+        Mark::Unconfirmed | Mark::Unanswered | Mark::Undelivered => wording::mark_heading(mark),
     }
 }
