@@ -105,3 +105,28 @@ fn lost_goods_are_open_to_ship_again_until_they_turn_up() {
     assert_eq!(loss(&trade, &trade.seller, &shipment), Value::Null);
     assert_eq!(open(), pieces(0));
 }
+
+#[test]
+fn recall_shows_lost_cargo_as_lost() {
+    let trade = TradeFixture::new();
+    let (_, lot) = create_goods(&trade);
+    let shipment = plan(&trade, "T-S", &json!({ "party": trade.buyer }), Value::Null);
+    pack(&trade, &shipment, &lot);
+    let line = || {
+        let impact = call_ok(
+            &trade.app,
+            json!({ "call": "recall-impact", "scope": { "subjects": [lot] } }),
+        );
+        let mut lines = impact["holders"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .flat_map(|holder| holder["lines"].as_array().unwrap());
+        let line = lines.find(|line| line["shipment"]["subject"] == *shipment).unwrap();
+        json!([line["stage"], line["quantity"]["value"]])
+    };
+    sign(&trade, lose(&shipment, &day(&trade, 0)));
+    assert_eq!(line(), json!(["lost", 0]));
+    sign(&trade, find(&shipment));
+    assert_eq!(line(), json!(["packed", 5]));
+}
