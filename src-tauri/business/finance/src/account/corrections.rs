@@ -215,7 +215,7 @@ pub(super) fn close_if_paid(workspace: &Workspace, correction: &mut Correction, 
         let sheet = read_invoice(&PendingView::new(workspace), subject)?;
         let is_paid = sheet.balance.as_ref().is_some_and(|balance| balance.open <= 0);
         if is_paid && sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none() {
-            correction.add(workspace, vec![settlement(workspace, subject)?])?;
+            correction.add(workspace, vec![settlement(workspace, subject, &sheet.payments)?])?;
         }
     }
     Ok(())

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use systems::Payload;
 use systems::marketplace::records::PaymentConfirmed;
 use systems::shared::goods::PartyRef;
+use trade::billing::confirmation_time;
 use trade::billing::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
 use trade::billing::query::payable::MoneyHolder;
 use trade::billing::query::pro_rata;
@@ -171,9 +172,7 @@ impl Part {
             let change = self.with_fields(Payload::MarketplaceAnnotated(annotation));
             return Ok(Vec::from_iter((self.line.gross() != 0).then_some(change)));
         }
-        let MoneyHolder {
-            item, lines, invoices, ..
-        } = MoneyHolder::read(pending, &subject)?;
+        let MoneyHolder { item, invoices, .. } = MoneyHolder::read(pending, &subject)?;
         let (open, reports) = item.map(|item| (item.open, item.reports)).unwrap_or_default();
         let rest = self.split_off(open - self.kept_discount(&invoices, open));
         let whole = open - self.line.gross() <= self.waives;
@@ -182,13 +181,8 @@ impl Part {
             self.line.transfer.receipt = None;
         }
         if open > 0 && (whole || self.line.gross() > 0) {
-            // Older money does not settle an invoice before its other payments had come.
-            let is_backdated = whole && self.line.transfer.received.is_some();
-            let others = lines
-                .iter()
-                .filter(|_| is_backdated)
-                .map(|(_, line)| line.transfer.value_day());
-            let day = others.fold(self.line.transfer.value_day(), Ord::max);
+            let payments = invoices.first().map_or(&[][..], |sheet| &sheet.payments);
+            let day = days::parse_day(self.line.transfer.value_day(), "day")?;
             changes.push(
                 self.with_fields(Payload::PaymentConfirmed(PaymentConfirmed {
                     invoice: subject,
@@ -196,7 +190,7 @@ impl Part {
                         .confirms
                         .filter(|id| reports.iter().any(|report| report.record == id.to_string())),
                     whole,
-                    at: days::start_of(days::parse_day(day, "day")?)?,
+                    at: confirmation_time(payments, day, self.line.gross(), whole)?,
                 })),
             );
         }

@@ -394,7 +394,7 @@ pub(super) fn prepare(
     };
     let mut changes: Vec<Change> = vec![(Payload::Credited(record), billed_fields(CREDITED_FIELD, &draft.billed))];
     if sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none() && draft.billed.payable() >= balance.open {
-        changes.push(settlement(workspace, invoice)?);
+        changes.push(settlement(workspace, invoice, &sheet.payments)?);
     }
     Ok((draft, changes))
 }

@@ -41,15 +41,15 @@ use base::i18n::{Language, translate};
 use chrono::NaiveDate;
 use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::Subject;
-use query::invoice::{AMOUNT_FIELD, MAX_BILLED};
+use query::invoice::{AMOUNT_FIELD, MAX_BILLED, last_payment_day};
 use replaced::Replaced;
 use serde_json::json;
 use systems::Payload;
 use systems::marketplace::records::PaymentConfirmed;
 use systems::shared::context::type_of;
-use systems::shared::goods::{LocalText, Quantity, Unit};
+use systems::shared::goods::{EventTime, LocalText, Quantity, Unit};
 use systems::shared::money::minor_digits;
-use types::{Billed, BillingDraft, BillingInput};
+use types::{Billed, BillingDraft, BillingInput, PaymentLine};
 use workspace::context::is_strict;
 use workspace::hooks;
 use workspace::open_ledger::Workspace;
@@ -226,13 +226,20 @@ fn billed_fields(name: &str, billed: &Billed) -> PrivateValues {
     fields
 }
 
-/// The record that closes an invoice of which nothing is left to pay.
-pub fn settlement(workspace: &Workspace, invoice: &Subject) -> Result<Change> {
+/// The time that a confirmation of `amount` states, after these payments. Contracts and credit scores read it, so one that
+/// settles the invoice bears the day on which the account shows it as paid: that of its last money.
+pub fn confirmation_time(payments: &[PaymentLine], day: NaiveDate, amount: i64, is_whole: bool) -> Result<EventTime> {
+    let paid_on = last_payment_day(payments).max((amount > 0).then_some(day));
+    days::start_of(paid_on.filter(|_| is_whole).unwrap_or(day))
+}
+
+/// The record that closes an invoice of which nothing is left to pay after these payments.
+pub fn settlement(workspace: &Workspace, invoice: &Subject, payments: &[PaymentLine]) -> Result<Change> {
     let confirmed = PaymentConfirmed {
         invoice: invoice.clone(),
         payment: None,
         whole: true,
-        at: days::start_of(days::today(workspace))?,
+        at: confirmation_time(payments, days::today(workspace), 0, true)?,
     };
     Ok((Payload::PaymentConfirmed(confirmed), PrivateValues::new()))
 }

@@ -5,9 +5,10 @@ use super::query::invoice::{MAX_BILLED, TRANSFER_FIELD, read_invoice};
 use super::query::order::order_balance;
 use super::query::payable::MoneyHolder;
 use super::types::{BankTransfer, PaymentInput};
-use super::{amount_field, check_amount, check_text, day_or_today, money_text};
+use super::{amount_field, check_amount, check_text, confirmation_time, day_or_today, money_text};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use chrono::NaiveDate;
 use ledger::{Hash, Subject};
 use serde_json::json;
 use systems::Payload;
@@ -15,7 +16,7 @@ use systems::marketplace::records::{Paid, PaymentConfirmed};
 use systems::marketplace::state::OrderStage;
 use systems::marketplace::view::InvoiceStatus;
 use systems::shared::context::type_of;
-use systems::shared::goods::{EventTime, PartyRef};
+use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
@@ -42,7 +43,7 @@ type Parts = Vec<(Payload, i64)>;
 
 /// The records of a deposit or its refund, and the order's currency. A signed invoice cannot set off a later deposit, so
 /// what no further invoice can set off pays the open ones, oldest first.
-fn deposit(pending: &PendingView<'_>, order: &Subject, (gross, at): (i64, EventTime)) -> Result<(Parts, String)> {
+fn deposit(pending: &PendingView<'_>, order: &Subject, (gross, day): (i64, NaiveDate)) -> Result<(Parts, String)> {
     let book = OrderBook::read(pending, order)?;
     // A pro forma invoice of a quotation is often paid before anybody enters the order.
     let is_open = gross < 0 || !matches!(book.view.stage, OrderStage::Declined | OrderStage::Cancelled);
@@ -62,11 +63,12 @@ fn deposit(pending: &PendingView<'_>, order: &Subject, (gross, at): (i64, EventT
         };
         let part = (rest - uncovered).min(sums.open - sums.reported);
         if part > 0 {
+            let whole = part == sums.open;
             let confirmed = PaymentConfirmed {
                 invoice: parse_subject(&sheet.subject)?,
                 payment: None,
-                whole: part == sums.open,
-                at: at.clone(),
+                whole,
+                at: confirmation_time(&sheet.payments, day, part, whole)?,
             };
             parts.push((Payload::PaymentConfirmed(confirmed), part));
             rest -= part;
@@ -89,7 +91,7 @@ fn payment(
     pending: &PendingView<'_>,
     invoice: Subject,
     input: &PaymentInput,
-    (gross, at): (i64, EventTime),
+    (gross, day): (i64, NaiveDate),
 ) -> Result<(Payload, String)> {
     let sheet = read_invoice(pending, &invoice)?;
     let us = pending.workspace.party();
@@ -114,17 +116,19 @@ fn payment(
     let most = balance.open - if is_buyer { balance.reported } else { 0 };
     require_at_most(gross, most, ErrorCode::BillingPaymentTooMuch, &currency)?;
     if is_buyer {
+        let at = days::start_of(day)?;
         return Ok((Payload::InvoicePaid(Paid { invoice, at }), currency));
     }
     let report = input.confirms.as_deref().map(|id| {
         let unknown = |_| ErrorCode::UnknownRecord.at("confirms").with("value", id);
         id.parse::<Hash>().map_err(unknown)
     });
+    let whole = write_off || gross == balance.open;
     let confirmed = PaymentConfirmed {
         invoice,
         payment: report.transpose()?,
-        whole: write_off || gross == balance.open,
-        at,
+        whole,
+        at: confirmation_time(&sheet.payments, day, gross, whole)?,
     };
     Ok((Payload::PaymentConfirmed(confirmed), currency))
 }
@@ -176,7 +180,7 @@ pub fn review_payment(workspace: &Workspace, input: &PaymentInput) -> Result<Rev
     let day = days::parse_day(&transfer.day, "day")?;
     let pending = PendingView::new(workspace);
     let gross = input.amount + transfer.charges;
-    let received = (gross, days::start_of(day)?);
+    let received = (gross, day);
     let (parts, currency) = if type_of(&about) == "order" {
         deposit(&pending, &about, received)?
     } else if matches!(type_of(&about), "partner" | "party") {

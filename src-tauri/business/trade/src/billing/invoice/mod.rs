@@ -183,7 +183,7 @@ fn changes(request: &Request<'_>, draft: &BillingDraft, record: Invoiced) -> Res
         )?);
     }
     if let Some(invoice) = invoice.filter(|_| draft.billed.payable() <= 0) {
-        changes.push(settlement(workspace, &invoice)?);
+        changes.push(settlement(workspace, &invoice, &[])?);
     }
     Ok(changes)
 }

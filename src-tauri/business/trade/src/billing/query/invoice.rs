@@ -428,6 +428,12 @@ fn add_payment(sheet: &mut InvoiceSheet, balance: &mut InvoiceBalance, line: Pay
     }
 }
 
+/// The day on which the last money that the payee has confirmed passed the bank.
+pub(crate) fn last_payment_day(payments: &[PaymentLine]) -> Option<NaiveDate> {
+    let received = payments.iter().filter(|line| line.confirmed && line.amount > 0);
+    received.filter_map(|line| line.transfer.value_day().parse().ok()).max()
+}
+
 fn close_balance(
     pending: &PendingView<'_>,
     sheet: &mut InvoiceSheet,
@@ -439,9 +445,7 @@ fn close_balance(
     let lines = sheet.payments.iter().chain(&sheet.set_offs.displaced);
     let unconfirmed = lines.filter(|line| !line.confirmed && !is_settled);
     balance.reported = unconfirmed.map(|line| line.amount).sum();
-    let received = sheet.payments.iter().filter(|line| line.confirmed && line.amount > 0);
-    let last = received.filter_map(|line| line.transfer.value_day().parse::<NaiveDate>().ok());
-    let paid_on = last.max().filter(|_| is_settled);
+    let paid_on = last_payment_day(&sheet.payments).filter(|_| is_settled);
     let until = paid_on.or((balance.open > 0).then_some(today(pending.workspace)));
     if let Some(until) = until.filter(|until| *until > sheet.late_after) {
         let by_departure = due_by_departure(pending, sheet)?;
