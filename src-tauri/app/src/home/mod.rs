@@ -81,6 +81,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         trade::dispatches::unknown::add_home_entry(workspace, home),
         parcels::orders::add_home_entries(workspace, home),
         billing::add_home_entries(workspace, home),
+        trade::contracts::delays::add_home_entries(workspace, home),
         lending::add_home_entries(workspace, home),
         supply_chain::home::add_entries(workspace, home),
         supply_chain::late_entries::overturned::add_home_entries(workspace, home),

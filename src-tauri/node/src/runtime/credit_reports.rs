@@ -13,7 +13,7 @@ use std::time::Duration;
 use systems::alliance::state::is_operator;
 use systems::credit::records::credit_file;
 use systems::credit::report::{CreditReport, MAX_CITED_RECORDS};
-use systems::credit::score::{AdverseEntry, AsOf, Model, TradeGraph};
+use systems::credit::score::{AsOf, Model, Profile, TradeGraph};
 use systems::credit::state::InquiryStage;
 use systems::grants::{grant_subject, is_granted};
 use systems::{Payload, State};
@@ -74,16 +74,14 @@ impl Node {
         self.calculate_report(FilesAtHeight::new(self, as_of.height, us, u64::MAX)?, party, as_of)
     }
 
-    /// The entries of our own credit file that count against us and can be contested.
+    /// Answers a question from our own credit file as it is now, and the scoring model that applies to it.
     ///
     /// # Errors
     /// On storage errors.
-    pub fn adverse_entries(&self, us: &Party, now: Time) -> Result<Vec<AdverseEntry>> {
+    pub fn read_credit_file<T>(&self, us: &Party, answer: impl FnOnce(&Profile, Model) -> T) -> Result<T> {
         let height = self.head().map_or(0, |head| head.height);
-        let file = FilesAtHeight::new(self, height, us, u64::MAX)?.file(us)?;
-        Ok(file
-            .profile
-            .adverse_entries(now, Model::under(self.rule_set_at(height)?)))
+        let files = FilesAtHeight::new(self, height, us, u64::MAX)?;
+        Ok(answer(&files.file(us)?.profile, files.model))
     }
 
     fn calculate_report(

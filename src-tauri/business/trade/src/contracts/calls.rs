@@ -44,4 +44,14 @@ calls!(
     fn credit_entries(workspace: &Workspace) -> Result<Vec<ContestableEntry>> {
         super::contestable_entries(workspace)
     }
+
+    /// Dismiss the task that tells of an order's late delivery or payment. The entry still counts, and can be contested.
+    fn credit_entry_dismiss(
+        workspace: &Workspace,
+        /// The order.
+        #[ts(type = "string")]
+        order: ledger::Subject,
+    ) -> Result<()> {
+        super::delays::dismiss(workspace, &order)
+    }
 );

@@ -33,7 +33,9 @@ const FORWARDED_FIELDS: [&str; 3] = ["prices", "amount", "note"];
 
 /// The entries of our credit file that count against us.
 pub(crate) fn contestable_entries(workspace: &Workspace) -> Result<Vec<ContestableEntry>> {
-    let entries = (workspace.node).adverse_entries(&workspace.party(), workspace.clock.now())?;
+    let now = workspace.clock.now();
+    let entries =
+        (workspace.node).read_credit_file(&workspace.party(), |file, model| file.adverse_entries(now, model))?;
     let mut lines = Vec::new();
     for entry in entries {
         let (contract, arbitrator) = Lookups::run(|lookups| arbitrator_of(workspace, lookups, &entry.about))?.unzip();

@@ -4,6 +4,7 @@ mod actions;
 mod amendments;
 pub mod calls;
 mod clauses;
+pub mod delays;
 mod derive;
 mod disputes;
 mod earlier;
@@ -99,6 +100,7 @@ impl ReviewHooks for Contracts {
         effects.extend(amendments::signing_effects(signing)?);
         effects.extend(earlier::signing_effects(signing)?);
         effects.extend(disputes::signing_effects(signing)?);
+        effects.extend(delays::signing_effect(signing)?);
         effects.extend(set_off::signing_effect(signing));
         Ok(effects)
     }

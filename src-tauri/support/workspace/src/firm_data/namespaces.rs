@@ -7,6 +7,8 @@ use systems::shared::entitlement::PRICES_SCOPE;
 
 /// The ids of the status events that a person has dismissed.
 pub const STATUS_DISMISSED: &str = "status-dismissed";
+/// By order, the records behind the delays of our credit file that a person has dismissed from Home.
+pub const DELAYS_DISMISSED: &str = "delays-dismissed";
 /// The prices that came from files, by which one that was typed is known.
 pub const IMPORTED_PRICES: &str = "imported-prices";
 /// Digests of the cells that job sheets last had, by which an edited cell is known.
@@ -35,6 +37,7 @@ pub(super) const GENERAL: &[Shared] = &[
     Shared::new(imports::UNDONE_NAMESPACE, EVERYONE),
     Shared::new(imports::STATUS_PROBLEMS_NAMESPACE, "logistics"),
     Shared::new(STATUS_DISMISSED, "logistics"),
+    Shared::new(DELAYS_DISMISSED, EVERYONE),
     Shared::new(IMPORTED_PRICES, PRICES_SCOPE),
     Shared::new(IMPORTED_SHIPMENT_CELLS, "logistics"),
     Shared::new(IMPORTED_PRODUCT_CELLS, "supply-chain"),

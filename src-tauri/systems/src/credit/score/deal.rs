@@ -226,6 +226,17 @@ impl Deal {
         self.cancelled
     }
 
+    /// The records that were witnessed after this time.
+    pub(super) fn records_after(&self, since: Time) -> impl Iterator<Item = &Hash> {
+        let later = self.said.iter().filter(move |(_, event)| event.time > since);
+        later.map(|(record, _)| record)
+    }
+
+    /// Whether it has a record or its deadline after this time.
+    pub(super) fn is_active_after(&self, since: Time) -> bool {
+        self.by > since || self.records_after(since).next().is_some()
+    }
+
     /// Applies one more record about the order; `answered` is the record it answers, for kinds that do not repeat it.
     pub(super) fn apply(&mut self, committed: &CommittedRecord<'_>, answered: Option<&Payload>, rules: RuleSet) {
         self.quantity.apply(committed.payload);

@@ -5,6 +5,7 @@ use super::contests::{AdverseEntry, Contests};
 use super::deal::{Deal, DealMark, Mark, MarkEffect};
 use super::loan::LoanHistory;
 use super::{FAULT_RETENTION, Model, Side, count_of};
+use crate::marketplace::records::PaymentConfirmed;
 use crate::shared::context::{CommittedRecord, type_of};
 use crate::shared::money::Bps;
 use crate::{Payload, RuleSet};
@@ -225,6 +226,38 @@ impl Profile {
             .collect();
         entries.sort_by_key(|entry| std::cmp::Reverse(entry.time));
         entries
+    }
+
+    /// The entries about late deliveries and payments that arose, or gained a record, after `since`. Older deals are not
+    /// judged, so this is quick for a long file.
+    #[must_use]
+    pub fn delays_after(&self, since: Time, now: Time, model: Model) -> Vec<AdverseEntry> {
+        let mut entries = Vec::new();
+        for (about, deal) in self.deals.iter().filter(|(_, deal)| deal.is_active_after(since)) {
+            let Some(side) = deal.side_of(&self.party) else {
+                continue;
+            };
+            let mut marks = self.contests.standing(about, deal.marks(side, now, model), model);
+            marks.retain(|found| {
+                let is_delay = matches!(found.mark, Mark::Late | Mark::Undelivered | Mark::PaidLate);
+                let has_new_record = || deal.records_after(since).any(|record| found.records.contains(record));
+                is_delay && is_kept(found, now) && (found.time > since || has_new_record())
+            });
+            entries.extend(
+                marks
+                    .into_iter()
+                    .filter_map(|mark| self.contests.entry(about, mark, model)),
+            );
+        }
+        entries
+    }
+
+    /// Whether a confirmation that the party is about to sign would mark the buyer of this order as a late payer under
+    /// `score-3`.
+    #[must_use]
+    pub fn would_be_paid_late(&self, order: &Subject, record: &PaymentConfirmed, has_amount: bool, now: Time) -> bool {
+        let deal = self.deals.get(order);
+        deal.is_some_and(|deal| deal.would_be_paid_late(record, has_amount, now))
     }
 
     /// Computes the statistics for one side.

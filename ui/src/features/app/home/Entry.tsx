@@ -15,6 +15,7 @@ import { ReadWebsite } from "../../../shared/website/LostRecalls";
 import { BoughtReturn } from "./BoughtReturn";
 import { CountSettlement } from "./CountSettlement";
 import { DiscardDraft } from "./DiscardDraft";
+import { DismissDelay } from "./DismissDelay";
 import { LotOrigins } from "./LotOrigins";
 import { PartnerMail } from "./PartnerMail";
 import { ReplacedData } from "./ReplacedData";
@@ -72,6 +73,9 @@ const ENTRY_LINKS: Record<string, string> = {
 /** The exceptions that have a state chip, since their sentence is only the reporter's note. */
 const EXCEPTION_STATES = ["shortage", "damage", "held"];
 
+/** The entries about a delay that counts in our credit score. */
+const DELAYS = ["credit-paid-late", "credit-delivered-late"];
+
 const ORDER_KIND = "marketplace.ordered";
 
 /** Whether the entry is a quotation on which we can order. */
@@ -80,6 +84,7 @@ const isQuotation = (entry: HomeEntry) => entry.code === "answer-owed" && entry.
 function entryUrl(entry: HomeEntry): string | null {
   if (entry.draft) return routeUrl(["draft", entry.draft]);
   if (entry.values.recall) return routeUrl(["recall", entry.values.recall]);
+  if (DELAYS.includes(entry.code)) return routeUrl(["credit"], { show: "entries" });
   const { request, record } = entry.values;
   if (entry.code === "consent-given" && record) return routeUrl(["correct", record]);
   if (entry.code.startsWith("consent-") && request) return subjectUrl(request);
@@ -230,6 +235,7 @@ export function EntryItem({ entry, urgency }: { entry: HomeEntry; urgency: Urgen
       {entry.code.startsWith("partner-mail-") && <PartnerMail values={entry.values} />}
       {entry.code.startsWith("count-") && <CountSettlement entry={entry} />}
       {entry.code === "bought-return" && entry.subject && <BoughtReturn shipment={entry.subject} />}
+      {DELAYS.includes(entry.code) && entry.subject && <DismissDelay order={entry.subject} />}
       {entry.code === "website-unread" && <ReadWebsite />}
       {entry.code === "origins-differ" && <LotOrigins />}
       {entry.code === "firm-data-replaced" && <ReplacedData values={entry.values} />}

@@ -1,5 +1,6 @@
 // Lists the entries that count against our firm, each with the way to contest it.
 
+import { useEffect } from "react";
 import type { ContestableEntry } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { ButtonRow, Link, PlainList, SecondaryButton, Section, Soft } from "../../../components/Blocks";
@@ -37,9 +38,17 @@ function ContestButtons({ line }: { line: ContestableEntry }) {
 export function AdverseEntries() {
   const { t, f } = useLocale();
   const lines = useCall({ call: "credit-entries" }).data;
+  const hasLines = Boolean(lines?.length);
+  useEffect(() => {
+    if (!hasLines || !window.location.hash.endsWith("show=entries")) return;
+    // A task on Home leads here. Deferred until the layout has scrolled the new page to the top.
+    const timer = setTimeout(() => document.getElementById("entries")?.scrollIntoView?.({ block: "center" }));
+    return () => clearTimeout(timer);
+  }, [hasLines]);
   if (!lines?.length) return null;
   return (
     <Section title={t("disputes.entries")} id="entries">
+      <div id="entries" />
       <PlainList>
         {lines.map((line) => {
           const { about, fault, time, records, dispute, stage } = line.entry;

@@ -1,5 +1,6 @@
 //! Tests a contract between two sample firms: offer, delay, claim, dispute, settlement, fulfilment, replay and PDFs.
 
+mod delays;
 mod dispute;
 mod restatement;
 mod set_off;

@@ -6,6 +6,7 @@
 use super::Deal;
 use super::invoice::{CONFIRMATION_TIMEOUT, Confirmation, InvoiceHistory};
 use super::verdict::{DealMark, Mark, SupportingRecords};
+use crate::marketplace::records::PaymentConfirmed;
 use ledger::{DAY_MILLIS, Party, Time};
 
 impl Deal {
@@ -23,6 +24,16 @@ impl Deal {
         marks
     }
 
+    /// Whether this confirmation, which is not in the file yet, would mark the buyer as a late payer.
+    pub(in super::super) fn would_be_paid_late(&self, record: &PaymentConfirmed, has_amount: bool, now: Time) -> bool {
+        let Some(invoice) = self.invoices().remove(&record.invoice) else {
+            return false;
+        };
+        let has_money = has_amount || record.payment.is_some() || !invoice.confirmations.is_empty();
+        let counts = record.whole && has_money && invoice.is_accepted() && !self.cancelled;
+        counts && invoice.punctuality(record.at.time, now) == Mark::PaidLate
+    }
+
     /// Any seller can issue an invoice, so one that is ignored or denied costs nothing. A reader still learns of a buyer
     /// that has accepted the goods and stands by no invoice for them.
     fn unanswered(&self, invoices: &[InvoiceHistory], now: Time) -> Option<DealMark> {
@@ -37,9 +48,9 @@ impl Deal {
 
 impl InvoiceHistory {
     /// Whether the buyer has reported in time a payment that the payee has not confirmed as an earlier part.
-    fn is_reported_in_time(&self, last: Option<&Confirmation>, now: Time) -> bool {
+    fn is_reported_in_time(&self, last: Option<Time>, now: Time) -> bool {
         let late_after = self.late_after(now);
-        let is_earlier = |part: &&Confirmation| last.is_none_or(|last| last.record != part.record);
+        let is_earlier = |part: &&Confirmation| last.is_none_or(|last| part.received < last);
         self.reports.iter().any(|report| {
             let mut earlier = self.confirmations.iter().filter(is_earlier);
             report.sent.max(report.witnessed) <= late_after && earlier.all(|part| part.report != Some(report.record))
@@ -73,17 +84,22 @@ impl InvoiceHistory {
         payments.max_by_key(|one| (one.received, one.is_whole))
     }
 
+    /// How the invoice was paid, if its last money was received at this time.
+    fn punctuality(&self, received: Time, now: Time) -> Mark {
+        if received <= self.late_after(now) {
+            Mark::PaidInTime
+        } else if self.is_reported_in_time(Some(received), now) {
+            Mark::Unconfirmed
+        } else {
+            Mark::PaidLate
+        }
+    }
+
     fn settled_marks(&self, seller: Party, now: Time) -> Vec<DealMark> {
         let Some(last) = self.last_payment() else {
             return Vec::new();
         };
-        let punctuality = if last.received <= self.late_after(now) {
-            Mark::PaidInTime
-        } else if self.is_reported_in_time(Some(last), now) {
-            Mark::Unconfirmed
-        } else {
-            Mark::PaidLate
-        };
+        let punctuality = self.punctuality(last.received, now);
         // A punctual payer needs no second record to stand by the invoice.
         let counts = self.is_accepted() || (punctuality == Mark::PaidInTime && !self.reports.is_empty());
         let mark = |mark: Mark| {

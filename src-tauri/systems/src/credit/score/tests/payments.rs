@@ -71,6 +71,24 @@ fn punctual_part_does_not_excuse_the_rest() {
 }
 
 #[test]
+fn waiver_that_bears_the_day_of_a_reported_payment_keeps_the_report() {
+    let (mut market, order) = invoiced(true);
+    let report = market.report_payment(&order, 28);
+    confirm_part(&mut market, &order, 50, Some(report));
+    market.confirm_payment(&order, 50, None);
+    assert_eq!(market.reasons("M", Buyer, 100), [PAID, UNCONFIRMED]);
+}
+
+#[test]
+fn delay_is_news_only_after_its_newest_record() {
+    let (mut market, order) = invoiced(true);
+    market.confirm_payment(&order, 99, None);
+    let news = |since| market.profile("M").delays_after(day(since), day(200), Model::Three);
+    assert_eq!(news(98), market.profile("M").adverse_entries(day(200), Model::Three));
+    assert_eq!((news(98).len(), news(101).len()), (1, 0));
+}
+
+#[test]
 fn credit_note_that_closes_an_invoice_is_no_late_payment() {
     for (part, reasons) in [
         (None, vec![]),
