@@ -17,7 +17,7 @@ const PARTS: [(Option<i64>, Option<i64>); 4] = [
 ];
 
 /// Signs as soon as the other firms' records have arrived, and returns the record's id.
-fn sign(firm: &Office, kind: &str, body: &Value, amount: Option<i64>) -> Value {
+pub fn sign(firm: &Office, kind: &str, body: &Value, amount: Option<i64>) -> Value {
     let money = amount.map(|amount| json!({ "amount": { "amount": amount, "currency": "EUR" } }));
     let private = money.unwrap_or_else(|| json!({}));
     let payload = json!({ "kind": format!("{kind}.1"), "body": body });

@@ -18,6 +18,7 @@ mod office;
 mod owing;
 mod readdressing;
 mod restoring;
+mod scoring;
 mod split_orders;
 mod steps;
 mod story;

@@ -6,6 +6,7 @@ use membership::alliance::setup;
 use node::{DataFolder, KeyLock, LocalStore};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
+use systems::RuleSet;
 use test_support::{TempFolder, poll, ports};
 
 const PASSPHRASE: &str = "only to try it out";
@@ -81,6 +82,11 @@ impl Office {
 
     /// The only validator of a network, with its invitation.
     pub fn validating() -> (Self, String) {
+        Self::validating_under(RuleSet::NEWEST)
+    }
+
+    /// Likewise, as the program whose newest rule set this was would have founded it.
+    pub fn validating_under(rules: RuleSet) -> (Self, String) {
         let first = TempFolder::new("model");
         let data = DataFolder::open(first.path()).unwrap();
         let lock = KeyLock::Passphrase(PASSPHRASE.into());
@@ -90,6 +96,9 @@ impl Office {
         let firm = serde_json::from_value(profile("Lamps")).unwrap();
         setup::join(&data, &store, &lock, &invitation, setup::JoinAs::New(&firm)).unwrap();
         drop((data, store));
+        if rules < RuleSet::NEWEST {
+            test_support::set_initial_rules(first.path(), &rules.hash().to_string());
+        }
         let invitation = base::convert::encode_base64(invitation.to_text().as_bytes());
         (Self::new(unlock(open(&first)), first), invitation)
     }
@@ -221,7 +230,8 @@ impl Office {
         workspace.node.read_model().discard().unwrap();
     }
 
-    fn start_ahead(&mut self, days_ahead: u16) {
+    /// Starts as if this many days had passed.
+    pub fn start_ahead(&mut self, days_ahead: u16) {
         let data = Some(self.stop());
         let ahead = NodeOptions {
             days_ahead,

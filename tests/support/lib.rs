@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod folder;
+mod initial_rules;
 mod midnight;
 #[allow(missing_docs, reason = "the names of a mock say enough")]
 pub mod mock_store;
@@ -11,6 +12,7 @@ mod processes;
 mod wait;
 
 pub use folder::TempFolder;
+pub use initial_rules::set_initial_rules;
 pub use midnight::avoid_midnight;
 pub use processes::ProcessGroup;
 pub use wait::{TIMEOUT, poll, wait_until};

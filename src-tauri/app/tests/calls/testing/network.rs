@@ -174,7 +174,7 @@ impl TestNetwork {
             setup::join(&data, &local_store, &lock, &invitation, setup::JoinAs::New(&operator)).unwrap();
             drop((data, local_store));
             if rules < RuleSet::NEWEST {
-                set_initial_rules(&folder, rules);
+                test_support::set_initial_rules(&folder.0, &rules.hash().to_string());
             }
             Machine::new(open_unlocked(&folder), folder)
         };
@@ -239,19 +239,6 @@ impl TestNetwork {
         desktop.wait_until_sent();
         desktop
     }
-}
-
-/// Through Python, because only `node` links SQLite.
-fn set_initial_rules(folder: &TestFolder, rules: RuleSet) {
-    let script =
-        "import sqlite3, sys; db = sqlite3.connect(sys.argv[1]); db.execute(sys.argv[2]); db.commit(); db.close()";
-    let statement = format!("REPLACE INTO meta VALUES('initial-rules', x'{}')", rules.hash());
-    let mut python = std::process::Command::new(if cfg!(windows) { "python" } else { "python3" });
-    python
-        .args(["-c", script])
-        .arg(folder.0.join("ledger.db"))
-        .arg(statement);
-    assert!(python.status().unwrap().success());
 }
 
 pub fn profile(name: &str, country: &str, role: &str) -> Value {
