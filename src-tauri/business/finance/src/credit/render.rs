@@ -101,10 +101,7 @@ impl CreditReport {
             let faults = f.count(score.faults);
             let version = score.model.trim_start_matches("score-").to_owned();
             sheet.add_text(f.translate("score-model", &[("model", &version), ("faults", &faults)]));
-            sheet.add_facts(score.fact_cells(f));
-            if matches!(score.role, ScoredRole::Merchant) && score.facts.in_time.is_some() {
-                sheet.add_text(f.message("score-in-time"));
-            }
+            score.add_statistics(f, &mut sheet);
             sheet.add_table(score.reasons_table(f, source));
         }
         sheet.add_heading(f.message("score-meaning"));
@@ -116,12 +113,28 @@ impl CreditReport {
 }
 
 impl Score {
-    /// A firm that has never traded has no statistics.
-    fn fact_cells(&self, f: &LocaleFormat) -> Vec<Cell> {
-        let facts = &self.facts;
-        if facts.orders == 0 {
-            return Vec::new();
+    /// A firm that has never traded has none. Those of the partners that count stand apart where they differ.
+    fn add_statistics(&self, f: &LocaleFormat, sheet: &mut Sheet) {
+        if self.facts.orders == 0 {
+            return;
         }
+        if let Some(counted) = self.summary.counted.filter(|counted| *counted != self.facts) {
+            sheet.add_text(f.message("facts.of-counted"));
+            sheet.add_facts(self.fact_cells(f, &counted));
+            sheet.add_text(f.message("facts.of-all"));
+        }
+        sheet.add_facts(self.fact_cells(f, &self.facts));
+        if self.role == ScoredRole::Merchant && self.facts.in_time.is_some() {
+            let counts_quantities = self.summary.overdue_orders.is_some();
+            sheet.add_text(f.message(if counts_quantities {
+                "score-in-full"
+            } else {
+                "score-in-time"
+            }));
+        }
+    }
+
+    fn fact_cells(&self, f: &LocaleFormat, facts: &CreditFacts) -> Vec<Cell> {
         let settled = match self.role {
             ScoredRole::Merchant => "facts.delivered",
             ScoredRole::Buyer => "facts.paid",
