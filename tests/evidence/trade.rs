@@ -75,7 +75,7 @@ const DERIVED_QUERIES: [(&str, &str); 10] = [
     ),
     (
         "views.db",
-        "SELECT subject, origin, chapter, rating FROM offers JOIN rows USING (id) ORDER BY subject",
+        "SELECT subject, origin, chapter FROM offers JOIN rows USING (id) ORDER BY subject",
     ),
     (
         "views.db",

@@ -10,6 +10,7 @@ use ledger::Subject;
 use systems::State;
 use systems::marketplace::view::{ClaimStatus, evaluate_claims};
 use trade::billing::types::AccountSide;
+use trade::marketplace::ratings::RatingReader;
 use trade::sales::outstanding::Outstanding;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::Table;
@@ -29,7 +30,11 @@ pub(super) fn read(workspace: &Workspace, table: Table, subjects: &[Subject]) ->
     };
     match table {
         Table::Orders => read_each(subjects, |subject| Ok(or_marked(order(&pending, subject)))),
-        Table::Listings => read_each(subjects, |subject| Ok(or_marked(listing(&pending, subject)))),
+        Table::Listings => {
+            let mut figures = read_each(subjects, |subject| Ok(or_marked(listing(&pending, subject))))?;
+            add_buyer_ratings(workspace, subjects, &mut figures)?;
+            Ok(figures)
+        }
         Table::Products => products(workspace, subjects),
         Table::Parties => firms(workspace, subjects),
         _ => Ok(vec![RowFigures::default(); subjects.len()]),
@@ -68,6 +73,14 @@ fn listing(pending: &PendingView<'_>, subject: &Subject) -> Result<RowFigures> {
         backed,
         ..RowFigures::default()
     })
+}
+
+fn add_buyer_ratings(workspace: &Workspace, listings: &[Subject], figures: &mut [RowFigures]) -> Result<()> {
+    let mut ratings = RatingReader::new(workspace)?;
+    for (listing, figures) in listings.iter().zip(figures).filter(|(_, figures)| figures.reviews > 0) {
+        figures.buyer_ratings = ratings.of_listing(listing)?;
+    }
+    Ok(())
 }
 
 fn products(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<RowFigures>> {

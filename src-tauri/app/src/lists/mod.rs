@@ -8,6 +8,7 @@ mod facts;
 mod figures;
 mod payables;
 mod ranking;
+mod ratings;
 mod shipment_lines;
 pub(crate) mod types;
 
@@ -133,6 +134,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
     include_linked_partners(workspace, &mut query)?;
     twins::hide(workspace, &mut query)?;
     ranking::apply(workspace, list.table, &mut query)?;
+    ratings::apply(workspace, &mut query)?;
     let days = list.period.as_ref().map(days::of_period).transpose()?;
     if let Some(days) = days.as_ref().filter(|_| list.table == Table::Shipments) {
         // Only years of four digits sort as text.

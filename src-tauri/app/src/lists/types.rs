@@ -6,6 +6,7 @@ use systems::parties::records::Role;
 use systems::shared::goods::Quantity;
 use systems::shared::money::Money;
 use systems::view::Row;
+use trade::marketplace::ratings::BuyerRatings;
 use ts_rs::TS;
 
 /// The main figures of a row. Each list has one sum for each unit or currency, and leaves out zero.
@@ -35,10 +36,14 @@ pub struct RowFigures {
     pub overdue: Vec<Money>,
     /// What we owe a firm, less our deposits and money on account.
     pub payable: Vec<Money>,
-    /// A listing's average rating in tenths of a star, rounded down.
+    /// The average of all reviews of a listing, in tenths of a star, rounded down.
     pub rating: u32,
     /// The number of its reviews.
     pub reviews: u32,
+    /// Its stars as they are shown, sorted and filtered by; absent without a review.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub buyer_ratings: Option<BuyerRatings>,
     /// The topics of its claims that evidence backs now.
     pub backed: Vec<ClaimAbout>,
 }

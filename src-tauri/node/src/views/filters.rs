@@ -212,10 +212,6 @@ impl Selection<'_> {
             ),
             ("origin = ?", filter.origin.clone().map(Value::from)),
             ("chapter = ?", filter.chapter.clone().map(Value::from)),
-            (
-                "rating >= ?",
-                filter.stars.map(|stars| Value::from(i64::from(stars) * 10)),
-            ),
         ];
         let given = columns.into_iter().filter_map(|(sql, value)| Some((sql, value?)));
         let (conditions, values): (Vec<&str>, Vec<Value>) = given.unzip();

@@ -1,4 +1,4 @@
-//! Indexes listings by the marketplace filters: origin, seller, HS chapter, rating and claims backed by evidence.
+//! Indexes listings by the marketplace filters: origin, seller, HS chapter and claims backed by evidence.
 
 use crate::error::Result;
 use crate::store::{Sql, hash_prefix};
@@ -72,14 +72,13 @@ pub fn write_filters(
     lookup: &Lookup<'_>,
 ) -> Result<()> {
     let hs = hs_code(listing, lookup).unwrap_or_default();
-    let sql = "INSERT OR REPLACE INTO offers(id, origin, chapter, rating, seller) VALUES(?1, ?2, ?3, ?4, ?5)";
+    let sql = "INSERT OR REPLACE INTO offers(id, origin, chapter, seller) VALUES(?1, ?2, ?3, ?4)";
     views.execute_cached(
         sql,
         params![
             id,
             listing.origin,
             hs.get(..2).unwrap_or_default(),
-            i64::try_from(listing.rating()).unwrap_or_default(),
             seller_column(subject.as_str())
         ],
     )?;

@@ -29,8 +29,6 @@ pub const DOCUMENT_TYPES: [&str; 8] = [
 const SHIPMENT_PLACE: &str =
     "coalesce((SELECT carrying.place FROM rows AS carrying WHERE carrying.subject = model.shipment), place)";
 
-const LISTING_RATING: &str = "(SELECT nullif(rating, 0) FROM offers WHERE offers.id = model.id)";
-
 /// What can be packed of our stocks of a lot; NULL if we have none.
 const LOT_STOCK: &str = "(SELECT sum(max(held - max(blocked, 0) - max(awaiting_delivery, 0)
       - iif(received_in = 0, 0, max(in_transit, 0)), 0))
@@ -159,11 +157,6 @@ impl RowQuery {
                 let mut lots = run("rows", "", "subject, quantity");
                 lots.computed = Some(self.lot_quantity_key());
                 vec![lots]
-            }
-            None if self.sort == "rating" => {
-                let mut rated = run("rows", "", "at");
-                rated.computed = Some(self.missing_last(LISTING_RATING));
-                vec![rated]
             }
             None if matches!(
                 &*self.sort,

@@ -43,7 +43,7 @@ pub struct RowQuery {
     pub changed: Option<[Time; 2]>,
     /// Filters by relation, date and cancellation.
     pub documents: DocumentFilter,
-    /// Filters that apply to listings. The caller turns `certified` into `among`.
+    /// Filters that apply to listings. The caller turns `certified` and `stars` into `among`.
     pub offers: OfferFilter,
     /// The filter chip: `all`, a status, `active` (neither archived nor cancelled), `late` (open, and due before `now`
     /// or expected after the due date), `expired`, `exception` (has an open one), `discrepancy` (short or damaged),
@@ -52,7 +52,7 @@ pub struct RowQuery {
     pub chip: String,
     /// `number`, `name`, `status`, `place`, `at`, `due`, `expected`, `owner`, `other`, `quantity`, `code`, `bill_of_lading`, `reference`, `hs`,
     /// and for shipments `date`, `conveyance`, `consignor`, `consignee` and `carrier`. Documents also have `date`, `amount`,
-    /// `balance`, `days_late`, `order` and `container`; listings `price` and `rating`.
+    /// `balance`, `days_late`, `order` and `container`; listings `price`.
     pub sort: String,
     /// Whether the `quantity` of another firm's lot is what we hold of it, as that of our own lots is.
     pub is_our_stock: bool,

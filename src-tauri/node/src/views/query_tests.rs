@@ -98,7 +98,7 @@ fn filled_views() -> Connection {
         let sql = "UPDATE rows SET number = ?2 WHERE id = ?1";
         views.execute(sql, params![id, firm.to_string()]).unwrap();
     }
-    let sql = "INSERT INTO offers SELECT id, iif(id % 10 > 1, 'CN', 'VN'), '63', 0, iif(id % 3 > 0, ?1, ?2)
+    let sql = "INSERT INTO offers SELECT id, iif(id % 10 > 1, 'CN', 'VN'), '63', iif(id % 3 > 0, ?1, ?2)
                FROM rows WHERE type = 'listing'";
     let sellers = firms.map(|firm| offers::seller_column(&format!("listing:{firm}:N")));
     views.execute(sql, sellers).unwrap();

@@ -48,7 +48,7 @@ CREATE TABLE counts(shipment TEXT PRIMARY KEY, at TEXT NOT NULL, packages INTEGE
 -- Rows that a light node built before it had all the subjects they reference.
 CREATE TABLE awaited(missing TEXT NOT NULL, subject TEXT NOT NULL, PRIMARY KEY(missing, subject)) WITHOUT ROWID;
 -- The marketplace filter columns, apart from the wide rows, so that 100,000 offers are scanned in milliseconds.
-CREATE TABLE offers(id INTEGER PRIMARY KEY, origin TEXT NOT NULL, chapter TEXT NOT NULL, rating INTEGER NOT NULL, seller INTEGER);
+CREATE TABLE offers(id INTEGER PRIMARY KEY, origin TEXT NOT NULL, chapter TEXT NOT NULL, seller INTEGER);
 CREATE INDEX offers_origin ON offers(origin, seller);
 CREATE INDEX offers_seller ON offers(seller);
 -- The period in which evidence backs a listing's claim; no record marks the expiry of a certificate.

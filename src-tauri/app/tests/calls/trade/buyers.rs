@@ -48,7 +48,7 @@ fn sign(firm: &Machine, call: &Value, records: usize) -> Value {
 }
 
 /// Lists the product `P1`, with a picture and a list price.
-fn list_lamp(seller: &Machine) -> String {
+pub(super) fn list_lamp(seller: &Machine) -> String {
     let product = json!({ "number": "P1", "name": { "en": "Lamp" }, "unit": "H87" });
     seller.sign("supply-chain.product-defined.1", product, json!({}));
     let picture = seller.call(json!({ "call": "picture-keep", "file": encode_base64(b"\xFF\xD8\xFF\xE0 a lamp") }));
@@ -62,7 +62,7 @@ fn list_lamp(seller: &Machine) -> String {
 }
 
 /// Orders ten of the seller's `P1`, which it ships and the buyer receives.
-fn buy(buyer: &Machine, seller: &Machine, number: &str) {
+pub(super) fn buy(buyer: &Machine, seller: &Machine, number: &str) {
     let product = seller.subject("product", "P1");
     let order = buyer.subject("order", number);
     let ordered = json!({ "number": number, "seller": seller.party, "delivery": delivery(buyer),

@@ -1,6 +1,7 @@
 //! Tests `trade` through the application. `app` compiles this folder with its own tests.
 
 mod billing;
+mod buyer_ratings;
 mod buyers;
 mod contracts;
 mod marketplace;

@@ -32,13 +32,17 @@ const EXPIRY_WARNING_MILLIS: i64 = 90 * DAY_MILLIS;
 pub(super) fn subject(derivation: &Derivation<'_>) -> Result<()> {
     match derivation.subject.type_name() {
         "order" => return order(derivation),
-        "listing" if !derivation.is_ours() => return Ok(()),
         "opinion" | "tender" if !derivation.is_open() => return Ok(()),
         _ => {}
     }
     match derivation.pending.state_with_outbox(derivation.subject)?.as_deref() {
         Some(State::Certificate(state)) => certificate(derivation, state),
-        Some(State::Listing(state)) if state.is_on_offer() => listing(derivation, state)?,
+        Some(State::Listing(state)) => {
+            super::ratings::derive(derivation, state)?;
+            if derivation.is_ours() && state.is_on_offer() {
+                listing(derivation, state)?;
+            }
+        }
         Some(State::Opinion(state)) => buyers::derive::opinion(derivation, state)?,
         Some(State::Tender(state)) => buyers::derive::tender(derivation, state)?,
         _ => {}

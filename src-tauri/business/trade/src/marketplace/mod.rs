@@ -11,6 +11,7 @@ mod derive;
 pub mod invoiced_shipments;
 mod payer;
 mod pictures;
+pub mod ratings;
 mod rejected_billing;
 mod sign_preview;
 mod types;
