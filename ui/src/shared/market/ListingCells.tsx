@@ -10,6 +10,7 @@ import { useLocale } from "../format/format";
 import { TrustedStandards } from "../goods/Badges";
 import { NoFigure, type WithFigures } from "../list/FigureCells";
 import { useHasMarket } from "./Opinions";
+import { Ratings } from "./Ratings";
 import "./market.css";
 
 /** Retry interval for fetching a picture from an unreachable seller, in milliseconds. */
@@ -93,21 +94,11 @@ function JointFlag({ about, label }: { about: string; label: string }) {
 }
 
 export function RatingAndFlags({ row }: { row: Row & WithFigures }) {
-  const { t, f } = useLocale();
-  const count = row.figures?.reviews;
-  const average = f.number((row.figures?.rating ?? 0) / 10);
+  const { t } = useLocale();
+  const ratings = row.figures?.buyer_ratings;
   return (
     <span className="sr-cell-chips">
-      {count ? (
-        <span className="sr-cell-rating" title={t("market.rating", { average, count })} data-testid="cell-rating">
-          <span className="sr-stars" aria-hidden="true">
-            ★
-          </span>{" "}
-          {average} <span className="sr-soft">({f.number(count)})</span>
-        </span>
-      ) : (
-        <NoFigure row={row} />
-      )}
+      {ratings ? <Ratings ratings={ratings} isShort /> : <NoFigure row={row} />}
       <JointFlag about={row.subject} label={t("lists.figures.flagged")} />
       <JointFlag about={`party:${sellerOf(row)}:self`} label={t("lists.figures.seller-flagged")} />
     </span>

@@ -61,6 +61,8 @@ interface ReviewsProps {
 
 export function Reviews({ reviews, names, canReply }: ReviewsProps) {
   const { t } = useLocale();
+  // They come newest first.
+  const isReplaced = (review: ReviewView) => reviews.find((one) => one.author === review.author) !== review;
   return (
     <Section title={t("market.reviews")} id="reviews">
       {reviews.length === 0 && <SoftParagraph>{t("market.no-reviews")}</SoftParagraph>}
@@ -68,6 +70,7 @@ export function Reviews({ reviews, names, canReply }: ReviewsProps) {
         {reviews.map((review) => (
           <li key={review.subject}>
             <ReviewCard review={review} names={names} />
+            {isReplaced(review) && <SoftParagraph>{t("market.review-replaced")}</SoftParagraph>}
             {canReply && !review.reply && (
               <Button
                 data-testid="reply"

@@ -21,6 +21,7 @@ import { isLedgerRecall } from "../../../shared/goods/concernWarnings";
 import { RecallBanners } from "../../../shared/goods/Recalls";
 import { useListPrice } from "../../../shared/market/ListingCells";
 import { JointOpinions, Opinions } from "../../../shared/market/Opinions";
+import { ListingRatings } from "../../../shared/market/Ratings";
 import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
 import { useSession } from "../../../shared/session/session";
 import { RowStates } from "../../../shared/subject/State";
@@ -30,7 +31,6 @@ import { GroupOrders } from "../buyers/GroupOrders";
 import { Reviews } from "../buyers/Reviews";
 import { ClaimList } from "./Claims";
 import { ListingPicture } from "./Pictures";
-import { AverageRating } from "./Stars";
 
 /** Shows the recalls, which are stored on the product rather than the listing. */
 function ProductRecalls(props: { product: string }) {
@@ -122,7 +122,7 @@ export function ListingDetail({ detail, view }: DetailProps & { view: ListingVie
         status={
           <>
             <RowStates row={row} />
-            <AverageRating histogram={view.stars} />
+            <ListingRatings listing={row.subject} />
             <JointOpinions about={row.subject} />
             <JointOpinions about={`party:${view.seller}:self`} ofSeller />
           </>

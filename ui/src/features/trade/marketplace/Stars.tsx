@@ -1,4 +1,4 @@
-// Star ratings from one to five: the form field and the average of a listing.
+// Star ratings from one to five: the form field and the filter's options.
 
 import { errorMessage } from "../../../api/errors";
 import { Select } from "../../../components/Select";
@@ -37,21 +37,3 @@ export const starsField: CustomField = {
   parse: (value) => (value ? { value: Number(value) } : {}),
   fill: (value) => String(value),
 };
-
-/** The average rating with the number of reviews. */
-export function AverageRating({ histogram }: { histogram: number[] }) {
-  const { t, f } = useLocale();
-  const count = histogram.reduce((sum, one) => sum + one, 0);
-  if (!count) return null;
-  const totalStars = histogram.reduce((sum, one, n) => sum + one * (n + 1), 0);
-  // Not rounded up: 3.96 is not 4.
-  const average = Math.floor((totalStars * 10) / count) / 10;
-  return (
-    <span className="sr-rating" data-testid="rating">
-      <span className="sr-stars" aria-hidden="true">
-        ★
-      </span>{" "}
-      {t("market.rating", { average: f.number(average), count })}
-    </span>
-  );
-}

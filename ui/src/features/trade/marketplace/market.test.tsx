@@ -9,6 +9,7 @@ import type {
   JsonValue,
   ListingView,
   Page,
+  RowFigures,
   TimelineEntry,
   View,
 } from "../../../api/generated";
@@ -176,9 +177,26 @@ describe("listing page", () => {
     expect(screen.getByTestId("claim-unbacked")).toHaveTextContent("No evidence");
     expect(screen.getByTestId("missing")).toHaveTextContent(/Responsible person in the EU.*2023\/988/);
     expect(screen.getByTestId("warnings")).toHaveTextContent("Gets hot.");
-    expect(screen.getAllByTestId("rating")[0]).toHaveTextContent("4.5 from 2 reviews");
     expect(screen.getByRole("button", { name: "Reply" })).toBeVisible();
     expect(await axeViolations()).toEqual([]);
+  });
+
+  it.each([
+    [
+      { rating: 40, buyers: 1 },
+      false,
+      ["★ 4 from 1 vouched buyer", "☆ 5 from 5 buyers that no independent operator vouches for"],
+    ],
+    [{ rating: 0, buyers: 0 }, true, ["☆ 5 from 5 buyers"]],
+    [null, false, ["★ 5 from 5 buyers"]],
+  ])("shows the stars of vouched buyers %j apart", async (vouched, is_provisional, expected) => {
+    const buyer_ratings = { vouched, others: { rating: 50, buyers: 5 }, is_provisional };
+    renderPage(READY_SESSION, subjectUrl(LISTING), {
+      open: () => listingDetail,
+      "list-figures": () => [{ buyer_ratings } as RowFigures],
+      ...pictureOverrides,
+    });
+    expect((await screen.findAllByTestId("rating")).map((one) => one.textContent)).toEqual(expected);
   });
 
   it("shows available pictures and placeholders for missing ones", async () => {
