@@ -10,7 +10,15 @@ import { recordUrl, subjectUrl } from "../navigation/route";
 import { kindOf } from "../records/payload";
 import { useWorksAlone } from "../session/session";
 import { recordTime } from "../time/clock";
-import { MAX_SCORE, ScorePoints, UnpaidDebts, UnratedReason, useShownReport } from "./CreditScore";
+import {
+  countedFacts,
+  followsBooks,
+  MAX_SCORE,
+  ScoreBacking,
+  ScorePoints,
+  UnpaidDebts,
+  useShownReport,
+} from "./CreditScore";
 
 /** The number of records shown initially. */
 const INITIAL_RECORDS = 10;
@@ -128,6 +136,7 @@ function CreditStatistics(props: { facts: CreditFacts }) {
 function RoleScore({ role, own, name }: { name: "merchant" | "buyer"; role: CreditRole; own: boolean }) {
   const { t, f } = useLocale();
   const { score, facts } = role;
+  const counted = countedFacts(role);
   let offset = 0;
   const parts = score.parts.map((part, n) => {
     const row = <ScoreFactor key={n} part={part} offset={offset} own={own} />;
@@ -141,10 +150,19 @@ function RoleScore({ role, own, name }: { name: "merchant" | "buyer"; role: Cred
         <ScorePoints score={score} />
       </p>
       <UnpaidDebts score={score} />
-      <UnratedReason score={score} />
+      <ScoreBacking score={score} />
       <ol className="sr-plain">{parts}</ol>
+      {counted && (
+        <>
+          <SoftParagraph>{t("report.facts.of-counted")}</SoftParagraph>
+          <CreditStatistics facts={counted} />
+          <SoftParagraph>{t("report.facts.of-all")}</SoftParagraph>
+        </>
+      )}
       <CreditStatistics facts={facts} />
-      {name === "merchant" && facts.in_time !== null && <SoftParagraph>{t("report.in-time-means")}</SoftParagraph>}
+      {name === "merchant" && facts.in_time !== null && (
+        <SoftParagraph>{t(followsBooks(score) ? "report.in-full-means" : "report.in-time-means")}</SoftParagraph>
+      )}
       {score.faults > 0 && score.score === score.parts[0]?.points && (
         <SoftParagraph>{t("report.least", { least: f.number(score.score) })}</SoftParagraph>
       )}

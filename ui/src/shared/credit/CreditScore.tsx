@@ -1,14 +1,21 @@
 // Shows a credit score with what stands beside it, says where it comes from, or why there is none and how to ask for it.
 
 import { errorMessage } from "../../api/errors";
-import type { CreditPage, CreditReport, CreditScore, UserError } from "../../api/generated";
+import type { CreditFacts, CreditPage, CreditReport, CreditRole, CreditScore, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Link, Soft, SoftParagraph, Warning } from "../../components/Blocks";
 import { formPageUrl } from "../form/open";
 import { useLocale } from "../format/format";
 
 export const MAX_SCORE = 1_000;
-const UNPAID = ["defaults", "overdue_awards", "overdue_invoices", "open_awards"] as const;
+const UNPAID = [
+  "defaults",
+  "overdue_awards",
+  "overdue_invoices",
+  "overdue_orders",
+  "open_awards",
+  "contested",
+] as const;
 
 /** The report to display. The core rewords one of the first model; one that it cannot read is shown as it came. */
 export function useShownReport(report: CreditReport | undefined): CreditReport | undefined {
@@ -33,20 +40,32 @@ export function ScorePoints({ score, className }: { score: CreditScore; classNam
   );
 }
 
-/** Why the firm is not rated, if it is not. */
-export function UnratedReason({ score }: { score: CreditScore }) {
-  const { t } = useLocale();
-  const reason = score.summary?.unrated;
-  return reason ? <SoftParagraph data-testid="unrated">{t(`report.unrated.${reason}`)}</SoftParagraph> : null;
+/** Whether the model judges orders by their quantities, and payments by the day that the seller confirms. */
+export const followsBooks = (score: CreditScore) => score.summary?.overdue_orders !== undefined;
+
+/** The totals of the partners that count, unless they are those of all. */
+export function countedFacts({ score, facts }: CreditRole): CreditFacts | undefined {
+  const counted = score.summary?.counted;
+  const names = Object.keys(facts) as Array<keyof CreditFacts>;
+  return counted && names.some((name) => counted[name] !== facts[name]) ? counted : undefined;
 }
 
-/** Defaults and unpaid debts, which the floor of the score may hide. */
+/** Why the firm is not rated, or how many operators stand behind its score. */
+export function ScoreBacking({ score: { summary } }: { score: CreditScore }) {
+  const { t, f } = useLocale();
+  if (summary?.unrated)
+    return <SoftParagraph data-testid="unrated">{t(`report.unrated.${summary.unrated}`)}</SoftParagraph>;
+  if (!summary?.operators) return null;
+  return <SoftParagraph>{t("report.operators", { number: f.number(summary.operators) })}</SoftParagraph>;
+}
+
+/** Defaults, what is overdue and what the firm contests, which the points may hide. */
 export function UnpaidDebts({ score: { summary } }: { score: CreditScore }) {
   const { t, f } = useLocale();
   if (!summary) return null;
-  return UNPAID.filter((name) => summary[name] > 0).map((name) => (
+  return UNPAID.filter((name) => summary[name]).map((name) => (
     <Warning key={name} data-testid="unpaid">
-      {t(`report.unpaid.${name}`, { number: f.number(summary[name]) })}
+      {t(`report.unpaid.${name}`, { number: f.number(summary[name] ?? 0) })}
     </Warning>
   ));
 }

@@ -1,10 +1,17 @@
 // The firm's own credit file: its scores and their reasons, advice for raising them, and the inquiries received.
 
-import type { CreditFileView, CreditPage, CreditReport, Detail, ScoreSummary } from "../../../api/generated";
+import type {
+  CreditFileView,
+  CreditPage,
+  CreditReport,
+  CreditRole,
+  Detail,
+  ScoreSummary,
+} from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Link, Section, SoftParagraph, Warning } from "../../../components/Blocks";
 import { CreditReportView } from "../../../shared/credit/CreditReport";
-import { Attestation, useShownReport } from "../../../shared/credit/CreditScore";
+import { Attestation, followsBooks, useShownReport } from "../../../shared/credit/CreditScore";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { subjectUrl } from "../../../shared/navigation/route";
@@ -21,21 +28,28 @@ import { AdverseEntries } from "./Entries";
 /** Each partner counts for at most four obligations, so fewer partners than this limit the score. */
 const RECOMMENDED_PARTNERS = 5;
 
+const countedPartners = ({ score, facts }: CreditRole) => (score.summary?.counted ?? facts).partners;
+
+function hasUncountedPartners(role: CreditRole): boolean {
+  const unrated = role.score.summary?.unrated;
+  return (!!unrated && unrated !== "no-trade") || countedPartners(role) < role.facts.partners;
+}
+
 /** Advice for raising the score, most urgent first. */
 function adviceOf({ merchant, buyer }: CreditReport): Array<[string, number]> {
   const { facts: sells } = merchant;
   const { facts: buys } = buyer;
   const summaries = [merchant, buyer].flatMap((role) => role.score.summary ?? []);
   const total = (count: (summary: ScoreSummary) => number) => summaries.reduce((sum, one) => sum + count(one), 0);
-  const unvouched = summaries.filter(({ unrated }) => unrated && unrated !== "no-trade").length;
+  const unvouched = [merchant, buyer].filter(hasUncountedPartners).length;
   // Overdue debts do not age.
   const overdue = total((one) => one.overdue_awards + one.overdue_invoices);
   const all: Array<[string, number]> = [
     ["awards", total((one) => one.open_awards + one.overdue_awards)],
     ["vouching", unvouched],
     ["settle", sells.disputed + buys.disputed],
-    ["deliver", sells.open],
-    ["pay", buys.open],
+    [followsBooks(merchant.score) ? "deliver-all" : "deliver", sells.open],
+    [followsBooks(buyer.score) ? "accept-and-pay" : "pay", buys.open],
     ["wait", merchant.score.faults + buyer.score.faults - overdue],
   ];
   const partners = Math.max(sells.partners, buys.partners);

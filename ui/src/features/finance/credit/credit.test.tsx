@@ -146,6 +146,24 @@ describe("own credit file", () => {
     expect(screen.getByTestId("advice")).not.toHaveTextContent("Trade with more");
   });
 
+  it("shows the operators, overdue orders, contests and counted partners of the third model", async () => {
+    const { score, facts } = CREDIT_PAGE.report.merchant;
+    const counted = { ...facts, orders: 4, partners: 1 };
+    const none = { unrated: null, defaults: 0, overdue_invoices: 0, overdue_awards: 0, open_awards: 0 };
+    const role = (more: object) => ({ facts, score: { ...score, model: "score-3", summary: { ...none, ...more } } });
+    const merchant = role({ overdue_orders: 2, contested: 1, operators: 1, counted });
+    const buyer = role({ overdue_orders: 0, contested: 0, operators: 3, counted: facts });
+    renderPage(freshSession, "#/credit", {
+      credit: () => ({ ...CREDIT_PAGE, report: { ...CREDIT_PAGE.report, merchant, buyer } }),
+      open: () => creditDetail(file.subject, file),
+    });
+    const seller = await screen.findByTestId("score-merchant");
+    expect(seller).toHaveTextContent(/Overdue orders: 2In dispute.*: 1Different operators behind this score: 1/);
+    expect(seller).toHaveTextContent(/partners that count.*Orders4.*all partners:Orders12.*whole ordered quantity/);
+    expect(screen.getByTestId("score-buyer")).not.toHaveTextContent(/Overdue|contested|partners that count/);
+    expect(screen.getByTestId("advice")).toHaveTextContent(/vouch for your partners.*in full.*Accept the invoices/);
+  });
+
   it("shows both scores, their reasons, inquiries and dispute links", async () => {
     const user = userEvent.setup();
     const order = { ...lotRow(0), type: "order", subject: `order:${ME}:1` };

@@ -1,9 +1,23 @@
 // What a lender decides on: for the borrower and the debtor, their score, payment history and our exposure.
 
-import type { AssessedFirm, CreditScore, LendingExposure, Money, PaymentRecord } from "../../../api/generated";
+import type {
+  AssessedFirm,
+  CreditFacts,
+  CreditScore,
+  LendingExposure,
+  Money,
+  PaymentRecord,
+} from "../../../api/generated";
 import { useCall, useLastError } from "../../../api/hooks";
 import { Facts, Hint, Link, Paragraph, Soft, StateRow, Subline, Warning } from "../../../components/Blocks";
-import { NoScore, ScorePoints, UnpaidDebts, UnratedReason, useShownReport } from "../../../shared/credit/CreditScore";
+import {
+  countedFacts,
+  NoScore,
+  ScoreBacking,
+  ScorePoints,
+  UnpaidDebts,
+  useShownReport,
+} from "../../../shared/credit/CreditScore";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { formPageUrl } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format/format";
@@ -29,7 +43,8 @@ function ProvedScore({ inquiry }: { inquiry: string }) {
 /** A score has a floor and a contest has no points, so the number alone shows neither a default nor its contest. */
 function Faults({ score }: { score: CreditScore }) {
   const { f } = useLocale();
-  const reasons = score.faults > 0 || score.summary?.open_awards ? score.parts.filter((part) => part.points <= 0) : [];
+  const hasFaults = score.faults > 0 || score.summary?.open_awards || score.summary?.contested;
+  const reasons = hasFaults ? score.parts.filter((part) => part.points <= 0) : [];
   return reasons.map(({ reason }) => (
     <small key={reason.en} className="sr-lending-late sr-block" data-testid="fault">
       {f.local(reason)}
@@ -61,17 +76,19 @@ function Score({ party, inquiry, sells }: { party: string; inquiry: string | nul
     <div key={role}>
       <ScorePoints score={score} className="sr-lending-score" />
       <Faults score={score} />
-      <UnratedReason score={score} />
+      <ScoreBacking score={score} />
     </div>,
   ];
-  const { settled: paid, late, disputed } = buyer.facts;
+  const payments = (facts: CreditFacts | undefined) =>
+    facts && t("lending.pays-all-is", { paid: facts.settled, late: facts.late, disputed: facts.disputed });
   return (
     <div data-testid="assessed-score">
       <Facts
         items={[
           ...(sells ? [scoreOf(t("lending.as-seller"), merchant.score)] : []),
           scoreOf(t("lending.as-buyer"), buyer.score),
-          [t("lending.pays-all"), t("lending.pays-all-is", { paid, late, disputed })],
+          [t("lending.pays-counted"), payments(countedFacts(buyer))],
+          [t("lending.pays-all"), payments(buyer.facts)],
         ]}
       />
       {!sells && <UnpaidDebts score={merchant.score} />}

@@ -8,9 +8,9 @@ import { CreditReportView } from "../../../shared/credit/CreditReport";
 import {
   Attestation,
   NoScore,
+  ScoreBacking,
   ScorePoints,
   UnpaidDebts,
-  UnratedReason,
   useShownReport,
 } from "../../../shared/credit/CreditScore";
 import { useLocale } from "../../../shared/format/format";
@@ -128,7 +128,7 @@ export function CreditHeadline({ party }: { party: string }) {
             <ScorePoints score={report[role].score} />
           </p>
           <UnpaidDebts score={report[role].score} />
-          <UnratedReason score={report[role].score} />
+          <ScoreBacking score={report[role].score} />
         </div>
       ))}
     </div>

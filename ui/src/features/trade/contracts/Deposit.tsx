@@ -4,7 +4,7 @@ import { useState } from "react";
 import type { CreditScore, Detail, PartyRef } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Hint, Link, Paragraph, SecondaryButton, UnfoldButton } from "../../../components/Blocks";
-import { Attestation, NoScore, UnpaidDebts, UnratedReason, useShownReport } from "../../../shared/credit/CreditScore";
+import { Attestation, NoScore, ScoreBacking, UnpaidDebts, useShownReport } from "../../../shared/credit/CreditScore";
 import { assembleBody } from "../../../shared/form/assemble";
 import { Fields } from "../../../shared/form/Fields";
 import { toFormValues } from "../../../shared/form/fill";
@@ -50,7 +50,7 @@ function ScoreBasis({ score, name }: { score: CreditScore; name: string }) {
     <>
       <Hint>{t(key, { name, score: f.number(score.score) })}</Hint>
       <UnpaidDebts score={score} />
-      <UnratedReason score={score} />
+      <ScoreBacking score={score} />
     </>
   );
 }
