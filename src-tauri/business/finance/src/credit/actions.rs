@@ -29,7 +29,7 @@ pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<Available
 
 /// The actions on an invoice: the seller can request financing before it is due.
 pub(crate) fn invoice_actions(view: &InvoiceView, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
-    if view.seller != viewer.us.to_string() || view.standing == InvoiceStatus::Settled || view.order.is_empty() {
+    if view.seller != viewer.us.to_string() || view.standing == InvoiceStatus::Settled {
         return Vec::new();
     }
     // The view does not tell of credit notes and part payments.
@@ -41,6 +41,7 @@ pub(crate) fn invoice_actions(view: &InvoiceView, viewer: &Viewer<'_>) -> Vec<Av
         .and_then(State::invoice)
         .is_some_and(|facts| facts.paid);
     let refused = match view.standing {
+        _ if view.order.is_empty() => Some("marketplace.invoice-no-order"),
         _ if view.pledged.is_some() => Some("credit.invoice-pledged"),
         InvoiceStatus::Owed if !view.overdue && !is_reduced => None,
         InvoiceStatus::Open | InvoiceStatus::Disputed => Some("credit.invoice-not-owed"),
@@ -70,6 +71,9 @@ pub(crate) fn guarantee_actions(view: &GuaranteeView, us: &Party) -> Vec<Availab
         (GuaranteeStage::Offered, true, _) => vec![(KindId::GuaranteeAccepted, over), ended],
         (GuaranteeStage::Offered, _, true) => vec![ended],
         (GuaranteeStage::Standing, true, _) => vec![(KindId::GuaranteeCalled, over), ended],
+        (GuaranteeStage::Standing, _, true) if !view.over => {
+            vec![(KindId::GuaranteeReleased, Some("credit.not-guaranteed"))]
+        }
         _ => Vec::new(),
     }
 }
@@ -96,6 +100,7 @@ pub(crate) fn finance_actions(view: &FinanceView, us: &Party, rules: RuleSet) ->
         }
         (Pledged, true) => vec![drawn, ended],
         (Sent, true) => vec![drawn],
+        (Drawn, true) => return vec![(repaid, Some("credit.loan-sides"))],
         (Pledged, false) if accepted_lender(view) == Some(&us) => vec![drawn, ended],
         (Sent, false) if accepted_lender(view) == Some(&us) => vec![repaid, ended],
         (Drawn, false) if accepted_lender(view) == Some(&us) => vec![repaid],

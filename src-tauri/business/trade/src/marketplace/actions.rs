@@ -4,6 +4,7 @@
 use super::derive::RECEIVED_PRODUCT;
 use super::unbilled::millionths;
 use crate::packing;
+use base::convert::parse_subject;
 use ledger::{Party, Subject};
 use systems::marketplace::records::Change;
 use systems::marketplace::state::OrderStage;
@@ -11,7 +12,7 @@ use systems::marketplace::view::{InvoiceStatus, OpenChangeView, ReturnStatus};
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::view::ProductView;
 use systems::view::{CertificateView, InvoiceView, ListingView, OrderView, ReviewView};
-use systems::{KindId, RuleSet};
+use systems::{KindId, RuleSet, State};
 use workspace::hooks::system::{AvailableAction, PendingAction, Viewer};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -127,9 +128,9 @@ fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -
 }
 
 /// The actions available to `us` on an invoice.
-pub(crate) fn invoice_actions(view: &InvoiceView, us: &Party) -> Vec<AvailableAction> {
-    let text = us.to_string();
-    let we = PartyRef::Party(*us);
+pub(crate) fn invoice_actions(viewer: &Viewer<'_>, view: &InvoiceView) -> Vec<AvailableAction> {
+    let text = viewer.us.to_string();
+    let we = PartyRef::Party(viewer.us);
     let settled = view.standing == InvoiceStatus::Settled;
     let mut actions = Vec::new();
     if view.buyer == we && !settled {
@@ -137,10 +138,25 @@ pub(crate) fn invoice_actions(view: &InvoiceView, us: &Party) -> Vec<AvailableAc
         actions.push((KindId::InvoiceAnswered, already_acknowledged));
         actions.push((KindId::InvoicePaid, None));
     }
-    if *view.lender.as_ref().unwrap_or(&view.seller) == text && !settled {
-        actions.push((KindId::PaymentConfirmed, None));
+    if view.seller == text && !settled {
+        let pledged = view.lender.as_ref().map(|_| "marketplace.not-payee");
+        actions.push((KindId::PaymentConfirmed, pledged));
+    } else if view.lender.as_ref() == Some(&text) && !settled {
+        let undrawn = awaits_advance(viewer, view).then_some("marketplace.not-drawn");
+        actions.push((KindId::PaymentConfirmed, undrawn));
     }
     actions
+}
+
+/// Whether the seller has yet to confirm the advance on a pledged invoice, which the view does not tell.
+fn awaits_advance(viewer: &Viewer<'_>, view: &InvoiceView) -> bool {
+    let state = parse_subject(&view.subject)
+        .and_then(|invoice| PendingView::new(viewer.workspace).confirmed_or_new_state(&invoice));
+    let state = viewer.lookups.value(state);
+    let Some(State::Invoice(invoice)) = state.as_deref() else {
+        return false;
+    };
+    invoice.pledged.as_ref().is_some_and(|pledge| !pledge.drawn)
 }
 
 /// Our answer to an invoice that names the seller's partner entry for us. Only the seller records its payments.

@@ -88,7 +88,7 @@ impl PageHooks for Marketplace {
             View::Order(view) => actions::order_actions(view, us),
             View::Invoice(view) => {
                 let credit = actions::credit_action(viewer.workspace, view, us);
-                actions::invoice_actions(view, us)
+                actions::invoice_actions(viewer, view)
                     .into_iter()
                     .chain(credit)
                     .chain(actions::linked_payer_action(viewer, view))
