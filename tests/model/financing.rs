@@ -1,4 +1,5 @@
-//! A pledged invoice that the buyer pays in parts. The lender's exposure is the advance less what it has confirmed.
+//! A pledged invoice that the buyer pays in parts. The lender's exposure is the advance less what it has confirmed,
+//! and both firms read the same balance: what it has confirmed, less advance and fee.
 
 use crate::office::{Office, items};
 use node::{Clock, SystemClock};
@@ -8,6 +9,7 @@ use test_support::poll;
 const FAR_FUTURE: &str = "2099-01-01T00:00:00.000Z";
 const INVOICED: i64 = 1_200_000;
 const ADVANCE: i64 = 960_000;
+const FEE: i64 = 12_000;
 /// What the buyer reports, and what the lender states when it confirms.
 const PARTS: [(Option<i64>, Option<i64>); 4] = [
     (Some(300_000), None),
@@ -69,6 +71,18 @@ fn assert_exposure(lender: &Office, finance: &str, expected: i64) {
             .then_some(())
             .ok_or_else(|| format!("{totals:?}, not {expected}"))
     });
+}
+
+fn assert_balance(firms: [&Office; 2], finance: &str, received: i64) {
+    for firm in firms {
+        poll(|| {
+            let balance = firm.call(json!({ "call": "finance-balance", "subject": finance }))?;
+            let is_equal = balance["received"] == received && balance["to_seller"] == received - ADVANCE - FEE;
+            is_equal
+                .then_some(())
+                .ok_or_else(|| format!("{balance}, not {received}"))
+        });
+    }
 }
 
 /// Money that reaches the seller instead would count a second time on the buyer's account.
@@ -147,6 +161,7 @@ fn a_lenders_exposure_equals_the_model() {
     });
     assert_one_payee(&buyer, &invoice);
     let mut open = ADVANCE;
+    let mut received = 0;
     for (reported, stated) in PARTS {
         let mut body = json!({ "invoice": invoice, "at": at });
         if reported.is_some() {
@@ -157,9 +172,14 @@ fn a_lenders_exposure_equals_the_model() {
         assert_seller_is_warned(&seller, &buyer);
         body["whole"] = json!(false);
         sign(&lender, "marketplace.payment-confirmed", &body, stated);
-        open = (open - stated.or(reported).unwrap()).max(0);
+        received += stated.or(reported).unwrap();
+        open = (ADVANCE - received).max(0);
         assert_exposure(&lender, &finance, open);
+        assert_balance([&seller, &lender], &finance, received);
     }
     assert_second_entry_is_noticed(&seller, &buyer);
     assert_lapse_is_noticed(&seller, &buyer, &lender);
+    let short = json!({ "invoice": invoice, "at": at, "whole": true });
+    sign(&lender, "marketplace.payment-confirmed", &short, Some(2_000));
+    assert_balance([&seller, &lender], &finance, received + 2_000);
 }

@@ -210,6 +210,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "void-request", "request": subject }),
         json!({ "call": "review-void-answer", "request": subject, "agreed": true }),
         json!({ "call": "loan", "subject": subject }),
+        json!({ "call": "finance-balance", "subject": subject }),
         json!({ "call": "finance-checks", "subject": subject }),
         json!({ "call": "finance-share-review", "finance": subject }),
         json!({ "call": "guarantee", "subject": subject }),

@@ -8,20 +8,20 @@ use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 use trade::papers::types::PdfKind;
 
-const FAR_FUTURE: &str = "2099-01-01T00:00:00.000Z";
+pub(super) const FAR_FUTURE: &str = "2099-01-01T00:00:00.000Z";
 
 /// Fixture: the sample's seller and buyer, plus a lender and a third party outside their trade.
-struct CreditFixture {
-    app: App,
-    seller: String,
-    buyer: String,
-    lender: String,
-    third_party: String,
+pub(super) struct CreditFixture {
+    pub(super) app: App,
+    pub(super) seller: String,
+    pub(super) buyer: String,
+    pub(super) lender: String,
+    pub(super) third_party: String,
     _folder: TestFolder,
 }
 
 impl CreditFixture {
-    fn new() -> Self {
+    pub(super) fn new() -> Self {
         let folder = TestFolder::new();
         let app = app_with_sample(&folder);
         let identities = call_ok(&app, json!({ "call": "session" }))["shoes"].clone();
@@ -38,13 +38,13 @@ impl CreditFixture {
     }
 
     /// Makes a call as `party`.
-    fn call_as(&self, party: &str, call: Value) -> Value {
+    pub(super) fn call_as(&self, party: &str, call: Value) -> Value {
         call_ok(&self.app, json!({ "call": "step-into", "party": party }));
         call_ok(&self.app, call)
     }
 
     /// Signs a record as `party` and returns its entry as the author sees it.
-    fn sign_as(&self, party: &str, kind: &str, body: &Value, private: &Value) -> Value {
+    pub(super) fn sign_as(&self, party: &str, kind: &str, body: &Value, private: &Value) -> Value {
         let payload = json!({ "kind": format!("{kind}.1"), "body": body });
         let review = json!({ "call": "review", "payloads": [payload], "private": [private] });
         let review = self.call_as(party, review);
@@ -63,7 +63,7 @@ impl CreditFixture {
     }
 
     /// The actions on a subject's page, each with the rule that blocks it, if any.
-    fn actions(&self, party: &str, subject: &str) -> Vec<(String, Value)> {
+    pub(super) fn actions(&self, party: &str, subject: &str) -> Vec<(String, Value)> {
         let page = self.call_as(party, json!({ "call": "open", "subject": subject }));
         let actions = page["actions"].as_array().unwrap().iter();
         actions
@@ -142,7 +142,7 @@ fn assert_no_pdf_for_differing_report(firms: &CreditFixture) {
 }
 
 /// Creates an order and an invoice that the buyer acknowledges. Returns the invoice's subject.
-fn acknowledged_invoice(firms: &CreditFixture, amount: &Value) -> String {
+pub(super) fn acknowledged_invoice(firms: &CreditFixture, amount: &Value) -> String {
     let seller = &firms.seller;
     let buyer = &firms.buyer;
     let products = list_table(&firms.app, "products", "all")["rows"].clone();

@@ -170,6 +170,10 @@ fn a_mistyped_repayment_is_corrected_under_later_ones() {
     sign_review(&app, &call(replacement));
     let sheet = call(json!({ "call": "loan", "subject": loan }));
     assert_eq!([&sheet["paid"], &sheet["open"]], [345_000, 900_000]);
+    assert_eq!(
+        sheet["blocked"],
+        json!([{ "step": "defaulted", "refused": "credit.loan-not-overdue" }])
+    );
     assert_equals_rebuilt(&app);
     // The repayments rest on the payout, and go with the loan.
     assert_eq!(call_error_code(&app, void(1)), "credit.loan-step");

@@ -4,6 +4,7 @@ mod account;
 mod credit;
 mod credit_proof;
 mod crowded;
+mod financing;
 mod guarantees;
 mod lending;
 mod light_lender;

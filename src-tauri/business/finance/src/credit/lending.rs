@@ -1,9 +1,10 @@
-//! Previews what the steps of a loan bind to, and warns a lender who is about to exceed its own limit.
+//! Previews what the steps of a loan bind to and how a financing closes, and warns a lender who is about to exceed its
+//! own limit.
 
 use crate::lending::query::exposure::Exposures;
-use crate::lending::query::{book, figures, loan, schedule, under_correction};
+use crate::lending::query::{balance, book, figures, loan, schedule, under_correction};
 use crate::lending::types::LoanSchedule;
-use base::convert::parse_party;
+use base::convert::{parse_party, parse_subject};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
 use node::PlannedRecords;
@@ -11,9 +12,10 @@ use print::values;
 use serde::de::DeserializeOwned;
 use systems::Payload;
 use systems::credit::records::{FinanceOffered, LoanStep, LoanUpdated};
+use systems::marketplace::records::PaymentConfirmed;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Bps, Money};
-use trade::billing::query::invoice::AMOUNT_FIELD;
+use trade::billing::query::invoice::{AMOUNT_FIELD, read_invoice};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
@@ -58,6 +60,10 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         Payload::LoanUpdated(record) => step_effects(signing, record),
         Payload::FinanceOffered(record) => advance_limit_effects(workspace, record),
         Payload::FinanceDrawn(record) => payout_limit_effects(signing, &record.finance),
+        Payload::FinanceRepaid(record) => {
+            closing_effects(workspace, &record.finance, Some(0), "consequence.loan-repaid")
+        }
+        Payload::PaymentConfirmed(record) if record.whole => last_payment_effects(signing, record),
         Payload::FinanceDeclined(_) => Ok(vec![effect_message("consequence.finance-declined", [])]),
         Payload::GuaranteeOffered(record) => {
             let value = entered(signing, AMOUNT_FIELD);
@@ -140,6 +146,56 @@ fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Ve
         effects.extend((!state.is_one_sided()).then(|| effect_message("consequence.loan-needs-consent", [])));
     }
     Ok(effects)
+}
+
+/// The payment that settles a pledged invoice closes its financing, however little it is.
+fn last_payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed) -> Result<Vec<SigningEffect>> {
+    if record.invoice.owner() == Some(*signing.us) {
+        return Ok(Vec::new());
+    }
+    let pending = PendingView::new(signing.workspace);
+    let Some(View::Invoice(invoice)) = pending.view_with_pending_deals(&record.invoice)? else {
+        return Ok(Vec::new());
+    };
+    let Some(finance) = &invoice.pledged else {
+        return Ok(Vec::new());
+    };
+    let open = read_invoice(&pending, &record.invoice)?
+        .balance
+        .map(|sums| sums.open.max(0));
+    let paid = entered::<Money>(signing, AMOUNT_FIELD)
+        .map(|money| money.amount)
+        .or(open);
+    closing_effects(
+        signing.workspace,
+        &parse_subject(finance)?,
+        paid,
+        "consequence.finance-short",
+    )
+}
+
+/// The balance with which a financing closes after a last payment. `if_short` says that the seller owes it.
+fn closing_effects(
+    workspace: &Workspace,
+    finance: &Subject,
+    paid: Option<i64>,
+    if_short: &str,
+) -> Result<Vec<SigningEffect>> {
+    let balance = if_here(balance::read(&PendingView::new(workspace), finance))?.flatten();
+    let to_seller = balance.as_ref().and_then(|balance| balance.after_payment(paid?));
+    let (Some(balance), Some(to_seller), Some(seller)) = (balance, to_seller, finance.owner()) else {
+        return Ok(vec![effect_message("consequence.finance-balance-unknown", [])]);
+    };
+    let code = if to_seller < 0 {
+        if_short
+    } else {
+        "consequence.finance-covered"
+    };
+    let values = [
+        ("party", names::display_name(workspace, &PartyRef::Party(seller))?),
+        ("amount", money(to_seller.saturating_abs(), &balance.currency)),
+    ];
+    Ok(vec![effect_message(code, values)])
 }
 
 fn advance_limit_effects(workspace: &Workspace, offer: &FinanceOffered) -> Result<Vec<SigningEffect>> {

@@ -79,7 +79,6 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
             transfer_effects(workspace, us, &record.finance, "consequence.loan-drawn")
         }
         Payload::FinanceDrawn(record) => transfer_effects(workspace, us, &record.finance, "consequence.loan-sent"),
-        Payload::FinanceRepaid(record) => transfer_effects(workspace, us, &record.finance, "consequence.loan-repaid"),
         _ => Ok(Vec::new()),
     }
 }

@@ -5,7 +5,8 @@ use super::guarantees::{self, sheet};
 use super::query::{self, schedule};
 use super::sharing;
 use super::types::{
-    FinanceChecks, LendingAssessment, LendingBook, LoanInput, LoanSchedule, LoanSheet, LoanStepInput, LoanTerms,
+    FinanceBalance, FinanceChecks, LendingAssessment, LendingBook, LoanInput, LoanSchedule, LoanSheet, LoanStepInput,
+    LoanTerms,
 };
 use base::convert::parse_subject;
 use base::error::Result;
@@ -113,6 +114,16 @@ calls!(
         subject: String,
     ) -> Result<FinanceChecks> {
         query::checks::read(workspace, &parse_subject(&subject)?)
+    }
+
+    /// What seller and lender owe each other. Null before the advance is paid out, or if the invoice's amount is not
+    /// known here.
+    fn finance_balance(
+        workspace: &Workspace,
+        /// The request.
+        subject: String,
+    ) -> Result<Option<FinanceBalance>> {
+        query::balance::read(&PendingView::new(workspace), &parse_subject(&subject)?)
     }
 
     /// Payment history, exposure and limits behind a request to us.

@@ -123,6 +123,36 @@ pub struct LoanSheet {
     pub days_late: u32,
     /// The steps that we can take now.
     pub steps: Vec<LoanStep>,
+    /// The steps that are ours to take, but not now.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<BlockedLoanStep>>", optional)]
+    pub blocked: Vec<BlockedLoanStep>,
+}
+
+/// A step of a loan that a rule refuses now.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct BlockedLoanStep {
+    /// The step.
+    pub step: LoanStep,
+    /// The rule's code.
+    pub refused: String,
+}
+
+/// What seller and lender owe each other under a financing. An amount that is not known here is null.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct FinanceBalance {
+    /// ISO 4217 code.
+    pub currency: String,
+    /// The advance.
+    pub advance: i64,
+    /// The fee.
+    pub fee: i64,
+    /// What the lender has confirmed of the buyer's payments, without bank charges and waived amounts.
+    pub received: Option<i64>,
+    /// What the seller has repaid: all that it owed when the lender confirmed repayment.
+    pub repaid: Option<i64>,
+    /// Received and repaid, less advance and fee. If it is negative, the seller owes it.
+    pub to_seller: Option<i64>,
 }
 
 /// A reason to look at a position.
@@ -174,6 +204,10 @@ pub struct LendingPosition {
     /// What we have at risk: principal, advance, or what can be called, was called or is to be recovered.
     /// Null if the amount is not known here.
     pub outstanding: Option<Money>,
+    /// Of a financing whose advance is paid out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub balance: Option<FinanceBalance>,
     /// Whether it is a loan or an advance that is agreed and not yet paid out.
     pub awaits_payout: bool,
     /// The next due day; for a guarantee its last day.

@@ -103,6 +103,7 @@ fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPositio
             borrower: firm(workspace, &borrower)?,
             debtor: debtor.map(|debtor| firm(workspace, &debtor)).transpose()?,
             outstanding: figures.outstanding,
+            balance: figures.balance,
             awaits_payout: figures.awaits_payout,
             due: row.due.map(|due| days::day_of_text(&due).to_string()),
             days_late: figures.days_late,

@@ -1,17 +1,16 @@
 //! The amount, balance and arrears of a financing, a loan or a guarantee, whichever side reads it.
 
-use super::{amount_of, days_after, loan};
+use super::{amount_of, balance, days_after, loan};
 use crate::lending::guarantees::sheet::{self, Guarantee};
+use crate::lending::types::FinanceBalance;
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
-use std::collections::BTreeSet;
 use systems::credit::view::{FinanceStage, LoanStage};
 use systems::shared::money::{Bps, Money};
 use systems::view::{FinanceView, GuaranteeView, Row};
 use systems::{Payload, State};
-use workspace::open_ledger::Workspace;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
@@ -34,6 +33,8 @@ pub struct Figures {
     pub repaid: Vec<u32>,
     /// The due days of the payments that are owed, the earliest first.
     pub unpaid: Vec<NaiveDate>,
+    /// Of a financing whose advance is paid out.
+    pub balance: Option<FinanceBalance>,
     pub loan: Option<loan::Loan>,
     pub guarantee: Option<Guarantee>,
 }
@@ -81,11 +82,12 @@ pub(crate) fn build(
         days_late: 0,
         repaid: Vec::new(),
         unpaid: Vec::new(),
+        balance: None,
         loan: None,
         guarantee: None,
     };
     match view {
-        View::Finance(finance) => figures.add_finance(pending.workspace, finance, &found.records)?,
+        View::Finance(finance) => figures.add_finance(pending, finance, &found.records)?,
         View::Guarantee(guarantee) => figures.add_guarantee(guarantee, sheet::build(pending, subject, found)?),
         View::Loan(_) => figures.add_loan(loan::build(pending.workspace, subject, found)?),
         _ => return Ok(None),
@@ -95,37 +97,30 @@ pub(crate) fn build(
 }
 
 impl Figures {
-    fn add_finance(&mut self, workspace: &Workspace, view: &FinanceView, records: &[DecodedRecord]) -> Result<()> {
+    fn add_finance(&mut self, pending: &PendingView<'_>, view: &FinanceView, records: &[DecodedRecord]) -> Result<()> {
         let is_paid_out = matches!(view.stage, FinanceStage::Sent | FinanceStage::Drawn);
         self.awaits_payout = view.stage == FinanceStage::Pledged;
         self.is_open = is_paid_out || self.awaits_payout;
-        let mut received = 0_i64;
-        let mut repaid_on = None;
-        let mut seen = BTreeSet::new();
-        let mut confirmed_reports = BTreeSet::new();
-        for decoded in records.iter().filter(|decoded| seen.insert(decoded.stored.record.id())) {
-            match &decoded.payload {
-                Payload::FinanceRepaid(record) => repaid_on = Some(days::day_of_event(&record.at)),
-                Payload::PaymentConfirmed(record) if record.whole => repaid_on = Some(days::day_of_event(&record.at)),
-                Payload::PaymentConfirmed(record) => {
-                    // As on the invoice, a confirmation without an amount is for what the buyer reported, once.
-                    let report = record.payment.filter(|report| confirmed_reports.insert(*report));
-                    let reported = report.map_or(Ok(None), |report| amount_of(workspace, &report))?;
-                    let stated = amount_of(workspace, &decoded.stored.record.id())?;
-                    let part = stated.or(reported).zip(self.amount.as_ref());
-                    let part = part.filter(|(part, whole)| part.currency == whole.currency);
-                    received = received.saturating_add(part.map_or(0, |(part, _)| part.amount.max(0)));
-                }
-                _ => {}
-            }
+        if let Some(invoiced) = &self.amount {
+            self.balance = balance::build(pending, view, records, invoiced)?;
         }
         let advance = view.offers.first().map_or(Bps(0), |offer| offer.advance);
-        self.outstanding = with_amount(self.amount.as_ref(), |whole| (advance.of(whole) - received).max(0));
+        let received = self.balance.as_ref().map_or(Some(0), |balance| balance.received);
+        self.outstanding = received.and_then(|received| {
+            with_amount(self.amount.as_ref(), |whole| {
+                advance.of(whole).saturating_sub(received).max(0)
+            })
+        });
+        let repaid_on = records.iter().rev().find_map(|decoded| match &decoded.payload {
+            Payload::FinanceRepaid(record) => Some(days::day_of_event(&record.at)),
+            Payload::PaymentConfirmed(record) if record.whole => Some(days::day_of_event(&record.at)),
+            _ => None,
+        });
         let Some(due) = view.due.as_deref().map(days::day_of_text) else {
             return Ok(());
         };
         if is_paid_out {
-            self.days_late = days_after(due, days::today(workspace));
+            self.days_late = days_after(due, days::today(pending.workspace));
             self.unpaid.push(due);
         }
         self.repaid.extend(repaid_on.map(|day| days_after(due, day)));

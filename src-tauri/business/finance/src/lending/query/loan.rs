@@ -1,7 +1,7 @@
 //! Folds the records of one loan into its sheet.
 
 use super::{amount_of, days_after, schedule};
-use crate::lending::types::{LoanSchedule, LoanSheet, LoanTerms};
+use crate::lending::types::{BlockedLoanStep, LoanSchedule, LoanSheet, LoanTerms};
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use ledger::{Hash, Subject};
@@ -37,10 +37,8 @@ pub(super) fn build(workspace: &Workspace, subject: &Subject, found: &PendingSub
     let (State::Loan(state), Some(first)) = (&*found.entry.state, found.records.first()) else {
         return Err(ErrorCode::UnknownSubject.with("value", subject));
     };
-    let mut sheet = LoanSheet {
-        steps: next_steps(workspace, subject, state),
-        ..LoanSheet::default()
-    };
+    let mut sheet = LoanSheet::default();
+    add_steps(workspace, &mut sheet, subject, state);
     if let Some(mut schedule) = agreed_schedule(workspace, &first.stored.record.id(), state)? {
         add_repayments(workspace, &mut sheet, &mut schedule, &found.records)?;
         if state.is_outstanding() || matches!(state.stage, LoanStage::Proposed | LoanStage::Agreed) {
@@ -76,18 +74,24 @@ fn agreed_schedule(workspace: &Workspace, proposal: &Hash, state: &LoanState) ->
     Ok(built.filter(|built| schedule::instalments(built) == state.instalments))
 }
 
-fn next_steps(workspace: &Workspace, subject: &Subject, state: &LoanState) -> Vec<LoanStep> {
+fn add_steps(workspace: &Workspace, sheet: &mut LoanSheet, subject: &Subject, state: &LoanState) {
     let us = workspace.party();
     let now = workspace.clock.now();
-    let is_timely = |step: LoanStep| match step {
-        LoanStep::Accepted => Some(now) <= state.until,
-        LoanStep::Defaulted => state.share_past_grace(now) > state.repaid,
-        _ => true,
-    };
-    let steps = LoanStep::ALL.into_iter();
-    steps
-        .filter(|step| state.allows(subject, &us, *step) && is_timely(*step))
-        .collect()
+    for step in LoanStep::ALL
+        .into_iter()
+        .filter(|step| state.allows(subject, &us, *step))
+    {
+        let refused = match step {
+            LoanStep::Accepted if Some(now) > state.until => "credit.over",
+            LoanStep::Defaulted if state.share_past_grace(now) <= state.repaid => "credit.loan-not-overdue",
+            _ => {
+                sheet.steps.push(step);
+                continue;
+            }
+        };
+        let refused = refused.to_owned();
+        sheet.blocked.push(BlockedLoanStep { step, refused });
+    }
 }
 
 /// Adds up what the lender has confirmed and the borrower has reported. Where an amount is not readable, the record's

@@ -2,6 +2,7 @@
 
 pub(super) mod alerts;
 mod assessment;
+pub(crate) mod balance;
 pub(crate) mod book;
 pub(super) mod checks;
 pub(crate) mod exposure;
