@@ -1,5 +1,5 @@
-// A subject's action bar, built from the actions the core allows. A refused action is listed, with
-// its reason, only if the user can unblock it.
+// A subject's action bar, built from the actions the core allows. A refused action is listed with
+// its reason, unless it is done or does not apply.
 
 import { Menu, Skeleton } from "@mantine/core";
 import type { ReactNode } from "react";
@@ -42,18 +42,40 @@ const ACTION_ORDER = [
 /** Actions that retract something are rarely the reason to open a page, so they come last. */
 const RETRACTION_PATTERN = /(declined|withdrawn|cancelled|-ended)$/;
 
-/** The refusals whose message names a step that lifts them. After any other, the action does not apply. */
-const LIFTABLE_REFUSALS = [
-  "contracts.too-late",
-  "credit.invoice-not-owed",
-  "credit.over",
-  "logistics.offer-open",
-  "marketplace.credit-pledged",
-  "marketplace.not-delivered",
-  "marketplace.offer-over",
-  "marketplace.uncounted",
-  "shared.rule-set",
+/** The refusals after which nobody looks for the action. Every other one is listed with its reason. */
+const MOOT_REFUSALS = [
+  // It is done.
+  "marketplace.already-ended",
+  "marketplace.owed",
+  "marketplace.review-reply",
+  "parties.already-linked",
+  "shared.already-exists",
+  // It is for a firm in another role.
+  "contracts.own-offer",
+  "credit.own-report",
+  "logistics.correct-not-yours",
+  "logistics.custody",
+  "logistics.custody-statement",
+  "logistics.offer-not-to-you",
+  "logistics.stranger",
+  "shared.not-yours",
+  // There is nothing to act on at this stage.
+  "contracts.nothing-due",
+  "customs.appeal-gone",
+  "customs.appeal-unknown",
+  "customs.request-gone",
+  "customs.stage",
+  "logistics.exception-unknown",
+  "logistics.offer-gone",
+  "logistics.stage",
+  "supply-chain.recall-unknown",
 ];
+
+/** An action that is blocked, and the code of the rule that blocks it. */
+interface BlockedAction {
+  label: string;
+  refused: string;
+}
 
 function actionRank(kind: string): number {
   const at = ACTION_ORDER.indexOf(kind);
@@ -76,18 +98,20 @@ interface ActionsProps {
   hasMain?: boolean;
   /** Kinds that are still allowed but unlikely at this stage. */
   later?: readonly string[];
+  /** The page's own actions that are blocked. */
+  blocked?: readonly BlockedAction[];
   /** The PDF documents available at this stage. */
   pdfs?: readonly PdfKind[];
 }
 
-function RefusedActions({ refused, nameOf }: { refused: Detail["actions"]; nameOf(kind: string): string }) {
+function BlockedActions({ blocked }: { blocked: readonly BlockedAction[] }) {
   const { t } = useTranslation();
-  if (refused.length === 0) return null;
-  const items = refused.map((a) => (
+  if (blocked.length === 0) return null;
+  const items = blocked.map(({ label, refused }) => (
     // Reachable with the arrow keys so that the reason can be read.
-    <Menu.Item key={a.kind} component="div" aria-disabled closeMenuOnClick={false} className="sr-refused-action">
-      {nameOf(a.kind)}
-      <small className="sr-block">{errorMessage(t, { code: a.refused ?? "" })}</small>
+    <Menu.Item key={label} component="div" aria-disabled closeMenuOnClick={false} className="sr-refused-action">
+      {label}
+      <small className="sr-block">{errorMessage(t, { code: refused })}</small>
     </Menu.Item>
   ));
   return (
@@ -161,7 +185,9 @@ function SubjectActions(props: ActionsProps) {
   const edit = sorted.find((a) => a.refused === null && `${a.kind}.1` === detail.amendment?.kind);
   const share = sorted.find((a) => a.refused === null && a.kind === GIVE_KIND);
   const allowed = sorted.filter((a) => a.refused === null && a !== edit && a !== share);
-  const refused = sorted.filter((a) => a.refused !== null && LIFTABLE_REFUSALS.includes(a.refused));
+  const blocked = sorted.flatMap(({ kind, refused }) =>
+    refused === null || MOOT_REFUSALS.includes(refused) ? [] : { label: nameOf(kind), refused },
+  );
   const status = edit && nextStatus(detail);
   const isProofMain = next === PROOF_OF_ORIGIN;
   // An unlikely action gets no button of its own, unless the page would have none.
@@ -196,7 +222,7 @@ function SubjectActions(props: ActionsProps) {
           {nameOf(`${edit.kind}.${status}`)}
         </Action>
       )}
-      <RefusedActions refused={refused} nameOf={nameOf} />
+      <BlockedActions blocked={locked ? [] : [...(props.blocked ?? []), ...blocked]} />
       <SubjectFiles detail={detail} pdfs={props.pdfs} isProofMain={isProofMain} />
     </ActionBar>
   );
