@@ -13,6 +13,7 @@ import { StateChip } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { Assessment } from "../lending/Assessment";
 import { invoiceAmountOf, useInvoiceShareFormatter } from "./amounts";
+import { Balance, isPaidOut } from "./FinanceAmounts";
 import { InvoiceChecks } from "./InvoiceChecks";
 
 function OfferCard({ offer, detail, taken }: { offer: FinanceOfferView; detail: Detail; taken: boolean }) {
@@ -25,7 +26,6 @@ function OfferCard({ offer, detail, taken }: { offer: FinanceOfferView; detail: 
           [t("fields.lender"), <SubjectLink key="l" id={offer.lender} names={detail.names} />],
           [t("fields.advance"), worth(offer.advance)],
           [t("fields.fee"), worth(offer.fee)],
-          [t("credit.rest"), worth(10_000 - offer.advance - offer.fee)],
           [
             t("credit.offer-until"),
             !taken && (offer.over ? <StateChip key="o" state="expired" /> : f.zoned(offer.until)),
@@ -97,11 +97,11 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
             [t("fields.invoice"), <SubjectLink key="i" id={view.invoice} names={detail.names} />],
             [t("fields.seller"), <SubjectLink key="s" id={view.seller} names={detail.names} />],
             [t("credit.due"), f.zoned(view.due)],
-            [t("credit.paid"), view.paid && t("common.yes")],
             [t("fields.lenders"), lendersOf(asked)],
             [t("lending.declined-by"), lendersOf(view.declined)],
           ]}
         />
+        {isPaidOut(view) && !isPassedOver && <Balance finance={view.subject} />}
       </DetailTop>
       {hasDeclined && <SoftParagraph data-testid="declined">{t("lending.we-declined")}</SoftParagraph>}
       {isOpen && !isPassedOver && <InvoiceChecks finance={view.subject} isSeller={isSeller} />}

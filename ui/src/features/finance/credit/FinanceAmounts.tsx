@@ -1,13 +1,16 @@
-// Shows in money what the forms of an invoice financing enter or confirm as shares.
+// Shows an invoice financing in money: the shares that a form enters or confirms, and the balance from the core.
 
-import { useSubject } from "../../../api/hooks";
+import type { FinanceBalance, FinanceView } from "../../../api/generated";
+import { useCall, useSubject } from "../../../api/hooks";
 import { Facts } from "../../../components/Blocks";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../shared/form/assemble";
 import type { FormContext, FormValues } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format/format";
 import { applyBasisPoints } from "../../../shared/format/money";
 import { viewOf } from "../../../shared/records/payload";
 import { Assessment } from "../lending/Assessment";
+import { useBalanceLine } from "../lending/balanceLine";
 import { invoiceAmountOf, OFFER_SHARES } from "./amounts";
 
 const WHOLE = 10_000;
@@ -19,14 +22,54 @@ function sharesOf(from: FormContext, values: FormValues): { advance?: number; fe
   return accepted ?? assembleBody(OFFER_SHARES, values).body;
 }
 
+function BalanceFacts({ balance }: { balance: FinanceBalance }) {
+  const { t, f } = useLocale();
+  const balanceLine = useBalanceLine();
+  const money = (amount: number | null) =>
+    amount === null ? t("lending.unknown-amount") : f.money({ amount, currency: balance.currency });
+  return (
+    <Facts
+      items={[
+        [t("credit.received-by-lender"), money(balance.received)],
+        [t("credit.repaid-by-seller"), balance.repaid !== 0 && money(balance.repaid)],
+        [t("credit.advance"), money(balance.advance)],
+        [t("fields.fee"), money(balance.fee)],
+        balanceLine(balance),
+      ]}
+    />
+  );
+}
+
+export const isPaidOut = (view: FinanceView) => ["sent", "drawn", "repaid"].includes(view.stage);
+
+/** What seller and lender owe each other once the advance is paid out. */
+export function Balance({ finance }: { finance: string }) {
+  const { t } = useLocale();
+  const query = useCall({ call: "finance-balance", subject: finance });
+  if (!query.isSuccess) return <QueryStatus query={query} />;
+  return (
+    <div className="sr-card" style={{ marginTop: 16 }} role="status" data-testid="finance-balance">
+      {query.data ? (
+        <BalanceFacts balance={query.data} />
+      ) : (
+        <Facts items={[[t("credit.balance"), t("lending.unknown-amount")]]} />
+      )}
+    </div>
+  );
+}
+
+export function RepaymentBalance({ from }: { from: FormContext }) {
+  return from.detail && <Balance finance={from.detail.row.subject} />;
+}
+
 /** The invoice amount may be disclosed after the form opens, so it is queried here. */
 export function FinanceAmounts({ from, values }: { from: FormContext; values: FormValues }) {
   const { t, f } = useLocale();
   const amount = invoiceAmountOf(useSubject(from.detail?.row.subject).data ?? from.detail);
   const { advance, fee } = sharesOf(from, values);
-  const rest = WHOLE - (advance ?? 0) - (fee ?? 0);
+  const isPossible = (advance ?? 0) + (fee ?? 0) <= WHOLE;
   const worth = (share?: number) =>
-    amount && share !== undefined && rest >= 0 && f.money(applyBasisPoints(amount, share));
+    amount && share !== undefined && isPossible && f.money(applyBasisPoints(amount, share));
   return (
     <div className="sr-card" style={{ marginTop: 16 }} role="status" data-testid="finance-amount">
       {amount ? (
@@ -35,7 +78,6 @@ export function FinanceAmounts({ from, values }: { from: FormContext; values: Fo
             [t("credit.invoiced"), f.money(amount)],
             [t("credit.advance"), worth(advance)],
             [t("fields.fee"), worth(fee)],
-            [t("credit.rest"), advance !== undefined && fee !== undefined && worth(rest)],
           ]}
         />
       ) : (

@@ -356,7 +356,7 @@ describe("invoice financing", () => {
     expect(screen.queryByTestId("action-credit.finance-declined")).toBeNull();
     await user.click(screen.getByRole("button", { name: "Change the offer" }));
     const amounts = await screen.findByTestId("finance-amount");
-    expect(amounts).toHaveTextContent(/45,000\.00Advance.*36,000\.00Fee.*675\.00Balance to seller.*8,325\.00/);
+    expect(amounts).toHaveTextContent(/45,000\.00Advance.*36,000\.00Fee.*675\.00$/);
     fireEvent.change(screen.getByTestId("field-advance"), { target: { value: "120" } });
     expect(await screen.findByText("Enter a percentage from 0.01% to 100%.")).toBeVisible();
     expect(amounts).not.toHaveTextContent("Advance");
@@ -377,6 +377,34 @@ describe("invoice financing", () => {
     const open = () => financing({ ...offered, stage: "pledged" });
     renderPage(freshSession, formUrl("credit.finance-drawn", FINANCE), { open });
     expect(await screen.findByTestId("finance-amount")).toHaveTextContent(/AdvanceEUR.36,000\.00/);
+  });
+
+  it.each([
+    [900_000, 90_000, /Received from the buyerEUR.9,000\.00Advance.*Balance to sellerEUR.900\.00$/],
+    [700_000, -110_000, /Owed to the lenderEUR.1,100\.00$/],
+    [null, null, /Received from the buyerAmount unknown.*BalanceAmount unknown$/],
+  ])("shows the core's balance after %s was received", async (received, to_seller, text) => {
+    const replies = {
+      open: () => financing({ ...offered, stage: "drawn" }, ["credit.finance-repaid"]),
+      "finance-balance": () => ({ currency: "EUR", advance: 800_000, fee: 10_000, received, repaid: 0, to_seller }),
+    };
+    renderPage(freshSession, subjectUrl(FINANCE), replies);
+    expect(await screen.findByTestId("finance-balance")).toHaveTextContent(text);
+    await userEvent.click(screen.getByTestId("action-credit.finance-repaid"));
+    await screen.findByTestId("review");
+    expect(await screen.findByTestId("finance-balance")).toHaveTextContent(text);
+  });
+
+  it("says why an action is blocked, and leaves out one that is done", async () => {
+    const actions = [
+      { kind: "credit.finance-asked", refused: "credit.invoice-over" },
+      { kind: "marketplace.invoice-answered", refused: "marketplace.owed" },
+    ];
+    renderPage(freshSession, subjectUrl(FINANCE), { open: () => ({ ...financing({}), actions }) });
+    await userEvent.click(await screen.findByTestId("action-more"));
+    const blocked = await screen.findByRole("group", { name: "Not available now" });
+    expect(blocked).toHaveTextContent(/Request financingThis invoice is due, or has had a payment/);
+    expect(within(blocked).getAllByRole("menuitem")).toHaveLength(1);
   });
 
   it("shows the seller why a lender has declined", async () => {

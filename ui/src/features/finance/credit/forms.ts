@@ -226,6 +226,7 @@ const requestFinanceForm: Form = {
 const financeReference = (from: FormContext) => ({ finance: subjectOf(from) });
 const offersOf = (from: FormContext) => viewOf(from.detail, "finance")?.offers ?? [];
 const FinanceAmounts = lazy(async () => ({ default: (await import("./FinanceAmounts")).FinanceAmounts }));
+const RepaymentBalance = lazy(async () => ({ default: (await import("./FinanceAmounts")).RepaymentBalance }));
 
 const offerFinanceForm: Form = {
   kind: "credit.finance-offered",
@@ -264,13 +265,13 @@ const acceptFinanceForm: Form = {
 };
 
 /** Builds the form that records a payout or a repayment of the loan. */
-const paymentForm = (kind: string): Form => ({
+const paymentForm = (kind: string, Extra: Form["Extra"]): Form => ({
   kind,
   home: ["credit", "finance"],
   fields: [AT],
   start: () => ({ at: nowInput() }),
   fixed: financeReference,
-  Extra: FinanceAmounts,
+  Extra,
 });
 
 const endFinanceForm: Form = {
@@ -293,7 +294,7 @@ export const forms: Form[] = [
   offerFinanceForm,
   declineFinanceForm,
   acceptFinanceForm,
-  paymentForm("credit.finance-drawn"),
-  paymentForm("credit.finance-repaid"),
+  paymentForm("credit.finance-drawn", FinanceAmounts),
+  paymentForm("credit.finance-repaid", RepaymentBalance),
   endFinanceForm,
 ];

@@ -8,6 +8,7 @@ import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { idOf, joinParts, useLocale } from "../../../shared/format/format";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { useBalanceLine } from "./balanceLine";
 import { AlertChips, DaysLate, Export, FigureTable, UnderCorrection } from "./Figures";
 import { LimitButton, LimitDialog, UncoveredChip } from "./LimitDialog";
 
@@ -37,6 +38,7 @@ function Ageing({ ageing }: { ageing: LendingAgeing[] }) {
 function Positions({ positions }: { positions: LendingPosition[] }) {
   const { t, f } = useLocale();
   const columns = useColumns("number", "borrower", "debtor", "alerts", "due", "outstanding");
+  const balanceLine = useBalanceLine();
   const unknown = positions.filter((position) => !position.outstanding).length;
   const rows = positions.map((position) => ({
     key: position.subject,
@@ -59,7 +61,10 @@ function Positions({ positions }: { positions: LendingPosition[] }) {
         {f.date(position.due)}
         <DaysLate days={position.days_late} />
       </span>,
-      position.outstanding ? f.money(position.outstanding) : t("lending.unknown-amount"),
+      <span key="outstanding">
+        {position.outstanding ? f.money(position.outstanding) : t("lending.unknown-amount")}
+        {position.outstanding && position.balance && <Subline>{f.pair(...balanceLine(position.balance))}</Subline>}
+      </span>,
     ],
   }));
   return (

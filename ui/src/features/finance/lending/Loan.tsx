@@ -81,6 +81,7 @@ export function LoanDetail({ detail, view }: DetailProps & { view: LoanView }) {
   const { t, f } = useLocale();
   const query = useCall({ call: "loan", subject: view.subject });
   const sheet = query.data;
+  const blocked = sheet?.blocked?.map(({ step, refused }) => ({ label: t(`lending.steps.${step}`), refused }));
   const [lender, borrower] = [view.lender, view.borrower].map((side) => nameOf(idOf(side), detail.names, f.language));
   return (
     <>
@@ -89,7 +90,7 @@ export function LoanDetail({ detail, view }: DetailProps & { view: LoanView }) {
         subtitle={t("lending.lends-to", { lender, borrower })}
         status={<StateChip state={view.over ? "expired" : view.stage} subjectType="loan" />}
       />
-      <Actions detail={detail} hasMain before={sheet && <StepButtons view={view} sheet={sheet} />} />
+      <Actions detail={detail} hasMain blocked={blocked} before={sheet && <StepButtons view={view} sheet={sheet} />} />
       <DetailTop>
         {view.contested && <Banner tone="refused" title={t("lending.contested")} id="contested" />}
         {sheet ? <Balance view={view} sheet={sheet} /> : <QueryStatus query={query} lines={3} />}

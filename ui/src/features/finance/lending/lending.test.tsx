@@ -128,6 +128,14 @@ describe("a loan", () => {
     expect(requestsOf(transport, "loan-step-review")[0]?.input).toMatchObject(input);
   });
 
+  it("says why no default can be declared yet", async () => {
+    const blocked = [{ step: "defaulted", refused: "credit.loan-not-overdue" }];
+    const replies = { open: () => detailOf(LOAN, view), loan: () => ({ ...sheet, steps: [], blocked }) };
+    renderPage(session, subjectUrl(LOAN), replies);
+    await userEvent.click(await screen.findByTestId("action-more"));
+    expect(await screen.findByText(/No instalment is unpaid beyond its grace period/)).toBeVisible();
+  });
+
   it("tells an instalment that was paid late from an open one, and saves its schedule", async () => {
     const user = userEvent.setup();
     const paid = { day: "2026-04-01", principal: 0, interest: 1_500, paid: 1_500, days_late: 18 };
