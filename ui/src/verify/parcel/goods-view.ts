@@ -9,10 +9,13 @@ import { joined } from "../passport/translator";
 import type { Lot } from "./data";
 import type { Texts } from "./texts";
 
-export function contactView(role: string, ...[name, address, online]: (string | null | undefined)[]) {
+type Contact = readonly (string | null | undefined)[];
+
+/** Only a contact from a confirmed source becomes a link. */
+export function contactView(role: string, [name, address, online]: Contact, isConfirmed = true) {
   if (!name && !address && !online) return null;
   const head = [element("small", {}, role), element("strong", {}, name ?? null)];
-  return element("address", {}, ...head, paragraph(address), online ? link(online) : null);
+  return element("address", {}, ...head, paragraph(address), online && isConfirmed ? link(online) : paragraph(online));
 }
 
 /** A list begins on its own line, and a contact after its heading becomes a link. */
@@ -54,7 +57,11 @@ export function lotView(texts: Texts, lot: Lot): HTMLElement {
   if (goods === null || goods.isVoid) return element("section", { class: "card" }, paragraph(text("unchecked"), "bad"));
   const picture = goods.pictureUrl(lot.passport?.picture);
   const contacts = ["maker", "responsible"].map((role) =>
-    contactView(text(role), ...["name", "address", "online"].map((member) => textAt(goods.content, role, member))),
+    contactView(
+      text(role),
+      ["name", "address", "online"].map((member) => textAt(goods.content, role, member)),
+      Boolean(domain),
+    ),
   );
   return element(
     "section",

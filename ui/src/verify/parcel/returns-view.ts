@@ -1,6 +1,7 @@
 // Renders how to withdraw and, on a served page, the form for a return request and its receipt.
 
 import { element } from "../page/dom";
+import { mailView } from "../passport/mail";
 import { icon, paragraph, row, rows } from "../passport/parts";
 import { joined } from "../passport/translator";
 import { acknowledgement } from "./acknowledgement";
@@ -97,7 +98,8 @@ export function returnsView(texts: Texts, data: ParcelData, lots: Lot[], send: S
       ? formView(texts, goods, returns, reasons, send)
       : paragraph(text("withdraw.write", { number: parcel.number })),
     paragraph(parcel.can_withdraw && text("withdraw.refund"), "soft"),
-    contactView(text("shop"), shop?.name, null, shop?.contact),
-    contactView(text("return-address"), null, shop?.return_address),
+    contactView(text("shop"), [shop?.name, null, shop?.contact]),
+    contactView(text("return-address"), [null, shop?.return_address]),
+    mailView([shop?.contact], text("report"), joined(text("report.subject"), text("order", { number: parcel.number }))),
   );
 }

@@ -4,9 +4,12 @@ import type { Json } from "../canonical";
 import { element } from "../page/dom";
 import { ownerOf } from "../page/evidence-index";
 import { asLocalText, asMoment, asText, valueAt } from "../page/values";
-import { listAt, ownNumber, textAt } from "./goods";
+import { listAt, lotNumber, ownNumber, textAt } from "./goods";
+import { isMailAddress, mailView } from "./mail";
 import { card, materialName, paragraph, row, rows, tag, type View } from "./parts";
 import { joined } from "./translator";
+
+const CONTACT_ROLES = ["maker", "responsible"];
 
 /** The owner's paragraphs in the reader's language, or else in any. */
 function paragraphs({ translator, goods }: View, name: string): (HTMLElement | null)[] {
@@ -174,7 +177,7 @@ export function claimsView(view: View): HTMLElement | null {
 
 /** Only a plain e-mail or web address becomes a link. */
 export function linkTarget(text: string): string | null {
-  if (/^[\w.+-]+@[a-z\d-]+(\.[a-z\d-]+)+$/i.test(text)) return `mailto:${text}`;
+  if (isMailAddress(text)) return `mailto:${text}`;
   const [found, scheme] = /^(https?:\/\/)?[a-z\d-]+(?:\.[a-z\d-]+)+(?::\d+)?(?:\/[\w./%?=~-]*)?$/i.exec(text) ?? [];
   return found === undefined ? null : scheme ? text : `https://${text}`;
 }
@@ -184,12 +187,35 @@ export function link(text: string): HTMLElement {
   return href === null ? element("span", {}, text) : element("a", { href, rel: "noreferrer" }, text);
 }
 
-export function contactsView({ translator, goods }: View): HTMLElement | null {
-  const contacts = ["maker", "responsible"].map((role) => {
+/** A mail about these goods to the maker, or else to the responsible person. */
+function reportView({ translator, goods }: View, serial: string | null): HTMLElement | null {
+  const number = (name: string, value?: string | null) => value && `${translator.text(`number.${name}`)} ${value}`;
+  const subject = joined(
+    translator.text("report.subject"),
+    translator.local(goods.name),
+    goods.lot === null ? number("article", ownNumber(goods.product)) : number("lot", lotNumber(goods.lot)),
+    number("serial", serial?.slice(0, 40) ?? ownNumber(goods.item)),
+  );
+  const contacts = CONTACT_ROLES.map((role) => textAt(goods.content, role, "online"));
+  return mailView(contacts, translator.text("report"), subject);
+}
+
+/** Anybody can sign evidence under the maker's name, so contacts are links only if the source is confirmed. */
+export function contactsView(view: View, isConfirmed: boolean, serial: string | null): HTMLElement | null {
+  const { translator, goods } = view;
+  const contacts = CONTACT_ROLES.map((role) => {
     const [name, address, online] = ["name", "address", "online"].map((member) => textAt(goods.content, role, member));
     if (!name && !address && !online) return null;
     const lines = [element("small", {}, translator.text(`contact.${role}`)), element("strong", {}, name ?? null)];
-    return element("address", {}, ...lines, paragraph(address), online ? link(online) : null);
+    return element(
+      "address",
+      {},
+      ...lines,
+      paragraph(address),
+      online && isConfirmed ? link(online) : paragraph(online),
+    );
   });
-  return card(translator, "contacts", ...contacts);
+  if (isConfirmed) return card(translator, "contacts", ...contacts, reportView(view, serial));
+  const warning = paragraph(contacts.some(Boolean) && translator.text("contact.unconfirmed"), "soft");
+  return card(translator, "contacts", ...contacts, warning);
 }

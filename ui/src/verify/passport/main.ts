@@ -108,7 +108,7 @@ function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
     ...goods.recalls(answer.serial).map((recall) => recallView(view, recall)),
     ...(asksIfCovered(data.server) ? [code, summary] : [summary, code]),
     ...details.map((section) => section(view)),
-    contactsView(view),
+    contactsView(view, isConfirmed(trust), serial),
     checksView(view, trust, pin),
   ];
 }

@@ -88,3 +88,20 @@ test("a parcel without lots does not look free of recalls", () => {
   };
   expect(show("", "en", vi.fn(), elsewhere).textContent).toContain("could not be checked");
 });
+
+test("a mail to the shop names only the order, and needs an e-mail address", () => {
+  const mailTo = (contact: string | null) => {
+    const root = show("", "fr", vi.fn(), (data) => {
+      data.parcel.number = "#1&bcc=x@evil.example\nCc: y";
+      data.parts = { s: { contact } };
+    });
+    return root.querySelector("a.mail")?.getAttribute("href");
+  };
+  const mail = new URL(mailTo("care@lamps.example") ?? "");
+  expect([mail.pathname, ...mail.searchParams]).toEqual([
+    "care@lamps.example",
+    ["subject", "Problème · Commande #1&bcc=x@evil.example Cc: y"],
+  ]);
+  for (const contact of [null, "lamps.example", "a@lamps.example?cc=b@evil.example"])
+    expect(mailTo(contact)).toBeUndefined();
+});

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 // @vitest-environment jsdom
 import type { Json } from "../canonical";
 import { codeView, recallView, summaryView, verdictView } from "../passport/answer-view";
-import { certificatesView } from "../passport/details-view";
+import { certificatesView, contactsView } from "../passport/details-view";
 import { VerifiedGoods } from "../passport/goods";
 import { Translator } from "../passport/translator";
 import { readSample } from "./samples";
@@ -76,4 +76,46 @@ test("a passed inspection names its goods and is not green", () => {
   expect(card?.textContent).toContain("for this lot · recorded by A company that is not named herePassed");
   expect(card?.textContent).toContain("cannot check whether those named are independent");
   expect(card?.querySelector(".good")).toBeNull();
+});
+
+function contactsOf(online: [string, string], isConfirmed: boolean, serial: string | null, reader = translator) {
+  const goods = VerifiedGoods.verify(new TextDecoder().decode(readSample("piece-for-public.json")));
+  if (goods === null) throw new Error("the evidence is refused");
+  const object = (members: Record<string, Json>) => new Map(Object.entries(members));
+  const content = object({ maker: object({ online: online[0] }), responsible: object({ online: online[1] }) });
+  (goods.lot as Map<string, Json>).set("publications", [
+    object({ topic: "lot-number", value: object({ number: "L1&cc=x@evil.example" }) }),
+    object({ topic: "passport", value: content }),
+  ]);
+  return contactsView({ translator: reader, goods, data: {} }, isConfirmed, serial);
+}
+
+const mailOf = (card: HTMLElement | null) => card?.querySelector("a.mail")?.getAttribute("href") ?? null;
+
+test("a mail names lot and serial number in the reader's language, and has one recipient and one header", () => {
+  const serial = "7\r\nBcc: y@evil.example#<script>\ud83d";
+  const card = contactsOf(["lamps.example", "eu@lamps.example"], true, serial, new Translator("de"));
+  const mail = new URL(mailOf(card) ?? "");
+  expect([mail.protocol, mail.pathname, mail.hash]).toEqual(["mailto:", "eu@lamps.example", ""]);
+  expect([...mail.searchParams.keys()]).toEqual(["subject"]);
+  expect(mail.searchParams.get("subject")).toMatch(/Charge L1&cc=x@evil.example · .* 7 Bcc: y@evil.example#<script>$/);
+  expect(card?.querySelector("a.mail")?.textContent).toBe("Problem per E-Mail meldeneu@lamps.example");
+});
+
+test.each([
+  "",
+  "lamps.example",
+  "a@lamps.example,b@evil.example",
+  "a@lamps.example?bcc=b@evil.example",
+  "a%0Abcc:b@evil.example",
+  "a@lamps.example\nb@evil.example",
+  "javascript:alert(1)//@evil.example",
+])("the contact %j gets no mail", (online) => {
+  expect(mailOf(contactsOf([online, ""], true, null))).toBeNull();
+});
+
+test("a passport of unconfirmed source links to no contact", () => {
+  const card = contactsOf(["forger@evil.example", "evil.example"], false, null);
+  expect(card?.querySelector("a")).toBeNull();
+  expect(card?.textContent).toContain("may not be the maker’s");
 });

@@ -16,6 +16,7 @@ import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { PageStatus, usePages } from "../../../shared/website/PageStatus";
 import { PublishPassport } from "../../../shared/website/PublishPassport";
 import { useWebsite } from "../../../shared/website/useWebsite";
+import { isMailAddress } from "../../../verify/passport/mail";
 import { PassportEditor } from "./PassportEditor";
 
 function JourneyChoice({ lot, shipments }: { lot: string; shipments: PassportShipment[] }) {
@@ -86,11 +87,14 @@ export function PassportSection({ subject, owner }: PassportProps) {
   if (!isOurs || !status) return null;
   const { product, shipments } = status;
   const published = isConnected ? null : status.published;
+  const { maker, responsible } = status.content;
+  const hasMail = status.is_saved && [maker.online, responsible.online].some(isMailAddress);
   const close = () => setDialog(null);
   return (
     <Section title={t("passport.title")} id="passport">
       <div className="sr-stack">
         <Publication subject={subject} published={published} />
+        {product && !hasMail && <Hint>{t("passport.no-mail")}</Hint>}
         <WhenUnlocked>
           {subject.startsWith("lot:") && shipments.length > 0 && <JourneyChoice lot={subject} shipments={shipments} />}
           <ButtonRow>

@@ -29,6 +29,7 @@ it("saves texts by language, and renews a site that lacks a recall", async () =>
     "passport-publish": () => ({ urls: [], files: 3, needs_error_page: false, archive: null }),
   });
   expect(await screen.findByTestId("passport")).toHaveTextContent("does not show the current recall status");
+  expect(screen.getByTestId("passport")).toHaveTextContent("Customers cannot report a problem");
   await userEvent.click(screen.getByTestId("passport-edit"));
   await userEvent.click(await screen.findByLabelText("Deutsch"));
   await userEvent.type(screen.getByTestId("passport-warnings"), "Heiß{Enter}Innen");

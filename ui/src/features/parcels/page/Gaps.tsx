@@ -9,6 +9,7 @@ import { ButtonRow, Hint, Link, SecondaryButton, SubmitForm, Warning } from "../
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { routeUrl } from "../../../shared/navigation/route";
+import { isMailAddress } from "../../../verify/passport/mail";
 
 type Props = { gaps: ParcelPageGaps; onSaved?: () => void };
 
@@ -66,6 +67,20 @@ export function ShopsWithoutContact() {
   return <NoContact shops={incomplete.map(({ shop }) => shop.name)} />;
 }
 
+/** The shops whose pages offer no mail. One without any contact is a gap already. */
+function ShopsWithoutMail() {
+  const { t } = useLocale();
+  const shops = useCall({ call: "shops" }).data ?? [];
+  const found = shops.filter(({ shop }) => shop.contact?.trim() && !isMailAddress(shop.contact.trim()));
+  if (found.length === 0) return null;
+  return (
+    <Hint>
+      {t("parcel-page.no-mail", { names: found.map(({ shop }) => shop.name).join(", ") })} ·{" "}
+      <Link href={routeUrl(["parcels", "shops"])}>{t("parcel-page.shops")}</Link>
+    </Hint>
+  );
+}
+
 export function Gaps({ gaps, onSaved }: Props) {
   const { t } = useLocale();
   const { products, foreign_products: foreign, shops } = gaps;
@@ -83,6 +98,7 @@ export function Gaps({ gaps, onSaved }: Props) {
         <Warning>{t("parcel-page.no-responsible-foreign", { names: foreign.join(", ") })}</Warning>
       )}
       <NoContact shops={shops} />
+      <ShopsWithoutMail />
     </>
   );
 }
