@@ -43,8 +43,7 @@ fn solo_ledgers_replay_to_their_roots_and_go_on_under_the_newest_rules() {
     let scratch = extract(ARCHIVE, "fourth-solo");
     assert_runs(&scratch, "restore backup --nothing-later --data restored");
     std::fs::write(scratch.join("more.csv"), "SKU,Name,Unit\nCORD,Cord,pcs\n").unwrap();
-    let mut sets = vec![RuleSet::Four, RuleSet::NEWEST];
-    sets.dedup();
+    let sets = [RuleSet::Four, RuleSet::NEWEST];
     for folder in ["restored", "by-file", "shop", "kit", "imported", "unpacked"] {
         let root = run_json(&scratch, &format!("fsck --json --data {folder}"))["root"].take();
         assert_eq!(force_rebuild(&scratch, folder), root, "{folder}");

@@ -6,6 +6,8 @@ import { useRefreshingMutation } from "../../../api/hooks";
 import { Banner, Paragraph, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 
+const SCORING_RULE_SET = 5;
+
 export function RulesUpgradeBanner(props: { page: NetworkPage }) {
   const { t } = useTranslation();
   const approve = useRefreshingMutation<"approve-rules">();
@@ -15,6 +17,7 @@ export function RulesUpgradeBanner(props: { page: NetworkPage }) {
   return (
     <Banner tone="signed" title={t("network.upgrade-title", sets)} id="upgrade">
       <Paragraph>{t("network.upgrade-why", sets)}</Paragraph>
+      {rules.newest === SCORING_RULE_SET && <Paragraph>{t("network.upgrade-scoring")}</Paragraph>}
       {rules.approving_weight !== null && (
         <Paragraph>
           {rules.approved && `${t("network.upgrade-approved")} `}

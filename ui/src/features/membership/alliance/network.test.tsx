@@ -422,6 +422,13 @@ describe("a newer rule set", () => {
     await waitFor(() => expect(requestsOf(transport, "approve-rules")).toHaveLength(1));
   });
 
+  it("says what set 5 brings", async () => {
+    renderPage(freshSession, PAGE_URL, {
+      network: () => ({ ...ALLIANCE_PAGE, rules: { ...rules, current: 4, newest: 5 } }),
+    });
+    expect(await screen.findByTestId("upgrade")).toHaveTextContent("Rule set 5 changes how credit scores are");
+  });
+
   it("cannot be approved by members and is hidden once active", async () => {
     renderPage(freshSession, PAGE_URL, {
       network: () => ({ ...ALLIANCE_PAGE, rules: { ...rules, can_approve: false } }),

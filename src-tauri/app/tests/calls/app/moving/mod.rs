@@ -249,9 +249,18 @@ fn rule_set(firm: &Machine) -> RuleSet {
 
 #[test]
 fn firm_on_the_newest_set_moves_into_an_alliance_on_set_3() {
+    assert_moves_into(RuleSet::Three);
+}
+
+#[test]
+fn firm_on_the_newest_set_moves_into_an_alliance_on_set_4() {
+    assert_moves_into(RuleSet::Four);
+}
+
+fn assert_moves_into(rules: RuleSet) {
     let firm = solo_firm();
     fill(&firm);
-    let network = TestNetwork::under(1, RuleSet::Three);
+    let network = TestNetwork::under(1, rules);
     let before = lists(&firm);
     assert_eq!(rule_set(&firm), RuleSet::NEWEST);
     start(&firm, &network);
@@ -259,7 +268,7 @@ fn firm_on_the_newest_set_moves_into_an_alliance_on_set_3() {
     wait_for(&firm, "done");
     firm.wait_until_sent();
     assert_eq!(lists(&firm), before);
-    assert_eq!(rule_set(&firm), RuleSet::Three);
+    assert_eq!(rule_set(&firm), rules);
 }
 
 #[test]
