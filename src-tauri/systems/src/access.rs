@@ -4,7 +4,7 @@
 //! link, usually weakened ([`Role::passed_on`]): the carrier of a shipment gets the ids of its order and no more.
 //! [`reading`] decides from a reader's stakes in one subject. Storing the stakes is left to the caller.
 
-pub use crate::stake_facts::{Fact, Stakeholder, facts, facts_of, named_subjects};
+pub use crate::stake_facts::{Fact, Stakeholder, facts, facts_of, handover_of, named_subjects};
 pub use crate::stakes::{Basis, Role, Stake};
 
 use crate::State;
@@ -14,10 +14,12 @@ use crate::shared::context::{Lookup, type_of};
 use crate::shared::disclosure::resolve_party;
 use crate::shared::goods::PartyRef;
 use ledger::{Party, Subject, Time};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use ts_rs::TS;
 
 /// Identifies the rules of this module. Stakes that were stored under another version must be derived again.
-pub const VERSION: u32 = 1;
+pub const VERSION: u32 = 2;
 
 /// How much of a subject a reader gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,6 +32,46 @@ pub enum Reading {
     Disclosure,
     /// Its state and all its records.
     Whole,
+}
+
+/// Why a firm reads a subject. Of several reasons the first counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ReadingReason {
+    /// It is a party to it, or has held the goods.
+    Party,
+    /// It is the authority of a filing.
+    Authority,
+    /// It reads something that rests on this subject.
+    Related,
+    /// It is asked or chosen to finance an invoice.
+    Lender,
+    /// A dispute is before it.
+    Arbiter,
+    /// It is offered custody of a shipment.
+    Offered,
+    /// It is asked to confirm a statement.
+    Asked,
+    /// A party has granted it this subject, or one that rests on it.
+    Granted,
+    /// It receives, carries or vouches for the goods, and gets their disclosure only.
+    Goods,
+}
+
+impl ReadingReason {
+    fn of(stake: &Stake) -> Option<Self> {
+        Some(match (stake.role, &stake.basis) {
+            (Role::Router, _) => return None,
+            (Role::Recipient, _) => Self::Goods,
+            (_, Basis::Handover { .. }) => Self::Offered,
+            (_, Basis::Lending { .. }) => Self::Lender,
+            (_, Basis::Referral { .. }) => Self::Arbiter,
+            (_, Basis::Grant { .. }) => Self::Granted,
+            (Role::Party, _) => Self::Party,
+            (Role::Authority, _) => Self::Authority,
+            _ => Self::Related,
+        })
+    }
 }
 
 /// A party that asks to read.
@@ -107,6 +149,31 @@ pub fn reading<E>(
     })
 }
 
+/// The firms that a state may let read its subject without a stake.
+#[must_use]
+pub fn named_in(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> BTreeSet<Party> {
+    let mut named = parties(subject, state, lookup);
+    let asked = state.awaiting().iter();
+    named.extend(asked.filter_map(|open| resolve_party(&open.who, lookup)));
+    named.extend(grant_reader(subject));
+    named
+}
+
+/// Why a reader with these stakes gets at least a disclosure of a subject, if [`reading`] says that it does.
+#[must_use]
+pub fn reason(reader: &Reader, subject: &Subject, stakes: &[Stake], now: Time, lookup: &Lookup<'_>) -> ReadingReason {
+    let state = lookup(subject);
+    let is_party = |state: &State| parties(subject, state, lookup).contains(&reader.party);
+    if grant_reader(subject) == Some(reader.party) || state.as_deref().is_some_and(is_party) {
+        return ReadingReason::Party;
+    }
+    let is_asked = state.is_some_and(|state| is_named_in(reader, subject, &state, lookup));
+    let holding = stakes.iter().filter(|stake| counts(stake, Some(reader), now, lookup));
+    let reasons = holding.filter_map(ReadingReason::of);
+    let first = reasons.chain(is_asked.then_some(ReadingReason::Asked)).min();
+    first.unwrap_or(ReadingReason::Related)
+}
+
 /// Whether the state makes the reader a party, or asks it to confirm a statement, which it must see to do so.
 fn is_named_in(reader: &Reader, subject: &Subject, state: &State, lookup: &Lookup<'_>) -> bool {
     let mut asked = state.awaiting().iter().map(|open| resolve_party(&open.who, lookup));
@@ -118,9 +185,13 @@ fn is_named_in(reader: &Reader, subject: &Subject, state: &State, lookup: &Looku
 fn counts(stake: &Stake, reader: Option<&Reader>, now: Time, lookup: &Lookup<'_>) -> bool {
     let member = reader.filter(|reader| reader.is_member).map(|reader| reader.party);
     match (&stake.basis, member) {
-        (Basis::Published, _) | (Basis::Trade, Some(_)) => true,
+        (Basis::Published | Basis::Plan, _) | (Basis::Trade, Some(_)) => true,
         (Basis::Trade, None) => stake.role == Role::Party,
-        (Basis::Lending { .. } | Basis::Grant { .. }, None) => false,
+        (Basis::EarlierPlan, _) | (Basis::Lending { .. } | Basis::Grant { .. }, None) => false,
+        (Basis::Handover { shipment, offer }, member) => {
+            let is_open = |state: &State| matches!(state, State::Shipment(state) if state.offer.as_ref().is_some_and(|open| open.record == *offer));
+            (member.is_some() || stake.role == Role::Party) && lookup(shipment).as_deref().is_some_and(is_open)
+        }
         (Basis::Lending { finance }, Some(lender)) => match lookup(finance).as_deref() {
             Some(State::Finance(finance)) => {
                 let is_chosen = finance.offers.iter().any(|offer| offer.lender == lender);

@@ -6,8 +6,10 @@
 
 use crate::Payload;
 use crate::contracts::records::{Clause, Condition, ThirdParty};
+use crate::logistics::plan::plan_of;
 use crate::shared::amendment::Amendable;
 use crate::shared::context::{Access, AccessSet, type_of};
+use crate::shared::goods::PartyRef;
 use crate::shared::reservation::bound_by;
 use crate::stakes::{Basis, Role, Stake};
 use ledger::{Party, Record, Subject};
@@ -23,7 +25,16 @@ pub enum Stakeholder {
     Partner(Subject),
 }
 
-/// What a record adds to who may read what. Nothing is ever taken back; a stake ends only with its [`Basis`].
+impl From<&PartyRef> for Stakeholder {
+    fn from(who: &PartyRef) -> Self {
+        match who {
+            PartyRef::Party(party) => Self::Party(*party),
+            PartyRef::Partner(partner) => Self::Partner(partner.clone()),
+        }
+    }
+}
+
+/// What a record adds to who may read what. A stake ends only with its [`Basis`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
     /// The holder has this stake in the subject.
@@ -38,6 +49,36 @@ pub enum Fact {
     PartnerLinked(Subject, Party),
     /// The subject's subscribers have changed.
     Resubscribed(Subject),
+    /// The shipment's plan has this consignor and consignee. Any other holder's [`Basis::Plan`] ends.
+    Planned(Subject, Vec<Stakeholder>),
+    /// The basis of some stakes in the subject has ended.
+    Ended(Subject, Basis),
+}
+
+/// The offer of custody that a record makes, withdraws, declines or voids.
+fn handover_in(record: &Record, payload: &Payload) -> Option<(Subject, Basis)> {
+    let (shipment, offer) = match payload {
+        Payload::HandoverOffered(offered) => (&offered.shipment, record.id()),
+        Payload::HandoverEnded(ended) => (&ended.shipment, ended.offer),
+        Payload::LogisticsVoided(void) => match &*void.original {
+            Payload::HandoverOffered(offered) => (&offered.shipment, void.record),
+            _ => return None,
+        },
+        _ => return None,
+    };
+    let shipment = shipment.clone();
+    Some((shipment.clone(), Basis::Handover { shipment, offer }))
+}
+
+/// The shipment and the basis of the offer of custody that a record makes or ends. The firm that was offered the goods
+/// may read that record for good.
+#[must_use]
+pub fn handover_of(record: &Record) -> Option<(Subject, Basis)> {
+    let kind = record.kind().as_str();
+    if !kind.starts_with("logistics.handover-") && !kind.starts_with("logistics.voided.") {
+        return None;
+    }
+    handover_in(record, &Payload::parse(record.kind(), record.body_json()).ok()?)
 }
 
 fn parse(record: &Record) -> Option<(Payload, AccessSet)> {
@@ -80,6 +121,15 @@ pub fn facts_of(record: &Record, payload: &Payload) -> Vec<Fact> {
     for stock in record.subjects().iter().filter(|subject| type_of(subject) == "stock") {
         found.stake(stock, Stakeholder::Party(*record.party()), Role::Party);
     }
+    if let Some((shipment, basis)) = handover_in(record, payload) {
+        match payload {
+            Payload::HandoverOffered(offered) => {
+                found.stake_while(&shipment, Stakeholder::from(&offered.to), Role::Party, basis);
+            }
+            _ => found.0.push(Fact::Ended(shipment, basis)),
+        }
+        return found.0;
+    }
     // Its original has made the stakes and links.
     if payload.void().is_some() {
         return found.0;
@@ -100,6 +150,7 @@ pub fn facts_of(record: &Record, payload: &Payload) -> Vec<Fact> {
     } else if let Some(main) = main_subject(payload, &access).filter(|_| payload.release().is_none()) {
         access.reads.iter().for_each(|read| found.add_read(main, read));
         found.add_goods(main, payload, &access);
+        found.add_carriage(main, record.party(), payload);
         found.add_trade(main, record.party(), payload);
         for part in crate::parts::own_parts(payload, record.party()) {
             found.link(main, &part);
@@ -151,8 +202,8 @@ impl Facts {
         };
         match type_of(main) {
             "filing" => self.stake(main, holder, Role::Authority),
-            // The third party reads nothing until a side refers to it.
-            "contract" => {}
+            // A contract's third party reads nothing until a side refers to it. For shipments see `add_carriage`.
+            "contract" | "shipment" => {}
             "lot" | "item" => self.stake(main, holder, Role::Recipient),
             "product" => self.stake(main, holder, Role::Viewer),
             "finance" => {
@@ -189,6 +240,25 @@ impl Facts {
             Payload::Certified(certified) => {
                 self.stake(main, Stakeholder::Party(certified.holder), Role::Party);
                 certified.scope.iter().for_each(|goods| self.link(goods, main));
+            }
+            _ => {}
+        }
+    }
+
+    fn add_carriage(&mut self, shipment: &Subject, author: &Party, payload: &Payload) {
+        if let Some(plan) = plan_of(payload) {
+            let sides = [&plan.consignor, &plan.consignee].map(Stakeholder::from);
+            for side in &sides {
+                self.stake_while(shipment, side.clone(), Role::Party, Basis::Plan);
+            }
+            self.0.push(Fact::Planned(shipment.clone(), sides.into()));
+        }
+        match payload {
+            Payload::HandoverAccepted(_) => self.stake(shipment, Stakeholder::Party(*author), Role::Party),
+            Payload::CustodyStated(stated) => {
+                for holder in [&stated.from, &stated.to] {
+                    self.stake(shipment, Stakeholder::from(holder), Role::Party);
+                }
             }
             _ => {}
         }

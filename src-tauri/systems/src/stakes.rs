@@ -2,7 +2,7 @@
 
 use crate::access::Reading;
 use crate::shared::context::type_of;
-use ledger::{Party, Subject};
+use ledger::{Hash, Party, Subject};
 use serde::{Deserialize, Serialize};
 
 /// Why a party has to do with a subject.
@@ -50,6 +50,17 @@ pub enum Basis {
         /// The granted subject.
         subject: Subject,
     },
+    /// An offer of custody, while it is open.
+    Handover {
+        /// The shipment.
+        shipment: Subject,
+        /// The record that made the offer.
+        offer: Hash,
+    },
+    /// A shipment's plan, which names the party as consignor or consignee.
+    Plan,
+    /// An earlier plan of the shipment; it has ended.
+    EarlierPlan,
 }
 
 /// A party's role in a subject.
@@ -59,6 +70,31 @@ pub struct Stake {
     pub basis: Basis,
     /// The role.
     pub role: Role,
+}
+
+impl Stake {
+    /// The stake in `to` of one who has this stake in `from`, if the two are linked.
+    #[must_use]
+    pub fn passed_on(&self, from: &Subject, to: &Subject) -> Option<Self> {
+        let role = self.role.passed_on(from, to)?;
+        let basis = match &self.basis {
+            // The sides change only while there is no order or filing. What a former side keeps is the disclosure of
+            // the goods that were packed for it.
+            Basis::Plan => Basis::Trade,
+            Basis::EarlierPlan => return None,
+            basis => basis.clone(),
+        };
+        Some(Self { basis, role })
+    }
+
+    /// Whether the holder is told when this stake in the subject ends, so that it no longer awaits the shipment.
+    #[must_use]
+    pub fn is_end_announced(&self, subject: &Subject) -> bool {
+        match &self.basis {
+            Basis::Handover { shipment, .. } => shipment == subject,
+            basis => *basis == Basis::EarlierPlan,
+        }
+    }
 }
 
 impl Role {

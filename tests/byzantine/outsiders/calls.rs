@@ -164,6 +164,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "open", "subject": subject }),
         json!({ "call": "lots-numbered", "number": subject }),
         json!({ "call": "trace", "subject": subject }),
+        json!({ "call": "readers", "subject": subject }),
         json!({ "call": "concerns", "subject": subject }),
         json!({ "call": "stock-on-hand", "subject": subject }),
         json!({ "call": "stock-list", "subject": subject }),

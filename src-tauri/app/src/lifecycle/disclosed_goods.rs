@@ -100,6 +100,8 @@ struct Refresher {
     cited: Vec<Subject>,
     /// The disclosures of open customs cases that await their extra turn.
     urgent: Vec<Subject>,
+    /// The shipments that are shown as outdated copies.
+    outdated: BTreeSet<Subject>,
     next_scan: Option<Instant>,
     next_poll: Option<Instant>,
     offline_until: Option<Instant>,
@@ -125,10 +127,14 @@ fn publish(workspace: &Workspace, goods: &[DisclosedGoods], readable: &[Subject]
     }
     let changed = workspace.node.set_disclosed(goods, readable)?;
     if !changed.is_empty() {
-        let event = json!({ "event": "touched", "height": workspace.height(), "subjects": changed });
-        workspace.listeners.emit(&event);
+        announce(workspace, &changed);
     }
     Ok(())
+}
+
+fn announce(workspace: &Workspace, changed: &BTreeSet<Subject>) {
+    let event = json!({ "event": "touched", "height": workspace.height(), "subjects": changed });
+    workspace.listeners.emit(&event);
 }
 
 impl Refresher {
@@ -139,6 +145,7 @@ impl Refresher {
         let audience = Audience::Party(workspace.party());
         if is_due(self.next_scan) {
             let started = Instant::now();
+            self.show_outdated_shipments(workspace)?;
             self.scan(workspace, &audience)?;
             self.next_scan = Some(Instant::now() + SCAN_PAUSE.max(started.elapsed() * 20));
         }
@@ -153,6 +160,23 @@ impl Refresher {
             Some(subject) => self.fetch(workspace, &subject, &audience),
             None => Ok(()),
         }
+    }
+
+    /// No record tells the lists and Home that a shipment is no longer served, as after an offer has ended.
+    fn show_outdated_shipments(&mut self, workspace: &Workspace) -> Result<()> {
+        let mut outdated = BTreeSet::new();
+        for subject in workspace.node.withheld_subjects()? {
+            if subject.type_name() == "shipment" && workspace.node.is_outdated_copy(&subject)? {
+                outdated.insert(subject);
+            }
+        }
+        let changed: BTreeSet<Subject> = outdated.symmetric_difference(&self.outdated).cloned().collect();
+        if !changed.is_empty() {
+            workspace.node.refresh_copies(&changed)?;
+            announce(workspace, &changed);
+        }
+        self.outdated = outdated;
+        Ok(())
     }
 
     /// Finds the withheld goods that no held disclosure covers, shows them as unknown, and decides what to ask for.

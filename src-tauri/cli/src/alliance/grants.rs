@@ -1,17 +1,16 @@
 //! `sealroad grants`: lets another firm read a subject, ends that, and lists what is shared in both directions.
 
 use super::governance::{list_field, require_accepted, sign_review, text_field};
-use super::network::JsonFlag;
 use crate::admin::maintenance;
 use crate::client::Client;
-use crate::output::outln;
+use crate::output::{errln, outln};
 use crate::{CliContext, print_output};
 use app::{ErrorCode, Result, UserError};
 use base::convert::in_language;
 use clap::{Args, Subcommand};
 use ledger::{Party, Subject};
 use membership::grants::parse_last_day;
-use membership::grants::types::{GrantLine, GrantStatus, GrantsPage};
+use membership::grants::types::{GrantLine, GrantStatus, GrantsPage, ReaderLine, SubjectReaders};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use systems::credit::records::credit_file;
@@ -32,8 +31,14 @@ pub(crate) enum GrantsCommand {
     },
     /// End a grant.
     End(GrantArgs),
-    /// List what you share with other firms and what they share with you.
-    List(JsonFlag),
+    /// List what you share with other firms and what they share with you, or all who read one subject.
+    List {
+        /// A subject's id or number: list every firm that reads it, and why.
+        subject: Option<String>,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
 }
 
 /// Names a grant.
@@ -54,7 +59,15 @@ pub(crate) fn run(context: &CliContext, command: &GrantsCommand) -> Result<u8> {
     match command {
         GrantsCommand::Give { grant, until } => sign(context, "grants.given.1", grant, until.as_deref()),
         GrantsCommand::End(grant) => sign(context, "grants.ended.1", grant, None),
-        GrantsCommand::List(JsonFlag { json }) => {
+        GrantsCommand::List {
+            subject: Some(subject),
+            json,
+        } => {
+            let (client, _copy) = maintenance::open_existing(context)?;
+            let readers = readers_of(&client, &find_subject(&client, subject)?)?;
+            print_output(&readers, *json, |readers| print_readers(context, readers))
+        }
+        GrantsCommand::List { subject: None, json } => {
             let (client, _copy) = maintenance::open_existing(context)?;
             let page: GrantsPage = client.call_as(json!({ "call": "grants" }))?;
             print_output(&page, *json, |page| {
@@ -75,9 +88,18 @@ fn sign(context: &CliContext, kind: &str, grant: &GrantArgs, last_day: Option<&s
         until = Some(parse_last_day(day)?);
     }
     let mut body = until.map_or_else(|| json!({}), |until| json!({ "until": until }));
-    body["subject"] = json!(find_subject(&client, &grant.subject)?);
-    body["reader"] = json!(find_firm(&client, &grant.to)?);
+    let subject = find_subject(&client, &grant.subject)?;
+    let reader = find_firm(&client, &grant.to)?;
+    body["subject"] = json!(subject);
+    body["reader"] = json!(reader);
     let review = client.call(json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }] }))?;
+    let is_not_granted = list_field(&review, "problems").any(|problem| problem["code"] == "grants.not-granted");
+    // A subject that is not held here has no reason to add to the refusal.
+    if is_not_granted && let Ok(readers) = readers_of(&client, &subject) {
+        for firm in readers.firms.iter().filter(|firm| firm.party == reader) {
+            errln!("{}", describe_reader(context, firm));
+        }
+    }
     let receipt = sign_review(&client, &review)?;
     require_accepted(&receipt)?;
     print_output(&receipt, grant.json, |receipt| {
@@ -143,6 +165,27 @@ fn find_firm(client: &Client, text: &str) -> Result<String> {
     let named = parties.as_array().into_iter().flatten().filter(is_named);
     let found = named.filter_map(|party| party["party"].as_str().map(str::to_owned));
     only_match(found.collect(), text, ErrorCode::GrantUnknownFirm)
+}
+
+fn readers_of(client: &Client, subject: &str) -> Result<SubjectReaders> {
+    client.call_as(json!({ "call": "readers", "subject": subject }))
+}
+
+fn describe_reader(context: &CliContext, firm: &ReaderLine) -> String {
+    let key = format!("grants.reasons.{}", json!(firm.reason).as_str().unwrap_or_default());
+    context.translate(&key, &[("name", in_language(&firm.name, context.language))])
+}
+
+fn print_readers(context: &CliContext, readers: &SubjectReaders) {
+    for firm in &readers.firms {
+        outln!("{}", describe_reader(context, firm));
+    }
+    let others = if readers.anybody {
+        "grants.readers-anybody"
+    } else {
+        "grants.readers-others"
+    };
+    context.print(others, &[]);
 }
 
 fn print_list(context: &CliContext, heading: &str, lines: &[GrantLine]) {

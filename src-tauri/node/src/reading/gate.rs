@@ -11,7 +11,7 @@ use ledger::{Party, Profile, Record, Subject, Time};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use systems::access::{self, Reader, Reading};
+use systems::access::{self, Reader, Reading, ReadingReason};
 use systems::alliance::state::is_operator;
 use systems::{Entry, State};
 
@@ -44,6 +44,25 @@ impl ReaderIndex {
                 party,
                 now,
             )?)
+        })
+    }
+
+    /// The firms that get at least a disclosure of a subject for a reason of their own, each with that reason.
+    pub fn readers_of(&self, store: &Store, subject: &Subject, now: Time) -> Result<Vec<(Party, ReadingReason)>> {
+        self.query(store, &[], |stakes| {
+            let pending = BTreeMap::new();
+            let gate_of = |party| Gate::new(stakes, &self.offer_states, store, &pending, party, now);
+            let anybody = gate_of(None)?;
+            let Some(state) = anybody.state(subject) else {
+                return Ok(Vec::new());
+            };
+            let mut firms = stakes.holders(subject)?;
+            firms.extend(access::named_in(subject, &state, &|other| anybody.state(other)));
+            let mut readers = Vec::new();
+            for firm in firms {
+                readers.extend(gate_of(Some(firm))?.reason(subject)?.map(|reason| (firm, reason)));
+            }
+            Ok(readers)
         })
     }
 
@@ -144,6 +163,17 @@ impl<'a> Gate<'a> {
         Ok(reading)
     }
 
+    /// Why the reader gets at least a disclosure of a subject, if it does.
+    fn reason(&self, subject: &Subject) -> Result<Option<ReadingReason>> {
+        let Some(reader) = &self.reader else { return Ok(None) };
+        if self.reading(subject)? < Reading::Disclosure {
+            return Ok(None);
+        }
+        let stakes = self.stakes.of(subject, Some(&reader.party))?;
+        let lookup = |subject: &Subject| self.state(subject);
+        Ok(Some(access::reason(reader, subject, &stakes, self.now, &lookup)))
+    }
+
     /// Whether the reader may read a subject's state and records.
     pub fn is_whole(&self, subject: &Subject) -> Result<bool> {
         Ok(self.reading(subject)? == Reading::Whole)
@@ -173,9 +203,20 @@ impl<'a> Gate<'a> {
         Ok(whole)
     }
 
-    /// Whether the reader signed a record or may read one of its subjects.
+    /// Whether a record makes or ends an offer of custody to the reader.
+    pub fn is_about_offer_to_reader(&self, record: &Record) -> Result<bool> {
+        let Some((shipment, basis)) = access::handover_of(record) else {
+            return Ok(false);
+        };
+        let stakes = self.stakes.of(&shipment, self.party().as_ref())?;
+        Ok(stakes.iter().any(|stake| stake.basis == basis))
+    }
+
+    /// Whether the reader signed a record, may read one of its subjects, or was made the offer that it is about.
     pub fn may_read_record(&self, record: &Record) -> Result<bool> {
-        Ok(self.party() == Some(*record.party()) || !self.whole_among(record.subjects())?.is_empty())
+        Ok(self.party() == Some(*record.party())
+            || !self.whole_among(record.subjects())?.is_empty()
+            || self.is_about_offer_to_reader(record)?)
     }
 
     /// The subjects about which the reader should ask again because of the block at this height.
@@ -183,11 +224,16 @@ impl<'a> Gate<'a> {
         let mut gained = Vec::new();
         let Some(party) = self.party() else { return Ok(gained) };
         for subject in self.stakes.gained_at(&party, height)? {
-            if self.reading(&subject)? > Reading::None {
+            if self.reading(&subject)? > Reading::None || self.is_told_of_end(&subject)? {
                 gained.push(subject);
             }
         }
         Ok(gained)
+    }
+
+    fn is_told_of_end(&self, subject: &Subject) -> Result<bool> {
+        let stakes = self.stakes.of(subject, self.party().as_ref())?;
+        Ok(stakes.iter().any(|stake| stake.is_end_announced(subject)))
     }
 
     /// The heights above `from`, up to `to`, for which [`Self::gained_at`] may have subjects.

@@ -7,10 +7,10 @@ use super::schema::damaged;
 use crate::error::Result;
 use crate::store::{Sql, from_sql_int, to_sql_int};
 use ledger::light::page::{OFFERS, Offer, OffersRequest};
-use ledger::{Party, Subject};
+use ledger::{Party, PublicKey, Subject};
 use rusqlite::{Connection, params};
 use std::collections::{BTreeMap, BTreeSet, HashMap, hash_map};
-use systems::access::{Basis, Fact, Reading, Stake};
+use systems::access::{Basis, Fact, Reading, Stake, Stakeholder};
 
 /// Reads and extends the index.
 pub struct Stakes<'a> {
@@ -48,7 +48,18 @@ impl<'a> Stakes<'a> {
         })
     }
 
-    /// The subjects in which a party gained a stake in a block, or whose subscribers changed there.
+    /// The parties that have or had a saved stake in a subject.
+    pub fn holders(&self, subject: &Subject) -> Result<BTreeSet<Party>> {
+        let mut parties = BTreeSet::new();
+        for held in self.table.load(self.connection, subject)?.entry.stakes {
+            if let Holder::Party(key) = held.holder {
+                parties.insert(Party::of(PublicKey::from_bytes(key).map_err(damaged)?));
+            }
+        }
+        Ok(parties)
+    }
+
+    /// The subjects in which a party gained or lost a stake in a block, or whose subscribers changed there.
     pub fn gained_at(&self, party: &Party, height: u64) -> Result<Vec<Subject>> {
         self.gained(&Holder::of(party), (height, height), "", usize::MAX)
     }
@@ -130,6 +141,8 @@ impl<'a> Stakes<'a> {
             Fact::Endorsed(subject) => self.endorse(author, subject, height),
             Fact::PartnerLinked(partner, party) => self.link_partner(partner, &party, height),
             Fact::Resubscribed(subject) => self.resubscribe(&subject, height),
+            Fact::Planned(shipment, sides) => self.replace_sides(&shipment, &sides, height),
+            Fact::Ended(subject, basis) => self.announce_end(&subject, &basis, height),
         }
     }
 
@@ -171,7 +184,7 @@ impl<'a> Stakes<'a> {
         let mut passed = Vec::new();
         for subject in subjects {
             let stakes = self.entry(&subject)?.stakes.iter();
-            let own = stakes.filter(|held| held.holder == partner);
+            let own = stakes.filter(|held| held.holder == partner && held.stake.basis != Basis::EarlierPlan);
             passed.extend(own.map(|held| (subject.clone(), party.clone(), held.stake.clone())));
         }
         self.add_stakes(passed, height)
@@ -204,12 +217,45 @@ impl<'a> Stakes<'a> {
         Ok(())
     }
 
+    /// Ends the stakes of those whom the shipment's plan no longer names, and has them ask about it again.
+    fn replace_sides(&mut self, shipment: &Subject, sides: &[Stakeholder], height: u64) -> Result<()> {
+        let mut named = Vec::new();
+        for side in sides.iter().map(Holder::from) {
+            named.extend([self.resolve(side.clone())?, side]);
+        }
+        let entry = self.entry(shipment)?;
+        let is_replaced = |held: &&mut HeldStake| held.stake.basis == Basis::Plan && !named.contains(&held.holder);
+        let mut replaced = Vec::new();
+        for held in entry.stakes.iter_mut().filter(is_replaced) {
+            held.stake.basis = Basis::EarlierPlan;
+            replaced.push(held.holder.clone());
+        }
+        entry.is_changed |= !replaced.is_empty();
+        for holder in replaced {
+            self.note_gain(holder, height, shipment);
+        }
+        Ok(())
+    }
+
+    /// Has those whose stakes in a subject had this basis ask about it again.
+    fn announce_end(&mut self, subject: &Subject, basis: &Basis, height: u64) -> Result<()> {
+        let stakes = self.entry(subject)?.stakes.iter();
+        let ended = stakes.filter(|held| held.stake.basis == *basis);
+        let holders: Vec<Holder> = ended.map(|held| held.holder.clone()).collect();
+        for holder in holders {
+            self.note_gain(holder, height, subject);
+        }
+        Ok(())
+    }
+
     /// Adds stakes and passes the new ones on.
     fn add_stakes(&mut self, mut open: Vec<NewStake>, height: u64) -> Result<()> {
         while let Some((subject, holder, stake)) = open.pop() {
             let entry = self.entry(&subject)?;
             let own = || entry.stakes.iter().filter(|held| held.holder == holder);
-            if own().any(|held| held.stake == stake) {
+            // Or a product would get a stake for each shipment that its usual carrier is offered.
+            let outlasts = |known: &Stake| known.basis == Basis::Trade && known.role == stake.role;
+            if own().any(|held| held.stake == stake || outlasts(&held.stake)) {
                 continue;
             }
             let is_noted = own().any(|held| held.since == height);
@@ -254,8 +300,7 @@ impl<'a> Stakes<'a> {
 
 /// The stake that passes along a link. An owner needs none, as it is a party from the start.
 fn pass_on(from: &Subject, to: &Subject, holder: &Holder, stake: &Stake) -> Option<NewStake> {
-    let role = stake.role.passed_on(from, to)?;
-    let basis = stake.basis.clone();
+    let passed = stake.passed_on(from, to)?;
     let is_owner = to.owner().is_some_and(|owner| Holder::of(&owner) == *holder);
-    (!is_owner).then(|| (to.clone(), holder.clone(), Stake { basis, role }))
+    (!is_owner).then(|| (to.clone(), holder.clone(), passed))
 }

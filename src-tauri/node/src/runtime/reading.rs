@@ -9,7 +9,7 @@ use crate::store::WithheldMark;
 use ledger::{Hash, Party, PublicKey, Subject, Time};
 use std::collections::BTreeSet;
 use systems::RuleSet;
-use systems::access::Reading;
+use systems::access::{Reading, ReadingReason};
 
 /// Blocks served at once to a former validator.
 const MAX_TERM_STEP: u64 = 64;
@@ -97,6 +97,32 @@ impl Node {
             Reading::Whole
         };
         Ok(self.entry(subject)?.map_or(Reading::None, |_| reading))
+    }
+
+    /// The firms that read a subject under the reading rules, or get its disclosure, each with the reason. A light node
+    /// knows only the reasons in the records that it holds.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn readers_of(&self, subject: &Subject) -> Result<Vec<(Party, ReadingReason)>> {
+        let now = self.reading_time();
+        self.read(|store| self.reader_index.readers_of(store, subject, now))
+    }
+
+    /// Whether this light node holds a copy of a subject that validators no longer serve to it.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn is_outdated_copy(&self, subject: &Subject) -> Result<bool> {
+        Ok(self.is_withheld(subject)? && self.entry(subject)?.is_some())
+    }
+
+    /// Derives again what is shown of copies that became outdated or current without a record.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn refresh_copies(&self, subjects: &BTreeSet<Subject>) -> Result<()> {
+        self.read_with_archive(|ledger| self.views.rewrite(ledger, subjects))
     }
 
     /// The followed subjects that validators did not serve to this light node, sorted. They may not exist.

@@ -1,4 +1,4 @@
-//! Updates the views when a sealed name is opened or erased.
+//! Updates the views when a sealed name is opened or erased, or anything else changes without a record.
 
 use super::names::{self, OpenedName};
 use super::rows::RowWriter;
@@ -33,6 +33,11 @@ impl Views {
             RowWriter::new(views, ledger).rewrite(stale.clone())?;
             Ok(stale)
         })
+    }
+
+    /// Rewrites the rows of these subjects.
+    pub fn rewrite(&self, ledger: &Store, subjects: &BTreeSet<Subject>) -> Result<()> {
+        self.write(|views| RowWriter::new(views, ledger).rewrite(subjects.clone()))
     }
 
     /// Removes all traces of earlier rows from the search index and the file.

@@ -643,7 +643,14 @@ impl<'a> RowWriter<'a> {
         let plan = bodies.iter().find_map(plan_of);
         let held = summary::is_held(shipment, &bodies);
         terms.extend(plan.into_iter().flat_map(|plan| plan.search_terms().cloned()));
-        let transport = plan.and_then(|plan| journey.transport(shipment, plan, names, held));
+        let mut transport = plan.and_then(|plan| journey.transport(shipment, plan, names, held));
+        // A copy that is no longer served does not show that its offer has ended.
+        if let Some(offered) = transport.as_mut().filter(|transport| transport.recipient.is_some())
+            && self.ledger.is_withheld(subject)?
+            && self.ledger.subject(subject)?.is_some()
+        {
+            offered.recipient = None;
+        }
         terms.extend(transport.as_ref().and_then(|transport| transport.conveyance.clone()));
         row.transport = transport.map(Box::new);
         let containers = plan.into_iter().flat_map(|plan| plan.containers());

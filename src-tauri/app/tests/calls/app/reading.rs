@@ -1,5 +1,7 @@
 //! Tests need-to-know reading: a trade between desktops, each of which reads only its part.
 
+mod named_firms;
+
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::trade::{pieces, place};
 use crate::testing::{POLL_INTERVAL, call_error_code};

@@ -1,6 +1,6 @@
 //! The calls of `grants`.
 
-use super::types::GrantsPage;
+use super::types::{GrantsPage, SubjectReaders};
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -9,5 +9,10 @@ calls!(
     /// The grants that our firm gave and received.
     fn grants(workspace: &Workspace) -> Result<GrantsPage> {
         super::grants_page(workspace)
+    }
+
+    /// The other firms that read a subject, and why.
+    fn readers(workspace: &Workspace, subject: String) -> Result<SubjectReaders> {
+        super::readers::of_subject(workspace, &subject)
     }
 );

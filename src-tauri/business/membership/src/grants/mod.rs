@@ -2,6 +2,7 @@
 
 pub mod calls;
 mod lists;
+mod readers;
 mod sign_preview;
 pub mod types;
 

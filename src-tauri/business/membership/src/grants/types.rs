@@ -1,6 +1,7 @@
 //! Reply types of the grants that our firm gave and received.
 
 use serde::{Deserialize, Serialize};
+use systems::access::ReadingReason;
 use systems::shared::goods::LocalText;
 use systems::view::{GrantView, Row};
 use ts_rs::TS;
@@ -43,4 +44,25 @@ pub enum GrantStatus {
     Ending,
     /// It was ended or has expired; the reader's copy is no longer current.
     Ended,
+}
+
+/// Who reads a subject besides our firm and the validators' operators.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct SubjectReaders {
+    /// Whether anybody reads it, because it is public or the alliance has rule set 1.
+    pub anybody: bool,
+    /// The firms that read it for a reason of their own. Those that read it through business or a grant between other
+    /// firms are not known to a member's desktop.
+    pub firms: Vec<ReaderLine>,
+}
+
+/// A firm that reads a subject.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct ReaderLine {
+    /// Its did:key.
+    pub party: String,
+    /// Its name.
+    pub name: LocalText,
+    /// Why it reads.
+    pub reason: ReadingReason,
 }

@@ -20,6 +20,10 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         return Ok(());
     }
     chips::derive_recalled(derivation);
+    // We have no part in it any more, and would never learn of its end.
+    if derivation.workspace.node.is_outdated_copy(derivation.subject)? {
+        return derivation.or_mark(facts::derive(derivation, None)).map(drop);
+    }
     // A parcel's tasks and delays are those of its order.
     if trade::consumers::is_shop_subject(pending, derivation.subject)? {
         chips::derive(derivation, None);

@@ -6,6 +6,7 @@ use crate::store::{LEDGER_FILE, NEARBY_RECORDS, Store};
 use ledger::light::page::{Hints, PageRequest, TOUCHED};
 use ledger::{Party, Record, Subject};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::access;
 
 /// A response ends with the block in which the scanned records reach this number.
 const MAX_SCANNED_RECORDS: u64 = 16_384;
@@ -18,6 +19,8 @@ struct ScannedBlock {
     subjects: BTreeSet<Subject>,
     /// The reader's own records, by number.
     own: Vec<(u64, Record)>,
+    /// The other records that make or end an offer of custody, by number.
+    handovers: Vec<(u64, Record)>,
 }
 
 impl ScannedBlock {
@@ -35,6 +38,8 @@ impl ScannedBlock {
                     block.subjects.extend(record.subjects().iter().cloned());
                     if reader == Some(*record.party()) {
                         block.own.push((number, record));
+                    } else if access::handover_of(&record).is_some() {
+                        block.handovers.push((number, record));
                     }
                 }
             })?;
@@ -101,7 +106,8 @@ impl<'a> Scan<'a> {
     }
 
     /// Keeps only what the reader may read whole, and adds the subjects in which it gained a stake. Returns the numbers
-    /// of its own records that it can learn of through no subject, such as an inspection of another firm's lot.
+    /// of the records that it may hold and can learn of through no subject: its own, such as an inspection of another
+    /// firm's lot, and those of an offer of custody to it that has ended.
     pub fn restrict(&mut self, store: &Store, gate: &Gate<'_>) -> Result<Vec<u64>> {
         for height in gate.heights_of_gains(self.from, self.until)? {
             self.blocks.entry(height).or_default();
@@ -118,6 +124,12 @@ impl<'a> Scan<'a> {
                     for statement in record.refers() {
                         loose.extend(store.record_number(statement)?);
                     }
+                }
+            }
+            for (number, record) in &block.handovers {
+                let is_loose = !record.subjects().iter().any(|subject| block.subjects.contains(subject));
+                if is_loose && gate.is_about_offer_to_reader(record)? {
+                    loose.push(*number);
                 }
             }
             block.subjects.extend(gate.gained_at(height)?);

@@ -10,6 +10,7 @@ use base::error::Result;
 use ledger::Subject;
 use systems::marketplace::state::ListingState;
 use systems::parties::view::PartyView;
+use systems::shared::goods::PartyRef;
 use systems::{Entry, State, view};
 
 /// The view of a subject, with its pending records applied only if it is a deal, such as an order or an invoice.
@@ -42,10 +43,23 @@ pub fn build_view(
             lookups.value(pending.confirmed_or_new_state(other))
         })
     })?;
-    if let Some(View::Lot(lot)) = &mut view {
-        lot.number = names::shown_number(pending, subject)?;
+    match &mut view {
+        Some(View::Lot(lot)) => lot.number = names::shown_number(pending, subject)?,
+        Some(View::Shipment(shipment)) if has_offer_ended(pending, subject, shipment)? => shipment.offer = None,
+        _ => {}
     }
     Ok(view)
+}
+
+/// Whether an offer to us has ended although our copy shows it. Validators serve a shipment while it is on offer to us.
+fn has_offer_ended(pending: &PendingView<'_>, subject: &Subject, shipment: &view::ShipmentView) -> Result<bool> {
+    let us = PartyRef::Party(pending.workspace.party());
+    let Some(offer) = shipment.offer.as_ref().filter(|offer| offer.to == us) else {
+        return Ok(false);
+    };
+    let mut unconfirmed = pending.outbox_of(subject)?.iter();
+    let is_confirmed = unconfirmed.all(|record| record.id().to_string() != offer.record);
+    Ok(is_confirmed && pending.workspace.node.is_outdated_copy(subject)?)
 }
 
 fn view_of(
