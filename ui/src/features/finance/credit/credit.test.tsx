@@ -146,6 +146,24 @@ describe("own credit file", () => {
     expect(screen.getByTestId("advice")).not.toHaveTextContent("Trade with more");
   });
 
+  it("shows the operators, overdue orders, contests and counted partners of the third model", async () => {
+    const { score, facts } = CREDIT_PAGE.report.merchant;
+    const counted = { ...facts, orders: 4, partners: 1 };
+    const none = { unrated: null, defaults: 0, overdue_invoices: 0, overdue_awards: 0, open_awards: 0 };
+    const role = (more: object) => ({ facts, score: { ...score, model: "score-3", summary: { ...none, ...more } } });
+    const merchant = role({ overdue_orders: 2, contested: 1, operators: 1, counted });
+    const buyer = role({ overdue_orders: 0, contested: 0, operators: 3, counted: facts });
+    renderPage(freshSession, "#/credit", {
+      credit: () => ({ ...CREDIT_PAGE, report: { ...CREDIT_PAGE.report, merchant, buyer } }),
+      open: () => creditDetail(file.subject, file),
+    });
+    const seller = await screen.findByTestId("score-merchant");
+    expect(seller).toHaveTextContent(/Overdue orders: 2In dispute.*: 1Different operators behind this score: 1/);
+    expect(seller).toHaveTextContent(/partners that count.*Orders4.*all partners:Orders12.*whole ordered quantity/);
+    expect(screen.getByTestId("score-buyer")).not.toHaveTextContent(/Overdue|contested|partners that count/);
+    expect(screen.getByTestId("advice")).toHaveTextContent(/vouch for your partners.*in full.*Accept the invoices/);
+  });
+
   it("shows both scores, their reasons, inquiries and dispute links", async () => {
     const user = userEvent.setup();
     const order = { ...lotRow(0), type: "order", subject: `order:${ME}:1` };
@@ -356,7 +374,7 @@ describe("invoice financing", () => {
     expect(screen.queryByTestId("action-credit.finance-declined")).toBeNull();
     await user.click(screen.getByRole("button", { name: "Change the offer" }));
     const amounts = await screen.findByTestId("finance-amount");
-    expect(amounts).toHaveTextContent(/45,000\.00Advance.*36,000\.00Fee.*675\.00Balance to seller.*8,325\.00/);
+    expect(amounts).toHaveTextContent(/45,000\.00Advance.*36,000\.00Fee.*675\.00$/);
     fireEvent.change(screen.getByTestId("field-advance"), { target: { value: "120" } });
     expect(await screen.findByText("Enter a percentage from 0.01% to 100%.")).toBeVisible();
     expect(amounts).not.toHaveTextContent("Advance");
@@ -377,6 +395,34 @@ describe("invoice financing", () => {
     const open = () => financing({ ...offered, stage: "pledged" });
     renderPage(freshSession, formUrl("credit.finance-drawn", FINANCE), { open });
     expect(await screen.findByTestId("finance-amount")).toHaveTextContent(/AdvanceEUR.36,000\.00/);
+  });
+
+  it.each([
+    [900_000, 90_000, /Received from the buyerEUR.9,000\.00Advance.*Balance to sellerEUR.900\.00$/],
+    [700_000, -110_000, /Owed to the lenderEUR.1,100\.00$/],
+    [null, null, /Received from the buyerAmount unknown.*BalanceAmount unknown$/],
+  ])("shows the core's balance after %s was received", async (received, to_seller, text) => {
+    const replies = {
+      open: () => financing({ ...offered, stage: "drawn" }, ["credit.finance-repaid"]),
+      "finance-balance": () => ({ currency: "EUR", advance: 800_000, fee: 10_000, received, repaid: 0, to_seller }),
+    };
+    renderPage(freshSession, subjectUrl(FINANCE), replies);
+    expect(await screen.findByTestId("finance-balance")).toHaveTextContent(text);
+    await userEvent.click(screen.getByTestId("action-credit.finance-repaid"));
+    await screen.findByTestId("review");
+    expect(await screen.findByTestId("finance-balance")).toHaveTextContent(text);
+  });
+
+  it("says why an action is blocked, and leaves out one that is done", async () => {
+    const actions = [
+      { kind: "credit.finance-asked", refused: "credit.invoice-over" },
+      { kind: "marketplace.invoice-answered", refused: "marketplace.owed" },
+    ];
+    renderPage(freshSession, subjectUrl(FINANCE), { open: () => ({ ...financing({}), actions }) });
+    await userEvent.click(await screen.findByTestId("action-more"));
+    const blocked = await screen.findByRole("group", { name: "Not available now" });
+    expect(blocked).toHaveTextContent(/Request financingThis invoice is due, or has had a payment/);
+    expect(within(blocked).getAllByRole("menuitem")).toHaveLength(1);
   });
 
   it("shows the seller why a lender has declined", async () => {
