@@ -25,7 +25,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     website-status website-sync website-publish website-check website-recall \
     website-lost-recalls website-read-recalls last-numbers last-numbers-confirm former-keys-open \
     sscc-save reset-damaged \
-    credit-prove credit-prove-review credit-check \
+    credit-prove credit-prove-review credit-check credit-entry-dismiss \
     serials-issue serials-withdraw shipment-serials-save labels \
     conformity-rules conformity-change supplier-claim-save supplier-claims-send ticket-save \
     recall-review recall-extend recall-exclude recall-progress recall-end recall-allow \
@@ -164,6 +164,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "open", "subject": subject }),
         json!({ "call": "lots-numbered", "number": subject }),
         json!({ "call": "trace", "subject": subject }),
+        json!({ "call": "readers", "subject": subject }),
         json!({ "call": "concerns", "subject": subject }),
         json!({ "call": "stock-on-hand", "subject": subject }),
         json!({ "call": "stock-list", "subject": subject }),
@@ -210,6 +211,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "void-request", "request": subject }),
         json!({ "call": "review-void-answer", "request": subject, "agreed": true }),
         json!({ "call": "loan", "subject": subject }),
+        json!({ "call": "finance-balance", "subject": subject }),
         json!({ "call": "finance-checks", "subject": subject }),
         json!({ "call": "finance-share-review", "finance": subject }),
         json!({ "call": "guarantee", "subject": subject }),
