@@ -44,6 +44,8 @@ pub(super) struct Account {
     pub(super) items_out: Vec<Subject>,
     /// The goods came back to a firm that had sent them.
     pub(super) is_return: bool,
+    /// The whole cargo of its shipment is lost.
+    pub(super) is_lost: bool,
 }
 
 impl Account {
@@ -83,6 +85,7 @@ impl Account {
             _ => {}
         }
         if moved.counterpart == StockPlace::Lost {
+            self.is_lost |= moved.kind == "lost";
             self.items_out.extend(moved.items.iter().flatten().cloned());
         }
     }

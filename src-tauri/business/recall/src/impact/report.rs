@@ -275,6 +275,7 @@ impl<'a> Report<'a> {
         };
         let is_with_us = self.snapshot.is_us(&state.consignee) && (account.has_arrived() || state.is_with_consignee());
         let stage = match state.stage {
+            _ if account.is_lost => ImpactStage::Lost,
             _ if is_with_us && account.is_return => ImpactStage::Returned,
             _ if is_with_us => ImpactStage::Stock,
             Stage::Planned | Stage::Packed | Stage::Cancelled => ImpactStage::Packed,

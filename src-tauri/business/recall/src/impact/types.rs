@@ -181,6 +181,8 @@ pub enum ImpactStage {
     Returned,
     /// Sold to a possible holder without a packing list; it may not have left.
     Sold,
+    /// The cargo was lost on the way to the holder.
+    Lost,
 }
 
 /// Goods of one lot that came to a holder in one way. `received` is the sum of the five amounts after it.
