@@ -73,19 +73,17 @@ impl Financing {
         self.step(&self.firms.lender, "credit.finance-repaid.1")
     }
 
-    fn receive(&self, whole: i64, write_off: bool) -> Value {
-        let input = json!({ "about": self.invoice, "amount": whole * 100, "write_off": write_off });
-        sign_review(
-            &self.firms,
-            &self.firms.lender,
-            json!({ "call": "payment-review", "input": input }),
-        )
+    fn receive(&self, amount: i64, settles: bool) -> Value {
+        let body = json!({ "invoice": self.invoice, "whole": settles, "at": self.now() });
+        let payload = json!({ "kind": "marketplace.payment-confirmed.1", "body": body });
+        let review = json!({ "call": "review", "payloads": [payload], "private": [{ "amount": euros(amount) }] });
+        sign_review(&self.firms, &self.firms.lender, review)
     }
 
-    /// Records a confirmation as a script may, and returns its id.
-    fn confirm(&self, whole: bool, private: &Value) -> Value {
+    /// Records a confirmation without an amount, and returns its id.
+    fn confirm(&self, whole: bool) -> Value {
         let body = json!({ "invoice": self.invoice, "whole": whole, "at": self.now() });
-        self.firms.sign_as(&self.firms.lender, CONFIRMED, &body, private)["id"].take()
+        self.firms.sign_as(&self.firms.lender, CONFIRMED, &body, &json!({}))["id"].take()
     }
 
     fn balance_for(&self, party: &str) -> Value {
@@ -161,7 +159,7 @@ fn a_payment_of_unknown_amount_makes_the_balance_unknown_until_it_is_voided() {
     let deal = Financing::drawn();
     let firms = &deal.firms;
     deal.receive(1_000, false);
-    let record = deal.confirm(false, &json!({}));
+    let record = deal.confirm(false);
     assert_eq!(deal.balance(), [None, Some(0), None]);
     let position = deal.position();
     assert!(position.is_object() && position["outstanding"].is_null(), "{position}");
@@ -175,8 +173,26 @@ fn a_payment_of_unknown_amount_makes_the_balance_unknown_until_it_is_voided() {
     sign_review(firms, &firms.lender, json!({ "call": "review-void", "record": record }));
     assert_eq!(deal.balance(), [1_000, 0, -7_100].map(Some));
     // Settling the invoice without an amount confirms all that was open.
-    deal.confirm(true, &json!({}));
+    deal.confirm(true);
     assert_eq!(deal.balance(), [10_000, 0, 1_900].map(Some));
+}
+
+#[test]
+fn settling_the_invoice_with_a_short_report_does_not_count_as_paid_in_full() {
+    let deal = Financing::drawn();
+    let firms = &deal.firms;
+    let paid = json!({ "invoice": deal.invoice, "at": deal.now() });
+    let report = firms.sign_as(
+        &firms.buyer,
+        "marketplace.paid",
+        &paid,
+        &json!({ "amount": euros(9_000) }),
+    );
+    let body = json!({ "invoice": deal.invoice, "payment": report["id"], "whole": true, "at": deal.now() });
+    let payload = json!({ "kind": "marketplace.payment-confirmed.1", "body": body });
+    let review = sign_review(firms, &firms.lender, json!({ "call": "review", "payloads": [payload] }));
+    assert!(review.to_string().contains("consequence.finance-balance-unknown"));
+    assert_eq!(deal.balance(), [None, Some(0), None]);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use crate::lending::query::exposure::Exposures;
 use crate::lending::query::{balance, book, figures, loan, schedule, under_correction};
-use crate::lending::types::LoanSchedule;
+use crate::lending::types::{FinanceBalance, LoanSchedule};
 use base::convert::{parse_party, parse_subject};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
@@ -15,7 +15,7 @@ use systems::credit::records::{FinanceOffered, LoanStep, LoanUpdated};
 use systems::marketplace::records::PaymentConfirmed;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Bps, Money};
-use trade::billing::query::invoice::{AMOUNT_FIELD, read_invoice};
+use trade::billing::query::invoice::AMOUNT_FIELD;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
@@ -60,9 +60,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         Payload::LoanUpdated(record) => step_effects(signing, record),
         Payload::FinanceOffered(record) => advance_limit_effects(workspace, record),
         Payload::FinanceDrawn(record) => payout_limit_effects(signing, &record.finance),
-        Payload::FinanceRepaid(record) => {
-            closing_effects(workspace, &record.finance, Some(0), "consequence.loan-repaid")
-        }
+        Payload::FinanceRepaid(record) => repayment_effects(workspace, &record.finance),
         Payload::PaymentConfirmed(record) if record.whole => last_payment_effects(signing, record),
         Payload::FinanceDeclined(_) => Ok(vec![effect_message("consequence.finance-declined", [])]),
         Payload::GuaranteeOffered(record) => {
@@ -160,28 +158,35 @@ fn last_payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed)
     let Some(finance) = &invoice.pledged else {
         return Ok(Vec::new());
     };
-    let open = read_invoice(&pending, &record.invoice)?
-        .balance
-        .map(|sums| sums.open.max(0));
-    let paid = entered::<Money>(signing, AMOUNT_FIELD)
-        .map(|money| money.amount)
-        .or(open);
-    closing_effects(
-        signing.workspace,
-        &parse_subject(finance)?,
-        paid,
-        "consequence.finance-short",
-    )
+    let finance = parse_subject(finance)?;
+    let balance = if_here(balance::read(&pending, &finance))?.flatten();
+    let mut paid = None;
+    if let Some(balance) = &balance
+        && let Some(before) = balance.received
+    {
+        let invoiced = Money {
+            amount: balance.invoiced,
+            currency: balance.currency.clone(),
+        };
+        let stated = entered(signing, AMOUNT_FIELD);
+        paid = balance::confirmed_amount(signing.workspace, record, stated, &invoiced, before)?;
+    }
+    closing_effects(signing.workspace, &finance, balance, paid, "consequence.finance-short")
+}
+
+fn repayment_effects(workspace: &Workspace, finance: &Subject) -> Result<Vec<SigningEffect>> {
+    let balance = if_here(balance::read(&PendingView::new(workspace), finance))?.flatten();
+    closing_effects(workspace, finance, balance, Some(0), "consequence.loan-repaid")
 }
 
 /// The balance with which a financing closes after a last payment. `if_short` says that the seller owes it.
 fn closing_effects(
     workspace: &Workspace,
     finance: &Subject,
+    balance: Option<FinanceBalance>,
     paid: Option<i64>,
     if_short: &str,
 ) -> Result<Vec<SigningEffect>> {
-    let balance = if_here(balance::read(&PendingView::new(workspace), finance))?.flatten();
     let to_seller = balance.as_ref().and_then(|balance| balance.after_payment(paid?));
     let (Some(balance), Some(to_seller), Some(seller)) = (balance, to_seller, finance.owner()) else {
         return Ok(vec![effect_message("consequence.finance-balance-unknown", [])]);

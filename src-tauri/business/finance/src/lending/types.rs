@@ -143,11 +143,13 @@ pub struct BlockedLoanStep {
 pub struct FinanceBalance {
     /// ISO 4217 code.
     pub currency: String,
+    /// The amount of the invoice.
+    pub invoiced: i64,
     /// The advance.
     pub advance: i64,
     /// The fee.
     pub fee: i64,
-    /// What the lender has confirmed of the buyer's payments, without bank charges and waived amounts.
+    /// What the lender has confirmed of the buyer's payments. A waived rest is not among them.
     pub received: Option<i64>,
     /// What the seller has repaid: all that it owed when the lender confirmed repayment.
     pub repaid: Option<i64>,

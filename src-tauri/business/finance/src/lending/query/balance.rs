@@ -1,23 +1,21 @@
 //! What seller and lender owe each other under a financing: what the lender has received, less advance and fee.
+//!
+//! A lender does not read the invoice's sheet, so this adds up the confirmations that reached the financing.
 
 use super::amount_of;
 use crate::lending::types::FinanceBalance;
-use base::convert::parse_subject;
 use base::error::Result;
-use ledger::{Record, Subject};
+use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::credit::view::FinanceStage;
 use systems::marketplace::records::PaymentConfirmed;
-use systems::marketplace::view::InvoiceStatus;
 use systems::shared::money::Money;
 use systems::view::FinanceView;
-use trade::billing::query::invoice::{AMOUNT_FIELD, read_invoice};
-use trade::billing::types::InvoiceSheet;
+use trade::billing::query::invoice::AMOUNT_FIELD;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
-use workspace::reads::if_here;
 
 /// `None` before the advance is paid out, and for a reader who does not know the invoice's amount.
 pub(crate) fn read(pending: &PendingView<'_>, finance: &Subject) -> Result<Option<FinanceBalance>> {
@@ -26,7 +24,7 @@ pub(crate) fn read(pending: &PendingView<'_>, finance: &Subject) -> Result<Optio
 
 /// `None` before the advance is paid out.
 pub(super) fn build(
-    pending: &PendingView<'_>,
+    workspace: &Workspace,
     view: &FinanceView,
     records: &[DecodedRecord],
     invoiced: &Money,
@@ -37,9 +35,10 @@ pub(super) fn build(
     };
     let mut balance = FinanceBalance {
         currency: invoiced.currency.clone(),
+        invoiced: invoiced.amount,
         advance: offer.advance.of(invoiced.amount),
         fee: offer.fee.of(invoiced.amount),
-        received: received(pending, view, records, &invoiced.currency)?,
+        received: received(workspace, records, invoiced)?,
         repaid: Some(0),
         to_seller: None,
     };
@@ -59,32 +58,20 @@ impl FinanceBalance {
     }
 }
 
-/// The buyer's payments that the lender has confirmed, as the invoice counts them. `None` if one is not known here.
-fn received(
-    pending: &PendingView<'_>,
-    view: &FinanceView,
-    records: &[DecodedRecord],
-    currency: &str,
-) -> Result<Option<i64>> {
-    let mut seen = BTreeSet::new();
-    let mut confirmations = Vec::new();
-    for decoded in records {
-        if let Payload::PaymentConfirmed(confirmed) = &decoded.payload
-            && seen.insert(decoded.stored.record.id())
-        {
-            confirmations.push((&decoded.stored.record, confirmed));
-        }
-    }
-    if confirmations.is_empty() {
-        return Ok(Some(0));
-    }
-    let sheet = if_here(read_invoice(pending, &parse_subject(&view.invoice)?))?;
-    let Some(sheet) = sheet.filter(|sheet| sheet.balance.is_some()) else {
-        return Ok(None);
-    };
+/// The buyer's payments that the lender has confirmed. `None` if one is not known here.
+fn received(workspace: &Workspace, records: &[DecodedRecord], invoiced: &Money) -> Result<Option<i64>> {
     let mut total = 0_i64;
-    for confirmation in confirmations {
-        let Some(amount) = confirmed_amount(pending.workspace, &sheet, confirmation, currency)? else {
+    let mut seen = BTreeSet::new();
+    for decoded in records.iter().filter(|decoded| seen.insert(decoded.stored.record.id())) {
+        let Payload::PaymentConfirmed(confirmed) = &decoded.payload else {
+            continue;
+        };
+        let record = &decoded.stored.record;
+        let stated = amount_of(workspace, &record.id())?;
+        if stated.is_none() && record.commits().iter().any(|field| field.name == AMOUNT_FIELD) {
+            return Ok(None);
+        }
+        let Some(amount) = confirmed_amount(workspace, confirmed, stated, invoiced, total)? else {
             return Ok(None);
         };
         total = total.saturating_add(amount);
@@ -92,23 +79,26 @@ fn received(
     Ok(Some(total))
 }
 
-/// The money that arrived, so without bank charges, set-offs and what was waived.
-fn confirmed_amount(
+/// What a confirmation is for, after `before` was received. As on the invoice, one that states no amount is for what the
+/// buyer reported, or for all that is open if it settles the invoice. If it says both and they differ, nobody knows.
+pub(crate) fn confirmed_amount(
     workspace: &Workspace,
-    sheet: &InvoiceSheet,
-    (record, confirmed): (&Record, &PaymentConfirmed),
-    currency: &str,
+    confirmed: &PaymentConfirmed,
+    stated: Option<Money>,
+    invoiced: &Money,
+    before: i64,
 ) -> Result<Option<i64>> {
-    let stated = amount_of(workspace, &record.id())?.filter(|money| money.currency == currency);
-    if stated.is_none() && record.commits().iter().any(|field| field.name == AMOUNT_FIELD) {
-        return Ok(None);
+    let amount = |money: Money| (money.currency == invoiced.currency).then_some(money.amount);
+    if let Some(stated) = stated {
+        return Ok(amount(stated));
     }
-    let id = record.id().to_string();
-    Ok(match sheet.payments.iter().find(|line| line.record == id) {
-        Some(line) if line.transfer.set_off.is_some() => Some(0),
-        Some(line) => Some(line.amount),
-        // The invoice lists no payment of nothing.
-        None if confirmed.whole && sheet.standing == InvoiceStatus::Settled => Some(0),
-        None => stated.map(|money| money.amount),
-    })
+    let reported = confirmed
+        .payment
+        .map_or(Ok(None), |report| amount_of(workspace, &report))?;
+    let reported = reported.and_then(amount);
+    if !confirmed.whole {
+        return Ok(reported);
+    }
+    let open = invoiced.amount.saturating_sub(before).max(0);
+    Ok(reported.is_none_or(|reported| reported == open).then_some(open))
 }

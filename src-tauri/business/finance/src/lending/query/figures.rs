@@ -11,6 +11,7 @@ use systems::credit::view::{FinanceStage, LoanStage};
 use systems::shared::money::{Bps, Money};
 use systems::view::{FinanceView, GuaranteeView, Row};
 use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
@@ -87,7 +88,7 @@ pub(crate) fn build(
         guarantee: None,
     };
     match view {
-        View::Finance(finance) => figures.add_finance(pending, finance, &found.records)?,
+        View::Finance(finance) => figures.add_finance(pending.workspace, finance, &found.records)?,
         View::Guarantee(guarantee) => figures.add_guarantee(guarantee, sheet::build(pending, subject, found)?),
         View::Loan(_) => figures.add_loan(loan::build(pending.workspace, subject, found)?),
         _ => return Ok(None),
@@ -97,12 +98,12 @@ pub(crate) fn build(
 }
 
 impl Figures {
-    fn add_finance(&mut self, pending: &PendingView<'_>, view: &FinanceView, records: &[DecodedRecord]) -> Result<()> {
+    fn add_finance(&mut self, workspace: &Workspace, view: &FinanceView, records: &[DecodedRecord]) -> Result<()> {
         let is_paid_out = matches!(view.stage, FinanceStage::Sent | FinanceStage::Drawn);
         self.awaits_payout = view.stage == FinanceStage::Pledged;
         self.is_open = is_paid_out || self.awaits_payout;
         if let Some(invoiced) = &self.amount {
-            self.balance = balance::build(pending, view, records, invoiced)?;
+            self.balance = balance::build(workspace, view, records, invoiced)?;
         }
         let advance = view.offers.first().map_or(Bps(0), |offer| offer.advance);
         let received = self.balance.as_ref().map_or(Some(0), |balance| balance.received);
@@ -120,7 +121,7 @@ impl Figures {
             return Ok(());
         };
         if is_paid_out {
-            self.days_late = days_after(due, days::today(pending.workspace));
+            self.days_late = days_after(due, days::today(workspace));
             self.unpaid.push(due);
         }
         self.repaid.extend(repaid_on.map(|day| days_after(due, day)));
