@@ -274,6 +274,8 @@ function cannedLedgerReply(request: Call): unknown {
       return { documents: EXCHANGE_PAGE.documents };
     case "document-save":
       return { name: "file.pdf", content: "", path: request.to ?? "/media/a/Downloads/file.pdf", size: 20_480 };
+    case "readers":
+      return { anybody: false, firms: [] };
     case "grants":
       return { available: true, given: [], received: [] };
     case "applications":

@@ -3,6 +3,7 @@
 import { UNTIL } from "../../../shared/form/commonFields";
 import { customField, type Field, type Form } from "../../../shared/form/spec";
 import { GrantedSubject, GrantedSubjectField } from "./GrantedSubject";
+import { Readers } from "./Readers";
 
 const SUBJECT = customField("subject", {
   Input: GrantedSubjectField,
@@ -17,6 +18,7 @@ const giveForm: Form = {
   home: ["sharing"],
   fields: [SUBJECT, READER, { ...UNTIL, optional: true }],
   start: (from) => ({ subject: from.detail?.row.subject }),
+  Extra: Readers,
 };
 
 const endForm: Form = {

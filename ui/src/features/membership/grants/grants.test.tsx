@@ -49,6 +49,15 @@ describe("grants", () => {
     ]);
   });
 
+  it("show who reads the subject already, and why", async () => {
+    renderPage(READY_SESSION, subjectUrl(LOT), {
+      open: () => ({ ...lotDetail(LOT), actions: [{ kind: "grants.given", refused: null }] }),
+      readers: () => ({ anybody: false, firms: [{ party: BANK, name: BANK_VIEW.profile.name, reason: "offered" }] }),
+    });
+    await userEvent.setup().click(await screen.findByTestId("action-grants.given"));
+    expect(await screen.findByTestId("readers")).toHaveTextContent("Silk Bank reads this while a handover is offered");
+  });
+
   it("are listed and ended in one place", async () => {
     const transport = renderPage(READY_SESSION, "#/sharing", {
       grants: () => ({ available: true, given: [grantLine(ME, "in-force")], received: [] }),
