@@ -138,6 +138,12 @@ fn independent_buyers_reach_a_quorum_that_a_light_desktop_sees() {
     buy(operator, &rhine, "D");
     buy(&rhine, &seller, "E");
     state(&rhine, &listing, "flag");
+    // Trade with the operator carries one voice, and its own is the oldest.
+    flags(&seller, 1, 3);
+    for buyer in [&hansa, &rhine] {
+        let vouched = json!({ "party": buyer.party, "trader": true, "inspector": false });
+        operator.sign("alliance.member-vouched.1", vouched, json!({}));
+    }
     assert_eq!(flags(&seller, 3, 3)["tally"]["quorum"], 3);
 
     let home = json!({ "call": "home" });
