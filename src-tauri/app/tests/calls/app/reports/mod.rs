@@ -37,6 +37,32 @@ pub(crate) fn sheet_text(sheet: &Sheet) -> String {
 }
 
 #[test]
+fn credit_report_shows_operators_contests_and_counted_partners_apart() {
+    let text = |report| text_of(&document(PdfContent::CreditReport(report)), Language::En);
+    let mut report = samples::credit_report();
+    let earlier = text(report.clone());
+    let score = &mut report.scores[0];
+    let mut counted = score.facts;
+    counted.orders = 17;
+    score.summary.counted = Some(counted);
+    score.summary.operators = Some(1);
+    score.summary.overdue_orders = Some(2);
+    score.summary.contested = Some(3);
+    let current = text(report);
+    for added in [
+        "operators behind this score: 1",
+        "Overdue orders: 2",
+        "contested by this company: 3",
+        "count for the score:\nOrders that both sides signed\n17",
+        "all partners:\nOrders that both sides signed\n34",
+        "whole ordered quantity",
+    ] {
+        assert!(current.contains(added), "{added}\n{current}");
+        assert!(!earlier.contains(added), "{added}\n{earlier}");
+    }
+}
+
+#[test]
 fn every_document_shows_party_title_and_amount_in_each_language() {
     let titles = [
         [

@@ -129,7 +129,7 @@ pub(super) fn penalties() -> Penalties {
     }
 }
 
-fn credit_report() -> CreditReport {
+pub(super) fn credit_report() -> CreditReport {
     let reason = |text: LocalText, points, records: u8| Reason {
         text,
         points,
