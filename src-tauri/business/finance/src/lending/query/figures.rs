@@ -96,6 +96,15 @@ pub(crate) fn build(
     Ok(Some(figures))
 }
 
+/// Parts may have been confirmed out of order.
+fn last_payment_day(records: &[DecodedRecord]) -> Option<NaiveDate> {
+    let days = records.iter().filter_map(|decoded| match &decoded.payload {
+        Payload::PaymentConfirmed(record) => Some(days::day_of_event(&record.at)),
+        _ => None,
+    });
+    days.max()
+}
+
 impl Figures {
     fn add_finance(&mut self, pending: &PendingView<'_>, view: &FinanceView, records: &[DecodedRecord]) -> Result<()> {
         let is_paid_out = matches!(view.stage, FinanceStage::Sent | FinanceStage::Drawn);
@@ -113,7 +122,7 @@ impl Figures {
         });
         let repaid_on = records.iter().rev().find_map(|decoded| match &decoded.payload {
             Payload::FinanceRepaid(record) => Some(days::day_of_event(&record.at)),
-            Payload::PaymentConfirmed(record) if record.whole => Some(days::day_of_event(&record.at)),
+            Payload::PaymentConfirmed(record) if record.whole => last_payment_day(records),
             _ => None,
         });
         let Some(due) = view.due.as_deref().map(days::day_of_text) else {
