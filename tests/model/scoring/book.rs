@@ -158,9 +158,10 @@ impl Order {
         days.max().filter(|_| self.open() == 0)
     }
 
-    /// The day since which nothing is owed.
+    /// The day that the settling record states. A lender reads no books, and states that of the part which it enters.
     pub fn settled_on(&self) -> Option<Day> {
-        self.paid_on().or(self.forgone_on)
+        let entered_last = self.payments.last().filter(|_| self.is_pledged && self.open() == 0);
+        entered_last.map(|(day, _)| *day).or(self.paid_on()).or(self.forgone_on)
     }
 
     pub fn days_late(&self, today: Day) -> i64 {

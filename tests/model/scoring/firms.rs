@@ -121,6 +121,19 @@ impl Firms {
         self.lines("quantity", order.received.iter().map(|_| ORDERED))
     }
 
+    /// A desktop that follows many subjects looks only once a minute for records that do not name its firm.
+    pub fn refresh(&self, at: usize, order: &Order) {
+        let subjects = [
+            self.order(at, order),
+            self.buyer.subject("contract", at),
+            self.seller.subject("invoice", at),
+        ];
+        for firm in [&self.seller, &self.buyer] {
+            firm.refresh(&subjects);
+            firm.refresh(&[firm.numbered("credit", "self")]);
+        }
+    }
+
     /// Takes a step once the other firms' records have arrived, and returns its review. `order` is as it was before.
     pub fn take(&self, at: usize, order: &Order, step: &Step) -> Value {
         let mut has_waited = false;
@@ -130,6 +143,7 @@ impl Firms {
                 && !std::mem::replace(&mut has_waited, true)
             {
                 println!("    waits: {refusal}");
+                self.refresh(at, order);
             }
             outcome
         })
@@ -186,14 +200,14 @@ impl Firms {
             }
             Step::Pledge => Ok(self.pledge(at)),
             Step::Report(amount) => payment(&self.buyer, json!({ "about": invoice, "amount": amount })),
-            Step::Book(day, amount) => {
-                let input = json!({ "about": invoice, "amount": amount, "day": self.date(day) });
-                if order.is_pledged {
-                    payment(&self.lender, input)
-                } else {
-                    receipt(input)
-                }
+            Step::Book(day, amount) if order.is_pledged => {
+                let at = json!({ "time": self.time(day, 3), "zone": Local::now().offset().to_string() });
+                let confirmed = json!({ "invoice": invoice, "whole": amount == order.open(), "at": at });
+                let mut request = review("marketplace.payment-confirmed", &confirmed);
+                request["private"] = json!([{ "amount": { "amount": amount, "currency": "EUR" } }]);
+                self.lender.sign(request)
             }
+            Step::Book(day, amount) => receipt(json!({ "about": invoice, "amount": amount, "day": self.date(day) })),
             Step::BookOnAccount(day) => receipt(json!({ "about": self.account(), "amount": order.amount(),
                 "currency": "EUR", "day": self.date(day), "allocations": [] })),
             Step::Allocate(_) => receipt(json!({ "about": self.account(), "moves": true, "currency": "EUR",

@@ -92,6 +92,9 @@ impl Game {
     fn work_and_compare(&mut self, day: Day, story: &mut Story, counts: &mut Counts) -> Outcome {
         let warnings = self.work(day, counts);
         story.expect(false, || warnings.clone())?;
+        for (at, order) in self.orders.iter().enumerate() {
+            self.firms.refresh(at, order);
+        }
         story.expect(true, || answers::books(&self.firms, &self.orders))?;
         story.expect(true, || answers::credit_files(&self.firms, &self.orders))
     }
