@@ -413,6 +413,21 @@ describe("invoice financing", () => {
     expect(await screen.findByTestId("finance-balance")).toHaveTextContent(text);
   });
 
+  it("lets a lender, who does not read the invoice's sheet, state what it has received", async () => {
+    const sides = { seller: BANK, buyer: { party: OTHER_PARTY }, lender: ME };
+    const view = { type: "invoice", subject: INVOICE, pledged: FINANCE, payments: [], ...sides } as unknown as View;
+    const transport = renderPage(freshSession, formUrl("marketplace.payment-confirmed", INVOICE), {
+      open: (request: Call) =>
+        "subject" in request && request.subject === FINANCE ? financing({}) : creditDetail(INVOICE, view),
+      billing: () => ({ invoices: [] }),
+    });
+    await userEvent.type(await screen.findByTestId("field-amount"), "9000");
+    await userEvent.click(screen.getByTestId("field-whole"));
+    await userEvent.keyboard("{ArrowDown}{Enter}");
+    await reviewedBody(transport);
+    expect(requestsOf(transport, "review")[0]?.private).toEqual([{ amount: { amount: 900_000, currency: "EUR" } }]);
+  });
+
   it("says why an action is blocked, and leaves out one that is done", async () => {
     const actions = [
       { kind: "credit.finance-asked", refused: "credit.invoice-over" },

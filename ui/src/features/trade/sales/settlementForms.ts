@@ -101,7 +101,18 @@ const confirmPaymentForm: Form = {
     AT,
     { path: "whole", ...YES_NO },
   ],
-  start: (from) => ({ payment: from.detail ? unconfirmedPayments(from.detail)[0]?.id : undefined, at: nowInput() }),
+  // A lender's balance rests on this wherever no report states what arrived.
+  private: [{ ...AMOUNT_FIELD, optional: true }],
+  relatedSubject: (detail) => viewOf(detail, "invoice")?.pledged,
+  start(from) {
+    // A lender learns the invoice's currency from the request for financing.
+    const invoiced = from.related?.timeline[0]?.private?.amount as Money | undefined;
+    return {
+      payment: from.detail ? unconfirmedPayments(from.detail)[0]?.id : undefined,
+      at: nowInput(),
+      amount: invoiced && { text: "", currency: invoiced.currency },
+    };
+  },
   fixed: invoiceRef,
   Layout: InvoiceFormLayout,
 };
