@@ -29,14 +29,14 @@ it("leads from a payment that counts as late to its contest, and dismisses it", 
   const row = lotRow(0);
   const names = { party: { en: "Jilin" } };
   const entry = { code: "credit-paid-late", subject: row.subject, row, time: null, values: {}, names, draft: null };
-  renderPage(READY_SESSION, "#/", {
+  const transport = renderPage(READY_SESSION, "#/", {
     home: () => ({ now: [entry], waiting: [], watch: [], thread: null }),
     "credit-entry-dismiss": () => null,
   });
   const link = await screen.findByRole("link", { name: /^Jilin has booked your payment as late/ });
   expect(link).toHaveAttribute("href", "#/credit?show=entries");
   await userEvent.click(screen.getByRole("button", { name: "Do not contest" }));
-  await waitFor(() => expect(requestsOf("credit-entry-dismiss")).toMatchObject([{ order: row.subject }]));
+  await waitFor(() => expect(requestsOf(transport, "credit-entry-dismiss")).toMatchObject([{ order: row.subject }]));
 });
 
 it("leads to the worklist instead of listing many cases, but keeps an appeal", async () => {
