@@ -11,6 +11,7 @@ use systems::credit::view::{FinanceStage, LoanStage};
 use systems::shared::money::{Bps, Money};
 use systems::view::{FinanceView, GuaranteeView, Row};
 use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
@@ -87,7 +88,7 @@ pub(crate) fn build(
         guarantee: None,
     };
     match view {
-        View::Finance(finance) => figures.add_finance(pending, finance, &found.records)?,
+        View::Finance(finance) => figures.add_finance(pending.workspace, finance, &found.records)?,
         View::Guarantee(guarantee) => figures.add_guarantee(guarantee, sheet::build(pending, subject, found)?),
         View::Loan(_) => figures.add_loan(loan::build(pending.workspace, subject, found)?),
         _ => return Ok(None),
@@ -96,13 +97,22 @@ pub(crate) fn build(
     Ok(Some(figures))
 }
 
+/// Parts may have been confirmed out of order.
+fn last_payment_day(records: &[DecodedRecord]) -> Option<NaiveDate> {
+    let days = records.iter().filter_map(|decoded| match &decoded.payload {
+        Payload::PaymentConfirmed(record) => Some(days::day_of_event(&record.at)),
+        _ => None,
+    });
+    days.max()
+}
+
 impl Figures {
-    fn add_finance(&mut self, pending: &PendingView<'_>, view: &FinanceView, records: &[DecodedRecord]) -> Result<()> {
+    fn add_finance(&mut self, workspace: &Workspace, view: &FinanceView, records: &[DecodedRecord]) -> Result<()> {
         let is_paid_out = matches!(view.stage, FinanceStage::Sent | FinanceStage::Drawn);
         self.awaits_payout = view.stage == FinanceStage::Pledged;
         self.is_open = is_paid_out || self.awaits_payout;
         if let Some(invoiced) = &self.amount {
-            self.balance = balance::build(pending, view, records, invoiced)?;
+            self.balance = balance::build(workspace, view, records, invoiced)?;
         }
         let advance = view.offers.first().map_or(Bps(0), |offer| offer.advance);
         let received = self.balance.as_ref().map_or(Some(0), |balance| balance.received);
@@ -113,14 +123,14 @@ impl Figures {
         });
         let repaid_on = records.iter().rev().find_map(|decoded| match &decoded.payload {
             Payload::FinanceRepaid(record) => Some(days::day_of_event(&record.at)),
-            Payload::PaymentConfirmed(record) if record.whole => Some(days::day_of_event(&record.at)),
+            Payload::PaymentConfirmed(record) if record.whole => last_payment_day(records),
             _ => None,
         });
         let Some(due) = view.due.as_deref().map(days::day_of_text) else {
             return Ok(());
         };
         if is_paid_out {
-            self.days_late = days_after(due, days::today(pending.workspace));
+            self.days_late = days_after(due, days::today(workspace));
             self.unpaid.push(due);
         }
         self.repaid.extend(repaid_on.map(|day| days_after(due, day)));
