@@ -2,41 +2,56 @@
 
 use crate::context::{hand_over, is_bound_to_thread};
 use base::error::{ErrorCode, Result};
-use std::thread;
+use parking_lot::Mutex;
+use std::collections::BTreeMap;
+use std::{iter, thread};
 
 /// As many as the node keeps connections open for.
 const MAX_THREADS: usize = 4;
-/// Fewer reads are not worth a thread.
-const MIN_SHARE: usize = 4;
+/// The items that a thread takes at a time. Fewer are not worth one.
+const SHARE: usize = 4;
 
 /// Reads something for each item, and returns the results in the items' order.
 pub fn read_each<I: Sync, T: Send>(items: &[I], read: impl Fn(&I) -> Result<T> + Sync) -> Result<Vec<T>> {
-    read_in_shares(items, |share| share.iter().map(&read).collect())
+    read_each_with(items, || (), |(), item| read(item))
 }
 
-/// Like [`read_each`], for a reader that takes all neighbouring items of one thread together.
-pub fn read_in_shares<I: Sync, T: Send>(
+/// Like [`read_each`], for a reader with state of its own on each thread.
+///
+/// Each thread takes a few neighbouring items whenever it is free, since the costly ones often lie together.
+pub fn read_each_with<I: Sync, State, T: Send>(
     items: &[I],
-    read_share: impl Fn(&[I]) -> Result<Vec<T>> + Sync,
+    start: impl Fn() -> State + Sync,
+    read: impl Fn(&State, &I) -> Result<T> + Sync,
 ) -> Result<Vec<T>> {
-    let read_share = &read_share;
-    if is_bound_to_thread() || items.len() < 2 * MIN_SHARE {
-        return read_share(items);
-    }
-    let threads = thread::available_parallelism().map_or(1, |cores| cores.get().min(MAX_THREADS));
-    let mut shares = items.chunks(items.len().div_ceil(threads).max(MIN_SHARE));
-    let own_share = shares.next().unwrap_or_default();
+    let shares = Mutex::new(items.chunks(SHARE).enumerate());
+    let next_share = || shares.lock().next();
+    let read_shares = || {
+        let state = start();
+        let read_share = |(position, share): (usize, &[I])| {
+            let results = share.iter().map(|item| read(&state, item));
+            Ok((position, results.collect::<Result<Vec<T>>>()?))
+        };
+        iter::from_fn(next_share)
+            .map(read_share)
+            .collect::<Result<BTreeMap<usize, Vec<T>>>>()
+    };
+    let threads = if is_bound_to_thread() || items.len() < 2 * SHARE {
+        1
+    } else {
+        thread::available_parallelism().map_or(1, |cores| cores.get().min(MAX_THREADS))
+    };
     thread::scope(|scope| {
         let mut readers = Vec::new();
-        for share in shares {
-            let reader = thread::Builder::new().spawn_scoped(scope, hand_over(move || read_share(share)));
+        for _ in 1..threads {
+            let reader = thread::Builder::new().spawn_scoped(scope, hand_over(read_shares));
             readers.push(reader.map_err(|error| ErrorCode::NoThread.with("what", error))?);
         }
-        let mut results = read_share(own_share)?;
+        let mut results = read_shares()?;
         for reader in readers {
             results.extend(reader.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))?);
         }
-        Ok(results)
+        Ok(results.into_values().flatten().collect())
     })
 }
 

@@ -4,11 +4,11 @@ use super::{SharedReads, derivation, derived_types, updating};
 use crate::context::CONTEXT;
 use crate::open_ledger::Workspace;
 use crate::query::outbox::OutboxSnapshot;
-use crate::query::parallel::read_in_shares;
+use crate::query::parallel::read_each_with;
 use crate::query::pending::PendingView;
 use base::error::{Result, UserError};
 use ledger::{Party, Record, Subject};
-use node::model::{ModelScope, ReadModel, StaleSubject};
+use node::model::{ModelScope, ReadModel};
 use node::time_zone::firm_zone;
 use node::{NodeError, Participation, RowPage, RowQuery, Tables};
 use parking_lot::Mutex;
@@ -122,21 +122,15 @@ impl Collected {
             let mut rows = self.pending_rows.iter().chain([&confirmed]);
             rows.find_map(|rows| rows.get(subject))
         };
-        let rows = read_in_shares(&batch, |share| {
-            let _pinned = self.outbox.pin();
-            let pending = PendingView::new(workspace);
-            let reads = Rc::new(SharedReads::default());
-            let derive = |stale: &StaleSubject| {
-                let (row, participation) = row_of(&stale.subject)?;
-                Some(derivation::derive(
-                    &pending,
-                    &stale.subject,
-                    row,
-                    *participation,
-                    &reads,
-                ))
+        let start = || {
+            let pinned = self.outbox.pin();
+            (PendingView::new(workspace), Rc::new(SharedReads::default()), pinned)
+        };
+        let rows = read_each_with(&batch, start, |(pending, reads, _pinned), stale| {
+            let Some((row, participation)) = row_of(&stale.subject) else {
+                return Ok(None);
             };
-            share.iter().map(|stale| derive(stale).transpose()).collect()
+            derivation::derive(pending, &stale.subject, row, *participation, reads).map(Some)
         })?;
         let derived = Vec::from_iter(batch.into_iter().zip(rows));
         // The sample may have switched to another firm.
