@@ -12,7 +12,11 @@ calls!(
     }
 
     /// The other firms that read a subject, and why.
-    fn readers(workspace: &Workspace, subject: String) -> Result<SubjectReaders> {
+    fn readers(
+        workspace: &Workspace,
+        /// A subject that we read.
+        subject: String,
+    ) -> Result<SubjectReaders> {
         super::readers::of_subject(workspace, &subject)
     }
 );
