@@ -35,7 +35,7 @@ pub mod crate_edges {
             "src-tauri/tools/workspace-features/Cargo.toml",
             &["node", "app", "sealroad"],
         ),
-        ("tests/model/Cargo.toml", &["node", "app"]),
+        ("tests/model/Cargo.toml", &["systems", "node", "app"]),
         ("tests/support/Cargo.toml", &[]),
         (
             "tests/Cargo.toml",

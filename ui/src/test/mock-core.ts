@@ -274,10 +274,6 @@ function cannedLedgerReply(request: Call): unknown {
       return { documents: EXCHANGE_PAGE.documents };
     case "document-save":
       return { name: "file.pdf", content: "", path: request.to ?? "/media/a/Downloads/file.pdf", size: 20_480 };
-    case "readers":
-      return { anybody: false, firms: [] };
-    case "grants":
-      return { available: true, given: [], received: [] };
     case "applications":
       return { own: null, pending: [] };
     case "repair":
@@ -292,6 +288,17 @@ function cannedLedgerReply(request: Call): unknown {
       return VERDICT;
     case "about":
       return { version: "0.1.0", folder: "data", sizes: { "ledger.db": 4096 }, last_backup: null };
+    default:
+      return cannedSharingReply(request);
+  }
+}
+
+function cannedSharingReply(request: Call): unknown {
+  switch (request.call) {
+    case "readers":
+      return { anybody: false, firms: [] };
+    case "grants":
+      return { available: true, given: [], received: [] };
     default:
       return cannedWebsiteReply(request);
   }
