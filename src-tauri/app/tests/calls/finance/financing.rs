@@ -231,3 +231,19 @@ fn a_part_payment_blocks_a_request_for_financing_with_its_rule() {
         "credit.invoice-over"
     );
 }
+
+#[test]
+fn the_buyer_is_reminded_to_pay_the_lender() {
+    let deal = Financing::drawn();
+    let Financing { firms, invoice, .. } = &deal;
+    let part = json!({ "about": invoice, "amount": 900_000 });
+    sign_review(firms, &firms.buyer, json!({ "call": "payment-review", "input": part }));
+    let home = firms.call_as(&firms.buyer, json!({ "call": "home" }));
+    let mut tasks = ["now", "watch"]
+        .iter()
+        .flat_map(|column| home[column].as_array().unwrap());
+    let task = tasks.find(|task| task["code"] == "supplier-invoice" && task["values"]["invoice"] == "C-R");
+    let lender = json!({ "call": "open", "subject": format!("party:{}", firms.lender) });
+    let lender = firms.call_as(&firms.buyer, lender);
+    assert_eq!(task.unwrap()["names"]["party"], lender["row"]["name"]);
+}

@@ -337,6 +337,10 @@ impl Account<'_> {
         } else {
             reminder("supplier-invoice")?
         };
+        if let Some(lender) = invoice.document().and_then(|document| document.lender) {
+            let name = names::party_name(derivation.workspace, &lender)?;
+            entry.names.insert("party".to_owned(), name);
+        }
         entry.time = days::end_of(due).ok().map(|time| time.to_string());
         derivation.add_task(if is_soon { HomeColumn::Now } else { HomeColumn::Watch }, entry);
         Ok(())

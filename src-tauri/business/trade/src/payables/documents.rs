@@ -12,7 +12,7 @@ use crate::billing::types::{InvoiceSheet, OrderBalance, PaymentLine};
 use base::convert::parse_subject;
 use base::error::Result;
 use goods::supply_chain::receiving::suppliers::{as_first_known, foreign_key};
-use ledger::{Subject, Time};
+use ledger::{Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use systems::Payload;
@@ -81,6 +81,8 @@ pub(super) struct Document {
     pub is_incomplete: bool,
     /// Its status on the ledger, if the rules let us report payments of it.
     pub standing: Option<InvoiceStatus>,
+    /// The payee while it is pledged.
+    pub lender: Option<Party>,
 }
 
 impl Document {
@@ -182,6 +184,7 @@ impl Sources {
             is_void,
             is_incomplete: false,
             standing: None,
+            lender: None,
         };
         for invoice in &link.invoices {
             self.documents.push(document(invoice.clone(), false));
@@ -264,6 +267,7 @@ impl Sources {
                 is_void: sheet.void,
                 is_incomplete: self.is_incomplete,
                 standing: is_payer.then_some(sheet.standing),
+                lender: sheet.lender.as_ref().and_then(|lender| lender.parse().ok()),
             });
         }
         Ok(())
