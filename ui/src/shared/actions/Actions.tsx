@@ -91,7 +91,7 @@ interface ActionsProps {
   isLoading?: boolean;
   /** The kind that usually comes next. */
   next?: string | null;
-  /** The page's own `Action`s, before and after those that the core allows. */
+  /** The page's own `Action`s, before and after those that the core allows. A withheld copy takes none. */
   before?: ReactNode;
   after?: ReactNode;
   /** One of the page's own buttons is the main one. */
@@ -198,7 +198,7 @@ function SubjectActions(props: ActionsProps) {
   const main = first && !props.hasMain && !isProofMain && sortKey(first.kind) < ACTION_ORDER.length && first;
   return (
     <ActionBar key={subject}>
-      {props.before}
+      {!detail.withheld && props.before}
       {allowed.map((a) => (
         <Action
           key={a.kind}
@@ -215,7 +215,7 @@ function SubjectActions(props: ActionsProps) {
           {nameOf(edit.kind)}
         </Action>
       )}
-      {props.after}
+      {!detail.withheld && props.after}
       {share && <ShareButton subject={subject} />}
       {edit && status && (
         <Action place="more" onClick={() => changeStatus(detail, edit.kind, status)} data-testid={`action-${status}`}>

@@ -57,6 +57,17 @@ function shipmentDetail(): Detail {
   };
 }
 
+it.each([
+  [false, 1],
+  [true, 0],
+])("offers to receive a shipment unless our copy is withheld: %s", async (withheld, buttons) => {
+  const page = shipmentDetail();
+  const open = () => ({ ...page, withheld, view: { ...page.view, stage: "packed" } });
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open });
+  await screen.findByRole("button", { name: "Documents" });
+  expect(screen.queryAllByTestId("count-packages")).toHaveLength(buttons);
+});
+
 describe("a shipment for a consignee without the app", () => {
   async function buttonsAt(place: MovementView["place"], code?: string) {
     const page = shipmentDetail();
