@@ -4,10 +4,18 @@
 import i18next, { type TFunction } from "i18next";
 import type { UserError } from "./generated";
 
+const loadFailures = new Set<unknown>();
+// The bundler announces the error of every dynamic import before it is thrown.
+globalThis.addEventListener?.("vite:preloadError", (event) => loadFailures.add(event.payload));
+
+/** Whether a part of the program could not be fetched. Browsers try that again only after a reload. */
+export const isLoadFailure = (problem: unknown): boolean => loadFailures.has(problem);
+
 /**
  * Converts any thrown value to a `UserError`. Other errors get the code `unexpected` and retain their text for support.
  */
 export function asUserError(problem: unknown): UserError {
+  if (isLoadFailure(problem)) return { code: "no-answer", field: null, values: {}, retry: true };
   if (typeof problem === "object" && problem !== null && "code" in problem && typeof problem.code === "string") {
     const partial = problem as Partial<UserError> & { code: string };
     return {

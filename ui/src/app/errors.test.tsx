@@ -4,6 +4,7 @@ import { MantineProvider } from "@mantine/core";
 import { fireEvent, render, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { ErrorBoundary } from "../shared/errors/ErrorBoundary";
 import { Dialog } from "../shared/inputs/controls";
 import { READY_SESSION } from "../test/mock-core";
 import { renderApp } from "../test/render";
@@ -62,4 +63,20 @@ it("keeps the page under a dialog that fails", () => {
   );
   expect(screen.getByRole("dialog")).toHaveTextContent("cannot be drawn");
   expect(screen.getByDisplayValue("typed")).toBeInTheDocument();
+});
+
+it("says that the application does not answer when a part of it cannot be fetched", () => {
+  const payload = new TypeError("Failed to fetch dynamically imported module");
+  const Unfetched = () => {
+    throw payload;
+  };
+  window.dispatchEvent(Object.assign(new Event("vite:preloadError"), { payload }));
+  render(
+    <MantineProvider env="test">
+      <ErrorBoundary>
+        <Unfetched />
+      </ErrorBoundary>
+    </MantineProvider>,
+  );
+  expect(screen.getByTestId("problem")).toHaveTextContent("The application is not responding. Is it still running?");
 });

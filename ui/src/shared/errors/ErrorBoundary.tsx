@@ -1,6 +1,7 @@
 // Shows an error in place of the part of the window that cannot be drawn, and leaves the rest working.
 
 import { Component, type ReactNode } from "react";
+import { isLoadFailure } from "../../api/errors";
 import { ErrorBanner } from "./CallStatus";
 
 interface BoundaryProps {
@@ -25,7 +26,8 @@ export class ErrorBoundary extends Component<BoundaryProps, { error: unknown }> 
   override render() {
     const { children, frame, onRetry } = this.props;
     if (this.state.error === null) return children;
-    const message = <ErrorBanner error={this.state.error} onRetry={onRetry ?? this.reset} />;
+    const retry = isLoadFailure(this.state.error) ? () => window.location.reload() : this.reset;
+    const message = <ErrorBanner error={this.state.error} onRetry={onRetry ?? retry} />;
     return frame ? frame(message) : message;
   }
 }
