@@ -5,6 +5,7 @@ import { useEffect, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { asUserError, errorMessage } from "../api/errors";
 import { Banner, Paragraph, SecondaryButton } from "../components/Blocks";
+import { RepairButton } from "../shared/backup/Repair";
 import { shownErrors } from "../shared/errors/CallStatus";
 
 /** Other errors, such as an unknown subject or a missing consent, are answers that pages expect. */
@@ -50,6 +51,7 @@ export function ReadFailureBanner() {
   return (
     <Banner tone="late" title={t("common.page-incomplete")} id="read-failure">
       <Paragraph>{errorMessage(t, failure)}</Paragraph>
+      {asUserError(failure).code === "node.damaged" && <RepairButton />}
       <SecondaryButton size="xs" onClick={retry} data-testid="read-again">
         {t("common.again")}
       </SecondaryButton>

@@ -33,6 +33,7 @@ it("says that a section of a page is missing, until it can be read", async () =>
   let isDamaged = true;
   openCustomer(() => (isDamaged ? fail() : ACCOUNT));
   expect(await screen.findByTestId("read-failure")).toHaveTextContent("damaged");
+  expect(screen.getByTestId("read-failure")).toContainElement(screen.getByTestId("repair"));
   isDamaged = false;
   await userEvent.click(screen.getByTestId("read-again"));
   await screen.findByTestId("customer-account");
