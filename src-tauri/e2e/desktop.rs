@@ -135,14 +135,24 @@ impl Desktop {
         self.driver.pid()
     }
 
-    /// Selects the language with the switch on every page.
+    /// Selects the language, in the top bar's menu or, on a screen without it, among the buttons.
     pub async fn set_language(&self, language: Language) -> Result<()> {
-        self.click("language-switch").await?;
-        // The option list has no test id; each option carries its language tag.
-        self.click_on(&format!("[role=option][value={}]", language.tag()))
-            .await?;
+        let choice = format!("[data-testid=language-{}]", language.tag());
+        self.wait_for("language-switch").await?;
+        if self.count(&format!("fieldset > {choice}")).await? > 0 {
+            self.click_on(&choice).await?;
+        } else {
+            self.choose_preference(&choice).await?;
+        }
         self.find(&format!("html[lang={}]", language.html_lang())).await?;
         Ok(())
+    }
+
+    /// Clicks an item of the top bar's menu, and waits until the menu has closed.
+    pub async fn choose_preference(&self, item: &str) -> Result<()> {
+        self.click("language-switch").await?;
+        self.click_on(item).await?;
+        self.wait_for_count("[data-testid=scheme-switch]", 0).await
     }
 
     /// Waits for an element and returns it.
@@ -238,7 +248,7 @@ impl Desktop {
 
     /// Opens a page from the navigation, also one that is under More or under Settings.
     pub async fn open_page(&self, page: &str) -> Result<()> {
-        self.wait_for("nav-more").await?;
+        self.wait_for("nav-settings").await?;
         self.settle().await?;
         if self.count(&format!("[data-testid=nav-{page}]")).await? == 0 {
             let is_setting = ["ledger", "network"].contains(&page);

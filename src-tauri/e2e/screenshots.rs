@@ -60,7 +60,7 @@ impl ScreenshotTour<'_> {
     }
 
     async fn switch_theme(&self, theme: &str) -> TestResult {
-        self.desktop.click("scheme-switch").await?;
+        self.desktop.choose_preference("[data-testid=scheme-switch]").await?;
         self.desktop
             .find(&format!("html[data-mantine-color-scheme={theme}]"))
             .await?;

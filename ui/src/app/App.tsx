@@ -24,7 +24,7 @@ import "../features/membership/alliance/network.css";
 import "../features/app/sample/tour.css";
 import { MantineProvider, useMantineColorScheme } from "@mantine/core";
 import { type QueryClient, QueryClientProvider, useQueryClient } from "@tanstack/react-query";
-import { type ReactNode, Suspense, useEffect } from "react";
+import { type ReactNode, Suspense, useEffect, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Settings } from "../api/generated";
 import { useCall, useCallMutation, useCoreEvents } from "../api/hooks";
@@ -74,7 +74,10 @@ function AppContent({ frame: Shell }: { frame: typeof Frame }) {
   const repairResult = useRepairResult();
   const { settings, change } = useSettings();
   useCoreEvents();
-  const language = languageFor(settings.language);
+  // A locked window changes no setting, so a language that is chosen there lasts until it is unlocked.
+  const [lockLanguage, setLockLanguage] = useState<string>();
+  if (lockLanguage && !session.data?.protection?.concealed) setLockLanguage(undefined);
+  const language = languageFor(lockLanguage ?? settings.language);
   useEffect(() => {
     let active = true;
     loadLanguage(language).then(() => {
@@ -99,7 +102,6 @@ function AppContent({ frame: Shell }: { frame: typeof Frame }) {
     return (
       <Suspense fallback={null}>
         <FirstRun
-          language={current}
           onLanguage={setLanguage}
           verification={(file) => (
             <SessionProvider session={session.data}>
@@ -111,7 +113,7 @@ function AppContent({ frame: Shell }: { frame: typeof Frame }) {
     );
   }
   return (
-    <LockGate session={session.data}>
+    <LockGate session={session.data} onLanguage={setLockLanguage}>
       {(shown) => (
         <SessionProvider session={shown}>
           <SigningProvider>

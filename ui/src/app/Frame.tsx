@@ -1,14 +1,10 @@
 // The application shell: navigation rail on the left, search on top, status line at the bottom.
 
-import { Button, Tooltip, useComputedColorScheme } from "@mantine/core";
-import { IconBarcode, IconKeyboard, IconLock, IconSearch, IconSun } from "@tabler/icons-react";
-import { useQueryClient } from "@tanstack/react-query";
+import { Button } from "@mantine/core";
 import { type ReactNode, useEffect, useState } from "react";
-import type { Settings } from "../api/generated";
-import { useCallMutation, useRefreshingMutation } from "../api/hooks";
-import { Banner, IconButton, Paragraph, SecondaryButton } from "../components/Blocks";
+import { useRefreshingMutation } from "../api/hooks";
+import { Banner, Paragraph, SecondaryButton } from "../components/Blocks";
 import { focusPage } from "../components/focus";
-import { Select } from "../components/Select";
 import { useShortcuts } from "../components/shortcuts";
 import { SampleBanner } from "../features/app/sample/SampleBanner";
 import { RepairButton } from "../shared/backup/Repair";
@@ -16,8 +12,7 @@ import { ErrorBanner } from "../shared/errors/CallStatus";
 import { dismissSavedFiles, SaveNotice } from "../shared/files/saving";
 import { useLocale } from "../shared/format/format";
 import { holdText } from "../shared/navigation/heldText";
-import { HelpButton } from "../shared/navigation/help";
-import { navigate, routeUrl, useRoute } from "../shared/navigation/route";
+import { navigate, useRoute } from "../shared/navigation/route";
 import { useSession } from "../shared/session/session";
 import { LockedBanner } from "../shared/session/Unlock";
 import { SigningStrip } from "../shared/signing/signing";
@@ -32,6 +27,7 @@ import { RestoreNoticeBanner, ValidatorLossBanner } from "./RestoreNotice";
 import { ShortcutsDialog } from "./ShortcutsDialog";
 import { StatusLine } from "./StatusLine";
 import { useScanner } from "./scanner";
+import { type Preferences, TopBar } from "./TopBar";
 import { UpdatingBanner } from "./Updating";
 
 /** Focuses the first action of the open detail, or else of the page. */
@@ -39,76 +35,6 @@ function focusActions(): void {
   const page = document.getElementById("page");
   const actions = page?.querySelector(".sr-detail .sr-actions") ?? page?.querySelector(".sr-actions");
   actions?.querySelector<HTMLElement>("a[href], button:enabled")?.focus();
-}
-
-function TopBar(props: FrameProps & { onSearch(): void; onShowShortcuts(): void }) {
-  const { t } = useLocale();
-  const dark = useComputedColorScheme("light") === "dark";
-  const data = ["en", "zh", "de"].map((value) => ({ value, label: t(`languages.own.${value}`) }));
-  return (
-    <header className="sr-top">
-      <button type="button" className="sr-search-open" onClick={props.onSearch} data-testid="search-field">
-        <IconSearch size={16} aria-hidden="true" />
-        <span>{t("search.hint")}</span>
-        <kbd>{t("keys.ctrl")} K</kbd>
-      </button>
-      <span className="sr-grow" />
-      <Button
-        component="a"
-        href={routeUrl(["scan"])}
-        size="xs"
-        variant="default"
-        leftSection={<IconBarcode size={16} />}
-        data-testid="scan-mode"
-      >
-        {t("scan.title")}
-      </Button>
-      <Select
-        size="xs"
-        w={112}
-        data={data}
-        value={props.language}
-        allowDeselect={false}
-        aria-label={t("settings.language")}
-        onChange={(v) => v && props.onLanguage(v)}
-        data-testid="language-switch"
-      />
-      <Tooltip label={t(dark ? "settings.to-light" : "settings.to-dark")}>
-        <IconButton
-          aria-label={t(dark ? "settings.to-light" : "settings.to-dark")}
-          onClick={() => props.onSettings({ ...props.settings, scheme: dark ? "light" : "dark" })}
-          data-testid="scheme-switch"
-        >
-          <IconSun size={18} />
-        </IconButton>
-      </Tooltip>
-      <Tooltip label={t("keys.title")}>
-        <IconButton aria-label={t("keys.title")} onClick={props.onShowShortcuts} data-testid="keys">
-          <IconKeyboard size={18} />
-        </IconButton>
-      </Tooltip>
-      <LockButton />
-      <HelpButton />
-    </header>
-  );
-}
-
-/** Locks the window of a protected folder. */
-function LockButton() {
-  const { t } = useLocale();
-  const client = useQueryClient();
-  const { protection } = useSession();
-  const mutation = useCallMutation<"lock">((session) => client.setQueryData(["session", { call: "session" }], session));
-  const lock = () => mutation.mutate({ call: "lock" });
-  useShortcuts({ "ctrl+l": lock }, Boolean(protection));
-  if (!protection) return null;
-  return (
-    <Tooltip label={t("protection.lock")}>
-      <IconButton aria-label={t("protection.lock")} onClick={lock} data-testid="lock">
-        <IconLock size={18} />
-      </IconButton>
-    </Tooltip>
-  );
 }
 
 /** Explains why the ledger accepts no new records, with a button where the user can fix it. */
@@ -164,14 +90,7 @@ function ScanNotice(props: { text: string; onLookUp(): void; onClose(): void }) 
   );
 }
 
-export interface FrameProps {
-  language: string;
-  onLanguage(language: string): void;
-  settings: Settings;
-  onSettings(settings: Settings): void;
-}
-
-export function Frame(props: FrameProps & { children: ReactNode }) {
+export function Frame(props: Preferences & { children: ReactNode }) {
   const { t } = useLocale();
   const session = useSession();
   const [searching, setSearching] = useState(false);

@@ -60,8 +60,14 @@ function detach(element: Element): () => void {
   };
 }
 
+interface LockGateProps {
+  session: Session;
+  onLanguage(language: string): void;
+  children(session: Session): ReactNode;
+}
+
 /** Shows the lock screen in place of everything else in the document, including dialogs. */
-function Cover() {
+function Cover({ onLanguage }: Pick<LockGateProps, "onLanguage">) {
   const [focused] = useState(document.activeElement);
   useLayoutEffect(() => {
     const restorers = [...document.querySelectorAll("body > :not(.sr-lock)")].map(detach);
@@ -72,11 +78,11 @@ function Cover() {
       if (focused instanceof HTMLElement) focused.focus();
     };
   }, [focused]);
-  return createPortal(<LockScreen />, document.body);
+  return createPortal(<LockScreen onLanguage={onLanguage} />, document.body);
 }
 
 /** Renders its children with the last session that was not concealed, if there was one. */
-export function LockGate({ session, children }: { session: Session; children(session: Session): ReactNode }) {
+export function LockGate({ session, onLanguage, children }: LockGateProps) {
   const concealed = session.protection?.concealed;
   const [last, setLast] = useState<Session | null>(null);
   if (concealed === false && last !== session) setLast(session);
@@ -85,7 +91,7 @@ export function LockGate({ session, children }: { session: Session; children(ses
   return (
     <>
       {shown && children(shown)}
-      {concealed && <Cover />}
+      {concealed && <Cover onLanguage={onLanguage} />}
     </>
   );
 }

@@ -7,6 +7,7 @@ import { useTranslation } from "react-i18next";
 import { useCallMutation } from "../api/hooks";
 import { FormFoot, Lead, QuietButton, SubmitForm } from "../components/Blocks";
 import { RecoveryPhraseInput } from "../shared/backup/RecoveryPhraseInput";
+import { LanguageChoice } from "../shared/inputs/LanguageChoice";
 import { navigate } from "../shared/navigation/route";
 import { UnlockForm } from "../shared/session/Unlock";
 
@@ -28,7 +29,7 @@ function KitForm() {
   );
 }
 
-export function LockScreen() {
+export function LockScreen({ onLanguage }: { onLanguage(language: string): void }) {
   const { t } = useTranslation();
   const [byKit, setByKit] = useState(false);
   return (
@@ -43,6 +44,7 @@ export function LockScreen() {
           </QuietButton>
         </FormFoot>
       </div>
+      <LanguageChoice onChange={onLanguage} />
     </main>
   );
 }

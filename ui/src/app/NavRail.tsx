@@ -5,8 +5,9 @@ import { useState } from "react";
 import { useMainPages } from "../shared/customs/authority";
 import { useLocale } from "../shared/format/format";
 import type { NavEntry } from "../shared/navigation/feature";
-import { routeUrl, useRoute } from "../shared/navigation/route";
+import { routeUrl } from "../shared/navigation/route";
 import { useHasShops } from "../shared/sales/shops";
+import { hasParent, useWhereabouts } from "./breadcrumbs";
 import { NAV_ENTRIES } from "./features";
 
 /** Number of rail entries with a digit shortcut, which is their position. */
@@ -20,15 +21,12 @@ export function useMainEntries(): NavEntry[] {
   return named(["home", ...parcels, ...useMainPages()]).slice(0, SHORTCUT_COUNT);
 }
 
-const isAt = (entry: NavEntry, page: string) => page === (entry.path[0] ?? "home") || entry.subpages?.includes(page);
-
-function NavLink({ entry, shortcut }: { entry: NavEntry; shortcut?: number }) {
+function NavLink({ entry, current, shortcut }: { entry: NavEntry; current?: string; shortcut?: number }) {
   const { t } = useLocale();
-  const { parts } = useRoute();
   return (
     <a
       href={routeUrl(entry.path)}
-      aria-current={isAt(entry, parts[0] ?? "home") ? "page" : undefined}
+      aria-current={entry.name === current ? "page" : undefined}
       aria-keyshortcuts={shortcut?.toString()}
       data-testid={`nav-${entry.name}`}
     >
@@ -40,13 +38,13 @@ function NavLink({ entry, shortcut }: { entry: NavEntry; shortcut?: number }) {
 
 export function NavRail() {
   const { t } = useLocale();
-  const { parts } = useRoute();
+  const current = useWhereabouts().entry;
   const [expanded, setExpanded] = useState(false);
   const main = useMainEntries();
   const settings = named(["settings"]);
-  const isUnderSettings = (entry: NavEntry) => settings.some((one) => isAt(one, entry.name));
-  const others = NAV_ENTRIES.filter((entry) => !main.includes(entry) && !isUnderSettings(entry));
-  const shown = others.filter((entry) => expanded || isAt(entry, parts[0] ?? ""));
+  const others = NAV_ENTRIES.filter((entry) => ![...main, ...settings].includes(entry) && !hasParent(entry.name));
+  const hasMore = others.length > 1;
+  const shown = others.filter((entry) => !hasMore || expanded || entry.name === current);
   return (
     <nav className="sr-rail" aria-label={t("nav.label")}>
       <svg viewBox="0 0 32 32" width="30" height="30" className="sr-logo" role="img" aria-label="Sealroad">
@@ -54,14 +52,16 @@ export function NavRail() {
         <path d="M9 20c4 0 3-8 7-8s3 8 7 8" />
       </svg>
       {main.map((entry, n) => (
-        <NavLink key={entry.name} entry={entry} shortcut={n + 1} />
+        <NavLink key={entry.name} entry={entry} current={current} shortcut={n + 1} />
       ))}
-      <button type="button" aria-expanded={expanded} onClick={() => setExpanded(!expanded)} data-testid="nav-more">
-        <IconDots size={20} stroke={1.7} aria-hidden="true" />
-        <span>{t("nav.more")}</span>
-      </button>
+      {hasMore && (
+        <button type="button" aria-expanded={expanded} onClick={() => setExpanded(!expanded)} data-testid="nav-more">
+          <IconDots size={20} stroke={1.7} aria-hidden="true" />
+          <span>{t("nav.more")}</span>
+        </button>
+      )}
       {[...shown, ...settings].map((entry) => (
-        <NavLink key={entry.name} entry={entry} />
+        <NavLink key={entry.name} entry={entry} current={current} />
       ))}
     </nav>
   );

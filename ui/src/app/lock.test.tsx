@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
 import { call } from "../api/host";
 import { FIRST_RUN_SESSION, READY_SESSION } from "../test/mock-core";
-import { renderApp } from "../test/render";
+import { renderApp, requestsOf } from "../test/render";
 
 const OPEN = { ...READY_SESSION, protection: { concealed: false, idle_minutes: 15 } };
 const CLOSED = {
@@ -34,6 +34,17 @@ it("hides a half-filled form, and gives it back with the calls that waited", asy
   expect(screen.getByTestId("backup-folder")).toHaveValue("half");
   expect(field).toHaveFocus();
   expect(await waiting).toEqual([]);
+});
+
+it("changes its language until it is unlocked, and no setting", async () => {
+  const transport = renderApp(CLOSED);
+  transport.overrides.unlock = () => Object.assign(transport, { session: OPEN }).session;
+  transport.overrides["window-activity"] = () => transport.session.locked;
+  await userEvent.click(await screen.findByRole("button", { name: "Deutsch" }));
+  await waitFor(() => expect(document.documentElement.lang).toBe("de-DE"));
+  await userEvent.type(screen.getByTestId("field-passphrase"), "secret{Enter}");
+  await waitFor(() => expect(document.documentElement.lang).toMatch(/^en/));
+  expect(requestsOf(transport, "change-settings")).toEqual([]);
 });
 
 it("covers the window when the core finds it idle", async () => {

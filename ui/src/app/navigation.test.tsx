@@ -1,11 +1,12 @@
-// Tests that the navigation follows the firm's roles.
+// Tests the navigation: it follows the firm's roles, and shows where a page belongs.
 
 import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { Session } from "../api/generated";
-import { READY_SESSION } from "../test/mock-core";
-import { renderApp } from "../test/render";
+import { subjectUrl } from "../shared/navigation/route";
+import { lotRow, READY_SESSION } from "../test/mock-core";
+import { axeViolations, renderApp, requestsOf } from "../test/render";
 
 function renderFirm(role: string) {
   const view = READY_SESSION.party_view;
@@ -41,4 +42,44 @@ it("gives a lender a loan as its task, and opens Credit on its portfolio", async
   expect(await screen.findByTestId("tab-book")).toHaveAttribute("aria-selected", "true");
   await userEvent.click(screen.getByTestId("tab-file"));
   expect(await screen.findByRole("tab", { name: "My credit file", selected: true })).toBeVisible();
+});
+
+const crumbTexts = async () =>
+  within(await screen.findByTestId("breadcrumbs"))
+    .getAllByRole("link")
+    .map((link) => link.textContent);
+
+it("shows where a subject belongs, and leads back to its list", async () => {
+  renderApp(READY_SESSION, subjectUrl(lotRow(0).subject));
+  expect(await crumbTexts()).toEqual(["Goods", "Lots"]);
+  expect(screen.getByTestId("nav-goods")).toHaveAttribute("aria-current", "page");
+  await userEvent.click(screen.getByRole("link", { name: "Lots" }));
+  expect(await screen.findByTestId("tab-lots")).toHaveAttribute("aria-selected", "true");
+  expect(screen.queryByTestId("breadcrumbs")).toBeNull();
+});
+
+it("puts a draft where its form belongs", async () => {
+  const drafts = () => [{ id: "d1", kind: "parties.partner-named", form: null, changed: READY_SESSION.time }];
+  renderApp(READY_SESSION, "#/draft/d1", { drafts });
+  expect(await crumbTexts()).toEqual(["Partners"]);
+});
+
+it("has no More for a single page", async () => {
+  const view = READY_SESSION.party_view;
+  const party_view = { ...view, profile: { ...view?.profile, roles: ["exporter"] } };
+  renderApp({ ...READY_SESSION, sample: true, party_view } as Session, "#/");
+  expect(await railTexts()).toContain("Parcels");
+  expect(screen.queryByTestId("nav-more")).toBeNull();
+});
+
+it("keeps language, colours and shortcuts in one menu", async () => {
+  const transport = renderApp(READY_SESSION);
+  const menu = await screen.findByTestId("language-switch");
+  expect(screen.queryByTestId("scheme-switch")).toBeNull();
+  await userEvent.click(menu);
+  const items = screen.getAllByRole("menuitem").map((item) => item.textContent);
+  expect(items).toEqual(["English", "中文", "Deutsch", "Dark colours", "Keyboard shortcuts"]);
+  expect(await axeViolations()).toEqual([]);
+  await userEvent.click(screen.getByTestId("scheme-switch"));
+  expect(requestsOf(transport, "change-settings")).toMatchObject([{ settings: { scheme: "dark" } }]);
 });

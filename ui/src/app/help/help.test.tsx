@@ -88,7 +88,8 @@ describe("help", () => {
   it("closes without the dialog below it", async () => {
     const user = userEvent.setup();
     renderApp(READY_SESSION);
-    await user.click(await screen.findByTestId("keys"));
+    await user.click(await screen.findByTestId("language-switch"));
+    await user.click(screen.getByTestId("keys"));
     await user.keyboard("{F1}");
     await findHeading("User guide");
     await user.keyboard("{Escape}");

@@ -21,8 +21,6 @@ export interface NavEntry {
   name: string;
   path: string[];
   icon: Icon;
-  /** Pages without an entry of their own, on which this one is highlighted. */
-  subpages?: string[];
 }
 
 /** An entry of the command palette that opens a page. */

@@ -8,8 +8,8 @@ import { useCallMutation } from "../../../api/hooks";
 import { Lead, UnfoldButton } from "../../../components/Blocks";
 import { FileDrop } from "../../../components/FileDrop";
 import { useStepFocus } from "../../../components/focus";
-import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { LanguageChoice } from "../../../shared/inputs/LanguageChoice";
 import { HelpButton, HelpTopic } from "../../../shared/navigation/help";
 import { useRoute } from "../../../shared/navigation/route";
 import { startTour } from "../sample/useTour";
@@ -18,23 +18,6 @@ import { type Invitation, readInvitation } from "./invitation";
 import { JoinFlow } from "./Join";
 import { RestoreForm } from "./Restore";
 import { SetUpForm, useEnterLedger } from "./SetUp";
-
-function LanguageChoice(props: { language: string; onChange(language: string): void }) {
-  const { t } = useTranslation();
-  const data = ["en", "zh", "de"].map((value) => ({ value, label: t(`languages.own.${value}`) }));
-  return (
-    <Select
-      size="xs"
-      w={120}
-      aria-label={t("settings.language")}
-      data={data}
-      value={props.language}
-      allowDeselect={false}
-      onChange={(v) => v && props.onChange(v)}
-      data-testid="language-switch"
-    />
-  );
-}
 
 type Step = "choice" | "set-up" | "verify" | "join" | "found" | "restore";
 
@@ -145,7 +128,6 @@ function StartOptions(props: { onStep(step: Step): void; onJoin(): void; onFile(
 }
 
 export function FirstRun(props: {
-  language: string;
   onLanguage(language: string): void;
   verification(file: File | undefined): ReactNode;
 }) {
@@ -174,7 +156,7 @@ export function FirstRun(props: {
       <div className="sr-first-top">
         <span className="sr-brand">Sealroad</span>
         <span className="sr-grow" />
-        <LanguageChoice language={props.language} onChange={props.onLanguage} />
+        <LanguageChoice onChange={props.onLanguage} />
         <HelpButton />
         <HelpTopic page="first-steps" />
       </div>

@@ -12,10 +12,5 @@ export const settings = {
     settings: ({ settings, onSettings }) => createElement(SettingsPage, { settings, onChange: onSettings }),
     website: () => createElement(WebsitePage),
   },
-  nav: {
-    name: "settings",
-    path: ["settings"],
-    icon: IconSettings,
-    subpages: ["ledger", "network", "keys", "feeds", "website"],
-  },
+  nav: { name: "settings", path: ["settings"], icon: IconSettings },
 } satisfies Feature;

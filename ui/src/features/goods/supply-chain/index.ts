@@ -32,5 +32,5 @@ export const supplyChain = {
   details: { product: GoodsDetail, lot: GoodsDetail, item: GoodsDetail, disclosed: GoodsDetail, event: EventDetail },
   forms,
   correction,
-  nav: { name: "goods", path: ["goods", "lots"], icon: IconBox, subpages: ["recall"] },
+  nav: { name: "goods", path: ["goods", "lots"], icon: IconBox },
 } satisfies Feature;

@@ -17,5 +17,5 @@ export const parties = {
   details: { party: PartyDetail, partner: PartyDetail },
   forms,
   correction: (entry) => (entry.payload.kind === "parties.partner-merged.1" ? null : undefined),
-  nav: { name: "parties", path: ["parties"], icon: IconUsers, subpages: ["sharing"] },
+  nav: { name: "parties", path: ["parties"], icon: IconUsers },
 } satisfies Feature;
