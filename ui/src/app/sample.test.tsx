@@ -1,27 +1,29 @@
-// Tests switching between the firms of the sample.
+// Tests switching between the firms of the sample, and what they see.
 
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { PartyView, Session } from "../api/generated";
-import { READY_SESSION } from "../test/mock-core";
-import { axeViolations, renderApp, requestsOf } from "../test/render";
+import { lotRow, READY_SESSION } from "../test/mock-core";
+import { axeViolations, renderApp, renderPage, requestsOf } from "../test/render";
 
-const BANK = "did:key:z6MkbankBankBankBankBankBankBankBankBankBankBankBan";
+const OWN_PARTY = READY_SESSION.party ?? "";
+/** In the order of `assets/sample/story.json`. */
+const COMPANIES = ["Jilin Textiles", "Forwarder", "Railway", "Buyer", "Inspector", "Customs", "Trade Bank", "Ceramics"];
+const partyAt = (at: number) => (at === 0 ? OWN_PARTY : `did:key:z6Mk${at}`);
 
-function partyView(party: string, en: string, role: "exporter" | "lender"): PartyView {
-  const profile = { name: { en }, country: "CN", identifiers: [], roles: [role] };
+function partyView(en: string, at: number): PartyView {
+  const party = partyAt(at);
+  const profile: PartyView["profile"] = { name: { en }, country: "CN", identifiers: [], roles: ["lender"] };
   return { subject: `party:${party}:self`, party, profile, mandates: [] };
 }
 
-const OWN_PARTY = READY_SESSION.party ?? "";
-const SAMPLE_SESSION: Session = {
-  ...READY_SESSION,
-  sample: true,
-  shoes: [partyView(OWN_PARTY, "Jilin Textiles", "exporter"), partyView(BANK, "Elbufer Trade Bank", "lender")],
-};
+const SAMPLE_SESSION: Session = { ...READY_SESSION, sample: true, shared: false, shoes: COMPANIES.map(partyView) };
 
-it("switches to any sample firm and shows its roles", async () => {
+const offeredCompanies = async () =>
+  (await screen.findAllByTestId(/^shoes-\d/)).map((option) => option.firstChild?.textContent);
+
+it("offers the companies of the tour and the bank, with their roles", async () => {
   const transport = renderApp(SAMPLE_SESSION);
   transport.overrides["step-into"] = ({ party }) => {
     transport.session = { ...SAMPLE_SESSION, party };
@@ -31,9 +33,26 @@ it("switches to any sample firm and shows its roles", async () => {
   expect(switcher).toHaveValue("Jilin Textiles");
   expect(switcher).toHaveAttribute("data-at", "0");
   await userEvent.click(switcher);
-  expect(await screen.findByTestId("shoes-1")).toHaveTextContent("Elbufer Trade BankLender");
+  expect(await offeredCompanies()).toEqual(["Jilin Textiles", "Railway", "Buyer", "Customs", "Trade Bank"]);
+  expect(screen.getByTestId("shoes-6")).toHaveTextContent("Trade BankLender");
   expect(await axeViolations()).toEqual([]);
-  await userEvent.click(screen.getByTestId("shoes-1"));
-  await waitFor(() => expect(screen.getByTestId("shoes")).toHaveAttribute("data-at", "1"));
-  expect(requestsOf(transport, "step-into")).toEqual([{ call: "step-into", party: BANK }]);
+  await userEvent.click(screen.getByTestId("shoes-6"));
+  await waitFor(() => expect(screen.getByTestId("shoes")).toHaveAttribute("data-at", "6"));
+  expect(requestsOf(transport, "step-into")).toEqual([{ call: "step-into", party: partyAt(6) }]);
+});
+
+it("names another company that a call has chosen", async () => {
+  renderApp({ ...SAMPLE_SESSION, party: partyAt(7) });
+  expect(await screen.findByTestId("shoes")).toHaveValue("Ceramics");
+});
+
+it("lists as a company's lots what it holds, with the owner of others' goods", async () => {
+  const own = { ...lotRow(0), subject: `lot:${OWN_PARTY}:L-1` };
+  const bought = { ...lotRow(1), subject: "lot:did:key:other:L-1", owner: { en: "Yongkang Flask" } };
+  const transport = renderPage(SAMPLE_SESSION, "#/goods/lots", {
+    list: ({ by }) => ({ rows: [own, bought], total: by ? 2 : 3, chips: {} }),
+  });
+  expect(await screen.findByTestId(`row-${bought.subject}`)).toHaveTextContent("Yongkang Flask");
+  await screen.findByTestId("other-goods");
+  expect(requestsOf(transport, "list").at(-1)).toMatchObject({ our_stock: true, by: OWN_PARTY });
 });

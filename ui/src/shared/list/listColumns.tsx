@@ -298,14 +298,14 @@ export function useColumns(
   chip: string,
 ): Column<ListRow>[] {
   const { t, f } = useLocale();
-  const { party, sample } = useSession();
+  const { party } = useSession();
   const figure = mainFigure(table, rows, chip);
   const [first, second] = names;
   const besidePage = [first, figure ?? second, NARROW_STATUS[table] ?? "status"];
   const visible = narrow ? besidePage.flatMap((wanted) => names.filter((name) => name === wanted)) : names;
   const below = narrow && first === "number" && figure && second;
   const isGoods = table === "products" || table === "lots" || table === "items";
-  const showsOwner = isGoods && !sample && rows.some((row) => !row.subject.includes(party ?? ""));
+  const showsOwner = isGoods && rows.some((row) => !row.subject.includes(party ?? ""));
   const cell = (name: ColumnName, row: ListRow) => {
     // Most orders that we enter ourselves are one-sided. Their page says so.
     const isOwnOrder = row.type === "order" && row.subject.includes(`:${party}:`);

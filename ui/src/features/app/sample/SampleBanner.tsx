@@ -9,21 +9,23 @@ import { Select } from "../../../components/Select";
 import { ErrorBanner, PagePlaceholder } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { useSession } from "../../../shared/session/session";
-import { SCENES } from "./scenes";
+import { FIRMS, SCENES } from "./scenes";
 import { TourBar } from "./TourBar";
 import { useTour } from "./useTour";
 
-/** Selects which sample firm to act as, listing each with its roles. */
+/** The companies of the tour, and the bank that its credit stop speaks of; as positions like `FIRMS`. */
+const OFFERED: number[] = [...Object.values(FIRMS), 6];
+
+/** Selects which sample firm to act as, listing each with its roles. A call may have chosen one that is not offered. */
 function IdentitySwitcher(props: { busy: boolean; onSwitch(party: string): void }) {
   const { t, f } = useLocale();
   const session = useSession();
-  const options = session.shoes.map((identity) => ({
-    value: identity.party ?? "",
-    label: f.local(identity.profile.name),
-  }));
+  const at = session.shoes.findIndex((identity) => identity.party === session.party);
+  const options = session.shoes
+    .filter((_, place) => place === at || OFFERED.includes(place))
+    .map((identity) => ({ value: identity.party ?? "", label: f.local(identity.profile.name) }));
   const rolesOf = (at: number) =>
     f.list((session.shoes[at]?.profile.roles ?? []).map((role) => t(`values.roles.${role}`)));
-  const at = session.shoes.findIndex((identity) => identity.party === session.party);
   return (
     <Select
       className="sr-identity"
@@ -36,7 +38,7 @@ function IdentitySwitcher(props: { busy: boolean; onSwitch(party: string): void 
       aria-label={t("sample.act-as")}
       onChange={(party) => party && props.onSwitch(party)}
       renderOption={({ option }) => {
-        const place = options.findIndex((identity) => identity.value === option.value);
+        const place = session.shoes.findIndex((identity) => identity.party === option.value);
         return (
           <span data-testid={`shoes-${place}`}>
             {option.label}

@@ -13,11 +13,12 @@ const COUNT = { call: "list", text: "", chip: "all", sort: "at", descending: tru
 export function useOwnGoods(table: Table) {
   const { t } = useTranslation();
   const { party, sample, shared } = useSession();
+  const hasOthers = shared || sample;
   const [showsAll, setShowsAll] = useSessionStorage({ key: "sealroad-all-goods", defaultValue: false });
   const by = party ?? undefined;
-  const all = useCall({ ...COUNT, table }, { enabled: shared && !sample }).data?.total ?? 0;
-  const own = useCall({ ...COUNT, table, by, our_stock: true }, { enabled: shared && !sample }).data?.total ?? 0;
-  const only = shared && !sample ? { our_stock: true } : undefined;
+  const all = useCall({ ...COUNT, table }, { enabled: hasOthers }).data?.total ?? 0;
+  const own = useCall({ ...COUNT, table, by, our_stock: true }, { enabled: hasOthers }).data?.total ?? 0;
+  const only = hasOthers ? { our_stock: true } : undefined;
   if (own === 0 || all <= own) return { only };
   const label = t("goods.of-others", { value: all - own });
   return {
