@@ -68,6 +68,8 @@ async function recordsOf(subject: string): Promise<TimelineEntry[]> {
 
 async function recordLot({ subject, actAs }: Sample): Promise<View> {
   const lot = subject("lot", NEW_LOT);
+  // First, because the company of another scene may not read it.
+  await actAs("exporter");
   if ((await recordsOf(lot)).length > 0) return { url: subjectUrl(lot) };
   const product = subject("product", "DC-155220");
   const processing = buildPayload("supply-chain.processed", {
@@ -76,7 +78,6 @@ async function recordLot({ subject, actAs }: Sample): Promise<View> {
     place: MILL,
     at: nowIn("+08:00"),
   });
-  await actAs("exporter");
   const refusal = await trySigning(processing);
   return { url: subjectUrl(refusal ? subject("lot", SHIPPED_LOT) : lot), refusal };
 }
@@ -88,10 +89,10 @@ const endsJourney = ({ payload }: TimelineEntry) =>
 
 async function reportArrival({ subject, actAs }: Sample): Promise<View> {
   const shipment = subject("shipment", SHIPMENT);
+  await actAs("carrier");
   const reported = (await recordsOf(shipment)).find(endsJourney);
   if (reported) return { url: recordUrl(reported.id) };
   const arrival = buildPayload("logistics.arrived", { shipment, place: TERMINAL, at: nowIn("+01:00"), mode: "rail" });
-  await actAs("carrier");
   const refusal = await trySigning(arrival);
   const records = await recordsOf(shipment);
   const shown = records.find(endsJourney) ?? records.filter(isArrival).at(-1);

@@ -42,6 +42,9 @@ function sampleCore(gate: () => Promise<void> | void = () => undefined) {
     review: ({ payloads }) => ({ review: JSON.stringify(payloads[0]) }),
     sign: ({ review }) => signed.push({ party: transport.session.party, payload: JSON.parse(review) }),
     open: ({ subject }) => {
+      // The other companies read neither the new lot nor, unless they carry it, the shipment.
+      const readers = subject.startsWith("lot:") ? ["jilin"] : ["jilin", "rail"];
+      if (!readers.includes(transport.session.party ?? "")) throw { code: "unknown-subject" };
       const own = signed.filter(({ payload }) => SUBJECT_OF_KIND[payload.kind] === subject);
       return { timeline: own.map(({ payload }) => ({ ...ENTRY, payload })) };
     },
@@ -140,6 +143,14 @@ it.each([1, 2, 3])("shows every scene after random presses, slow calls and failu
   ]);
   const records = signed.map(({ party, payload }) => `${party} ${payload.kind}`);
   expect(records.sort()).toEqual(["jilin supply-chain.processed.1", "rail logistics.arrived.1"]);
+});
+
+it("signs nothing twice when it goes back from a company that does not read the record", async () => {
+  const { signed } = sampleCore();
+  reload();
+  for (const button of ["start", "next", "next", "back"]) await pressAndWait(button);
+  expect(await shownPage()).toBe("subject/lot:jilin:DC-1106");
+  expect(signed).toHaveLength(1);
 });
 
 it("shows an earlier lot if the new one is refused, also after a reload", async () => {
