@@ -176,7 +176,7 @@ function MoveLink({ page }: { page: NetworkReply }) {
 
 function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): void }) {
   const { t } = useLocale();
-  const { locked } = useSession();
+  const { locked, sample } = useSession();
   const isAlliance = page.profile !== "solo" || page.validators.length > 1;
   const operator = page.operator && isAlliance && !locked;
   const applications = useApplications(isAlliance);
@@ -188,7 +188,10 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
   });
   return (
     <>
-      <PageHead title={t("network.title")} subtitle={joinParts(page.name, t(`open.profile.${page.profile}`))}>
+      <PageHead
+        title={t("network.title")}
+        subtitle={sample ? page.name : joinParts(page.name, t(`open.profile.${page.profile}`))}
+      >
         {isAlliance && (
           <Action
             isMain={pending.length === 0}

@@ -80,9 +80,9 @@ export function SoloLedgerSection(props: { confidential: boolean }) {
   const { locked, sample } = useSession();
   const [shown, setShown] = useState(false);
   return (
-    <Section title={t("network.alone")} id="alone">
+    <Section title={t(sample ? "network.sample" : "network.alone")} id="alone">
       <div className="sr-card">
-        <Paragraph>{t("network.alone-why")}</Paragraph>
+        <Paragraph>{t(sample ? "network.sample-why" : "network.alone-why")}</Paragraph>
         <Paragraph>{t("network.alliance-why")}</Paragraph>
         {!locked && !sample && (
           <SecondaryButton

@@ -42,12 +42,16 @@ describe("solo ledger", () => {
     ]);
   });
 
-  it.each([
-    ["locked", { locked: true }],
-    ["the sample company's", { sample: true }],
-  ])("cannot be opened to others while it is %s", async (_, sessionOverrides) => {
-    renderPage({ ...soloSession, ...sessionOverrides }, PAGE_URL, { network: () => SOLO_PAGE });
+  it("cannot be opened to others while it is locked", async () => {
+    renderPage({ ...soloSession, locked: true }, PAGE_URL, { network: () => SOLO_PAGE });
     expect(await screen.findByTestId("alone")).toBeVisible();
+    expect(screen.queryByTestId("open-ledger")).toBeNull();
+  });
+
+  it("is shared by the companies of the sample, which cannot open it to others", async () => {
+    renderPage({ ...soloSession, sample: true }, PAGE_URL, { network: () => SOLO_PAGE });
+    expect(await screen.findByTestId("alone")).toHaveTextContent("companies share one ledger");
+    expect(screen.getByTestId("network-page")).not.toHaveTextContent(/alone decide|company alone|Single-company/);
     expect(screen.queryByTestId("open-ledger")).toBeNull();
   });
 });
