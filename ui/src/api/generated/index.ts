@@ -1445,6 +1445,16 @@ header: string,
  */
 signers: [number, number], };
 
+export type BlockedLoanStep = { 
+/**
+ * The step.
+ */
+step: LoanStep, 
+/**
+ * The rule's code.
+ */
+refused: string, };
+
 export type Blocks = { 
 /**
  * Newest first.
@@ -1756,6 +1766,20 @@ time: string,
  * The place.
  */
 place: Place, } } | { "places": Array<Place> } | { "stage": Stage };
+
+export type BuyerRatings = { 
+/**
+ * Operators, and buyers that an operator other than the seller vouches for as traders. Null before rule set 4.
+ */
+vouched: StarAverage | null, 
+/**
+ * All other buyers.
+ */
+others: StarAverage, 
+/**
+ * This computer has yet to learn who vouches for some of `others`.
+ */
+is_provisional: boolean, };
 
 export type BuyerVoice = { 
 /**
@@ -3248,6 +3272,11 @@ theirs: boolean,
  */
 pages?: ExchangePages, }
 | { "call": "grants", }
+| { "call": "readers", 
+/**
+ * A subject that we read.
+ */
+subject: string, }
 | { "call": "mailbox", }
 | { "call": "mailbox-quota", 
 /**
@@ -3490,6 +3519,11 @@ contract: string,
  */
 height: number | null, }
 | { "call": "credit-entries", }
+| { "call": "credit-entry-dismiss", 
+/**
+ * The order.
+ */
+order: string, }
 | { "call": "unshipped-goods", 
 /**
  * The order, or an invoice that has none.
@@ -4843,6 +4877,11 @@ score_until?: string, }
  */
 finance: string, }
 | { "call": "finance-checks", 
+/**
+ * The request.
+ */
+subject: string, }
+| { "call": "finance-balance", 
 /**
  * The request.
  */
@@ -8096,7 +8135,7 @@ settled: number,
  */
 in_time: Bps | null, 
 /**
- * Late deliveries, or late and missing payments.
+ * Late and missing deliveries or payments.
  */
 late: number, 
 /**
@@ -11346,6 +11385,36 @@ offer: string,
  */
 lender: string, };
 
+export type FinanceBalance = { 
+/**
+ * ISO 4217 code.
+ */
+currency: string, 
+/**
+ * The amount of the invoice.
+ */
+invoiced: number, 
+/**
+ * The advance.
+ */
+advance: number, 
+/**
+ * The fee.
+ */
+fee: number, 
+/**
+ * What the lender has confirmed of the buyer's payments. A waived rest is not among them.
+ */
+received: number | null, 
+/**
+ * What the seller has repaid: all that it owed when the lender confirmed repayment.
+ */
+repaid: number | null, 
+/**
+ * Received and repaid, less advance and fee. If it is negative, the seller owes it.
+ */
+to_seller: number | null, };
+
 export type FinanceChecks = { 
 /**
  * Its acceptance, the receipt of its goods and its pledge; or only that it is unknown.
@@ -12863,7 +12932,7 @@ day: string | null,
  */
 delivered: string | null, };
 
-export type ImpactStage = "stock" | "packed" | "in-transit" | "delivered" | "returned" | "sold";
+export type ImpactStage = "stock" | "packed" | "in-transit" | "delivered" | "returned" | "sold" | "lost";
 
 export type ImpactTotal = { 
 /**
@@ -14431,6 +14500,10 @@ debtor: LendingFirm | null,
  */
 outstanding: Money | null, 
 /**
+ * Of a financing whose advance is paid out.
+ */
+balance?: FinanceBalance, 
+/**
  * Whether it is a loan or an advance that is agreed and not yet paid out.
  */
 awaits_payout: boolean, 
@@ -14922,7 +14995,11 @@ days_late: number,
 /**
  * The steps that we can take now.
  */
-steps: Array<LoanStep>, };
+steps: Array<LoanStep>, 
+/**
+ * The steps that are ours to take, but not now.
+ */
+blocked?: Array<BlockedLoanStep>, };
 
 export type LoanStage = "proposed" | "agreed" | "running" | "defaulted" | "repaid" | "settled" | "cancelled";
 
@@ -21074,6 +21151,20 @@ lot_numbers?: Array<[string, string]>,
  */
 net_total_grams?: number, };
 
+export type ReaderLine = { 
+/**
+ * Its did:key.
+ */
+party: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * Why it reads.
+ */
+reason: ReadingReason, };
+
 export type Readiness = { 
 /**
  * The verdict.
@@ -21149,6 +21240,8 @@ meaning: string,
  * The meaning that the person saw. The call is refused if someone has chosen a third one since.
  */
 shown?: string, };
+
+export type ReadingReason = "party" | "authority" | "related" | "lender" | "arbiter" | "offered" | "asked" | "granted" | "goods";
 
 export type ReadingTotal = { 
 /**
@@ -22244,6 +22337,7 @@ export type Replies = {
 "desk-forget": DirectExchangeOverview,
 "desk-choose": DirectExchangeOverview,
 "grants": GrantsPage,
+"readers": SubjectReaders,
 "mailbox": MailboxPage,
 "mailbox-quota": MailboxPage,
 "message-send": Done,
@@ -22277,6 +22371,7 @@ export type Replies = {
 "contract-clause": LocalText,
 "contract-replay": ContractReplay,
 "credit-entries": Array<ContestableEntry>,
+"credit-entry-dismiss": null,
 "unshipped-goods": UnshippedGoods,
 "goods-issue-lots": Array<IssueLine>,
 "goods-issue-review": Review,
@@ -22432,6 +22527,7 @@ export type Replies = {
 "finance-request-review": Review,
 "finance-share-review": Review,
 "finance-checks": FinanceChecks,
+"finance-balance": FinanceBalance | null,
 "lending-assessment": LendingAssessment,
 "lending-book": LendingBook,
 "lending-export": GeneratedFile,
@@ -23442,13 +23538,17 @@ overdue: Array<Money>,
  */
 payable: Array<Money>, 
 /**
- * A listing's average rating in tenths of a star, rounded down.
+ * The average of all reviews of a listing, in tenths of a star, rounded down.
  */
 rating: number, 
 /**
  * The number of its reviews.
  */
 reviews: number, 
+/**
+ * Its stars as they are shown, sorted and filtered by; absent without a review.
+ */
+buyer_ratings?: BuyerRatings, 
 /**
  * The topics of its claims that evidence backs now.
  */
@@ -23884,7 +23984,23 @@ overdue_awards: number,
 /**
  * Orders with an award that is unpaid and not yet overdue.
  */
-open_awards: number, };
+open_awards: number, 
+/**
+ * From `score-3` on: accepted orders whose quantity has not arrived 30 days after the deadline.
+ */
+overdue_orders?: number, 
+/**
+ * From `score-3` on: entries that the firm contests, and that nobody has decided.
+ */
+contested?: number, 
+/**
+ * From `score-3` on: the different operators that stand behind the partners that count.
+ */
+operators?: number, 
+/**
+ * From `score-3` on: the statistics of the partners that count.
+ */
+counted?: CreditFacts, };
 
 export type SealFinding = "not-compared" | "intact" | "differs" | "broken";
 
@@ -25421,6 +25537,16 @@ records: number,
  */
 seconds: number, };
 
+export type StarAverage = { 
+/**
+ * In tenths of a star, rounded down; 0 without buyers.
+ */
+rating: number, 
+/**
+ * The number of buyers.
+ */
+buyers: number, };
+
 export type StatedInvoice = { 
 /**
  * The seller's number.
@@ -25959,6 +26085,17 @@ collects: boolean,
 changes: Array<RowFieldChange>, };
 
 export type SubjectEffectKind = "began" | "changed" | "noted" | "heard" | "unread";
+
+export type SubjectReaders = { 
+/**
+ * Whether anybody reads it, because it is public or the alliance has rule set 1.
+ */
+anybody: boolean, 
+/**
+ * The firms that read it for a reason of their own. Those that read it through business or a grant between other
+ * firms are not known to a member's desktop.
+ */
+firms: Array<ReaderLine>, };
 
 export type SupplierAdvance = { 
 /**
