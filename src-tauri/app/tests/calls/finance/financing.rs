@@ -243,7 +243,7 @@ fn the_buyer_is_reminded_to_pay_the_lender() {
         .iter()
         .flat_map(|column| home[column].as_array().unwrap());
     let task = tasks.find(|task| task["code"] == "supplier-invoice" && task["values"]["invoice"] == "C-R");
-    let lender = json!({ "call": "open", "subject": format!("party:{}", firms.lender) });
+    let lender = json!({ "call": "open", "subject": format!("party:{}:self", firms.lender) });
     let lender = firms.call_as(&firms.buyer, lender);
     assert_eq!(task.unwrap()["names"]["party"], lender["row"]["name"]);
 }
