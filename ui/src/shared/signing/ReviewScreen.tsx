@@ -51,6 +51,9 @@ import {
 } from "./signing";
 import "../form/footer.css";
 
+/** Records with these private fields can be corrected, which their kind does not tell. */
+const CORRECTABLE_FIELDS = ["payable_entry", "cargo_loss"];
+
 interface ReviewProps {
   review: Review;
   names: SubjectNames;
@@ -170,8 +173,7 @@ function RecordToSign(props: { record: ReviewRecord; names: SubjectNames; previo
   const adopted = useAdoptedFields({ payload: record.payload, written: record.subjects, names });
   const previous = props.previous?.kind === record.payload.kind ? props.previous : undefined;
   const shown = Object.keys({ ...adopted?.fields });
-  // What is on a supplier's account can be corrected, which the kind of its record does not tell.
-  const isCorrectable = record.private?.fields.payable_entry !== undefined;
+  const isCorrectable = CORRECTABLE_FIELDS.some((name) => record.private?.fields[name] !== undefined);
   const consequences = record.consequences
     .filter(({ code }) => isShown(code))
     .filter(({ code }) => !isCorrectable || code !== "consequence.final");

@@ -4,6 +4,7 @@ import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Detail, MovementView, Payload, ShipmentView, TimelineEntry } from "../../../api/generated";
+import { findAction } from "../../../test/actions";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { renderPage } from "../../../test/render";
 import * as M from "../../trade/sales/fixtures";
@@ -66,6 +67,33 @@ it.each([
   renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open });
   await screen.findByRole("button", { name: "Documents" });
   expect(screen.queryAllByTestId("count-packages")).toHaveLength(buttons);
+});
+
+it("offers no goods receipt for cargo that is lost", async () => {
+  const page = shipmentDetail();
+  const open = () => ({ ...page, view: { ...page.view, stage: "under-way", movements: [] } });
+  const loss = () => ({ day: "2026-11-14", reason: "Fire" });
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open, "cargo-loss": loss });
+  await screen.findByTestId("cargo-loss");
+  await screen.findByRole("button", { name: "Documents" });
+  expect(screen.queryByTestId("count-packages")).toBeNull();
+});
+
+it("does not call a statement of loss final, since the next one replaces it", async () => {
+  const page = shipmentDetail();
+  const consequences = ["final", "cargo-found"].map((code) => ({ code: `consequence.${code}`, values: {}, names: {} }));
+  const payload = { kind: "logistics.annotated.1", body: { about: SUBJECT } };
+  const sealed = { fields: { cargo_loss: { reason: "" } }, readers: [], unknown: [] };
+  const record = { payload, text: "t", subjects: [], documents: [], consequences, private: sealed };
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: () => ({ ...page, view: { ...page.view, stage: "under-way", movements: [] } }),
+    "cargo-loss": () => ({ day: "2026-11-14", reason: "Fire" }),
+    "review-cargo-loss": () => ({ review: "r", records: [record], fingerprint: "f", problems: [] }),
+  });
+  await userEvent.click(await findAction("action-cargo-loss"));
+  await userEvent.click(await screen.findByTestId("loss-review"));
+  expect(await screen.findByTestId("consequences")).toHaveTextContent("in transit again");
+  expect(screen.getByTestId("consequences")).not.toHaveTextContent("cannot be corrected");
 });
 
 describe("a shipment for a consignee without the app", () => {
