@@ -1,8 +1,8 @@
 // Tests the navigation: it follows the firm's roles, and shows where a page belongs.
 
-import { screen, within } from "@testing-library/react";
+import { screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import type { Session } from "../api/generated";
 import { subjectUrl } from "../shared/navigation/route";
 import { lotRow, READY_SESSION } from "../test/mock-core";
@@ -42,6 +42,17 @@ it("gives a lender a loan as its task, and opens Credit on its portfolio", async
   expect(await screen.findByTestId("tab-book")).toHaveAttribute("aria-selected", "true");
   await userEvent.click(screen.getByTestId("tab-file"));
   expect(await screen.findByRole("tab", { name: "My credit file", selected: true })).toBeVisible();
+});
+
+it.each([
+  [[], 0],
+  [[{}], 1],
+])("shows a portfolio to a firm that is no lender only if it holds something", async (offers, tabs) => {
+  const book = vi.fn(() => ({ positions: [], offers, exposures: [], ageing: [] }));
+  renderApp(READY_SESSION, "#/credit/promise", { "lending-book": book });
+  await screen.findByTestId("tab-promise");
+  await waitFor(() => expect(book).toHaveBeenCalled());
+  await waitFor(() => expect(screen.queryAllByTestId("tab-book")).toHaveLength(tabs));
 });
 
 const crumbTexts = async () =>

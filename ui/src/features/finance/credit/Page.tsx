@@ -2,11 +2,12 @@
 // lender's book and the deposit calculator.
 
 import { useTranslation } from "react-i18next";
+import { useCall } from "../../../api/hooks";
 import { PageHead } from "../../../components/Blocks";
 import { CreateButton } from "../../../shared/actions/CreateButton";
 import { type ColumnName, SubjectList } from "../../../shared/list/List";
 import { PageTabs } from "../../../shared/navigation/PageTabs";
-import { mainPages } from "../../../shared/navigation/roles";
+import { mainPages, rolesOf } from "../../../shared/navigation/roles";
 import { navigate } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
@@ -60,11 +61,20 @@ function CreditList({ list }: { list: ListName }) {
   );
 }
 
+/** Any firm may lend or guarantee, whatever its roles. */
+function useHasPortfolio(): boolean {
+  const isLender = rolesOf(useSession()).includes("lender");
+  const book = useCall({ call: "lending-book" }, { enabled: !isLender }).data;
+  return isLender || (!!book && book.positions.length + book.offers.length + book.exposures.length > 0);
+}
+
 export function CreditPage(props: { tab: string }) {
   const { t } = useTranslation();
   // A lender comes here for its portfolio, not for its own score.
   const first = mainPages(useSession())[0] === "credit" ? "book" : "file";
   const tab = TABS.find((name) => name === props.tab) ?? first;
+  const hasPortfolio = useHasPortfolio() || tab === "book";
+  const tabs = TABS.filter((name) => name !== "book" || hasPortfolio);
   const list = LIST_TABS.find((name) => name === tab);
   const open = (next: string) => navigate(next === first ? ["credit"] : ["credit", next]);
   return (
@@ -72,7 +82,7 @@ export function CreditPage(props: { tab: string }) {
       <PageHead title={t("nav.credit")}>
         <NewButton list={list} />
       </PageHead>
-      <PageTabs tabs={TABS} tab={tab} labelPrefix="credit.tabs" open={open} />
+      <PageTabs tabs={tabs} tab={tab} labelPrefix="credit.tabs" open={open} />
       {tab === "file" && <OwnCreditFile />}
       {list && <CreditList key={list} list={list} />}
       {tab === "book" && <LendingBookPage />}
