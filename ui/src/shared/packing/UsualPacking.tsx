@@ -4,7 +4,8 @@ import { Button } from "@mantine/core";
 import { useState } from "react";
 import type { ProductView, UserError, UsualPacking } from "../../api/generated";
 import { useCall, useRefreshingMutation } from "../../api/hooks";
-import { ButtonRow, Facts, QuietButton, SecondaryButton, Section, SubmitForm } from "../../components/Blocks";
+import { ButtonRow, Facts, QuietButton, SecondaryButton, SubmitForm } from "../../components/Blocks";
+import { OptionalSection } from "../../components/OptionalSection";
 import { ErrorBanner } from "../errors/CallStatus";
 import { ChangedMeanwhile, useConcurrentEdits } from "../form/ConcurrentEdits";
 import { Fields } from "../form/Fields";
@@ -82,7 +83,13 @@ export function UsualPackingSection({ view }: { view: ProductView }) {
     </WhenUnlocked>
   );
   return (
-    <Section title={t("packing.usual")} id="usual-packing" actions={!editing && edit}>
+    <OptionalSection
+      key={view.subject}
+      isEmpty={!usual}
+      title={t("packing.usual")}
+      id="usual-packing"
+      actions={!editing && edit}
+    >
       {editing && <PackingEditor view={view} usual={usual} close={() => setEditing(false)} />}
       {!editing && usual && (
         <Facts
@@ -94,6 +101,6 @@ export function UsualPackingSection({ view }: { view: ProductView }) {
           ]}
         />
       )}
-    </Section>
+    </OptionalSection>
   );
 }

@@ -3,7 +3,8 @@
 import type { ReactNode } from "react";
 import type { CustomerTerms, Instalment, Money, NamedAddress, OrderTerms, PartyRef } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Facts, Hint, SecondaryButton, Section, Subline } from "../../components/Blocks";
+import { Facts, Hint, SecondaryButton, Subline } from "../../components/Blocks";
+import { OptionalSection } from "../../components/OptionalSection";
 import { openForm } from "../form/open";
 import { idOf, useLocale } from "../format/format";
 import { useSession } from "../session/session";
@@ -86,6 +87,7 @@ export function CustomerTermsSection({ customer, subject }: { customer: PartyRef
   const isOther = idOf(customer) !== useSession().party;
   const terms = useCall({ call: "customer-terms", customer }, { enabled: isOther }).data;
   if (!isOther || !terms) return null;
+  const isEmpty = Object.keys(terms).length === 0;
   const edit = (
     <WhenUnlocked>
       <SecondaryButton onClick={() => openForm(CUSTOMER_TERMS_KIND, subject)} data-testid="edit-customer-terms">
@@ -94,8 +96,14 @@ export function CustomerTermsSection({ customer, subject }: { customer: PartyRef
     </WhenUnlocked>
   );
   return (
-    <Section title={t("fields.customer_terms")} actions={edit} id="customer-terms">
-      {Object.keys(terms).length ? <CustomerTermsFacts value={terms} /> : <Hint>{t("sales.no-terms")}</Hint>}
-    </Section>
+    <OptionalSection
+      key={subject}
+      isEmpty={isEmpty}
+      title={t("fields.customer_terms")}
+      actions={edit}
+      id="customer-terms"
+    >
+      {isEmpty ? <Hint>{t("sales.no-terms")}</Hint> : <CustomerTermsFacts value={terms} />}
+    </OptionalSection>
   );
 }

@@ -5,7 +5,8 @@ import { useEffect, useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { Conversation, Detail, MessageLine } from "../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../api/hooks";
-import { ButtonRow, Hint, PlainList, Section, Soft, SubmitForm } from "../../components/Blocks";
+import { ButtonRow, Hint, PlainList, Soft, SubmitForm } from "../../components/Blocks";
+import { OptionalSection } from "../../components/OptionalSection";
 import { joinParts, useLocale } from "../format/format";
 import { useSession } from "../session/session";
 
@@ -94,15 +95,16 @@ export function ConversationSection({ detail }: { detail: Detail }) {
     if (unread) mutate({ call: "messages-read", ids: unread.split(" ") });
   }, [unread, mutate]);
   if (!conversation) return null;
+  const isEmpty = conversation.messages.length === 0 && !typedTexts.get(row.subject);
   return (
-    <Section title={t("messages.title")} id="conversation">
+    <OptionalSection key={row.subject} isEmpty={isEmpty} title={t("messages.title")} id="conversation">
       <Hint>{t("messages.why")}</Hint>
       <PlainList>
         {conversation.messages.map((message) => (
           <MessageItem key={message.id} message={message} />
         ))}
       </PlainList>
-      {!locked && <MessageForm key={row.subject} subject={row.subject} conversation={conversation} />}
-    </Section>
+      {!locked && <MessageForm subject={row.subject} conversation={conversation} />}
+    </OptionalSection>
   );
 }

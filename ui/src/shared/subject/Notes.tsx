@@ -4,7 +4,8 @@ import { Button, Checkbox, Textarea } from "@mantine/core";
 import { useState } from "react";
 import type { AttachedFile, NoteLine, NotesPage } from "../../api/generated";
 import { useCall, useRefreshingMutation } from "../../api/hooks";
-import { ButtonRow, Hint, PlainList, QuietButton, Section, Soft, SubmitForm } from "../../components/Blocks";
+import { ButtonRow, Hint, PlainList, QuietButton, Soft, SubmitForm } from "../../components/Blocks";
+import { OptionalSection } from "../../components/OptionalSection";
 import { ErrorBanner } from "../errors/CallStatus";
 import { NoteFiles } from "../files/Documents";
 import { FilePicker } from "../form/Attachments";
@@ -122,14 +123,16 @@ export function NotesSection({ subject }: { subject: string }) {
   const { locked, shared } = useSession();
   const { data } = useCall({ call: "notes", subject }, shared ? { pollMs: POLL_MS } : {});
   if (!data || (locked && data.notes.length === 0)) return null;
+  const { text, files } = unsaved.get(subject) ?? BLANK;
+  const isEmpty = data.notes.length === 0 && text === "" && files.length === 0;
   return (
-    <Section title={t("notes.title")} id="notes">
+    <OptionalSection key={subject} isEmpty={isEmpty} title={t("notes.title")} id="notes">
       <PlainList>
         {data.notes.map((note) => (
           <NoteItem key={note.id} subject={subject} note={note} />
         ))}
       </PlainList>
-      {!locked && <NoteForm key={subject} subject={subject} page={data} />}
-    </Section>
+      {!locked && <NoteForm subject={subject} page={data} />}
+    </OptionalSection>
   );
 }

@@ -3,7 +3,8 @@
 import { useState } from "react";
 import type { Detail, ServiceTicket, ServiceTicketLine, TicketStatus } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { EmptyState, Link, QuietButton, SecondaryButton, Section, Subline } from "../../../components/Blocks";
+import { EmptyState, Link, QuietButton, SecondaryButton, Subline } from "../../../components/Blocks";
+import { OptionalSection } from "../../../components/OptionalSection";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
 import type { Field } from "../../../shared/form/spec";
 import { joinParts, useLocale } from "../../../shared/format/format";
@@ -123,7 +124,13 @@ export function Tickets({ detail }: { detail?: Detail }) {
     </WhenUnlocked>
   );
   return (
-    <Section title={t("tickets.title")} id="tickets" actions={add}>
+    <OptionalSection
+      key={detail?.row.subject}
+      isEmpty={!!detail && all.length === 0}
+      title={t("tickets.title")}
+      id="tickets"
+      actions={add}
+    >
       {!detail && all.length === 0 && <EmptyState>{t("tickets.empty")}</EmptyState>}
       <ul className="sr-plain sr-entries">
         {all.map((line) => (
@@ -131,6 +138,6 @@ export function Tickets({ detail }: { detail?: Detail }) {
         ))}
       </ul>
       {dialog && <TicketDialog {...{ goods, months }} edited={dialog.edited} close={() => setDialog(null)} />}
-    </Section>
+    </OptionalSection>
   );
 }

@@ -4,6 +4,7 @@ import { Button } from "@mantine/core";
 import type { Detail, OrderShipmentView, OrderView, ReturnShipment, ReturnView } from "../../../api/generated";
 import { useSubject } from "../../../api/hooks";
 import { Banner, Digits, Hint, Link, SecondaryButton, Section, Soft } from "../../../components/Blocks";
+import { OptionalSection } from "../../../components/OptionalSection";
 import { CorrectEntry } from "../../../shared/correction/CorrectButton";
 import { openForm, openPrefilled } from "../../../shared/form/open";
 import { idOf, joinParts, useLocale } from "../../../shared/format/format";
@@ -218,9 +219,10 @@ function ReturnList({ detail, view }: { detail: Detail; view: OrderView }) {
   const hasArrived = detail.row.status === "delivered" || view.shipments.some((sent) => sent.arrived || sent.counted);
   const mayBook = useSession().party === idOf(view.seller) && hasArrived;
   const shipments = useReturns(view)?.shipments ?? [];
-  if (!view.returns.length && !shipments.length && !view.withdrawal_until && !mayBook) return null;
+  const isEmpty = !view.returns.length && !shipments.length && !view.withdrawal_until;
+  if (isEmpty && !mayBook) return null;
   return (
-    <Section title={t("orders.returns")} id="order-returns">
+    <OptionalSection key={view.subject} isEmpty={isEmpty} title={t("orders.returns")} id="order-returns">
       {view.withdrawal_until && <Hint>{t("orders.withdrawal-until", { time: f.zoned(view.withdrawal_until) })}</Hint>}
       <ul className="sr-plain sr-trade-list">
         {view.returns.map((one) => (
@@ -232,6 +234,6 @@ function ReturnList({ detail, view }: { detail: Detail; view: OrderView }) {
       </ul>
       <AfterRefund detail={detail} view={view} />
       {mayBook && <BookReturn detail={detail} view={view} />}
-    </Section>
+    </OptionalSection>
   );
 }

@@ -107,6 +107,7 @@ describe("order page", () => {
     renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail(sold, { actions })));
     expect(await screen.findByTestId("action-marketplace.invoiced")).toHaveAttribute("data-variant", "filled");
     expect(screen.queryByTestId("action-logistics.shipment-planned")).toBeNull();
+    fireEvent.click(screen.getByTestId("unfold-order-returns"));
     fireEvent.click(screen.getByTestId("book-return"));
     expect(screen.getByRole("link", { name: /Count stock/ }).getAttribute("href")).toContain("supply-chain.adjusted");
   });
