@@ -29,10 +29,17 @@ function useOwnSale(order: string | undefined): OrderView | undefined {
   return view?.type === "order" && "party" in view.seller && view.seller.party === party ? view : undefined;
 }
 
-function useOwnLot(): string | undefined {
+/** A lot of the product that was sold, since the newest of all may be a material. Without a sale, any lot of ours. */
+function useOwnLot(sale: OrderView | undefined): string | undefined {
   const { party } = useSession();
-  const lot = useCall({ call: "list", table: "lots", ...NEWEST_ROW }).data?.rows[0]?.subject;
-  return lot?.startsWith(`lot:${party}:`) ? lot : undefined;
+  const product = sale?.lines[0]?.product;
+  const stock = useCall({ call: "stock-list", subject: product, with_spent: true }, { enabled: product !== undefined });
+  const newest = useCall({ call: "list", table: "lots", ...NEWEST_ROW }, { enabled: product === undefined });
+  const lots =
+    product === undefined
+      ? newest.data?.rows.map((row) => row.subject)
+      : stock.data?.products[0]?.lots.map((one) => one.lot);
+  return lots?.find((lot) => lot.startsWith(`lot:${party}:`));
 }
 
 function openLotForm(sale: OrderView | undefined): void {
@@ -45,7 +52,7 @@ function openLotForm(sale: OrderView | undefined): void {
 export function FirstSale({ order, onFinished }: { order: string | undefined; onFinished(): void }) {
   const { t } = useLocale();
   const sale = useOwnSale(order);
-  const lot = useOwnLot();
+  const lot = useOwnLot(sale);
   const isInvoiced = Boolean(sale?.invoices.length);
   const passport = useCallMutation<"passport-file">(({ name, content }) => {
     if (isInvoiced) onFinished();

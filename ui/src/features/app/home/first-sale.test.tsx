@@ -11,12 +11,19 @@ import { orderDetail, SELLER } from "../../trade/sales/fixtures";
 
 const SALE = orderDetail({ seller: { party: ME }, buyer: { party: SELLER }, invoices: [] });
 
-function renderHome(lots: Row[]) {
+const SOLD = SALE.view.type === "order" ? SALE.view.lines[0]?.product : undefined;
+/** The newest lot of all. */
+const MATERIAL = lotRow(1);
+
+function renderHome(soldLots: Row[]) {
   return renderPage({ ...READY_SESSION, height: 20 }, "#/", {
     list: ({ table }) => {
-      const rows = table === "lots" ? lots : [SALE.row];
+      const rows = table === "lots" ? [MATERIAL, ...soldLots] : [SALE.row];
       return { rows, total: rows.length, chips: { all: rows.length } };
     },
+    "stock-list": ({ subject }) => ({
+      products: subject === SOLD ? [{ lots: soldLots.map((row) => ({ lot: row.subject })) }] : [],
+    }),
     open: () => SALE,
     "passport-file": () => ({ name: "passport.html", content: btoa("<html>") }),
   });
@@ -32,7 +39,7 @@ it("starts the first lot from the first order", async () => {
   expect(prefill).toStrictEqual({ product: line?.product, quantity: line?.ordered });
 });
 
-it("verifies the passport of the first lot", async () => {
+it("verifies the passport of a lot of the ordered product, not of the newest lot", async () => {
   const transport = renderHome([lotRow(0)]);
   await waitFor(() => expect(screen.getByTestId("begin-passport")).toBeEnabled());
   await userEvent.click(screen.getByTestId("begin-passport"));
