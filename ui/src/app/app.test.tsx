@@ -3,21 +3,10 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
-import { FIRST_RUN_SESSION, lotRow, READY_SESSION, VERDICT } from "../test/mock-core";
+import { FIRST_RUN_SESSION, lotRow, READY_SESSION } from "../test/mock-core";
 import { axeViolations, renderApp, renderPage, requestsOf } from "../test/render";
 
 describe("first run", () => {
-  it("verifies a file without a company, and does not call a stranger's goods genuine", async () => {
-    const report = { ...VERDICT.report, verdict: "consistent", first_failed: null, checks: [] };
-    const verify = () => ({ ...VERDICT, report, label: { state: "genuine", alarms: [] } });
-    const transport = renderApp(FIRST_RUN_SESSION, "#/", { verify });
-    await userEvent.upload(await screen.findByTestId("first-run-drop-file"), new File(["{}"], "lot.json"));
-    expect(await screen.findByTestId("verify-verdict")).toHaveTextContent("anybody could have made this file");
-    expect(screen.queryByTestId("label-genuine")).toBeNull();
-    expect(requestsOf(transport, "verify")).toMatchObject([{ file: btoa("{}") }]);
-    expect(screen.queryByTestId("verify-code")).toBeNull();
-  });
-
   it("opens the sample at the start of the tour", async () => {
     const transport = renderApp(FIRST_RUN_SESSION);
     transport.overrides["load-sample"] = () => {
@@ -227,20 +216,6 @@ describe("draft, review, sign", () => {
     await user.click(await screen.findByTestId("field-outcome"));
     await user.click(await screen.findByRole("option", { name: "Passed under conditions" }));
     expect(await screen.findByText("State the conditions in the note.")).toBeVisible();
-  });
-});
-
-describe("verify", () => {
-  it("shows the verdict and the result of each check", async () => {
-    const user = userEvent.setup();
-    const transport = renderPage(READY_SESSION, "#/verify");
-    const input = await screen.findByTestId("verify-drop");
-    const field = input.querySelector('input[type="file"]') as HTMLInputElement;
-    await user.upload(field, new File(["{}"], "evidence.json", { type: "application/json" }));
-    expect(await screen.findByTestId("verify-verdict")).toHaveTextContent("something was left out");
-    expect(requestsOf(transport, "verify")[0]?.file).toBe(btoa("{}"));
-    expect(screen.getByTestId("verify-check-signature")).toHaveAttribute("data-state", "passed");
-    expect(screen.getByTestId("verify-check-completeness")).toHaveAttribute("data-state", "failed");
   });
 });
 

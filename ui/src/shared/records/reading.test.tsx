@@ -7,7 +7,7 @@ import { describe, expect, it } from "vitest";
 import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
 import { FORMS } from "../../app/features";
-import { mockTransport, READY_SESSION, VERDICT } from "../../test/mock-core";
+import { mockTransport, READY_SESSION } from "../../test/mock-core";
 import { renderPage, requestsOf } from "../../test/render";
 import { buildPayload } from "./payload";
 import { FormsContext, RecordBody } from "./RecordBody";
@@ -54,31 +54,5 @@ describe("a file dropped on Verify", () => {
     await drop("events.json", '{"@context":[],"type":"EPCISDocument"}');
     expect(await screen.findByTestId("verify-known-epcis")).toBeVisible();
     expect(requestsOf(transport, "verify")).toHaveLength(0);
-  });
-
-  it("that is refused shows the reason and the affected record", async () => {
-    const reason = `record ${"ab".repeat(32)}: signature does not fit`;
-    const report = {
-      ...VERDICT.report,
-      verdict: "refused" as const,
-      first_failed: "signature",
-      checks: [{ name: "signature", passed: false, reason }],
-    };
-    renderPage(READY_SESSION, "#/verify", {
-      verify: () => ({ ...VERDICT, report, named: ["supply-chain.lot-made", "2026-11-03T08:00:00.000Z"] }),
-    });
-    await drop("e.json", "{}");
-    const line = await screen.findByTestId("verify-check-signature");
-    expect(line).toHaveTextContent("changed after its author signed it");
-    expect(line).toHaveTextContent("Lot created");
-    expect(line).toHaveTextContent(reason);
-  });
-
-  it("that shows a recall without its record notes the missing instruction", async () => {
-    const recall = { record: "ab".repeat(32), hazard: "serious" as const, reason: {}, instruction: {}, since: "" };
-    renderPage(READY_SESSION, "#/verify", { verify: () => ({ ...VERDICT, recalls: [recall] }) });
-    await drop("e.json", "{}");
-    const banner = await screen.findByTestId("recall-banner");
-    expect(banner).toHaveTextContent("Serious riskRecall instructions are not shown here.");
   });
 });

@@ -1,16 +1,13 @@
 // Formats names, places, times and quantities in the reader's language.
 
 import { findTradePlace } from "../../shared/format/places";
+import { joined } from "../passport/translator";
 import type { SubjectLabel } from "./evidence-index";
 import { LANGUAGES, type Translator } from "./i18n";
-import type { LocalText, Material, Moment, Place, Quantity } from "./values";
-
-/** Joins the non-empty parts into one line. */
-export const joinParts = (...parts: readonly (string | null | undefined)[]): string =>
-  parts.filter(Boolean).join(" · ");
+import type { LocalText, Moment, Place, Quantity } from "./values";
 
 /** The text in the reader's language, falling back to any other. */
-export function localText(i18n: Translator, text: LocalText | null): string | null {
+function localText(i18n: Translator, text: LocalText | null): string | null {
   return text === null ? null : (text[i18n.language] ?? Object.values(text)[0] ?? null);
 }
 
@@ -18,28 +15,21 @@ export const companyName = (i18n: Translator, name: LocalText | null): string =>
   localText(i18n, name) ?? i18n.translate("firm.unnamed");
 
 /** `Lot L-7`. */
-export function numberText(i18n: Translator, { type, number }: SubjectLabel): string {
+export function numberText(i18n: Translator, { type, number }: Omit<SubjectLabel, "name">): string {
   return `${i18n.find(`type.${type}`) ?? i18n.translate("type.other")} ${number ?? ""}`.trim();
 }
 
 /** `Desk lamp · Lot L-7`. */
 export const labelText = (i18n: Translator, label: SubjectLabel): string =>
-  joinParts(localText(i18n, label.name), numberText(i18n, label));
+  joined(localText(i18n, label.name), numberText(i18n, label));
 
 export function countryName(i18n: Translator, code: string): string {
   return new Intl.DisplayNames(i18n.tag, { type: "region" }).of(code) ?? code;
 }
 
-/** A material by its name, or else by its tariff heading, and its origin. */
-export function materialText(i18n: Translator, { name, hs, origin }: Material): string {
-  const unnamed = hs === null ? i18n.translate("material.unnamed") : i18n.translate("material.hs", { hs });
-  const from = origin && i18n.translate("summary.origin-of", { country: countryName(i18n, origin) });
-  return joinParts(localText(i18n, name) ?? unnamed, from);
-}
-
 /** Whether a name is just that of the country, in any of the page's languages. */
 function isCountryName(name: string, code: string): boolean {
-  const names = Object.keys(LANGUAGES).map((tag) => new Intl.DisplayNames(tag, { type: "region" }).of(code));
+  const names = LANGUAGES.map((tag) => new Intl.DisplayNames(tag, { type: "region" }).of(code));
   return [code, ...names].some((known) => known?.toLowerCase() === name.trim().toLowerCase());
 }
 
@@ -63,9 +53,6 @@ export function placeText(i18n: Translator, place: Place | null): string | null 
 function formatLocal(i18n: Translator, { time, offset }: Moment, style: Intl.DateTimeFormatOptions): string {
   return new Date(Date.parse(time) + offset * 60_000).toLocaleString(i18n.tag, { ...style, timeZone: "UTC" });
 }
-
-/** The local date at the place. */
-export const dayText = (i18n: Translator, at: Moment): string => formatLocal(i18n, at, { dateStyle: "long" });
 
 /** The local time at the place, with its offset. */
 export function momentText(i18n: Translator, at: Moment): string {

@@ -1,14 +1,13 @@
-// Translations for the standalone verifier page in English, Chinese and German.
+// Translations for the results of checking a file, in English, Chinese and German.
 
 import de from "../../../../locales/de/goods/verifier.json";
 import en from "../../../../locales/en/goods/verifier.json";
 import zh from "../../../../locales/zh/goods/verifier.json";
 
-/** The page's languages with their native names. */
-export const LANGUAGES = { en: "English", zh: "简体中文", de: "Deutsch" } as const;
-export type Language = keyof typeof LANGUAGES;
+export const LANGUAGES = ["en", "zh", "de"] as const;
+export type Language = (typeof LANGUAGES)[number];
 
-const LANGUAGE_TAGS: Readonly<Record<Language, string>> = { en: "en", zh: "zh-Hans", de: "de" };
+const LANGUAGE_TAGS: Readonly<Record<Language, string>> = { en: "en-GB", zh: "zh-Hans", de: "de" };
 const MESSAGES: Readonly<Record<Language, Readonly<Record<string, string>>>> = { en, zh, de };
 
 /** Translates messages into one language. */

@@ -1,24 +1,42 @@
-// Renders the journey of goods on the verifier page.
+// Renders the recorded events of goods or a shipment as a card of the passport.
 
+import { mapView } from "../passport/journey-view";
+import { type Card, card, paragraph, type View } from "../passport/parts";
+import { joined } from "../passport/translator";
 import { element } from "./dom";
-import { companyName, joinParts, labelText, momentText, placeText } from "./format";
+import { companyName, labelText, momentText, placeText } from "./format";
 import type { Translator } from "./i18n";
 import type { JourneyEvent } from "./journey";
-import type { EvidenceSummary } from "./summary";
 
-/** The journey section, oldest event first; empty if there are no events. */
-export function journeyView(i18n: Translator, { journey, label, attested }: EvidenceSummary): readonly HTMLElement[] {
-  if (journey.length === 0) return [];
-  const list = element("ol", {}, ...journey.map((event) => eventView(i18n, event)));
-  const section = element("section", { class: "story" }, element("h3", {}, i18n.translate("journey")), list);
-  // A lot does not link to its shipments, so its file ends at the packing.
-  if (label.type === "lot" && !attested && journey.some((event) => event.what === "packed")) {
-    section.append(element("p", { class: "soft" }, i18n.translate("journey.ends")));
-  }
-  if (journey.some((event) => event.what.startsWith("inspected."))) {
-    section.append(element("p", { class: "soft" }, i18n.translate("journey.inspectors")));
-  }
-  return [section];
+/** The events that show where a shipment was. */
+const MOVEMENTS = ["packed", "departed", "arrived", "delivered", "delivered-short"];
+
+const stopsOf = (events: readonly JourneyEvent[]) =>
+  events.flatMap(({ place }) => (place?.locode ? { locode: place.locode, text: "", isPlanned: false } : []));
+
+/** One route for each shipment, so that no leg joins two of them. */
+function routesOf(journey: readonly JourneyEvent[]) {
+  const moves = journey.filter((event) => event.shipment !== undefined && MOVEMENTS.includes(event.what));
+  const shipments = new Set(moves.map((event) => event.shipment));
+  return [...shipments].map((shipment) => stopsOf(moves.filter((event) => event.shipment === shipment)));
+}
+
+/** Oldest event first; null if there are none. */
+export function eventsView(view: View, i18n: Translator, journey: readonly JourneyEvent[]): Card {
+  if (journey.length === 0) return null;
+  const { goods } = view;
+  const has = (what: string) => journey.some((event) => event.what.startsWith(what));
+  // A lot does not link to its shipments, so its full evidence ends at the packing.
+  const endsEarly = goods.item === null && goods.lot !== null && !goods.evidence.disclosure && has("packed");
+  const made = journey.filter((event) => event.what === "made" && event.goods === null);
+  return card(
+    view.translator,
+    "journey",
+    mapView(view, stopsOf(made), routesOf(journey)),
+    element("ol", { class: "stops events" }, ...journey.map((event) => eventView(i18n, event))),
+    paragraph(endsEarly && i18n.translate("journey.ends"), "soft"),
+    paragraph(has("inspected.") && i18n.translate("journey.inspectors"), "soft"),
+  );
 }
 
 export function eventTitle(i18n: Translator, { what }: JourneyEvent): string {
@@ -27,18 +45,21 @@ export function eventTitle(i18n: Translator, { what }: JourneyEvent): string {
 
 function eventView(i18n: Translator, event: JourneyEvent): HTMLElement {
   const time = momentText(i18n, event.at);
-  const when = joinParts(
+  const when = joined(
     event.timeIsOfSigning ? i18n.translate("journey.signed", { time }) : time,
-    event.corrected ? i18n.translate("journey.corrected") : null,
+    event.corrected && i18n.translate("journey.corrected"),
   );
+  const what = joined(eventTitle(i18n, event), event.goods && labelText(i18n, event.goods));
+  const place = placeText(i18n, event.place);
+  const details = [
+    joined(when, event.by && companyName(i18n, event.by)),
+    event.enteredBy && i18n.translate("entered-by", { firm: companyName(i18n, event.enteredBy) }),
+    event.note,
+  ];
   return element(
     "li",
     {},
-    element("strong", {}, eventTitle(i18n, event)),
-    event.goods && ` · ${labelText(i18n, event.goods)}`,
-    element("p", {}, joinParts(companyName(i18n, event.by), placeText(i18n, event.place))),
-    element("small", {}, when),
-    event.enteredBy && element("small", {}, i18n.translate("entered-by", { firm: companyName(i18n, event.enteredBy) })),
-    event.note && element("small", {}, event.note),
+    element("span", {}, element("strong", {}, what), place && ` · ${place}`),
+    ...details.map((text) => (text ? element("small", {}, text) : null)),
   );
 }

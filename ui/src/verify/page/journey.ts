@@ -1,10 +1,11 @@
 // Builds the chronological journey of goods from the evidence, with corrections applied.
 
 import type { Json } from "../canonical";
+import { listAt, textAt, type VerifiedGoods } from "../passport/goods";
 import type { LedgerRecord } from "../record";
-import { type EvidenceIndex, kindOf, type SubjectLabel, typeOf } from "./evidence-index";
+import { EvidenceIndex, kindOf, type SubjectLabel, typeOf } from "./evidence-index";
 import { asStated, stocktakingOf } from "./stocktaking";
-import { asMoment, asPlace, asText, type LocalText, type Moment, type Place, valueAt } from "./values";
+import { asMoment, asPlace, asText, type LocalText, type Moment, type Place, toJson, valueAt } from "./values";
 import { atPlace } from "./zones";
 
 export type JourneyEvent = {
@@ -21,6 +22,9 @@ export type JourneyEvent = {
   readonly timeIsOfSigning: boolean;
   readonly note: string | null;
   readonly corrected: boolean;
+  /** The lot or item that came into being. */
+  readonly creates?: string;
+  readonly shipment?: string;
 };
 
 /**
@@ -50,7 +54,7 @@ const LATER_EVENTS: ReadonlyMap<string, EventSpec> = new Map([
 ]);
 
 /** Converts a record to an event of a subject; null if it is not an event or was corrected as not having occurred. */
-export function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: string): JourneyEvent | null {
+function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: string): JourneyEvent | null {
   const spec = (record === index.creatingRecord(subject) ? CREATION_EVENTS : LATER_EVENTS).get(kindOf(record));
   const corrections = index.correctionsOf(record, subject);
   if (spec === undefined || index.isVoid(record, subject)) return null;
@@ -72,6 +76,8 @@ export function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: str
     timeIsOfSigning: at === null,
     note: asText(valueAt(record.body, "note") ?? valueAt(record.body, "remark")),
     corrected: corrections.length > 0,
+    creates: record === index.creatingRecord(subject) ? subject : undefined,
+    shipment: asText(valueAt(record.body, "shipment")) ?? undefined,
   };
   if (kindOf(record) !== "supply-chain.lot-made") return event;
   const published = index.records(subject).filter((one) => kindOf(one).endsWith(".published"));
@@ -101,7 +107,7 @@ function concernsSubject(record: LedgerRecord, about: string): boolean {
 }
 
 /** The events of a shipment, or those of goods together with their inputs and their shipment. */
-export function journeyOf(index: EvidenceIndex, about: string): readonly JourneyEvent[] {
+function recordedJourney(index: EvidenceIndex, about: string): JourneyEvent[] {
   const subjects =
     typeOf(about) === "shipment" ? [about] : [...index.withSources(about), ...index.links(about, "shipment")];
   const seen = new Set<string>();
@@ -114,5 +120,35 @@ export function journeyOf(index: EvidenceIndex, about: string): readonly Journey
       events.push(subject === about || typeOf(subject) === "shipment" ? { ...event, goods: null } : event);
     }
   }
+  return events;
+}
+
+/** The making of a lot and the events of its shipments, as evidence for an audience states them. */
+function attestedJourney(goods: VerifiedGoods): JourneyEvent[] {
+  const plain = { goods: null, enteredBy: null, timeIsOfSigning: false, note: null, corrected: false };
+  const shipments = goods.isGoods ? goods.shipments : [goods.shipment];
+  const moves = shipments.flatMap((shipment) =>
+    listAt(shipment, "events").flatMap((event) => {
+      const at = asMoment(valueAt(event, "at"));
+      const place = asPlace(valueAt(event, "place"));
+      const kind = LATER_EVENTS.get(textAt(event, "kind") ?? "")?.what;
+      const what = [kind, textAt(event, "exception")].filter(Boolean).join(".");
+      const by = goods.firmName(textAt(event, "author"));
+      return at
+        ? { ...plain, what, by, place, at: atPlace(at, place), shipment: textAt(shipment, "subject") ?? "" }
+        : [];
+    }),
+  );
+  const { at, locode } = goods.making;
+  if (at === null) return moves;
+  const made = { what: "made", by: goods.firmName(goods.owner), place: asPlace(toJson({ locode })), at };
+  return [{ ...plain, ...made, creates: goods.about }, ...moves];
+}
+
+/** Oldest first. Only goods and shipments have a journey. */
+export function journeyOf(goods: VerifiedGoods): readonly JourneyEvent[] {
+  const { evidence, about } = goods;
+  if (!goods.isGoods && goods.shipment === null) return [];
+  const events = evidence.disclosure ? attestedJourney(goods) : recordedJourney(new EvidenceIndex(evidence), about);
   return events.sort((a, b) => Date.parse(a.at.time) - Date.parse(b.at.time));
 }

@@ -1,14 +1,22 @@
 // Entry point of the standalone verifier page: holds its state, accepts evidence and anchor files, and renders the
 // result.
 
+import "../passport/passport.css";
 import "./page.css";
-import { type VerificationResult, verifyEvidence } from "../evidence";
+import { verifyEvidence } from "../evidence";
+import { icon, paragraph } from "../passport/parts";
+import { Translator as PassportTranslator } from "../passport/translator";
+import { languageSwitch, type Passport, showPassport } from "../passport/view";
 import { hasCurrentNormalization } from "../unicode";
 import { element } from "./dom";
-import { LANGUAGES, type Language, preferredLanguage, Translator } from "./i18n";
+import { type Language, preferredLanguage, Translator } from "./i18n";
 import { type KnownNetwork, loadNetworks, readNetwork, saveNetworks } from "./networks";
-import { evidenceInPdf, isPdf, MAX_PDF_BYTES } from "./pdf";
-import { type ChosenFile, resultView } from "./result-view";
+import { evidenceInPdf, isPdf, MAX_PDF_BYTES, type PdfProblem } from "./pdf";
+import { recordsView } from "./records-view";
+import { resultOf } from "./result-view";
+
+/** The file the reader chose. For a PDF, `bytes` is the embedded evidence, or empty if `pdf` names a problem. */
+type ChosenFile = { readonly name: string; readonly bytes: Uint8Array; readonly pdf: PdfProblem | "found" | null };
 
 let i18n = new Translator(preferredLanguage(navigator.languages));
 let networks: readonly KnownNetwork[] = loadNetworks();
@@ -18,37 +26,32 @@ let chosenFile: ChosenFile | null = null;
 let latestRequest = 0;
 let anchorInvalid = false;
 
-const headerElement = element("header");
-const dropSection = element("section", { class: "drop" });
-const networksSection = element("section", { class: "networks" });
-const resultElement = element("div", { "aria-live": "polite" });
-document.body.append(headerElement, element("main", {}, resultElement, dropSection, networksSection));
+const root = document.body.appendChild(element("div", { id: "passport" }));
+const dropSection = element("section", { class: "card drop" });
+const networksSection = element("section", { class: "card networks" });
 
 function render(): void {
   document.documentElement.lang = i18n.tag;
   document.title = `${i18n.translate("title")} · Sealroad`;
-  renderHeader();
   renderDropSection();
   renderNetworks();
   renderResult();
 }
 
-function renderHeader(): void {
-  const select = element("select", { id: "language", "aria-label": i18n.translate("language") });
-  for (const [language, name] of Object.entries(LANGUAGES)) {
-    select.append(element("option", { value: language, lang: language }, name));
-  }
-  select.value = i18n.language;
-  select.addEventListener("change", () => {
-    i18n = new Translator(select.value as Language);
+function show(passport: Passport): void {
+  const choose = (language: Language) => {
+    i18n = new Translator(language);
     render();
-    document.getElementById("language")?.focus();
-  });
-  headerElement.replaceChildren(
-    element("h1", {}, i18n.translate("title")),
-    select,
-    element("p", {}, i18n.translate("lead")),
-  );
+  };
+  const cards = [...passport.cards, dropSection, networksSection];
+  showPassport(root, { ...passport, cards }, languageSwitch(new PassportTranslator(i18n.language), choose));
+}
+
+/** The page without a verdict. */
+function showText(text: string): void {
+  delete root.dataset.verdict;
+  const head = { look: "checks", title: i18n.translate("title"), body: [paragraph(text, "why")] } as const;
+  show({ kind: "Sealroad", head, cards: [], footer: [] });
 }
 
 /** A button that opens a file picker. The input itself is hidden from the keyboard and screen readers. */
@@ -59,7 +62,7 @@ function filePickerButton(id: string, text: string, onFile: (file: File) => void
     if (file) onFile(file);
     input.value = "";
   });
-  const button = element("button", { type: "button", id }, text);
+  const button = element("button", { type: "button", id, class: id === "choose" ? "action" : "action quiet" }, text);
   button.addEventListener("click", () => input.click());
   return element("span", {}, button, input);
 }
@@ -84,9 +87,9 @@ function renderNetworks(): void {
     list.append(element("li", {}, element("strong", {}, genesis.name), " ", id, " ", button));
   }
   networksSection.replaceChildren(
-    element("h2", {}, i18n.translate("networks")),
-    element("p", {}, i18n.translate("networks.why")),
-    networks.length === 0 ? element("p", { class: "none" }, i18n.translate("networks.none")) : list,
+    element("h2", {}, icon("genuine"), i18n.translate("networks")),
+    element("p", { class: "soft" }, i18n.translate("networks.why")),
+    networks.length === 0 ? element("p", {}, i18n.translate("networks.none")) : list,
     filePickerButton("add-anchor", i18n.translate("networks.add"), addAnchorFile),
   );
   if (anchorInvalid)
@@ -105,6 +108,7 @@ function requiredNetworkSelect(): HTMLElement {
   select.addEventListener("change", () => {
     requiredNetwork = select.value === "" ? null : select.value;
     renderResult();
+    select.focus();
   });
   return element("label", {}, element("span", {}, i18n.translate("networks.expect")), select);
 }
@@ -142,11 +146,10 @@ async function readChosenFile(file: File): Promise<ChosenFile> {
 async function openEvidenceFile(file: File): Promise<void> {
   const request = ++latestRequest;
   chosenFile = null;
-  resultElement.replaceChildren(element("p", { class: "working" }, i18n.translate("working", { file: file.name })));
+  showText(i18n.translate("working", { file: file.name }));
   const read = await readChosenFile(file).catch(() => ({ name: file.name, bytes: new Uint8Array(), pdf: null }));
   if (request !== latestRequest) return;
   chosenFile = read;
-  document.body.classList.add("answered");
   renderResult();
   scrollToVerdict();
 }
@@ -157,13 +160,19 @@ function scrollToVerdict(): void {
   document.documentElement.scrollTop = 0;
 }
 
-function verifyFile(bytes: Uint8Array): VerificationResult {
+function showResult({ name, bytes, pdf }: ChosenFile): void {
   const trusted = networks.map((one) => one.genesis);
-  return verifyEvidence(bytes, { trusted, expected: trusted.find((one) => one.network === requiredNetwork) });
+  const result = verifyEvidence(bytes, { trusted, expected: trusted.find((one) => one.network === requiredNetwork) });
+  const { evidence, report } = result;
+  const passport = resultOf(i18n, { ...result, name, size: bytes.length }, { pdf });
+  const records = evidence !== null && report.first_failed === null ? recordsView(i18n, evidence) : null;
+  root.dataset.verdict = report.verdict;
+  show({ ...passport, cards: [...passport.cards, records] });
 }
 
 function renderResult(): void {
-  if (chosenFile !== null) resultElement.replaceChildren(...resultView(i18n, chosenFile, verifyFile(chosenFile.bytes)));
+  if (chosenFile === null) showText(i18n.translate("lead"));
+  else showResult(chosenFile);
 }
 
 /** Treats a file dropped anywhere as evidence; otherwise the browser would navigate to it. */

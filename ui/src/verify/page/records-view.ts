@@ -1,29 +1,35 @@
-// Renders the subject's signed records in the verifier page's technical details.
+// Renders the subject's signed records on the standalone verifier, folded.
 
 import { canonicalText } from "../canonical";
 import { type Evidence, type EvidenceRecord, headerAt, recordsOf } from "../evidence-parser";
-import { attestedPartyName } from "./attested-summary";
+import { VerifiedGoods } from "../passport/goods";
+import { foldedCard } from "../passport/parts";
 import { element } from "./dom";
 import { EvidenceIndex } from "./evidence-index";
 import { companyName } from "./format";
 import type { Translator } from "./i18n";
 
 /** The records about the subject as they were signed, with their ids and opened fields. Only for evidence that passed. */
-export function recordsView(i18n: Translator, evidence: Evidence): HTMLElement {
+export function recordsView(i18n: Translator, evidence: Evidence): HTMLElement | null {
   const index = new EvidenceIndex(evidence);
-  const entries = recordsOf(evidence, evidence.about).map((included) => recordView(i18n, evidence, index, included));
-  const empty = i18n.translate(evidence.disclosure ? "withheld" : "story.empty");
-  const list = entries.length === 0 ? element("p", {}, empty) : element("ol", {}, ...entries);
-  return element("section", { class: "story" }, element("h3", {}, i18n.translate("story")), list);
+  const attested = evidence.disclosure && new VerifiedGoods(evidence, { not_proved: [] }, evidence.disclosure.facts);
+  const nameOf = (party: string) => companyName(i18n, attested ? attested.firmName(party) : index.partyName(party));
+  const entries = recordsOf(evidence, evidence.about).map((included) =>
+    recordView(i18n, evidence, index, included, nameOf(included.record.party)),
+  );
+  if (entries.length === 0) return null;
+  return foldedCard("records", i18n.translate("story"), element("ol", { class: "stops events" }, ...entries));
 }
 
-function recordView(i18n: Translator, evidence: Evidence, index: EvidenceIndex, included: EvidenceRecord): HTMLElement {
+function recordView(
+  i18n: Translator,
+  evidence: Evidence,
+  index: EvidenceIndex,
+  included: EvidenceRecord,
+  party: string,
+): HTMLElement {
   const { record, height } = included;
   const witnessed = headerAt(evidence, height)?.time ?? evidence.head.time;
-  const name = evidence.disclosure
-    ? attestedPartyName(evidence.disclosure, record.party)
-    : index.partyName(record.party);
-  const party = companyName(i18n, name);
   const entry = element(
     "li",
     {},
@@ -43,7 +49,7 @@ function recordView(i18n: Translator, evidence: Evidence, index: EvidenceIndex, 
   );
   if (index.correctionsOf(record, evidence.about).length > 0) {
     const mark = i18n.translate(index.isVoid(record, evidence.about) ? "story.void" : "story.corrected");
-    entry.append(element("p", { class: "warning" }, mark));
+    entry.append(element("p", { class: "bad" }, mark));
   }
   for (const opening of evidence.openings.filter((one) => one.record === record.id)) {
     const value = typeof opening.value === "string" ? opening.value : canonicalText(opening.value);

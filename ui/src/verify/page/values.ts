@@ -10,12 +10,17 @@ export type Place = { readonly name: string; readonly country: string | null; re
 /** A UTC time with the local offset in minutes. */
 export type Moment = { readonly time: string; readonly offset: number };
 export type Quantity = { readonly millionths: bigint; readonly unit: string };
-/** A kind of input whose lot and supplier are withheld. */
-export type Material = { readonly name: LocalText | null; readonly hs: string | null; readonly origin: string | null };
 
 /** The member at the end of a path of names. */
 export function valueAt(value: Json | undefined, ...path: readonly string[]): Json {
   return path.reduce<Json>((inner, name) => (isObject(inner) ? (inner.get(name) ?? null) : null), value ?? null);
+}
+
+/** Plain data in the form in which evidence is parsed. */
+export function toJson(value: unknown): Json {
+  if (Array.isArray(value)) return value.map(toJson);
+  if (typeof value !== "object" || value === null || value instanceof Map) return (value ?? null) as Json;
+  return new Map(Object.entries(value).map(([name, member]) => [name, toJson(member)]));
 }
 
 export const asText = (value: Json): string | null => (typeof value === "string" && value !== "" ? value : null);
@@ -33,9 +38,10 @@ export function asCountry(value: Json): string | null {
   return typeof value === "string" && /^[A-Z]{2}$/.test(value) ? value : null;
 }
 
+/** For the public a place has only its code. */
 export function asPlace(value: Json): Place | null {
-  const name = asText(valueAt(value, "name"));
   const locode = asText(valueAt(value, "locode"));
+  const name = asText(valueAt(value, "name")) ?? locode;
   const country = asCountry(valueAt(value, "country") ?? locode?.slice(0, 2) ?? null);
   return name === null ? null : { name, country, locode };
 }

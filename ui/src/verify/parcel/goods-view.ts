@@ -1,7 +1,6 @@
 // Renders a lot of the parcel: its recall, and what its verified evidence says.
 
 import { element } from "../page/dom";
-import { asMoment } from "../page/values";
 import { link } from "../passport/details-view";
 import { lotNumber, textAt, type VerifiedGoods } from "../passport/goods";
 import { icon, paragraph } from "../passport/parts";
@@ -38,7 +37,7 @@ export function recallView({ text, local, language }: Texts, { notices, goods }:
 }
 
 function factsView({ text, local, country, day }: Texts, lot: Lot, goods: VerifiedGoods): HTMLElement {
-  const at = asMoment(goods.making.at);
+  const { at } = goods.making;
   const town = local(lot.passport?.places?.[goods.making.locode ?? ""]?.name);
   const facts = Object.entries({
     origin: country(textAt(goods.lot, "origin")) ?? text("not-stated"),

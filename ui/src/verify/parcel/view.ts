@@ -93,13 +93,14 @@ export function showParcel(root: ParentNode, page: Page): void {
       ]
     : [element("section", { class: "card" }, texts.text("unknown.advice"))];
   const bar = element("div", { class: "bar" }, element("span", {}, data?.parts?.[data.shop]?.name ?? null), choice);
+  const verdict = isRecalled ? "recalled" : data ? "parcel" : "unknown";
   root.replaceChildren(
     element("style", {}, passportStyle, parcelStyle),
     element(
       "div",
-      { id: "passport", lang: texts.tag, "data-verdict": isRecalled ? "recalled" : data ? "parcel" : "unknown" },
+      { id: "passport", lang: texts.tag, "data-verdict": verdict, "data-look": verdict },
       element("header", {}, bar, headView(texts, data, isRecalled)),
-      element("main", {}, ...sections),
+      element("main", { class: "cards sheet" }, ...sections),
       element("footer", {}, data && texts.text("footer")),
     ),
   );

@@ -1,14 +1,14 @@
-// Renders the first screen of a passport: the verdict, recalls, and what the goods are.
+// Renders the first cards of a passport: recalls, what the goods are, and the form for the hidden code.
 
 import type { Json } from "../canonical";
 import { element } from "../page/dom";
-import { asLocalText, asMoment, valueAt } from "../page/values";
+import { asLocalText, asText, valueAt } from "../page/values";
 import type { Answer } from "./answer";
 import type { ServerReport } from "./data";
 import { formerLotNumbers, listAt, lotNumber, ownNumber, textAt } from "./goods";
-import { card, icon, materialName, paragraph, placeName, type View } from "./parts";
+import { card, factsList, goodsLabel, icon, materialName, paragraph, placeName, type View } from "./parts";
 import { joined, type Translator } from "./translator";
-import type { Trust } from "./trust";
+import { asksIfCovered } from "./verdict-view";
 
 /** Materials that are named on the first screen. */
 const FIRST_MATERIALS = 3;
@@ -18,74 +18,30 @@ const CODE_KEY = "sealroad-hidden-code";
 
 export const timeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
 
-export const isConfirmed = (trust: Trust) => trust.domain !== null || trust.network !== null;
+/** A label without evidence has no goods. */
+type RecallContext = Pick<View, "translator" | "data"> & Partial<View>;
 
-function trustText(translator: Translator, { domain, network }: Trust): string {
-  if (domain !== null) return translator.text("trust.domain", { domain });
-  return network === null ? translator.text("trust.none") : translator.text("trust.network", { network });
+/** Which goods are recalled, unless they are those of the passport. */
+function recalledGoods(view: RecallContext, recall: Json): string | null {
+  const { translator, goods } = view;
+  const material = (name: string) => translator.text("recall.material", { material: name });
+  const kind = valueAt(recall, "material");
+  if (valueAt(recall, "hidden") === true)
+    return kind === null && !goods?.isGoods ? null : material(materialName(view, kind));
+  const names = listAt(recall, "names").flatMap((one) => asText(one) ?? []);
+  if (!goods || names.length === 0 || goods.all.some((one) => names.includes(textAt(one, "subject") ?? "")))
+    return null;
+  const labels = names.map((one) => goodsLabel({ translator, goods }, one)).join("; ");
+  return goods.isGoods ? material(labels) : labels;
 }
 
-export function verdictView(
-  translator: Translator,
-  answer: Answer,
-  trust: Trust,
-  server?: ServerReport | null,
-): HTMLElement {
-  const { verdict, goods, why } = answer;
-  const isUsed = isCodeInDoubt(answer, server);
-  const look = verdict === "genuine" && (isUsed || !isConfirmed(trust)) ? "unconfirmed" : verdict;
-  const title =
-    (verdict === "unknown" && translator.text(`verdict.${why}`)) ||
-    translator.text(`verdict.${isUsed ? "code-used" : look}`);
-  const time = goods?.evidence.head.time;
-  const ground = time && [
-    element("li", { id: "trust" }, trustText(translator, trust)),
-    element(
-      "li",
-      { id: "as-of" },
-      translator.text(server ? "as-of-served" : "as-of", { day: translator.day(time), age: translator.age(time) }),
-    ),
-  ];
-  const alarms = (server?.alarms ?? []).map(
-    (code) => translator.text(`alarm.${code}`) || translator.text("alarm.other"),
-  );
-  // "All is well" would contradict a copy.
-  const isMoot = server?.is_copied && server.code_result === "again";
-  const result =
-    !isMoot &&
-    server?.code_result &&
-    translator.text(`code.${server.code_result}`, { day: translator.day(server.first_day) });
-  const reported = [result, ...alarms].filter(Boolean).map((text) => paragraph(text));
-  return element(
-    "section",
-    { class: "verdict", role: "status" },
-    element(
-      "div",
-      { class: "headline" },
-      element("span", { class: "seal" }, icon(look)),
-      element("h1", { id: "verdict" }, title),
-    ),
-    ...[why, ...answer.also].map((key) => paragraph(translator.text(`why.${key}`), "why")),
-    reported.length > 0
-      ? element("div", { id: "reported" }, element("small", {}, translator.text("reported")), ...reported)
-      : null,
-    paragraph(goods?.report.not_proved.includes("simulated-clock") && translator.text("simulated"), "why"),
-    ground ? element("ul", { class: "ground" }, ...ground) : null,
-  );
-}
-
-export function recallView(view: View, recall: Json): HTMLElement {
+function recallView(view: RecallContext, recall: Json): HTMLElement {
   const { translator } = view;
   const [instruction, reason] = ["instruction", "reason"].map((name) => asLocalText(valueAt(recall, name)));
-  const material = valueAt(recall, "material");
-  const isHidden = valueAt(recall, "hidden") === true;
   const heading = joined(
     translator.text(`hazard.${textAt(recall, "hazard")}`),
     translator.day(textAt(recall, "since")),
   );
-  const cause = isHidden
-    ? translator.text("recall.material", { material: materialName(view, material) })
-    : translator.local(reason);
   const offered = listAt(recall, "remedies").map((one) => translator.text(`remedy.${one}`));
   const remedies = offered.filter(Boolean).join(translator.text("list-comma"));
   const contact = textAt(recall, "contact");
@@ -94,11 +50,18 @@ export function recallView(view: View, recall: Json): HTMLElement {
     { class: "card recall" },
     element("h2", {}, icon("recalled"), joined(translator.text("recall"), heading)),
     paragraph(translator.local(instruction) ?? translator.text("recall.stop"), "instruction"),
-    paragraph(cause),
+    paragraph(recalledGoods(view, recall)),
+    paragraph(translator.local(reason)),
     paragraph(remedies && translator.text("recall.remedies", { remedies })),
     paragraph(contact && translator.text("recall.contact", { contact })),
     paragraph(instruction && !instruction[translator.language] && translator.text("recall.untranslated"), "soft"),
   );
+}
+
+/** One recall may be signed in several records, and is still one notice. */
+export function recallViews(view: RecallContext, recalls: readonly Json[]): HTMLElement[] {
+  const cards = recalls.map((recall) => recallView(view, recall));
+  return [...new Map(cards.map((one) => [one.textContent, one])).values()];
 }
 
 function pictureView({ translator, goods, data }: View): HTMLElement | null {
@@ -111,9 +74,8 @@ function pictureView({ translator, goods, data }: View): HTMLElement | null {
 }
 
 function summaryFacts(view: View): readonly (readonly [string, string | null])[] {
-  const { translator, goods } = view;
-  const locode = goods.making.locode;
-  const at = asMoment(goods.making.at);
+  const { translator, goods, recorded } = view;
+  const { at, locode } = goods.making;
   const origin = textAt(goods.lot, "origin");
   const country = locode?.slice(0, 2) ?? null;
   const town = locode && placeName(view, locode);
@@ -126,45 +88,37 @@ function summaryFacts(view: View): readonly (readonly [string, string | null])[]
   return [
     [
       "maker",
-      translator.local(goods.firmName(goods.owner)) ??
+      recorded?.maker ??
+        translator.local(goods.firmName(goods.owner)) ??
         textAt(goods.content, "maker", "name") ??
         translator.text("unnamed"),
     ],
-    ["place", place ?? translator.country(origin)],
-    ["origin", place && origin !== country ? translator.country(origin) : null],
+    ["place", recorded?.place ?? place ?? translator.country(origin)],
+    ["origin", (recorded?.place ?? place) && origin !== country ? translator.country(origin) : null],
     names.length > 0
       ? ["materials", names.length > FIRST_MATERIALS ? `${first} …` : first]
       : ["description", description],
     ["day", at && translator.day(at.time, at.offset)],
+    ["quantity", recorded?.quantity ?? null],
     ["expires", translator.day(textAt(goods.published("expiry")[0], "day"))],
   ];
 }
 
-export function summaryView(view: View, { verdict, serial }: Answer): HTMLElement {
+export function summaryView(view: View, { verdict, why, serial }: Answer): HTMLElement {
   const { translator, goods } = view;
   const numbers = [
     goods.lot === null ? ["article", ownNumber(goods.product)] : ["lot", lotNumber(goods.lot)],
     ["former", formerLotNumbers(goods.lot, view.data).join(", ")],
     ["serial", serial?.slice(0, 40)],
-    ["gtin", textAt(goods.product, "code")?.replace(/^gs1:01\/0?/, "")],
+    ["gtin", textAt(goods.product, "code")?.replace(/^(gs1:01\/)?0?/, "")],
   ].flatMap(([name, value]) =>
     value ? element("li", { id: name ?? "" }, `${translator.text(`number.${name}`)} `, element("b", {}, value)) : [],
-  );
-  const facts = summaryFacts(view).flatMap(([name, value]) =>
-    value
-      ? element(
-          "div",
-          {},
-          element("dt", {}, translator.text(`fact.${name}`)),
-          element("dd", { id: `fact-${name}` }, value),
-        )
-      : [],
   );
   const name = translator.local(goods.name) ?? "";
   const title = element(
     "div",
     {},
-    paragraph(verdict === "unknown" && translator.text("claims-to-be"), "soft"),
+    paragraph(verdict === "unknown" && why !== "void" && translator.text("claims-to-be"), "soft"),
     element("h2", { id: "name", class: LONG_NAME.test(name) ? "long" : "" }, name),
     element("ul", { class: "numbers" }, ...numbers),
   );
@@ -172,16 +126,9 @@ export function summaryView(view: View, { verdict, serial }: Answer): HTMLElemen
     "section",
     { class: "card summary" },
     element("div", { class: "identity" }, pictureView(view), title),
-    element("dl", {}, ...facts),
+    factsList(summaryFacts(view), (fact) => translator.text(`fact.${fact}`)),
   );
 }
-
-/** Entering one's own code twice is no alarm, so a second buyer is asked whether the code was still covered. */
-export const asksIfCovered = (server?: ServerReport | null) => server?.code_result === "again" && !server.is_copied;
-
-/** Until that question is answered, the label may be a copy and is not called genuine. */
-export const isCodeInDoubt = (answer: Answer, server?: ServerReport | null) =>
-  answer.verdict === "genuine" && asksIfCovered(server);
 
 /** The code last sent from this tab, which the server does not repeat. Without storage the reader types it again. */
 function lastCode(sent?: string): string {

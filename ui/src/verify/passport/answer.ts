@@ -1,10 +1,11 @@
 // Answers a label as genuine, copied, recalled, destroyed or unknown.
 
-import type { FetchFile, PageData } from "./data";
+import type { FetchFile, PageData, ServerReport } from "./data";
 import { decoded, formerLotNumbers, listAt, lotNumber, VerifiedGoods } from "./goods";
 import { findUnit } from "./serials";
 
-type LabelVerdict = "genuine" | "copied" | "recalled" | "destroyed" | "unknown";
+/** `intact` is for a file that is not about goods. */
+type LabelVerdict = "genuine" | "intact" | "copied" | "recalled" | "destroyed" | "unknown";
 
 export type Answer = {
   readonly verdict: LabelVerdict;
@@ -44,19 +45,26 @@ export async function answerLabel(data: PageData, address: URL, fetchFile: Fetch
   const goods = serial === null ? shown : await findUnit(shown, serial, data, fetchFile).catch(() => undefined);
   if (goods === undefined) return unknown("unreachable", shown);
   if (goods === null) return unknown("no-serial", shown);
+  return answerGoods(goods, serial, data.server);
+}
+
+/** The answer for goods to which the serial number, if any, is proved to belong. */
+export function answerGoods(goods: VerifiedGoods, serial: string | null, server?: ServerReport | null): Answer {
+  const unknown = (why: string): Answer => ({ verdict: "unknown", why, goods, serial, also: [] });
   // Voiding goods hides no recall from whoever holds their label.
-  if (goods.isVoid && goods.recalls(serial).length === 0) return unknown("void", goods);
+  if (goods.isVoid && goods.recalls(serial).length === 0) return unknown("void");
   const warnings = goods.published("serial-warnings");
   const isListed = (list: string) => serial !== null && warnings.some((one) => listAt(one, list).includes(serial));
   const findings = [
     ["recalled", "recalled", goods.recalls(serial).length > 0],
     ["destroyed", "destroyed", isListed("destroyed")],
     ["copied", "copied", isListed("copied")],
-    ["copied", "copied-server", !isListed("copied") && data.server?.is_copied === true],
+    ["copied", "copied-server", !isListed("copied") && server?.is_copied === true],
+    ["copied", "claimed-twice", goods.isClaimedTwice],
   ] as const;
   const [first, ...others] = findings.filter(([, , applies]) => applies);
   if (first) return { verdict: first[0], why: first[1], goods, serial, also: others.map(([, why]) => why) };
-  if (data.server?.code_result === "wrong") return unknown("wrong-code", goods);
+  if (server?.code_result === "wrong") return unknown("wrong-code");
   // `never_made` is not consulted: this serial number is proved, so it was made after that warning.
   const scope = serial !== null || goods.item !== null ? "unit" : goods.lot !== null ? "lot" : "product";
   return { verdict: "genuine", why: scope, goods, serial, also: [] };

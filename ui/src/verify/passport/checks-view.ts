@@ -2,7 +2,7 @@
 
 import { element } from "../page/dom";
 import { link } from "./details-view";
-import { card, paragraph, row, rows, type View } from "./parts";
+import { foldedCard, paragraph, row, rows, type View } from "./parts";
 import type { Trust } from "./trust";
 
 /** A button with which the reader pins a network by its trust file. */
@@ -35,9 +35,9 @@ export function checksView(view: View, trust: Trust, pin: (file: File) => Promis
     line("age", data.server ? "age-served" : "age-copy", { day: translator.day(goods.evidence.head.time) }),
   ];
   const online = location.protocol !== "http:" && location.protocol !== "https:" && data.url;
-  return card(
-    translator,
+  return foldedCard(
     "checks",
+    translator.text("section.checks"),
     rows(lines),
     online ? element("p", { class: "soft" }, translator.text("checks.online"), " ", link(online)) : null,
     paragraph(translator.text("checks.withheld"), "soft"),

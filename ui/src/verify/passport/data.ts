@@ -3,12 +3,14 @@
 
 import type { LocalText } from "../page/values";
 
+const DATA_START = 'id="passport-data">';
+
 /** A leaf of a list of serial numbers with its audit path, in hex. */
 export type LeafProof = { readonly id: string; readonly index: number; readonly path: readonly string[] };
 
 type PagePlace = {
-  readonly name: LocalText;
-  readonly point: { readonly lat_e6: number; readonly lon_e6: number } | null;
+  readonly name?: LocalText;
+  readonly point?: { readonly lat_e6: number; readonly lon_e6: number } | null;
 };
 
 /** What `sealroad passport serve` says beyond the evidence. */
@@ -37,6 +39,13 @@ export type PageData = {
 
 /** Fetches a file of the page's own site as text; null if the site does not have it. Throws if it cannot be reached. */
 export type FetchFile = (path: string) => Promise<string | null>;
+
+/** The data of a passport's HTML, found as the core finds it; null for any other file. */
+export function dataOfFile(text: string): PageData | null {
+  const start = text.indexOf(DATA_START);
+  if (start < 0 || !text.trimStart().startsWith("<")) return null;
+  return readPageData(text.slice(start + DATA_START.length).split("</script", 1)[0] ?? "");
+}
 
 /** Damaged data reads as evidence that fails its check. */
 export function readPageData(text: string): PageData {

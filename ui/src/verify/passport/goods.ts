@@ -1,13 +1,24 @@
-// Verifies the public evidence of goods and reads from it what a passport shows.
+// Reads what a passport shows from the facts of verified evidence.
 
 import { hash, toHex, utf8 } from "../bytes";
 import { isArray, type Json } from "../canonical";
-import { type Report, verifyEvidence } from "../evidence";
+import { verifyEvidence } from "../evidence";
 import type { Evidence } from "../evidence-parser";
 import { ownerOf, typeOf } from "../page/evidence-index";
 import { cartonNumber, formerNumbers } from "../page/lot-number";
 import { stocktakingOf } from "../page/stocktaking";
-import { asList, asLocalText, asText, type LocalText, valueAt } from "../page/values";
+import {
+  asList,
+  asLocalText,
+  asMoment,
+  asPlace,
+  asText,
+  type LocalText,
+  type Moment,
+  toJson,
+  valueAt,
+} from "../page/values";
+import { atPlace } from "../page/zones";
 import type { PageData } from "./data";
 
 export const textAt = (value: Json | undefined, ...path: readonly string[]) => asText(valueAt(value, ...path));
@@ -27,32 +38,85 @@ export function decoded(text: string): string {
   }
 }
 
-/** A product, lot or item whose evidence has passed every check. */
+/** An item's number is its product's and its serial number. */
+export function serialOf(item: Json): string | null {
+  const number = ownNumber(item);
+  const prefix = `${decoded(textAt(item, "product")?.split(":").at(-1) ?? "")}.`;
+  return number?.startsWith(prefix) ? number.slice(prefix.length) : (number?.split(".").at(-1) ?? null);
+}
+
+const idOf = (reference: Json) => textAt(reference, "party") ?? textAt(reference, "partner");
+
+/** Adds the recalls that the notices lack. One without an id cannot be told from theirs, and counts only if they have none. */
+function withRecalls(notices: readonly Json[], recalls: readonly Json[]): readonly Json[] {
+  const shown = notices.filter((one) => textAt(one, "kind") === "recall").map((one) => textAt(one, "record"));
+  const isNew = (id: string | null) => (id === null ? shown.length === 0 : !shown.includes(id));
+  return [...notices, ...recalls.filter((one) => isNew(textAt(one, "record")))];
+}
+
+type Limits = { readonly not_proved: readonly string[] };
+
+/** The subject of evidence that has passed every check: a product, lot or item, or in a file also anything else. */
 export class VerifiedGoods {
   readonly evidence: Evidence;
-  readonly report: Report;
+  readonly report: Limits;
   private readonly facts: Json;
+  private readonly bySubject: ReadonlyMap<string | null, Json>;
+  readonly about: string;
   readonly item: Json;
   readonly lot: Json;
   readonly product: Json;
+  readonly shipment: Json;
+  readonly notices: readonly Json[];
 
-  private constructor(evidence: Evidence, report: Report, facts: Json) {
-    [this.evidence, this.report, this.facts] = [evidence, report, facts];
-    const find = (subject: string | null) =>
-      listAt(facts, "goods").find((one) => textAt(one, "subject") === subject) ?? null;
-    const about = (type: string) => (typeOf(evidence.about) === type ? find(evidence.about) : null);
+  /** `knownRecalls` are those that the reader's own ledger has, in the form of notices. */
+  constructor(evidence: Evidence, report: Limits, facts: Json, knownRecalls: readonly Json[] = []) {
+    this.evidence = evidence;
+    this.report = report;
+    this.facts = facts;
+    this.bySubject = new Map(listAt(facts, "goods").map((one) => [textAt(one, "subject"), one]));
+    // A label's code stands for the goods that claimed it first.
+    this.about = asText(listAt(facts, "claims")[0] ?? null) ?? evidence.about;
+    const about = (type: string) => (typeOf(this.about) === type ? this.find(this.about) : null);
     this.item = about("item");
-    this.lot = about("lot") ?? find(textAt(this.item, "lot"));
-    this.product = about("product") ?? find(textAt(this.lot, "product"));
+    this.lot = about("lot") ?? this.find(textAt(this.item, "lot"));
+    this.product = about("product") ?? this.find(textAt(this.lot ?? this.item, "product"));
+    this.shipment = this.shipments.find((one) => textAt(one, "subject") === this.about) ?? null;
+    this.notices = withRecalls(listAt(facts, "notices"), knownRecalls);
   }
 
-  /** Null if a check fails, or if the facts are of a form in which a recall could be missed. */
+  /** The goods of a passport. Null if a check fails, or if the facts are of a form in which a recall could be missed. */
   static verify(text: string): VerifiedGoods | null {
     const { report, evidence } = verifyEvidence(utf8(text), {});
-    const facts = evidence?.disclosure?.facts;
-    if (report.verdict !== "consistent" || !evidence || !facts || !isArray(valueAt(facts, "notices"))) return null;
-    const goods = new VerifiedGoods(evidence, report, facts);
-    return goods.lot === null && goods.product === null ? null : goods;
+    if (report.verdict !== "consistent" || !evidence?.disclosure) return null;
+    const goods = new VerifiedGoods(evidence, report, evidence.disclosure.facts);
+    return goods.isReadable && goods.isGoods ? goods : null;
+  }
+
+  get isReadable(): boolean {
+    return isArray(valueAt(this.facts, "notices"));
+  }
+
+  get isGoods(): boolean {
+    return this.lot !== null || this.product !== null;
+  }
+
+  /** Several companies claim the code on the label. */
+  get isClaimedTwice(): boolean {
+    return Number(valueAt(this.facts, "claimants")) > 1;
+  }
+
+  get shipments(): readonly Json[] {
+    return listAt(this.facts, "shipments");
+  }
+
+  /** Any product, lot or item that the evidence shows. */
+  find(subject: string | null): Json {
+    return (subject !== null && this.bySubject.get(subject)) || null;
+  }
+
+  get serial(): string | null {
+    return this.item === null ? null : serialOf(this.item);
   }
 
   /** The item, lot and product, as far as they are shown. */
@@ -61,7 +125,7 @@ export class VerifiedGoods {
   }
 
   get owner(): string | null {
-    return ownerOf(this.evidence.about);
+    return ownerOf(this.about);
   }
 
   get name(): LocalText | null {
@@ -69,17 +133,15 @@ export class VerifiedGoods {
   }
 
   /** When and where the lot was made, as far as its owner has stated that. */
-  get making(): { readonly at: Json; readonly locode: string | null } {
+  get making(): { readonly at: Moment | null; readonly locode: string | null } {
     const { day, place } = stocktakingOf(listAt(this.lot, "publications"));
-    return { at: day ? null : valueAt(this.lot, "at"), locode: place ? null : textAt(this.lot, "locode") };
+    const locode = textAt(this.lot, "locode");
+    const at = day ? null : asMoment(valueAt(this.lot, "at"));
+    return { at: at && atPlace(at, asPlace(toJson({ locode }))), locode: place ? null : locode };
   }
 
   get isVoid(): boolean {
     return this.all.some((one) => valueAt(one, "void") === true);
-  }
-
-  get notices(): readonly Json[] {
-    return listAt(this.facts, "notices");
   }
 
   /** The recalls of the goods, and those that this unit had on an old ledger. */
@@ -89,8 +151,13 @@ export class VerifiedGoods {
   }
 
   firmName(party: string | null): LocalText | null {
-    const firm = listAt(this.facts, "firms").find((one) => party !== null && textAt(one, "id", "party") === party);
+    const firm = listAt(this.facts, "firms").find((one) => party !== null && idOf(valueAt(one, "id")) === party);
     return asLocalText(valueAt(firm, "name"));
+  }
+
+  /** The name of `{party}` or `{partner}`. */
+  companyName(reference: Json): LocalText | null {
+    return this.firmName(idOf(reference));
   }
 
   /** The publications of a topic with any key, those of inputs included. */

@@ -1,7 +1,7 @@
 // Renders where goods were made and the routes that their owner has published, as a map of dots and as lists.
 
 import { element } from "../page/dom";
-import { asList, asMoment } from "../page/values";
+import { asList } from "../page/values";
 import { listAt, textAt } from "./goods";
 import landGrid from "./land.txt?raw";
 import { card, paragraph, placeName, svg, type View } from "./parts";
@@ -46,7 +46,7 @@ function coordinates({ data }: View, stops: readonly Stop[]): Map<string, Point>
   return found;
 }
 
-function mapView(view: View, made: readonly Stop[], routes: readonly (readonly Stop[])[]): Element | null {
+export function mapView(view: View, made: readonly Stop[], routes: readonly (readonly Stop[])[]): Element | null {
   const places = coordinates(view, [...made, ...routes.flat()]);
   if (places.size === 0) return null;
   const extent = (axis: 0 | 1): Point => {
@@ -107,7 +107,7 @@ export function journeyView(view: View): HTMLElement | null {
     locode === null
       ? []
       : [{ locode, text: joined(translator.text(`stop.${what}`), day), isPlanned: what === "planned" }];
-  const at = asMoment(goods.making.at);
+  const { at } = goods.making;
   const made = stop(goods.making.locode, "made", at === null ? "" : translator.day(at.time, at.offset));
   const routes = listAt(goods.published("passport-journey")[0], "routes").map((route) =>
     asList(route).flatMap((one) =>

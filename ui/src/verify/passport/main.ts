@@ -5,33 +5,16 @@ import { element } from "../page/dom";
 import { type Language, preferredLanguage } from "../page/i18n";
 import { loadNetworks, readNetwork, saveNetworks } from "../page/networks";
 import { type Answer, answerLabel } from "./answer";
-import {
-  asksIfCovered,
-  codeView,
-  isCodeInDoubt,
-  isConfirmed,
-  recallView,
-  summaryView,
-  timeZone,
-  verdictView,
-} from "./answer-view";
+import { codeView, timeZone } from "./answer-view";
 import { checksView } from "./checks-view";
 import { type FetchFile, readPageData } from "./data";
-import {
-  aboutView,
-  certificatesView,
-  claimsView,
-  contactsView,
-  correctionsView,
-  materialsView,
-  warningsView,
-} from "./details-view";
-import { journeyView } from "./journey-view";
-import { paragraph } from "./parts";
+import { contactsView } from "./details-view";
+import { type Card, paragraph } from "./parts";
 import { Translator } from "./translator";
-import { confirmingDomain, type Trust } from "./trust";
+import { confirmingDomain, isConfirmed, type Trust } from "./trust";
+import { asksIfCovered, verdictHead } from "./verdict-view";
+import { goodsCards, languageSwitch, showPassport } from "./view";
 
-const LANGUAGE_NAMES = { en: "EN", zh: "中文", de: "DE" } as const;
 /** How long the first rendering waits for the DID document, in milliseconds. */
 const DOMAIN_WAIT = 700;
 /** A trust file is a few kilobytes. */
@@ -55,25 +38,7 @@ const fetchFile: FetchFile = async (path) => {
   return reply.text();
 };
 
-function languageSwitch(answer: Answer): HTMLElement {
-  const buttons = Object.entries(LANGUAGE_NAMES).map(([language, name]) => {
-    const state = {
-      id: `language-${language}`,
-      lang: language,
-      "aria-pressed": String(language === translator.language),
-    };
-    const button = element("button", { type: "button", ...state }, name);
-    button.addEventListener("click", () => {
-      translator = new Translator(language as Language);
-      render(answer);
-      document.getElementById(state.id)?.focus();
-    });
-    return button;
-  });
-  return element("nav", { "aria-label": translator.text("language") }, ...buttons);
-}
-
-function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
+function sections(answer: Answer, trust: Trust): Card[] {
   const { goods, verdict, serial } = answer;
   if (goods === null) {
     const label = paragraph(serial && `${translator.text("number.serial")} ${serial.slice(0, 40)}`, "soft");
@@ -97,17 +62,9 @@ function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
     scrollTo(0, 0);
     return true;
   };
-  // Certificates and journey would lend credit to a label that is not the maker's.
-  const details =
-    verdict === "unknown"
-      ? []
-      : [warningsView, correctionsView, aboutView, journeyView, materialsView, certificatesView, claimsView];
-  const summary = summaryView(view, answer);
   const code = verdict === "unknown" && answer.why !== "wrong-code" ? null : codeView(translator, data.server);
   return [
-    ...goods.recalls(answer.serial).map((recall) => recallView(view, recall)),
-    ...(asksIfCovered(data.server) ? [code, summary] : [summary, code]),
-    ...details.map((section) => section(view)),
+    ...goodsCards(view, answer, asksIfCovered(data.server) ? { before: code } : { after: code }),
     contactsView(view, isConfirmed(trust), serial),
     checksView(view, trust, pin),
   ];
@@ -119,13 +76,17 @@ function render(answer: Answer): void {
   document.documentElement.lang = translator.tag;
   document.title = [translator.local(answer.goods?.name), translator.text("title")].filter(Boolean).join(" · ");
   Object.assign(root.dataset, { verdict: answer.verdict, why: answer.why, confirmed: isConfirmed(trust) });
-  root.toggleAttribute("data-code-used", isCodeInDoubt(answer, data.server));
-  const bar = element("div", { class: "bar" }, element("span", {}, translator.text("title")), languageSwitch(answer));
-  root.replaceChildren(
-    element("header", {}, bar, verdictView(translator, answer, trust, data.server)),
-    element("main", {}, ...sections(answer, trust)),
-    element("footer", {}, paragraph(data.server && translator.text("counted")), translator.text("footer")),
-  );
+  const passport = {
+    kind: translator.text("title"),
+    head: verdictHead(translator, answer, trust, { server: data.server }),
+    cards: sections(answer, trust),
+    footer: [paragraph(data.server && translator.text("counted")), translator.text("footer")],
+  };
+  const choose = (language: Language) => {
+    translator = new Translator(language);
+    render(answer);
+  };
+  showPassport(root, passport, languageSwitch(translator, choose));
 }
 
 /** A browser may show a static page from its cache for weeks, and so hide a recall. */

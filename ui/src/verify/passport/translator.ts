@@ -9,6 +9,7 @@ import type { LocalText } from "../page/values";
 
 const MESSAGES: Readonly<Record<Language, Readonly<Record<string, string>>>> = { en, zh, de };
 const TAGS = { en: "en-GB", zh: "zh-Hans", de: "de" } as const;
+const DAYS_PER_MONTH = 30.44;
 
 export class Translator {
   readonly language: Language;
@@ -45,7 +46,11 @@ export class Translator {
   age(time: string): string {
     if (Date.parse(time) > Date.now() + DAY_MS) return this.text("age.future");
     const days = Math.max(0, Math.floor((Date.now() - Date.parse(time)) / DAY_MS));
-    return days === 0 ? this.text("age.today") : new Intl.RelativeTimeFormat(this.tag).format(-days, "day");
+    if (days === 0) return this.text("age.today");
+    const format = new Intl.RelativeTimeFormat(this.tag);
+    const months = Math.round(days / DAYS_PER_MONTH);
+    if (months < 3) return format.format(-days, "day");
+    return months < 24 ? format.format(-months, "month") : format.format(-Math.floor(months / 12), "year");
   }
 
   /** A decimal number, which stays text. */

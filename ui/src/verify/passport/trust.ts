@@ -5,6 +5,8 @@ import type { VerifiedGoods } from "./goods";
 
 export type Trust = { readonly domain: string | null; readonly network: string | null };
 
+export const isConfirmed = (trust: Trust) => trust.domain !== null || trust.network !== null;
+
 /**
  * The page's own host, if its `did:web` document names the owner of the goods on their network. The address in the page's
  * data only says where to look, since anybody can write it.

@@ -16,7 +16,7 @@ function unionMembers(file: string, name: string): readonly string[] {
   return [...declared.matchAll(/"([^"]+)"/g)].map((found) => found[1] ?? "");
 }
 
-test("every check, reason, verdict and limit has a message", () => {
+test("every check, reason and limit has a message", () => {
   const keys = [
     ...[FIRST_CHECK, ...[...CHECKS, ...DISCLOSURE_CHECKS].map(([name]) => name)].flatMap((name) => [
       `check.${name}.title`,
@@ -26,7 +26,6 @@ test("every check, reason, verdict and limit has a message", () => {
     ]),
     ...unionMembers("refusal.ts", "RefusalCode").map((code) => `reason.${code}`),
     ...unionMembers("evidence.ts", "ProofLimitation").map((code) => `not-proved.${code}`),
-    ...unionMembers("evidence.ts", "Verdict").map((verdict) => `word.${verdict}`),
   ];
   expect(keys.length).toBeGreaterThan(100);
   expect(keys.filter((key) => !(key in en))).toEqual([]);

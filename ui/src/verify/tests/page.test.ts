@@ -2,10 +2,9 @@
 
 // @vitest-environment jsdom
 import { describe, expect, test } from "vitest";
-import { verifyEvidence } from "../evidence";
 import { LANGUAGES, type Language, Translator } from "../page/i18n";
-import { reportView } from "../page/report-view";
 import { bytesOf, type PlainJson, Signer, TestLedger } from "./ledger";
+import { renderFile, textsOf } from "./render";
 
 const signers = [..."abcd"].map((name) => new Signer(`validator ${name}`));
 
@@ -23,10 +22,8 @@ function buildEvidence(changes: number): { [key: string]: PlainJson } {
 
 /** Renders a file's report and returns its text. */
 function renderReport(file: { [key: string]: PlainJson }, language: Language): { facts: string[]; text: string } {
-  const bytes = bytesOf(file);
-  const views = reportView(new Translator(language), "a.json", bytes.length, verifyEvidence(bytes, {}));
-  const facts = views.flatMap((view) => [...view.querySelectorAll(".facts dd")].map((one) => one.textContent ?? ""));
-  return { facts, text: views.map((view) => view.textContent).join("\n") };
+  const root = renderFile(bytesOf(file), { language });
+  return { facts: textsOf(root, ".facts dd"), text: root.textContent };
 }
 
 describe("the report shows the votes and the number of set changes", () => {
@@ -44,11 +41,13 @@ describe("the report shows the votes and the number of set changes", () => {
     expect(text).not.toMatch(/[{}]/);
   });
 
-  test.each(Object.keys(LANGUAGES) as Language[])("omits both for a refused file: %s", (language) => {
+  test.each(LANGUAGES)("omits both for a refused file: %s", (language) => {
     const file = buildEvidence(2);
     (file.sets as PlainJson[]).shift();
-    const { facts, text } = renderReport(file, language);
-    expect(facts).toEqual(["a.json"]);
-    expect(text).toContain(new Translator(language).translate("reason.validator-set"));
+    const { facts } = renderReport(file, language);
+    expect(facts).toEqual([
+      "a.json",
+      expect.stringContaining(new Translator(language).translate("reason.validator-set")),
+    ]);
   });
 });

@@ -3,10 +3,11 @@
 import { expect, test } from "vitest";
 // @vitest-environment jsdom
 import type { Json } from "../canonical";
-import { codeView, recallView, summaryView, verdictView } from "../passport/answer-view";
+import { codeView, recallViews, summaryView } from "../passport/answer-view";
 import { certificatesView, contactsView } from "../passport/details-view";
 import { VerifiedGoods } from "../passport/goods";
 import { Translator } from "../passport/translator";
+import { verdictHead } from "../passport/verdict-view";
 import { readSample } from "./samples";
 
 const translator = new Translator("en");
@@ -28,17 +29,19 @@ test("a second buyer confirms with one tap, without typing the code again", () =
 test("the recall of a withheld material tells the reader what to do", () => {
   const goods = VerifiedGoods.verify(new TextDecoder().decode(readSample("piece-for-public.json")));
   if (goods === null) throw new Error("the evidence is refused");
-  const notices = goods.recalls(null).map((recall) => recallView({ translator, goods, data: {} }, recall));
+  const notices = recallViews({ translator, goods, data: {} }, goods.recalls(null));
   expect(notices.map((one) => one.querySelector(".instruction")?.textContent)).toEqual([
     "Stop using it, and do not sell it. Contact the seller or the maker.",
   ]);
 });
 
-test("a recall names its remedies and its contact", () => {
+test("a recall in two records is one notice, with its remedies and its contact", () => {
   const goods = VerifiedGoods.verify(new TextDecoder().decode(readSample("piece-for-public.json")));
   if (goods === null) throw new Error("the evidence is refused");
   const recall = new Map(Object.entries({ hazard: "serious", remedies: ["repair", "refund"], contact: "0800 123" }));
-  const { textContent } = recallView({ translator, goods, data: {} }, recall);
+  const [first, second] = recallViews({ translator, goods, data: {} }, [recall, new Map(recall)]);
+  expect(second).toBeUndefined();
+  const textContent = first?.textContent;
   expect(textContent).toContain("You are offered: Repair, Refund");
   expect(textContent).toContain("Contact: 0800 123");
 });
@@ -47,8 +50,7 @@ test("a label whose code was used before is not called genuine", () => {
   const answer = { verdict: "genuine", why: "unit", goods: null, serial: "1", also: [] } as const;
   const titles = ["first", "again"].map((code_result) => {
     const server = { is_copied: false, alarms: [], asks_code: true, code_result, first_day: null };
-    return verdictView(translator, answer, { domain: "a.example", network: null }, server).querySelector("h1")
-      ?.textContent;
+    return verdictHead(translator, answer, { domain: "a.example", network: null }, { server }).title;
   });
   expect(titles).toEqual(["Genuine", "Code already used"]);
 });

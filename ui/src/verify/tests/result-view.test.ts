@@ -1,88 +1,115 @@
-// Tests what the verifier page shows a buyer for sample evidence files.
+// Tests the passport that a file of evidence gets, in the standalone verifier and in the window.
 
 // @vitest-environment jsdom
 import { expect, test, vi } from "vitest";
 import type { Disclosure } from "../disclosure";
 import { verifyEvidence } from "../evidence";
-import { summarizeAttested } from "../page/attested-summary";
+import type { Evidence } from "../evidence-parser";
 import { momentText, placeText, quantityText } from "../page/format";
-import { LANGUAGES, type Language, Translator } from "../page/i18n";
-import { recallsView } from "../page/recalls-view";
-import { resultView } from "../page/result-view";
+import { LANGUAGES, Translator } from "../page/i18n";
+import { resultOf } from "../page/result-view";
+import { toJson } from "../page/values";
 import { atPlace } from "../page/zones";
+import { renderFile, textsOf } from "./render";
 import { readSample } from "./samples";
 
-function renderResult(bytes: Uint8Array, language: Language): HTMLElement {
-  const root = document.createElement("div");
-  root.append(...resultView(new Translator(language), { name: "a.json", bytes, pdf: null }, verifyEvidence(bytes, {})));
-  return root;
-}
+const LOT = readSample("lot.json");
+const headOf = (root: HTMLElement) => [root.dataset.look, ...textsOf(root, "#verdict, #as-of")];
 
-const textsMatching = (root: ParentNode, selector: string) =>
-  [...root.querySelectorAll(selector)].map((one) => one.textContent);
+test("a genuine lot has a short verdict and the day up to which no recall is known, and its checks are folded", () => {
+  const root = renderFile(LOT, { isTrusted: true });
+  expect(headOf(root)).toEqual(["genuine", "Genuine", expect.stringMatching(/^No recall known as of 26 Dec 2026 /)]);
+  expect(root.querySelector("header")?.textContent).not.toMatch(/block|not recalled/);
+  expect(textsOf(root, "#checks:not([open]) [data-state=passed]").length).toBeGreaterThan(8);
+});
 
-test("shows a German summary with the factory's local date", () => {
-  expect(textsMatching(renderResult(readSample("lot.json"), "de"), ".summary :is(h2, p, dd)").slice(0, 6)).toEqual([
-    "LED-Schreibtischleuchte",
-    "Charge 2026/03 · 1.200\u00a0Stück",
-    "Kein Rückruf der Charge, Stand 26. Dezember 2026. Nummerierte Stücke können einzeln zurückgerufen sein.",
-    "Ningbo Minghui Lighting Co., Ltd.",
-    "Ningbo, China",
-    "10. Oktober 2026",
+test("an unconfirmed source is named in the head", () => {
+  const root = renderFile(LOT);
+  expect(root.dataset.look).toBe("unconfirmed");
+  expect(textsOf(root, "header #trust")).toEqual(["Source not confirmed: anyone could have made this"]);
+});
+
+test("a year-old file is told apart, unless its records were read just now", () => {
+  const now = Date.now();
+  const DateNow = Date;
+  vi.stubGlobal(
+    "Date",
+    new Proxy(DateNow, {
+      get: (date, name) => (name === "now" ? () => now + 365 * 86_400_000 : Reflect.get(date, name)),
+    }),
+  );
+  const heads = [{ isTrusted: true }, {}, { isTrusted: true, isLive: true }].map((options) =>
+    headOf(renderFile(LOT, options)),
+  );
+  vi.unstubAllGlobals();
+  expect(heads).toEqual([
+    ["old", "Genuine, as of 12 months ago", "No recall known as of 26 Dec 2026 (12 months ago)"],
+    ["old", "Unconfirmed, as of 12 months ago", "No recall known as of 26 Dec 2026 (12 months ago)"],
+    ["genuine", "Genuine", "No recall known as of 26 Dec 2026 (read just now)"],
   ]);
 });
 
 test("shows the product description when a lot has no inputs", () => {
-  const root = renderResult(readSample("described-lot.json"), "en");
-  expect(textsMatching(root, ".summary :is(dt, dd)").slice(-2)).toEqual(["Material and use", "铝+玻璃"]);
+  expect(textsOf(renderFile(readSample("described-lot.json")), "#fact-description")).toEqual(["铝+玻璃"]);
 });
 
 test("adds no second full stop after a name", () => {
-  expect(new Translator("de").translate("verdict.accepted", { network: "Minghui Co., Ltd." })).toMatch(/Co\., Ltd\.$/);
+  const values = { lot: "1", day: "", country: "U.S." };
+  expect(new Translator("en").translate("corrected.origin", values)).toMatch(/now U\.S\.$/);
 });
 
-test("shows an input's recall and instruction above the summary", () => {
-  const root = renderResult(readSample("piece.json"), "en");
-  expect(textsMatching(root, ".verdict + .recalls :is(h2, p)")).toEqual([
-    "Made from recalled goods",
-    "LED driver · Lot D-77",
-    "Serious risk · The driver can overheat.",
-    "Stop using it and return it to the seller.",
+test("shows a hidden input's recall as one notice above the goods, and what is withheld", () => {
+  const root = renderFile(readSample("piece-for-public.json"));
+  expect(headOf(root)).toEqual(["recalled", "Recalled", expect.stringMatching(/^As of /)]);
+  expect(textsOf(root, "header .why")).toEqual([]);
+  expect(textsOf(root, ".recall:first-child p")).toEqual([
+    "Stop using it, and do not sell it. Contact the seller or the maker.",
+    "It was made with a recalled material: LED driver",
   ]);
-  expect(root.querySelector(".no-recall")).toBeNull();
-});
-
-test("shows a hidden input's recall, the goods, and what is withheld", () => {
-  const root = renderResult(readSample("piece-for-public.json"), "en");
-  expect(textsMatching(root, ".verdict + .recalls :is(h2, p)")).toEqual([
-    "Made from recalled goods",
-    "Serious risk · LED driver · origin: Vietnam",
-    "The details are withheld. Ask your supplier before you use or sell the goods.",
-  ]);
-  expect(textsMatching(root, ".summary :is(h2, p, dd)")).toEqual([
+  expect(textsOf(root, ".summary :is(h2, #lot, #serial, dd)")).toEqual([
     "LED desk lamp",
-    "Serial no. SN0001 · Lot L-3",
+    "Lot L-3",
+    "Serial no. SN0001",
     "Ningbo Minghui Lighting Co., Ltd.",
     "Ningbo, China",
-    "October 10, 2026",
-    "China",
-    "LED driver · origin: Vietnam",
-    "Suppliers, customers and quantities. Recalls cannot be withheld.",
+    "LED driver",
+    "10 Oct 2026",
   ]);
-  expect(textsMatching(root, ".story li small")).toEqual(["Oct 10, 2026, 06:30 UTC+8"]);
+  expect(root.querySelector("#checks")?.textContent).toContain("suppliers, other customers and volumes are withheld");
 });
 
 test("shows a buyer its shipment with the contents by lot", () => {
-  const root = renderResult(readSample("shipment-for-buyer.json"), "en");
+  const root = renderFile(readSample("shipment-for-buyer.json"), { isTrusted: true });
+  expect(headOf(root)).toEqual(["genuine", "Unaltered", expect.stringContaining("No recall known as of")]);
   const text = root.querySelector(".summary")?.textContent;
-  for (const part of ["No recall as of", "ConsigneeRheinlicht GmbH", "Lot L-3 · 41\u00a0pieces", "Packed · Ningbo"])
+  for (const part of ["ConsigneeRheinlicht GmbH", "Lot L-3", "41\u00a0pieces", "Packed · Ningbo"])
     expect(text).toContain(part);
 });
 
 test("does not rule out a recall in facts of another form", () => {
-  const { evidence } = verifyEvidence(readSample("shipment-for-buyer.json"), {});
-  const disclosure = { ...(evidence?.disclosure as Disclosure), facts: new Map() };
-  expect(summarizeAttested(disclosure).coverage).toBe("unknown");
+  const result = verifyEvidence(readSample("shipment-for-buyer.json"), {});
+  const disclosure = { ...(result.evidence?.disclosure as Disclosure), facts: new Map() };
+  const evidence = { ...(result.evidence as Evidence), disclosure };
+  const { head } = resultOf(new Translator("en"), { ...result, evidence, name: "a.json", size: 1 });
+  const text = head.body.map((part) => part?.textContent).join();
+  expect(head.look).toBe("unknown");
+  expect(text).toContain("cannot tell whether the goods are recalled");
+  expect(text).not.toContain("No recall");
+});
+
+test.each([
+  ["genuine", false, "Genuine"],
+  ["copied", false, "Copied label"],
+  ["unknown", false, "Unknown label"],
+  ["copied", true, "Recalled"],
+  ["unknown", true, "Unknown label"],
+] as const)("a label that the core calls %s, recalled since: %s", (state, isRecalledSince, title) => {
+  const label = { state, also: [], serial: "SN7", is_undecided: false };
+  const recalls = isRecalledSince ? [toJson({ kind: "recall" })] : [];
+  const root = renderFile(LOT, { isTrusted: true, ledger: { label, recalls, isRecalledSince } });
+  expect(textsOf(root, "#verdict, #serial b")).toEqual([title, "SN7"]);
+  expect(textsOf(root, ".recall")).toHaveLength(recalls.length);
+  expect(root.querySelector("header")?.textContent.includes("more than one label")).toBe(state === "copied");
 });
 
 test("gives a time the offset of its place, and leaves a whole day alone", () => {
@@ -94,40 +121,28 @@ test("gives a time the offset of its place, and leaves a whole day alone", () =>
 });
 
 test("shows a recall as plain text in any available language", () => {
-  const i18n = new Translator("zh");
-  const recall = { hazard: null, reason: null, instruction: { en: "<b>Stop</b>" }, scope: "own", goods: [] } as const;
-  const [view] = recallsView(i18n, [recall]);
-  expect(textsMatching(view as HTMLElement, "h2, p")).toEqual([
-    "已召回",
-    "",
-    `风险 · ${i18n.translate("recalls.unshown")}`,
-    "<b>Stop</b>",
-    "处理指示没有您所用语言的版本。使用或销售前请先询问供应商。",
-  ]);
+  const recalls = [toJson({ kind: "recall", instruction: { en: "<b>Stop</b>" } })];
+  const root = renderFile(LOT, { language: "zh", ledger: { recalls, isRecalledSince: false } });
+  expect(textsOf(root, ".recall p")).toEqual(["<b>Stop</b>", expect.stringContaining("中文")]);
 });
 
-test.each(Object.keys(LANGUAGES) as Language[])(
-  "shows no key, hash or missing message outside the details: %s",
-  (language) => {
-    for (const sample of ["piece.json", "piece-for-public.json", "shipment-for-buyer.json"] as const) {
-      const root = renderResult(readSample(sample), language);
-      expect(root.querySelector<HTMLDetailsElement>(".technical")?.open).toBe(false);
-      root.querySelector(".technical")?.remove();
-      expect(root.textContent).not.toMatch(
-        /z6Mk|did:|[0-9a-f]{16}|[{}]|null|undefined|(summary|recalls|journey)\.[a-z]/,
-      );
-      expect(root.querySelector("#verdict")?.textContent).toBe(
-        new Translator(language).translate("verdict.consistent"),
-      );
-    }
-  },
-);
+test.each(LANGUAGES)("shows no key, hash or missing message outside the checks: %s", (language) => {
+  for (const sample of ["lot", "piece", "piece-for-public", "shipment-for-buyer", "corrected"] as const) {
+    const root = renderFile(readSample(`${sample}.json`), { language });
+    expect(root.querySelector("#checks")?.textContent).not.toMatch(/[{}]|(check|count|not-proved)\.[a-z]/);
+    root.querySelector("#checks")?.remove();
+    expect(root.textContent).not.toMatch(/z6Mk|did:|[0-9a-f]{16}|[{}]|null|undefined|(summary|notice|journey)\.[a-z]/);
+    expect(textsOf(root, "h1, h2, dt")).not.toContain("");
+  }
+});
 
-test("shows none of a refused file's contents", () => {
+test("an altered file gets its failed check first, no ticks and none of its contents", () => {
   const changed = new TextDecoder().decode(readSample("piece.json")).replace("LED desk lamp", "LED desk lump");
-  const root = renderResult(Uint8Array.from(Buffer.from(changed)), "en");
-  expect(textsMatching(root, ".verdict .word")).toEqual(["Check failed"]);
-  expect(root.textContent).not.toMatch(/LED|Ningbo|SN0001|D-77|[Rr]ecall(ed|\sas)/);
+  const root = renderFile(Uint8Array.from(Buffer.from(changed)));
+  expect(headOf(root)).toEqual(["altered", "Altered or damaged"]);
+  expect(textsOf(root, ".card h2")).toEqual(["Failed check: Signatures"]);
+  expect(textsOf(root, "[data-state=passed]")).toEqual([]);
+  expect(root.textContent).not.toMatch(/LED|Ningbo|SN0001|D-77|[Rr]ecall(ed|\sknown)/);
 });
 
 test("formats places, times and quantities exactly and localised", () => {
@@ -153,9 +168,9 @@ test("opens a PDF and reports one without evidence", async () => {
   };
   const i18n = new Translator("en");
   chooseFile(readSample("packing-list.pdf"));
-  await vi.waitFor(() => expect(textsMatching(document, ".summary h2")).toEqual(["Shipment NB-1"]), 20_000);
-  expect(textsMatching(document, ".notice")).toContain(i18n.translate("pdf.found"));
+  await vi.waitFor(() => expect(textsOf(document, ".summary h2")).toEqual(["Shipment NB-1"]), 20_000);
+  expect(textsOf(document, "header .why")).toContain(i18n.translate("pdf.found"));
   chooseFile(Uint8Array.from(Buffer.from("%PDF-1.7\n%%EOF")));
-  await vi.waitFor(() => expect(textsMatching(document, "#verdict")).toEqual([i18n.translate("pdf.none")]), 20_000);
+  await vi.waitFor(() => expect(textsOf(document, "header .why")).toEqual([i18n.translate("pdf.none")]), 20_000);
   expect(document.querySelector(".summary")).toBeNull();
 }, 60_000);

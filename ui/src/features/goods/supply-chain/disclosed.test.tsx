@@ -1,10 +1,9 @@
-// Tests the page of another firm's lot, and the Verify screen, when only a disclosure may be read.
+// Tests the page of another firm's lot when only a disclosure may be read.
 
 import { screen } from "@testing-library/react";
-import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { Detail, DisclosedGoods, RecallView } from "../../../api/generated";
-import { lotDetail, lotRow, READY_SESSION, VERDICT } from "../../../test/mock-core";
+import { lotDetail, lotRow, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderPage } from "../../../test/render";
 
 const { subject } = lotRow(0);
@@ -60,38 +59,4 @@ it("shows a hidden recall without a link to its record", async () => {
   const banner = await screen.findByTestId("recall-banner");
   expect(banner).toHaveTextContent("A material is recalled");
   expect([banner.querySelector("a"), screen.queryByTestId("no-recall")]).toEqual([null, null]);
-});
-
-it.each([true, false])("Verify speaks of recalls only if it can read the facts: %s", async (readable) => {
-  const attested = {
-    readable,
-    audience: null,
-    goods: [GOODS],
-    goods_count: 1,
-    notices: [],
-    claimants: null,
-    stage: null,
-  };
-  const verdict = {
-    ...VERDICT,
-    about: subject,
-    report: { ...VERDICT.report, verdict: "accepted", as_of: { height: 7, time: GOODS.as_of } },
-    recalls: [],
-    attested,
-  };
-  renderPage(READY_SESSION, "#/verify?code=L-1", { "verify-code": () => verdict });
-  await userEvent.click(await screen.findByTestId("verify-code-go"));
-  expect((await screen.findByTestId("verify-verdict")).textContent?.includes("No recall known")).toBe(readable);
-  expect(document.body).toHaveTextContent(readable ? "Copper wire" : "cannot tell whether the goods are recalled");
-});
-
-it("warns of a recall that is newer than the verified file", async () => {
-  const report = { ...VERDICT.report, verdict: "accepted", as_of: { height: 7, time: GOODS.as_of } };
-  renderPage(READY_SESSION, "#/verify?code=L-1", {
-    "verify-code": () => ({ ...VERDICT, about: subject, report, recalls: [] }),
-    open: () => ({ ...lotDetail(subject), row: { ...lotRow(0), recalled: true } }),
-  });
-  await userEvent.click(await screen.findByTestId("verify-code-go"));
-  expect(await screen.findByText(/under recall now/)).toBeVisible();
-  expect(screen.getByTestId("verify-verdict")).toHaveClass("sr-tone-refused");
 });
