@@ -118,14 +118,14 @@ pub async fn export_evidence(desktop: &Desktop) -> Result<Vec<u8>, Box<dyn Error
 
 async fn assert_evidence_accepted(desktop: &Desktop, folder: &Path, evidence: &[u8], language: Language) -> TestResult {
     let verdict_text = verify_file(desktop, folder, "evidence.json", evidence, "accepted").await?;
-    let accepted = translation("goods/verify", language, "check.verdict.accepted")?;
+    let accepted = translation("goods/passport-page", language, "verdict.intact")?;
     assert!(
         verdict_text.starts_with(&accepted),
         "{verdict_text:?} does not begin with {accepted:?}"
     );
-    let passed = desktop.count(PASSED_CHECKS).await?;
+    let passed = count_checks(desktop, "passed").await?;
     assert!(passed >= 8, "only {passed} checks hold");
-    assert_eq!(desktop.count(FAILED_CHECKS).await?, 0, "a check does not hold");
+    assert_eq!(count_checks(desktop, "failed").await?, 0, "a check does not hold");
     Ok(())
 }
 
@@ -141,14 +141,24 @@ async fn assert_tampered_evidence_refused(
     let digit = at.ok_or("the evidence names no packages")? + three.len() - 1;
     evidence[digit] ^= 1;
     let verdict_text = verify_file(desktop, folder, "flipped.json", &evidence, "refused").await?;
-    let accepted = translation("goods/verify", language, "check.verdict.accepted")?;
+    let accepted = translation("goods/passport-page", language, "verdict.intact")?;
     assert!(!verdict_text.contains(&accepted), "{verdict_text:?}");
-    assert_eq!(desktop.count(FAILED_CHECKS).await?, 1, "one check says what is wrong");
+    assert_eq!(
+        count_checks(desktop, "failed").await?,
+        1,
+        "one check says what is wrong"
+    );
+    assert_eq!(count_checks(desktop, "passed").await?, 0, "an altered file gets ticks");
     Ok(())
 }
 
-const PASSED_CHECKS: &str = "[data-testid^=verify-check-][data-state=passed]";
-const FAILED_CHECKS: &str = "[data-testid^=verify-check-][data-state=failed]";
+/// The passport is in a shadow root, which selectors do not reach.
+const PASSPORT: &str = "document.querySelector('[data-testid=verify-verdict]').shadowRoot";
+
+async fn count_checks(desktop: &Desktop, state: &str) -> Result<u64, Box<dyn Error>> {
+    let script = format!("arguments[0]({PASSPORT}.querySelectorAll('[data-state={state}]').length)");
+    Ok(desktop.evaluate(&script).await?.as_u64().ok_or("no count")?)
+}
 
 /// Drops a file on the Verify page and returns the verdict text.
 pub async fn verify_file(
@@ -163,8 +173,10 @@ pub async fn verify_file(
     desktop.open_page("verify").await?;
     desktop.drop_file("verify-drop", &file).await?;
     let selector = format!("[data-testid=verify-verdict][data-verdict={verdict}]");
-    let sentence = desktop.find(&selector).await?;
-    Ok(sentence.prop("textContent").await?.unwrap_or_default())
+    desktop.find(&selector).await?;
+    let script = format!("arguments[0]({PASSPORT}.querySelector('#verdict').textContent)");
+    let title = desktop.evaluate(&script).await?;
+    Ok(title.as_str().unwrap_or_default().to_owned())
 }
 
 /// Looks up a UI translation, so that assertions match the page in that language.

@@ -246,10 +246,10 @@ async fn add_shipping_details(user: &User) -> TestResult {
 async fn verify_on_phone(folder: &TempFolder, evidence: &Path) -> TestResult {
     let page = project_file("ui/dist/verify.html");
     let phone = Chromium::open_mobile(&page, &folder.path().join("phone")).await?;
-    phone.select_option("#language", "de").await?;
+    phone.choose_language("de").await?;
     phone.upload("choose", evidence).await?;
     phone.find(".summary").await?;
-    let visible = "return [...document.querySelectorAll('.summary :is(h2, p, dd)')]
+    let visible = "return [...document.querySelectorAll('#as-of, .summary :is(h2, p, dd)')]
         .filter((part) => part.getBoundingClientRect().top >= 0 && part.getBoundingClientRect().bottom <= innerHeight)
         .map((part) => part.textContent).join(' | ')";
     let visible = phone.run_script(visible).await?.to_string();

@@ -105,8 +105,8 @@ impl Chromium {
         Ok(picker.send_keys(path).await?)
     }
 
-    pub async fn select_option(&self, selector: &str, value: &str) -> Result<()> {
-        Ok(self.find(selector).await?.select_by_value(value).await?)
+    pub async fn choose_language(&self, language: &str) -> Result<()> {
+        Ok(self.find(&format!("#language-{language}")).await?.click().await?)
     }
 
     /// Waits until the verdict lists a fact with this text.

@@ -244,13 +244,14 @@ async fn check_first_screen(phone: &Chromium, bytes: u64) -> TestResult {
         ("de", "Echt", "Ningbo"),
         ("en", "Genuine", "Ningbo"),
     ] {
-        phone.find(&format!("#language-{language}")).await?.click().await?;
+        phone.choose_language(language).await?;
         assert_eq!(phone.text("#verdict").await?, genuine);
         assert!(phone.text("#fact-place").await?.contains(place));
         let fits = "return document.querySelector('.summary').getBoundingClientRect().bottom <= innerHeight
             && document.documentElement.scrollWidth <= 375";
         assert_eq!(phone.run_script(fits).await?, true, "{language}");
     }
+    assert!(phone.text("#as-of").await?.starts_with("No recall known as of"));
     assert_eq!(phone.text("#fact-maker").await?, "Minghui Lighting");
     assert_eq!(phone.text("#fact-materials").await?, "LED driver");
     assert_eq!(phone.text("#name").await?, HOSTILE);

@@ -57,39 +57,32 @@ async fn chromium_reports_consistent_without_anchor_and_accepted_with_it() -> Te
     let demo = Demo::run("page");
     let page = open(demo.folder.path()).await?;
     page.upload("choose", &demo.evidence_file()).await?;
-    page.find(".verdict.consistent").await?;
+    page.find("#passport[data-verdict=consistent]").await?;
     for (language, unknown) in UNCONFIRMED_LABELS {
-        page.select_option("#language", language).await?;
-        assert_eq!(page.text(".verdict .word").await?, unknown);
-        assert_eq!(
-            page.text("#verdict").await?,
-            load_messages(language)["verdict.consistent"]
-        );
+        page.choose_language(language).await?;
+        assert!(page.text("header #trust").await?.starts_with(unknown), "{language}");
         page.save_screenshot(&format!("verify-page-consistent-{language}"))
             .await?;
     }
+    assert_eq!(page.count("#passport[data-look=genuine]").await?, 0);
     page.upload("add-anchor", &demo.anchor_path).await?;
-    page.find(".verdict.accepted").await?;
+    page.find("#passport[data-verdict=accepted]").await?;
     let genesis: Value = serde_json::from_slice(&demo.anchor)?;
     let network = genesis["genesis"]["name"]
         .as_str()
         .ok_or("the anchor names no network")?;
-    for (language, _) in UNCONFIRMED_LABELS {
-        page.select_option("#language", language).await?;
-        let messages = load_messages(language);
-        assert_eq!(page.text(".verdict .word").await?, messages["word.accepted"]);
-        assert_eq!(
-            page.text("#verdict").await?,
-            messages["verdict.accepted"].replace("{network}", network)
-        );
+    for (language, unknown) in UNCONFIRMED_LABELS {
+        page.choose_language(language).await?;
+        let source = page.text("header #trust").await?;
+        assert!(source.contains(network) && !source.contains(unknown), "{source}");
         page.save_screenshot(&format!("verify-page-accepted-{language}"))
             .await?;
     }
     let checks = verify_in_rust(&demo.evidence, Some(&demo.anchor), None)["checks"].clone();
     // The page checks against its known networks; Rust has one more check, for the expected network.
     let expected = checks.as_array().map_or(0, Vec::len) - 1;
-    assert_eq!(page.count(".checks .outcome.accepted").await?, expected);
-    assert_eq!(page.count(".checks .outcome.refused").await?, 0);
+    assert_eq!(page.count("#checks:not([open]) [data-state=passed]").await?, expected);
+    assert_eq!(page.count("[data-state=failed]").await?, 0);
     page.close().await
 }
 
@@ -98,10 +91,10 @@ async fn chromium_reports_consistent_without_anchor_and_accepted_with_it() -> Te
 async fn chromium_verifies_across_validator_set_changes() -> TestResult {
     let folder = TempFolder::new("page-sets");
     let page = open(folder.path()).await?;
-    page.select_option("#language", "en").await?;
+    page.choose_language("en").await?;
     page.upload("add-anchor", &vector_path("anchor.json")).await?;
     page.upload("choose", &vector_path("evidence-sets-good.json")).await?;
-    page.find(".verdict.accepted").await?;
+    page.find("#passport[data-verdict=accepted]").await?;
     let messages = load_messages("en");
     let votes = messages["certified.votes"].replace("{votes}", "4");
     page.wait_for_fact(&votes.replace("{validators}", "4")).await?;
@@ -117,7 +110,7 @@ async fn chromium_refuses_flipped_bit_for_same_reason_as_rust() -> TestResult {
     let alliance = fs::read(vector_path("evidence-sets-good.json"))?;
     let page = open(demo.folder.path()).await?;
     page.upload("add-anchor", &demo.anchor_path).await?;
-    page.select_option("#language", "en").await?;
+    page.choose_language("en").await?;
     let messages = load_messages("en");
     let mut rng = SeededRng(20_261_123);
     let mut reasons: BTreeMap<String, usize> = BTreeMap::new();
@@ -135,14 +128,16 @@ async fn chromium_refuses_flipped_bit_for_same_reason_as_rust() -> TestResult {
         page.upload("choose", &demo.write_file(&name, &bad)).await?;
         // The file name is shown with its verdict, so this is not the previous verdict.
         page.wait_for_fact(&name).await?;
-        page.find(".verdict.refused").await?;
+        page.find("#passport[data-verdict=refused]").await?;
         let sentence = &messages[&format!("check.{failed}.refused")];
-        assert_eq!(&page.text("#verdict").await?, sentence, "byte {byte}, bit {bit}");
-        let title = page.text(".checks li:has(.outcome.refused) .name").await?;
-        assert!(
-            title.starts_with(&messages[&format!("check.{failed}.title")]),
-            "{title}"
+        assert_eq!(
+            &page.text(".failure .instruction").await?,
+            sentence,
+            "byte {byte}, bit {bit}"
         );
+        let title = page.text(".failure h2").await?;
+        assert!(title.ends_with(&messages[&format!("check.{failed}.title")]), "{title}");
+        assert_eq!(page.count("[data-state=passed], .summary").await?, 0);
         *reasons.entry(failed).or_default() += 1;
     }
     page.save_screenshot("verify-page-refused-en").await?;
@@ -163,16 +158,16 @@ async fn chromium_verifies_evidence_of_hundred_records() -> TestResult {
             "window.began = window.ended = 0;
              document.addEventListener('change', () => { window.began = performance.now(); }, { capture: true, once: true });
              const seen = new MutationObserver(() => {
-                 if (document.querySelector('.verdict.accepted') === null) return;
+                 if (document.querySelector('#passport[data-verdict=accepted]') === null) return;
                  window.ended = performance.now();
                  seen.disconnect();
              });
-             document.querySelector('.verdict')?.remove();
-             seen.observe(document.querySelector('main'), { childList: true, subtree: true });",
+             delete document.querySelector('#passport').dataset.verdict;
+             seen.observe(document.querySelector('#passport'), { childList: true, subtree: true });",
         )
         .await?;
         page.upload("choose", &evidence).await?;
-        page.find(".verdict.accepted").await?;
+        page.find("#passport[data-verdict=accepted]").await?;
         let took = page.run_script("return window.ended - window.began").await?;
         found.push(took.as_f64().filter(|took| *took > 0.0).ok_or("not timed")?);
     }
