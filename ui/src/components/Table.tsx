@@ -20,6 +20,15 @@ export interface Column<R> {
   cell(row: R): ReactNode;
 }
 
+/** The column by which the rows are in order. */
+export interface Sort {
+  key: string;
+  descending: boolean;
+}
+
+export const ascending = (key: string): Sort => ({ key, descending: false });
+export const descending = (key: string): Sort => ({ key, descending: true });
+
 /** The tick boxes with which several rows are selected. */
 interface Ticks {
   ticked: ReadonlySet<string>;
@@ -41,7 +50,8 @@ interface TableProps<R> {
   rowAt(index: number): R | undefined;
   keyOf(row: R): string;
   selected: string | null;
-  sort?: { key: string; descending: boolean };
+  /** Its column is always shown. */
+  sort?: Sort;
   onSort?(key: string): void;
   onSelect(row: R): void;
   onOpen(row: R): void;
@@ -175,21 +185,25 @@ function HeaderCell<R>({
   const on = sort?.key === column.key;
   const direction = on ? (sort.descending ? "descending" : "ascending") : "none";
   const Arrow = sort?.descending ? IconArrowDown : IconArrowUp;
+  const arrow = on && <Arrow size={13} aria-hidden="true" />;
   return (
     <div
       role="columnheader"
       tabIndex={-1}
-      aria-sort={column.sortable ? direction : undefined}
+      aria-sort={column.sortable || on ? direction : undefined}
       className={column.right ? "sr-cell sr-right" : "sr-cell"}
     >
       {children}
       {column.sortable && onSort ? (
         <button type="button" onClick={() => onSort?.(column.key)}>
           {column.label}
-          {on && <Arrow size={13} aria-hidden="true" />}
+          {arrow}
         </button>
       ) : (
-        <span>{column.label}</span>
+        <span>
+          {column.label}
+          {arrow}
+        </span>
       )}
     </div>
   );
@@ -363,7 +377,8 @@ function TableRow<R>(props: TableRowProps<R>) {
 
 export function Table<R>(props: TableProps<R>) {
   const box = useRef<HTMLDivElement>(null);
-  const { shown, toggle } = useColumns(props.id, props.columns);
+  const columns = props.columns.map((one) => (one.key === props.sort?.key ? { ...one, always: true } : one));
+  const { shown, toggle } = useColumns(props.id, columns);
   const minHeight = props.rowHeight ?? (props.dense ? DENSE_ROW_HEIGHT : ROW_HEIGHT);
   const lines = useVirtualizer({
     count: props.count,
@@ -392,7 +407,7 @@ export function Table<R>(props: TableProps<R>) {
   useShortcuts({ x: tickChosen, X: tickChosen }, props.ticks !== undefined);
   return (
     <div className={props.dense ? "sr-table sr-table-dense" : "sr-table"}>
-      <ColumnPicker label={props.columnsLabel} columns={props.columns} shown={shown} toggle={toggle} />
+      <ColumnPicker label={props.columnsLabel} columns={columns} shown={shown} toggle={toggle} />
       <div
         className="sr-table-grid"
         role="grid"

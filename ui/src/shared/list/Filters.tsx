@@ -1,14 +1,14 @@
 // The filters of a list by text, pasted numbers and customer, and the line that shows and removes those in force.
 
-import { Button, CloseButton, Popover, Textarea, TextInput } from "@mantine/core";
-import { IconClipboardList, IconSearch } from "@tabler/icons-react";
-import { type ClipboardEvent, type RefObject, useState } from "react";
-import { IconButton } from "../../components/Blocks";
+import { Button, CloseButton, Popover, Textarea } from "@mantine/core";
+import { IconClipboardList } from "@tabler/icons-react";
+import { type ClipboardEvent, useState } from "react";
 import { joinParts, useLocale } from "../format/format";
 import { CopyTextButton } from "../inputs/controls";
 import { SearchSelect } from "../inputs/SearchSelect";
 import { usePartySearch } from "../membership/partySearch";
 import type { ListChoices } from "./choices";
+import { SearchField } from "./Toolbar";
 
 /** Shorter words are parts of one number, as in `TBJU 347514 0`. */
 const MIN_NUMBER_LENGTH = 5;
@@ -25,9 +25,9 @@ export function parseNumbers(text: string): string[] {
 }
 
 /** The full-text filter. Several lines or cells pasted into it become a list of numbers. */
-export function TextFilter(props: { inputRef: RefObject<HTMLInputElement | null>; choices: ListChoices }) {
+export function TextFilter({ choices }: { choices: ListChoices }) {
   const { t } = useLocale();
-  const { text, setText, setNumbers, query } = props.choices;
+  const { text, setText, setNumbers, query } = choices;
   const paste = (event: ClipboardEvent) => {
     const pasted = event.clipboardData.getData("text").trim();
     if (!/[\n\t]/.test(pasted)) return;
@@ -36,18 +36,11 @@ export function TextFilter(props: { inputRef: RefObject<HTMLInputElement | null>
     setNumbers(parseNumbers(pasted));
   };
   return (
-    <TextInput
-      ref={props.inputRef}
-      size="xs"
-      className={`sr-list-filter sr-list-filter-${query.table}`}
-      leftSection={<IconSearch size={14} />}
+    <SearchField
       placeholder={t([`lists.filter-${query.table}`, "lists.filter"])}
-      aria-label={t("lists.filter")}
       value={text}
-      onChange={(e) => setText(e.currentTarget.value)}
+      onText={setText}
       onPaste={paste}
-      onKeyDown={(e) => e.key === "Escape" && e.currentTarget.blur()}
-      data-testid="list-filter"
     />
   );
 }
@@ -62,16 +55,15 @@ export function NumbersFilter({ choices }: { choices: ListChoices }) {
   return (
     <Popover opened={text !== null} onDismiss={() => setText(null)} withArrow shadow="md" trapFocus returnFocus>
       <Popover.Target>
-        <IconButton
+        <Button
+          size="xs"
           variant="default"
-          size={30}
-          aria-label={t("lists.numbers.title")}
-          title={t("lists.numbers.title")}
+          leftSection={<IconClipboardList size={14} />}
           onClick={() => setText(text === null ? choices.numbers.join("\n") : null)}
           data-testid="numbers"
         >
-          <IconClipboardList size={16} />
-        </IconButton>
+          {t("lists.numbers.title")}
+        </Button>
       </Popover.Target>
       <Popover.Dropdown>
         <div className="sr-stack">

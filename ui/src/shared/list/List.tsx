@@ -1,10 +1,9 @@
 // A paged, sortable table of subjects with filters, saved views, a selection, export and a detail panel for the selected row.
 
-import { type ComponentType, type ReactNode, useRef } from "react";
+import { type ComponentType, type ReactNode, useState } from "react";
 import { backlogOf } from "../../api/errors";
-import type { ListQuery } from "../../api/generated";
+import type { ListQuery, Rows } from "../../api/generated";
 import { EmptyState } from "../../components/Blocks";
-import { FilterChip } from "../../components/Chip";
 import { useShortcuts } from "../../components/shortcuts";
 import { Table } from "../../components/Table";
 import { EditButton } from "../actions/EditButton";
@@ -13,8 +12,8 @@ import { useLocale } from "../format/format";
 import { useIsShown } from "../session/alone";
 import { type ListChoices, type ListScope, type RowFilter, useListChoices } from "./choices";
 import { FiltersInForce, NumbersFilter, PartyFilter, TextFilter } from "./Filters";
-import { ExportButtons, PeriodFilter } from "./ListTools";
-import { ListToolbar } from "./Toolbar";
+import { ExportButton, listExport, PeriodFilter } from "./ListTools";
+import { type ListChip, ListToolbar } from "./Toolbar";
 import "./list.css";
 import { navigate } from "../navigation/route";
 import { type DetailProps, PanelControls, SubjectLoader } from "../subject/SubjectLoader";
@@ -27,14 +26,15 @@ import { TRADE_TABLES, usePagedRows } from "./usePagedRows";
 export type { ColumnName, RowFilter, Selected };
 
 interface SubjectListProps extends ListScope {
-  /** Further chips, which are shown while they have matching rows. */
-  occasionalChips?: readonly string[];
-  /** The page's own filters. */
+  /** Further chips, which are folded. */
+  rareChips?: readonly string[];
+  /** The page's own filters, which are folded unless they are in use. */
   tools?: ReactNode;
+  /** By default, whether `only` narrows the list. */
+  areToolsInUse?: boolean;
   /** What loads apart from the rows stands below them, so that no row moves under the pointer. */
   footer?(query: ListQuery): ReactNode;
   columns: readonly ColumnName[];
-  sort?: ColumnName;
   rowHeight?: number;
   /** The page's own actions in the bar of the ticked rows. */
   selectionBar?(selected: Selected): ReactNode;
@@ -50,62 +50,56 @@ interface SubjectListProps extends ListScope {
 const hasRowFilter = (only: RowFilter | undefined) =>
   only !== undefined && (only.by !== undefined || Object.keys({ ...only.offers }).length > 0);
 
-/** Chips that any list shows while they have matching rows. */
-const CONDITIONAL_CHIPS = ["recalled", "pending"];
+/** Chips that any list has while they have rows. */
+const WARNING_CHIPS = ["recalled"];
+const RARE_CHIPS = ["pending"];
 
-function StatusChips({
-  table,
-  chips,
-  occasionalChips = [],
-  counts,
-  selected,
-  set,
-}: SubjectListProps & {
-  selected: string;
-  counts: { [key in string]?: number };
-  set(chip: string): void;
-}) {
-  const { t, f } = useLocale();
+function useChips({ table, chips, rareChips = [] }: SubjectListProps, choices: ListChoices, result?: Rows): ListChip[] {
+  const { t } = useLocale();
   const isShown = useIsShown();
+  // The last counts stay while the next ones load, or every chip would vanish at each click.
+  const [counts, setCounts] = useState(result?.chips);
+  if (result && result.chips !== counts) setCounts(result.chips);
   // A chip uses the same wording as its rows: a shipment is late, an invoice overdue.
   const type = table.replace(/s$/, "");
-  const conditional = [...occasionalChips, ...CONDITIONAL_CHIPS].filter((chip) => counts[chip]);
-  return (
-    <fieldset className="sr-chips" aria-label={t("lists.chips")}>
-      {[...new Set([...chips, ...conditional, selected])].filter(isShown).map((chip) => {
-        const count = counts[chip] ?? 0;
-        const label =
-          chip === "all"
-            ? t("lists.all")
-            : t([`lists.chip.${table}.${chip}`, `states.${type}.${chip}`, `states.${chip}`]);
-        return (
-          <FilterChip
-            key={chip}
-            id={`chip-${chip}`}
-            pressed={chip === selected}
-            label={label}
-            count={f.number(count)}
-            onClick={() => set(chip)}
-          />
-        );
-      })}
-    </fieldset>
-  );
+  const selected = choices.query.chip;
+  const rare = [...rareChips, ...RARE_CHIPS];
+  const names = new Set([...chips.slice(0, 1), ...WARNING_CHIPS, ...chips, ...rare, selected]);
+  return [...names].filter(isShown).map((id) => ({
+    id,
+    label: t(id === "all" ? "lists.all" : [`lists.chip.${table}.${id}`, `states.${type}.${id}`, `states.${id}`]),
+    count: counts?.[id] ?? 0,
+    pressed: id === selected,
+    isRare: rare.includes(id),
+    onClick: () => choices.chooseChip(id),
+  }));
 }
 
-function ListControls({ choices, total }: { choices: ListChoices; total?: number }) {
-  const filter = useRef<HTMLInputElement>(null);
+function Toolbar(props: { list: SubjectListProps; choices: ListChoices; result?: Rows; isNarrowed: boolean }) {
+  const { list, choices, result } = props;
   const { query, show } = choices;
-  useShortcuts({ "/": () => filter.current?.focus() });
   return (
-    <>
-      <TextFilter inputRef={filter} choices={choices} />
-      <NumbersFilter choices={choices} />
-      {query.table === "shipments" && <PartyFilter choices={choices} />}
-      {TRADE_TABLES.includes(query.table) && <PeriodFilter period={query.period} set={(period) => show({ period })} />}
+    <ListToolbar
+      search={<TextFilter choices={choices} />}
+      chips={useChips(list, choices, result)}
+      filters={[
+        TRADE_TABLES.includes(query.table) && {
+          key: "period",
+          control: <PeriodFilter period={query.period} set={(period) => show({ period })} />,
+          isInUse: query.period !== undefined,
+        },
+        query.table === "shipments" && {
+          key: "party",
+          control: <PartyFilter choices={choices} />,
+          isInUse: query.filter?.party !== undefined,
+        },
+        { key: "numbers", control: <NumbersFilter choices={choices} /> },
+        { key: "own", control: list.tools, isInUse: list.areToolsInUse ?? props.isNarrowed },
+      ]}
+    >
       <SavedViews choices={choices} />
-      <ExportButtons query={query} disabled={!total} />
-    </>
+      <ExportButton request={listExport(query)} disabled={!result?.total} />
+    </ListToolbar>
   );
 }
 
@@ -128,14 +122,7 @@ export function SubjectList(props: SubjectListProps) {
   return (
     <div className={selected ? "sr-split sr-split-open" : "sr-split"}>
       <div className="sr-list">
-        <ListToolbar
-          chips={<StatusChips {...props} selected={query.chip} counts={result?.chips ?? {}} set={choices.chooseChip} />}
-          filters={props.tools}
-          isFiltered={isNarrowed}
-          isBesidePage={selected !== null}
-        >
-          <ListControls choices={choices} total={result?.total} />
-        </ListToolbar>
+        {!isEmpty && <Toolbar list={props} {...{ choices, result, isNarrowed }} />}
         <FiltersInForce choices={choices} notFound={result?.not_found} />
         {first?.isError && <QueryError query={first} />}
         {!result && !first?.isError && <LoadingSkeleton lines={10} />}

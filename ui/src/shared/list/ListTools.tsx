@@ -1,9 +1,11 @@
-// The period filter of a list, and the buttons that save the list as a workbook or CSV file.
+// The period filter of a list, and the button that saves the list as a workbook or CSV file.
 
-import { Button, Popover, TextInput } from "@mantine/core";
+import { Button, Menu, Popover, TextInput } from "@mantine/core";
 import { IconCalendar, IconDownload } from "@tabler/icons-react";
-import type { ListPeriod, ListQuery } from "../../api/generated";
+import type { Call, GeneratedFile, ListFormat, ListPeriod, ListQuery } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
+import type { ReplyOf } from "../../api/host";
+import { Action } from "../../components/ActionBar";
 import { ErrorBanner } from "../errors/CallStatus";
 import { saveFile } from "../files/saving";
 import { useLocale } from "../format/format";
@@ -49,7 +51,6 @@ export function PeriodFilter({ period, set }: { period: ListPeriod | undefined; 
   const presetButton = (preset: Preset) => (
     <Button
       key={preset}
-      className="sr-period-preset"
       size="xs"
       variant={preset === chosen ? "filled" : "default"}
       aria-pressed={preset === chosen}
@@ -59,71 +60,88 @@ export function PeriodFilter({ period, set }: { period: ListPeriod | undefined; 
       {t(`lists.period.${preset}`)}
     </Button>
   );
-  const isOther = period !== undefined && chosen !== "this-month";
-  const label = isOther ? `${f.date(period.from)} – ${f.date(period.to)}` : t("lists.period.title");
+  const days = period ? `${f.date(period.from)} – ${f.date(period.to)}` : t("lists.period.title");
+  return (
+    <Popover position="bottom-start" withArrow shadow="md" trapFocus returnFocus>
+      <Popover.Target>
+        <Button
+          size="xs"
+          variant={period ? "light" : "default"}
+          leftSection={<IconCalendar size={14} />}
+          data-testid="period"
+        >
+          {chosen ? t(`lists.period.${chosen}`) : days}
+        </Button>
+      </Popover.Target>
+      <Popover.Dropdown>
+        <div className="sr-stack">
+          {PRESETS.map(presetButton)}
+          {(["from", "to"] as const).map((end) => (
+            <TextInput
+              key={end}
+              type="date"
+              size="xs"
+              max="9999-12-31"
+              label={t(`lists.period.${end}`)}
+              value={period?.[end] ?? ""}
+              onChange={(e) => set({ ...period, [end]: e.currentTarget.value })}
+            />
+          ))}
+          <Button size="xs" variant="subtle" onClick={() => set(undefined)}>
+            {t("lists.period.any")}
+          </Button>
+        </div>
+      </Popover.Dropdown>
+    </Popover>
+  );
+}
+
+/** The calls that answer with a file. */
+type FileCall = {
+  [N in Call["call"]]: ReplyOf<Extract<Call, { call: N }>> extends GeneratedFile ? N : never;
+}[Call["call"]];
+
+interface ExportProps {
+  request(format: ListFormat, language: string): Extract<Call, { call: FileCall }>;
+  /** The core writes it only as a workbook, so there is nothing to choose. */
+  isWorkbookOnly?: boolean;
+  disabled?: boolean;
+  title?: string;
+  /** The test id, with which those of the formats begin. */
+  id?: string;
+}
+
+const FORMATS: readonly ListFormat[] = ["xlsx", "csv"];
+
+/** The one export of a list, with its formats in a menu. */
+export function ExportButton({ request, isWorkbookOnly, id = "export", ...action }: ExportProps) {
+  const { t, f } = useLocale();
+  const file = useCallMutation<FileCall>(({ name, content }) => saveFile(name, content));
+  const save = (format: ListFormat) => file.mutate(request(format, f.language));
+  const items = FORMATS.map((format) => (
+    <Menu.Item key={format} onClick={() => save(format)} data-testid={`${id}-${format}`}>
+      {t(`lists.export.${format}`)}
+    </Menu.Item>
+  ));
   return (
     <>
-      {presetButton("this-month")}
-      <Popover position="bottom-end" withArrow shadow="md" trapFocus returnFocus>
-        <Popover.Target>
-          <Button
-            size="xs"
-            variant={isOther ? "filled" : "default"}
-            leftSection={<IconCalendar size={14} />}
-            className="sr-collapsible"
-            title={label}
-            data-testid="period"
-          >
-            {label}
-          </Button>
-        </Popover.Target>
-        <Popover.Dropdown>
-          <div className="sr-stack">
-            {PRESETS.map(presetButton)}
-            {(["from", "to"] as const).map((end) => (
-              <TextInput
-                key={end}
-                type="date"
-                size="xs"
-                max="9999-12-31"
-                label={t(`lists.period.${end}`)}
-                value={period?.[end] ?? ""}
-                onChange={(e) => set({ ...period, [end]: e.currentTarget.value })}
-              />
-            ))}
-            <Button size="xs" variant="subtle" onClick={() => set(undefined)}>
-              {t("lists.period.any")}
-            </Button>
-          </div>
-        </Popover.Dropdown>
-      </Popover>
+      <span className="sr-export">
+        <Action
+          {...action}
+          {...(isWorkbookOnly ? { onClick: () => save("xlsx") } : { items })}
+          size="xs"
+          leftSection={<IconDownload size={14} />}
+          loading={file.isPending}
+          data-testid={id}
+        >
+          {t("lists.export.title")}
+        </Action>
+      </span>
+      <ErrorBanner error={file.error} />
     </>
   );
 }
 
-export function ExportButtons(props: { query: ListQuery; disabled: boolean; ofSelection?: boolean }) {
-  const { query, disabled, ofSelection } = props;
-  const { t, f } = useLocale();
-  const save = useCallMutation<"export-list">((file) => saveFile(file.name, file.content));
-  return (
-    <>
-      {(["xlsx", "csv"] as const).map((format) => (
-        <Button
-          key={format}
-          className="sr-export"
-          size="xs"
-          variant="default"
-          leftSection={format === "xlsx" && <IconDownload size={14} />}
-          title={t(ofSelection ? "lists.selection.export-hint" : `lists.export.${format}-hint`)}
-          disabled={disabled}
-          loading={save.isPending && save.variables?.format === format}
-          onClick={() => save.mutate({ call: "export-list", query, format, language: f.language, with_figures: true })}
-          data-testid={`${ofSelection ? "selection" : "export"}-${format}`}
-        >
-          {t(`lists.export.${format}`)}
-        </Button>
-      ))}
-      <ErrorBanner error={save.error} />
-    </>
-  );
-}
+/** The request that exports a list of subjects. */
+export const listExport = (query: ListQuery) => (format: ListFormat, language: string) =>
+  ({ call: "export-list", query, format, language, with_figures: true }) as const;

@@ -83,17 +83,16 @@ export function SavedViews({ choices }: { choices: ListChoices }) {
   return (
     <Popover opened={opened} onChange={setOpened} position="bottom-end" withArrow shadow="md" trapFocus returnFocus>
       <Popover.Target>
-        <Button
-          size="xs"
+        <IconButton
           variant="default"
-          leftSection={<IconBookmark size={14} />}
+          size={30}
           onClick={() => setOpened(!opened)}
-          className="sr-collapsible"
+          aria-label={t("lists.views.title")}
           title={t("lists.views.title")}
           data-testid="views"
         >
-          {t("lists.views.title")}
-        </Button>
+          <IconBookmark size={14} />
+        </IconButton>
       </Popover.Target>
       <Popover.Dropdown>
         <Views choices={choices} close={() => setOpened(false)} />

@@ -6,7 +6,7 @@ import { QuietButton } from "../../components/Blocks";
 import { ErrorBanner } from "../errors/CallStatus";
 import { useLocale } from "../format/format";
 import { EditRowsButton } from "./EditRows";
-import { ExportButtons } from "./ListTools";
+import { ExportButton, listExport } from "./ListTools";
 import type { RowSelection, Selected } from "./selection";
 
 export function SelectionBar(props: {
@@ -29,10 +29,10 @@ export function SelectionBar(props: {
           <EditRowsButton table={table} subjects={subjects} clear={clear} />
           {props.actions?.({ subjects, clear })}
           <span className="sr-selection-end">
-            <ExportButtons
-              query={{ table, sort, descending, text: "", chip: "all", filter: { subjects } }}
-              disabled={false}
-              ofSelection
+            <ExportButton
+              request={listExport({ table, sort, descending, text: "", chip: "all", filter: { subjects } })}
+              title={t("lists.selection.export-hint")}
+              id="selection-export"
             />
             <QuietButton size="xs" onClick={clear} data-testid="selection-clear">
               {t("lists.selection.clear")}

@@ -4,6 +4,7 @@
 import { useDebouncedValue, useSessionStorage } from "@mantine/hooks";
 import { useCallback, useEffect, useState } from "react";
 import type { ListFilter, ListPeriod, ListQuery, OfferFilter, Table as TableName } from "../../api/generated";
+import { ascending, descending, type Sort } from "../../components/Table";
 import { heldText, holdText } from "../navigation/heldText";
 import { replaceRoute, setQueryParameter, useRoute } from "../navigation/route";
 import { useHasShops } from "../sales/shops";
@@ -18,13 +19,11 @@ export interface RowFilter {
 export interface ListScope {
   table: TableName;
   path: string[];
-  /** The status chips. The first is the default. */
+  /** The status chips, the most needed first. The first is the default. */
   chips: readonly string[];
   /** An additional row filter, whose controls go in `tools`. */
   only?: RowFilter;
-  /** The initial sort column. The default is most recently changed first. */
-  sort?: string;
-  /** The initial sort column of those chips that have their own. */
+  /** The column by which those chips sort, ascending, that have an order of their own. */
   chipSorts?: Record<string, string>;
   /** Whether a text or period looks in all rows, unless the user has chosen a chip. Pasted numbers always do. */
   searchesAll?: boolean;
@@ -47,6 +46,25 @@ const NO_NUMBERS: string[] = [];
 const RENAMED_SORTS: Partial<Record<TableName, { column: string; key: string }>> = {
   shipments: { column: "status", key: "working_status" },
   orders: { column: "due", key: "delivery_by" },
+};
+
+/** How each list opens: master data by name or number, documents with the newest first. Others sort by number, descending. */
+const DEFAULT_SORTS: Partial<Record<TableName, Sort>> = {
+  products: ascending("number"),
+  parties: ascending("name"),
+  listings: ascending("name"),
+  lots: descending("date"),
+  orders: descending("date"),
+  invoices: descending("date"),
+  // These have no date of their own, and a new one ends last.
+  certificates: descending("due"),
+  tenders: descending("due"),
+  guarantees: descending("due"),
+  finance: descending("due"),
+  // These wait for an answer, and show when the last one came.
+  filings: descending("at"),
+  inquiries: descending("at"),
+  disputes: descending("at"),
 };
 
 function readUrl(query: URLSearchParams): UrlChoices {
@@ -84,7 +102,7 @@ function useSearchText(table: TableName) {
 export function useListChoices(scope: ListScope) {
   const route = useRoute();
   const { text, setText, debouncedText, textParameters } = useSearchText(scope.table);
-  const [chosenSort, setSort] = useState<{ key: string; descending: boolean }>();
+  const [chosenSort, setSort] = useState<Sort>();
   const [restored, setRestored] = useState(0);
   // Kept for the session, so that a pasted list survives opening a row and coming back.
   const [numbers, setNumbers] = useSessionStorage<string[]>({
@@ -96,8 +114,8 @@ export function useListChoices(scope: ListScope) {
   const isSearch = numbers.length > 0 || (scope.searchesAll && (debouncedText.trim() !== "" || url.period));
   const defaultChip = isSearch ? "all" : (scope.chips[0] ?? "all");
   const renamed = RENAMED_SORTS[scope.table];
-  const defaultSort = scope.chipSorts?.[url.chip ?? defaultChip] ?? scope.sort;
-  const sort = chosenSort ?? { key: defaultSort ?? "at", descending: !defaultSort };
+  const chipSort = scope.chipSorts?.[url.chip ?? defaultChip];
+  const sort = chosenSort ?? (chipSort ? ascending(chipSort) : (DEFAULT_SORTS[scope.table] ?? descending("number")));
   const { conveyance, run, party } = url;
   const filter: ListFilter = { conveyance, run, party, numbers: numbers.length > 0 ? numbers : undefined };
   const query: ListQuery = {

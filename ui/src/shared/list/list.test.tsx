@@ -20,12 +20,14 @@ it("selects a range and all that match, exports them, and ends the selection wit
   await expectSelected(3);
   expect(screen.queryByTestId("beside")).toBeNull();
   expect(await axeViolations()).toEqual([]);
-  fireEvent.click(screen.getByTestId("selection-xlsx"));
+  fireEvent.click(screen.getByTestId("selection-export"));
+  fireEvent.click(await screen.findByTestId("selection-export-xlsx"));
   const subjects = [1, 2, 3].map((n) => lotRow(n).subject);
   await waitFor(() => expect(requestsOf(transport, "export-list")[0]?.query.filter).toEqual({ subjects }));
   fireEvent.click(screen.getByTestId("tick-all"));
   await expectSelected(250);
-  fireEvent.click(screen.getByTestId("chip-recalled"));
+  fireEvent.click(screen.getByTestId("more-filters"));
+  fireEvent.click(screen.getByTestId("chip-single-sourced"));
   await waitFor(() => expect(screen.queryByTestId("selection")).toBeNull());
 });
 
@@ -61,7 +63,8 @@ it("keeps the text filter in the address to which a form returns", async () => {
   await userEvent.type(await screen.findByTestId("list-filter"), "-7");
   await waitFor(() => expect(window.location.hash).toBe("#/goods/lots?text=L-7"));
   expect(requestsOf(transport, "list").at(-1)?.text).toBe("L-7");
-  fireEvent.click(screen.getByTestId("chip-recalled"));
+  fireEvent.click(screen.getByTestId("more-filters"));
+  fireEvent.click(await screen.findByTestId("chip-single-sourced"));
   expect(window.location.hash).toContain("text=L-7");
 });
 

@@ -43,6 +43,7 @@ it("shows trade columns and only open shipments by default", async () => {
   ]);
   expect(line).toHaveTextContent("WeberTSTU1000019COSU6PO-7");
   expect(chip()).toBe("open");
+  await userEvent.click(screen.getByTestId("more-filters"));
   expect(screen.queryByTestId("chip-pending")).toBeNull();
   await userEvent.setup().click(screen.getByTestId("chip-cancelled"));
   expect(chip()).toBe("cancelled");
@@ -59,6 +60,7 @@ it("shows what tells a customer from its namesakes", async () => {
 it("marks unconfirmed rows and offers a filter for them", async () => {
   const { line } = await openList("#/shipments", { type: "shipment", status: "packed", pending: true }, { pending: 1 });
   expect(within(line).getByTestId("state-pending")).toHaveTextContent("Not yet recorded");
+  await userEvent.click(screen.getByTestId("more-filters"));
   expect(screen.getByTestId("chip-pending")).toHaveTextContent("1");
 });
 
@@ -91,7 +93,8 @@ it("shows the balances of unpaid invoices and exports the list as filtered and s
   expect(await screen.findByTestId(`row-${row.subject}`)).toHaveTextContent(/USD.1,234\.5012/);
   const user = userEvent.setup();
   await user.click(screen.getByRole("button", { name: "Balance" }));
-  await user.click(screen.getByTestId("export-xlsx"));
+  await user.click(screen.getByTestId("export"));
+  await user.click(await screen.findByTestId("export-xlsx"));
   await waitFor(() => expect(download).toHaveBeenCalledOnce());
   expect(requestsOf(transport, "export-list")[0]).toMatchObject({
     format: "xlsx",
@@ -132,7 +135,9 @@ it("marks the last free day of the container that is still in the terminal", asy
   const trade = [[returned, waiting], [returned]].map((free_time) => ({
     freight: { lines: [], free_time, customer: "Qinling" } as never,
   }));
-  const transport = renderPage(READY_SESSION, "#/shipments", { list: () => ({ rows, trade, total: 2, chips: {} }) });
+  const transport = renderPage(READY_SESSION, "#/shipments", {
+    list: () => ({ rows, trade, total: 2, chips: { late: 1 } }),
+  });
   expect(await screen.findByTitle("2026-12-23")).toHaveClass("sr-warn");
   expect(screen.queryByTitle("2026-12-20")).toBeNull();
   expect(screen.getAllByText("Qinling")).toHaveLength(2);
@@ -146,11 +151,14 @@ it("lists other companies' lots only on request, with their owner", async () => 
   const transport = renderPage(READY_SESSION, "#/goods/lots", {
     list: ({ by }) => ({ rows: by ? [own] : [own, other], total: by ? 1 : 2, chips: {} }),
   });
+  await userEvent.click(await screen.findByTestId("more-filters"));
   const box = await screen.findByTestId("other-goods");
   await waitFor(() => expect(screen.queryByTestId(`row-${other.subject}`)).toBeNull());
   await userEvent.click(box);
   expect(await screen.findByTestId(`row-${other.subject}`)).toHaveTextContent("Yongkang Flask");
   expect(requestsOf(transport, "list").at(-1)).toMatchObject({ our_stock: true });
+  await userEvent.click(screen.getByTestId("more-filters"));
+  expect(box).toBeVisible();
 });
 
 it("keeps a partner's balances beside an open page, and sorts by the largest first", async () => {
@@ -172,4 +180,17 @@ it("keeps a partner's balances beside an open page, and sorts by the largest fir
   expect(screen.getByTestId(`row-${lotRow(1).subject}`)).toHaveTextContent("?");
   await userEvent.click(screen.getByText("Owes us"));
   expect(requestsOf(transport, "list").at(-1)).toMatchObject({ sort: "receivable", descending: true });
+});
+
+it("shows the ETA of another container if the first has none", async () => {
+  const row = { ...lotRow(0), type: "shipment", status: "under-way" };
+  const working = { label: "containers.status.in-transit" };
+  const lines = [
+    { containers: ["A"], working, eta: null },
+    { containers: ["B"], working, eta: { time: "2027-01-20T12:00:00Z", offset: 0 } },
+  ];
+  const trade = [{ freight: { lines, free_time: [] } as never }];
+  renderPage(READY_SESSION, "#/shipments", { list: () => ({ rows: [row], trade, total: 1, chips: {} }) });
+  const cells = within(await screen.findByTestId(`row-${row.subject}`)).getAllByRole("gridcell");
+  expect(cells[3]).toHaveTextContent(/^20 Jan 2027$/);
 });

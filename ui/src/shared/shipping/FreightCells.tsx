@@ -19,15 +19,15 @@ export type FreightColumn = (typeof FREIGHT_COLUMNS)[number];
 /** The board's filters by where a shipment's containers are. */
 export const POSITION_CHIPS = ["working-departing", "working-in-transit", "working-arriving", "working-in-house"];
 
-/** The board's filters that are shown while they have shipments. */
+/** The board's filters by what goes wrong with containers, or soon costs money. */
 export const FREIGHT_CHIPS = [
-  "demurrage",
-  "back-in-terminal",
-  "last-free-day",
-  "empty-to-return",
-  "rolled",
   "eta-slipped",
+  "demurrage",
+  "last-free-day",
+  "rolled",
   "carrier-held",
+  "back-in-terminal",
+  "empty-to-return",
 ];
 
 function useLinesText(lines: CargoLine[]): string {
@@ -47,12 +47,13 @@ function SlippedDays({ slip }: { slip: EtaSlip }) {
   );
 }
 
-/** The vessel or ETA of the first line, and how many others there are. */
+/** The vessel or ETA of the first line that has one, and how many others there are. */
 export function LineValue({ lines, name }: { lines: CargoLine[]; name: "conveyance" | "expected" }) {
   const { f } = useLocale();
   const value = ({ conveyance, eta }: CargoLine) => (name === "conveyance" ? conveyance : eta && f.eventDay(eta));
-  const [first, ...others] = new Set(lines.map(value));
-  const slip = name === "expected" && lines[0]?.working.eta_slip;
+  const known = lines.filter(value);
+  const [first, ...others] = new Set(known.map(value));
+  const slip = name === "expected" && known[0]?.working.eta_slip;
   return (
     <span title={useLinesText(lines)}>
       {first}

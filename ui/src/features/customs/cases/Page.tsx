@@ -22,7 +22,7 @@ import { StartDeclaration } from "./Declare";
 import { CustomsDetail } from "./Detail";
 
 const TABS = ["filings", "parcels", "desk", "model"] as const;
-const STATUS_FILTERS = ["all", "waiting", "requested", "inspected", "held", "released", "refused"] as const;
+const STATUS_FILTERS = ["all", "waiting", "requested", "inspected", "held", "refused"] as const;
 const COLUMNS: readonly ColumnName[] = [
   "number",
   "name",
@@ -60,7 +60,7 @@ function FilingList() {
       only={{ by: party ?? undefined }}
       narrowed={false}
       chips={STATUS_FILTERS}
-      occasionalChips={["declared"]}
+      rareChips={["declared", "released"]}
       columns={COLUMNS}
       empty={t(hasShops ? "customs.empty-freight" : "customs.empty")}
       Detail={CustomsDetail}

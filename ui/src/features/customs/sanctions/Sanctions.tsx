@@ -3,7 +3,7 @@
 import { Button, Stack, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { SanctionsList, SanctionsScreening } from "../../../api/generated";
-import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import {
   ButtonRow,
   Hint,
@@ -19,8 +19,8 @@ import {
 import { base64Of, FileDrop } from "../../../components/FileDrop";
 import { SanctionsHitList } from "../../../shared/customs/SanctionsHits";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
-import { saveFile } from "../../../shared/files/saving";
 import { joinParts, useLocale } from "../../../shared/format/format";
+import { ExportButton } from "../../../shared/list/ListTools";
 import { firmDay } from "../../../shared/time/zones";
 
 /** A list that keeps less than this share of its entries may be a partial file. */
@@ -59,19 +59,10 @@ function NameSection() {
 
 function PartnersSection({ screening }: { screening: SanctionsScreening }) {
   const { t, f } = useLocale();
-  const saving = useCallMutation<"sanctions-export">((file) => saveFile(file.name, file.content));
-  const exports = (["xlsx", "csv"] as const).map((format) => (
-    <SecondaryButton
-      key={format}
-      onClick={() => saving.mutate({ call: "sanctions-export", format, language: f.language })}
-    >
-      {t(`lists.export.${format}`)}
-    </SecondaryButton>
-  ));
+  const exports = <ExportButton request={(format, language) => ({ call: "sanctions-export", format, language })} />;
   const hasHits = screening.hits.length > 0;
   return (
     <Section title={t("sanctions.partners")} actions={hasHits && <ButtonRow>{exports}</ButtonRow>}>
-      <ErrorBanner error={saving.error} />
       {!hasHits && <Hint>{t("sanctions.no-hits", { n: f.number(screening.screened) })}</Hint>}
       <SanctionsHitList hits={screening.hits} />
     </Section>

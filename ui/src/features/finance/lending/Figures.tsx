@@ -1,14 +1,12 @@
 // The tables, chips and buttons that the pages of loans and of the book share.
 
-import { IconAlertTriangle, IconDownload } from "@tabler/icons-react";
+import { IconAlertTriangle } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import type { LendingAlert, LoanSchedule } from "../../../api/generated";
-import { useCallMutation } from "../../../api/hooks";
-import { ButtonRow, SecondaryButton, Subline, Warning } from "../../../components/Blocks";
+import { ButtonRow, Subline, Warning } from "../../../components/Blocks";
 import { Chip } from "../../../components/Chip";
-import { ErrorBanner } from "../../../shared/errors/CallStatus";
-import { saveFile } from "../../../shared/files/saving";
 import { useLocale } from "../../../shared/format/format";
+import { ExportButton } from "../../../shared/list/ListTools";
 
 interface FigureTableProps {
   /** The headers; those after the first `texts` are of figures. */
@@ -98,21 +96,9 @@ export function UnderCorrection({ numbers }: { numbers?: string[] }) {
 
 /** Saves the schedule of `loan`, or without one the book. */
 export function Export({ loan }: { loan?: string }) {
-  const { t, f } = useLocale();
-  const save = useCallMutation<"lending-export">((file) => saveFile(file.name, file.content));
   return (
     <ButtonRow>
-      <ErrorBanner error={save.error} />
-      {(["xlsx", "csv"] as const).map((format) => (
-        <SecondaryButton
-          key={format}
-          leftSection={format === "xlsx" && <IconDownload size={14} />}
-          onClick={() => save.mutate({ call: "lending-export", loan, format, language: f.language })}
-          data-testid={`export-${format}`}
-        >
-          {t(`lists.export.${format}`)}
-        </SecondaryButton>
-      ))}
+      <ExportButton request={(format, language) => ({ call: "lending-export", loan, format, language })} />
     </ButtonRow>
   );
 }

@@ -146,7 +146,8 @@ describe("a loan", () => {
     });
     const schedule = await screen.findByTestId("schedule");
     expect(schedule).toHaveTextContent(/Apr 2026Paid 18 days late.*Jul 202612 days late/);
-    await user.click(within(schedule).getByTestId("export-xlsx"));
+    await user.click(within(schedule).getByTestId("export"));
+    await user.click(await screen.findByTestId("export-xlsx"));
     expect(requestsOf(transport, "lending-export")).toMatchObject([{ loan: LOAN, format: "xlsx" }]);
   });
 

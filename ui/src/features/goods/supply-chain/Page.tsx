@@ -1,11 +1,12 @@
 // The goods page, with tabs for products, lots, serialised items, stock, recalls, conformity and service.
 
+import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
 import type { Table } from "../../../api/generated";
 import { PageFrame, PageHead } from "../../../components/Blocks";
 import { CreateButton, CreateFirstButton, CreateMenu } from "../../../shared/actions/CreateButton";
 import { ImportButton } from "../../../shared/files/ImportButton";
-import { type ColumnName, SubjectList } from "../../../shared/list/List";
+import { type ColumnName, type RowFilter, SubjectList } from "../../../shared/list/List";
 import { PageTabs } from "../../../shared/navigation/PageTabs";
 import { navigate } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
@@ -16,8 +17,7 @@ import { useOwnGoods } from "./OwnGoods";
 import { StockListPage } from "./StockList";
 
 const TABS = ["products", "lots", "items"] as const;
-const STATUS_FILTERS = ["all", "recalled", "single-sourced"];
-const PRODUCT_FILTERS = ["active", "recalled", "single-sourced", "archived"];
+const RARE_FILTERS = ["single-sourced", "archived"];
 const COLUMNS: Record<(typeof TABS)[number], readonly ColumnName[]> = {
   products: ["number", "name", "stock", "in_transit", "hs", "code", "status", "at", "owner"],
   lots: ["number", "name", "quantity", "status", "date", "expires", "place", "at", "owner"],
@@ -59,7 +59,7 @@ function SectionsPage({ tab }: { tab: keyof typeof SECTIONS }) {
 export function GoodsPage(props: { tab: string }) {
   const { t } = useTranslation();
   const tab = TABS.find((name) => name === props.tab) ?? "lots";
-  const ownGoods = useOwnGoods(tab);
+  const { only, tools }: { only?: RowFilter; tools?: ReactNode } = useOwnGoods(tab);
   if (props.tab === "stock" || props.tab === "conformity" || props.tab === "service")
     return <SectionsPage tab={props.tab} />;
   return (
@@ -74,13 +74,14 @@ export function GoodsPage(props: { tab: string }) {
       <GoodsTabs tab={tab} />
       <SubjectList
         key={tab}
-        {...ownGoods}
+        {...{ only, tools }}
+        // Here the tool widens the list.
+        areToolsInUse={only?.by === undefined}
         table={tab satisfies Table}
         path={["goods", tab]}
-        chips={tab === "products" ? PRODUCT_FILTERS : STATUS_FILTERS}
+        chips={[tab === "products" ? "active" : "all"]}
+        rareChips={RARE_FILTERS}
         columns={COLUMNS[tab]}
-        // Sorted by number so that an edit does not move the row under the pointer.
-        sort={tab === "products" ? "number" : undefined}
         empty={t(`goods.empty-${tab}`)}
         emptyAction={<CreateFirstButton kind={CREATE_KINDS[tab]} />}
         Detail={GoodsDetail}

@@ -52,7 +52,6 @@ export function PartiesPage() {
         table="parties"
         path={["parties"]}
         chips={["active", "archived"]}
-        sort="name"
         columns={worksAlone ? COLUMNS : [...COLUMNS, "status"]}
         empty={t("parties.empty")}
         Detail={PartyDetail}

@@ -1,16 +1,14 @@
 // The shipped parcels with their declarations, as a tab of Customs.
 
-import { TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
 import type { ParcelBorder, ParcelCustomsStatus, ParcelRow } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { EmptyState, SecondaryButton } from "../../../components/Blocks";
-import { FilterChip } from "../../../components/Chip";
-import { type Column, Table } from "../../../components/Table";
+import { type Column, descending, Table } from "../../../components/Table";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { ListToolbar } from "../../../shared/list/Toolbar";
+import { type ListChip, ListToolbar, SearchField } from "../../../shared/list/Toolbar";
 import "../../../shared/list/list.css";
 import { navigate, setQueryParameter, useRoute } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
@@ -41,6 +39,7 @@ function useColumns(statuses: ParcelCustomsStatus[]): Column<ParcelRow>[] {
   });
   return [
     { ...field("number", (row) => row.number), always: true },
+    field("date", ({ order }) => order && f.shortDate(order.sale.ordered_on)),
     field("shipped", ({ order }) => order && f.day(order.shipped_at)),
     field("country", ({ order }) => order?.sale.country),
     field("tracking", ({ order }) => order?.numbers.tracking),
@@ -49,24 +48,17 @@ function useColumns(statuses: ParcelCustomsStatus[]): Column<ParcelRow>[] {
   ];
 }
 
-function Chips({ chosen, counts = {} }: { chosen: string; counts?: Record<string, number | undefined> }) {
-  const { t, f } = useLocale();
+function useChips(chosen: string, counts: Record<string, number | undefined> = {}): ListChip[] {
+  const { t } = useLocale();
   const label = (name: string) =>
     t([`parcel-customs.chips.${name}`, "parcels.list.undeclared"], { name: name.toUpperCase() });
-  return (
-    <fieldset className="sr-chips" aria-label={t("lists.chips")}>
-      {[...new Set(["", ...Object.keys(counts), chosen])].map((name) => (
-        <FilterChip
-          key={name}
-          id={`chip-${name || "all"}`}
-          pressed={name === chosen}
-          label={name ? label(name) : t("lists.all")}
-          count={name ? f.number(counts[name] ?? 0) : undefined}
-          onClick={() => setQueryParameter("undeclared", name)}
-        />
-      ))}
-    </fieldset>
-  );
+  return [...new Set(["", ...Object.keys(counts), chosen])].map((name) => ({
+    id: name || "all",
+    label: name ? label(name) : t("lists.all"),
+    count: name ? (counts[name] ?? 0) : undefined,
+    pressed: name === chosen,
+    onClick: () => setQueryParameter("undeclared", name),
+  }));
 }
 
 const openParcel = (row: ParcelRow) => navigate(["subject", row.subject]);
@@ -85,33 +77,30 @@ export function CustomsList() {
   const statuses = useCall({ call: "parcels-customs-status", orders }, { enabled, keepPrevious: true });
   const columns = useColumns(statuses.data ?? []);
   const selection = useCallMutation<"parcels-select">();
+  const chips = useChips(undeclared ?? "", page.data?.undeclared);
+  const isEmpty = page.data?.total === 0 && !page.isPlaceholderData && !undeclared && !typed && !text;
   return (
     <div className={open ? "sr-split sr-split-open" : "sr-split"}>
       <div className="sr-list">
-        <ListToolbar
-          chips={<Chips chosen={undeclared ?? ""} counts={page.data?.undeclared} />}
-          isBesidePage={Boolean(open)}
-        >
-          <TextInput
-            size="xs"
-            w={240}
-            placeholder={t("parcels.list.search")}
-            aria-label={t("lists.filter")}
-            value={typed}
-            onChange={(event) => setTyped(event.currentTarget.value)}
-            autoComplete="off"
-          />
-          {undeclared && enabled && (
-            <WhenUnlocked>
-              <SecondaryButton size="xs" onClick={() => selection.mutate({ call: "parcels-select", filter })}>
-                {t("parcel-customs.open")}
-              </SecondaryButton>
-            </WhenUnlocked>
-          )}
-        </ListToolbar>
+        {!isEmpty && (
+          <ListToolbar
+            search={<SearchField placeholder={t("parcels.list.search")} value={typed} onText={setTyped} />}
+            chips={chips}
+          >
+            {undeclared && enabled && (
+              <WhenUnlocked>
+                <SecondaryButton size="xs" onClick={() => selection.mutate({ call: "parcels-select", filter })}>
+                  {t("parcel-customs.open")}
+                </SecondaryButton>
+              </WhenUnlocked>
+            )}
+          </ListToolbar>
+        )}
         <QueryStatus query={page} lines={10} />
         <ErrorBanner error={statuses.error ?? selection.error} />
-        {page.data?.total === 0 && <EmptyState>{t("lists.nothing")}</EmptyState>}
+        {page.data?.total === 0 && (
+          <EmptyState>{t(isEmpty ? "parcel-customs.none-shipped" : "lists.nothing")}</EmptyState>
+        )}
         {page.data && page.data.total > 0 && (
           <Table
             id="parcel-declarations"
@@ -122,6 +111,7 @@ export function CustomsList() {
             rowAt={rowAt}
             keyOf={(row) => row.subject}
             selected={open}
+            sort={descending("date")}
             onSelect={(row) => setQueryParameter("open", row.subject)}
             onOpen={openParcel}
             onRange={onRange}

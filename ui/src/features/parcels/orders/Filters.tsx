@@ -1,21 +1,14 @@
 // The chips, search, filters and export above the list of parcels.
 
-import { NativeSelect, TextInput } from "@mantine/core";
-import { IconSearch } from "@tabler/icons-react";
-import { useRef } from "react";
+import { NativeSelect } from "@mantine/core";
 import type { ParcelRows } from "../../../api/generated";
-import { useCall, useCallMutation } from "../../../api/hooks";
-import { SecondaryButton } from "../../../components/Blocks";
-import { FilterChip } from "../../../components/Chip";
-import { useShortcuts } from "../../../components/shortcuts";
-import { ErrorBanner } from "../../../shared/errors/CallStatus";
-import { saveFile } from "../../../shared/files/saving";
+import { useCall } from "../../../api/hooks";
 import { useLocale } from "../../../shared/format/format";
-import { PeriodFilter } from "../../../shared/list/ListTools";
+import { ExportButton, PeriodFilter } from "../../../shared/list/ListTools";
+import { type FurtherFilter, type ListChip, ListToolbar, SearchField } from "../../../shared/list/Toolbar";
 import type { ParcelChoices } from "./list";
 
-const USUAL_STAGES = ["to-ship", "shipped", "delivered", "all"];
-const OTHER_STAGES = ["unpaid", "on-hold", "returned", "shipped-elsewhere", "cancelled"];
+const RARE_STAGES = ["delivered", "returned", "shipped-elsewhere", "cancelled"];
 /** The statuses that may need somebody. */
 const STATUSES = [
   "recalled",
@@ -30,9 +23,15 @@ const STATUSES = [
   "at-pickup-point",
   "unreported",
 ];
+const UNDECLARED = ["9610", "h7", "rejected", "held", "changed"];
 const NO_CHIP = { stage: undefined, status: undefined, undeclared: undefined, day: undefined };
 
-export function Chips({ choices: { filter, show }, counts }: { choices: ParcelChoices; counts?: ParcelRows }) {
+interface ToolbarProps {
+  choices: ParcelChoices;
+  counts?: ParcelRows;
+}
+
+function useChips({ choices: { filter, show }, counts }: ToolbarProps): ListChip[] {
   const { t, f } = useLocale();
   const chosen = {
     ...filter,
@@ -46,99 +45,84 @@ export function Chips({ choices: { filter, show }, counts }: { choices: ParcelCh
     counted: ParcelRows["stages"] | undefined,
     label: (name: string) => string,
   ) =>
-    [...new Set(names.concat(chosen[group] ?? []))]
-      .filter((name) => counted?.[name] || name === chosen[group] || USUAL_STAGES.includes(name))
-      .map((name) => (
-        <FilterChip
-          key={name}
-          id={group === "stage" ? `chip-${name}` : `chip-${group}-${name}`}
-          pressed={name === chosen[group]}
-          label={label(name)}
-          count={counted && !isNarrowed ? f.number(counted[name] ?? 0) : undefined}
-          onClick={() => show({ ...NO_CHIP, [group]: name })}
-        />
-      ));
-  return (
-    <fieldset className="sr-chips" aria-label={t("lists.chips")}>
-      {chips("stage", [...USUAL_STAGES, ...OTHER_STAGES], counts?.stages, (name) =>
-        t(name === "all" ? "lists.all" : `states.${name}`),
-      )}
-      {chips("day", Object.keys(counts?.days ?? {}).slice(-1), counts?.days, (day) =>
-        t("parcels.list.shipped-on", { day: f.shortDate(day) }),
-      )}
-      {chips("undeclared", ["9610", "h7", "rejected", "held", "changed"], counts?.undeclared, (name) =>
-        t([`parcel-customs.chips.${name}`, "parcels.list.undeclared"], { name: name.toUpperCase() }),
-      )}
-      {chips("status", STATUSES, counts?.statuses, (name) => t(`parcels.status.${name}`))}
-    </fieldset>
-  );
+    names.map((name) => ({
+      id: group === "stage" ? name : `${group}-${name}`,
+      label: label(name),
+      count: counted?.[name] && isNarrowed ? undefined : (counted?.[name] ?? 0),
+      pressed: name === chosen[group],
+      isRare: group === "stage" && RARE_STAGES.includes(name),
+      onClick: () => show({ ...NO_CHIP, [group]: name }),
+    }));
+  const withChosen = (names: string[], name?: string) => [...new Set(names.concat(name ?? []))];
+  const stages = (names: string[]) =>
+    chips("stage", names, counts?.stages, (name) => t(name === "all" ? "lists.all" : `states.${name}`));
+  return [
+    ...stages(["to-ship", "unpaid", "on-hold"]),
+    ...chips("status", withChosen(STATUSES, chosen.status), counts?.statuses, (name) => t(`parcels.status.${name}`)),
+    ...chips("undeclared", withChosen(UNDECLARED, chosen.undeclared), counts?.undeclared, (name) =>
+      t([`parcel-customs.chips.${name}`, "parcels.list.undeclared"], { name: name.toUpperCase() }),
+    ),
+    ...chips("day", withChosen(Object.keys(counts?.days ?? {}).slice(-1), chosen.day), counts?.days, (day) =>
+      t("parcels.list.shipped-on", { day: f.shortDate(day) }),
+    ),
+    ...stages(["shipped", "all", ...RARE_STAGES]),
+  ];
 }
 
-export function Controls({ choices, counts }: { choices: ParcelChoices; counts?: ParcelRows }) {
+function useFurtherFilters({ choices: { filter, show }, counts }: ToolbarProps): Array<FurtherFilter | false> {
   const { t, f } = useLocale();
-  const { filter, show } = choices;
-  const search = useRef<HTMLInputElement>(null);
-  useShortcuts({ "/": () => search.current?.focus() });
   const shops = useCall({ call: "shops" }).data ?? [];
   const days = Object.keys(counts?.days ?? {}).reverse();
-  const save = useCallMutation<"parcels-export">((file) => saveFile(file.name, file.content));
+  const shop = (
+    <NativeSelect
+      size="xs"
+      aria-label={t("parcels.field.shop")}
+      value={filter.shop ?? ""}
+      onChange={(event) => show({ shop: event.currentTarget.value })}
+      data={[
+        { value: "", label: t("parcels.list.all-shops") },
+        ...shops.map(({ partner, shop }) => ({ value: partner, label: shop.name })),
+      ]}
+    />
+  );
+  const day = (
+    <NativeSelect
+      size="xs"
+      aria-label={t("parcels.field.shipped")}
+      value={filter.day ?? ""}
+      onChange={(event) => show({ ...NO_CHIP, day: event.currentTarget.value })}
+      data={[
+        { value: "", label: t("parcels.field.shipped") },
+        ...days.map((day) => ({ value: day, label: f.date(day) })),
+      ]}
+    />
+  );
+  const period = <PeriodFilter period={filter.period} set={(days) => show({ from: days?.from, to: days?.to })} />;
+  return [
+    shops.length > 1 && { key: "shop", control: shop, isInUse: !!filter.shop },
+    // A chip shows the chosen day.
+    days.length > 1 && { key: "day", control: day },
+    { key: "period", control: period, isInUse: !!filter.period },
+  ];
+}
+
+export function ParcelToolbar(props: ToolbarProps) {
+  const { t } = useLocale();
+  const { filter, show, typed, setTyped } = props.choices;
   const find = (text: string) => {
-    if (!choices.typed) show(NO_CHIP);
-    choices.setTyped(text);
+    if (!typed) show(NO_CHIP);
+    setTyped(text);
   };
   return (
-    <>
-      <TextInput
-        ref={search}
-        size="xs"
-        w={240}
-        leftSection={<IconSearch size={14} />}
-        placeholder={t("parcels.list.search")}
-        aria-label={t("lists.filter")}
-        value={choices.typed}
-        onChange={(event) => find(event.currentTarget.value)}
-        autoComplete="off"
-        data-testid="list-filter"
+    <ListToolbar
+      search={<SearchField placeholder={t("parcels.list.search")} value={typed} onText={find} />}
+      chips={useChips(props)}
+      filters={useFurtherFilters(props)}
+    >
+      <ExportButton
+        request={(format, language) => ({ call: "parcels-export", filter, format, language })}
+        disabled={!props.counts?.total}
       />
-      {shops.length > 1 && (
-        <NativeSelect
-          size="xs"
-          aria-label={t("parcels.field.shop")}
-          value={filter.shop ?? ""}
-          onChange={(event) => show({ shop: event.currentTarget.value })}
-          data={[
-            { value: "", label: t("parcels.list.all-shops") },
-            ...shops.map(({ partner, shop }) => ({ value: partner, label: shop.name })),
-          ]}
-        />
-      )}
-      {days.length > 1 && (
-        <NativeSelect
-          size="xs"
-          aria-label={t("parcels.field.shipped")}
-          value={filter.day ?? ""}
-          onChange={(event) => show({ ...NO_CHIP, day: event.currentTarget.value })}
-          data={[
-            { value: "", label: t("parcels.field.shipped") },
-            ...days.map((day) => ({ value: day, label: f.date(day) })),
-          ]}
-        />
-      )}
-      <PeriodFilter period={filter.period} set={(period) => show({ from: period?.from, to: period?.to })} />
-      {(["xlsx", "csv"] as const).map((format) => (
-        <SecondaryButton
-          key={format}
-          className="sr-export"
-          size="xs"
-          disabled={!counts?.total}
-          loading={save.isPending && save.variables?.format === format}
-          onClick={() => save.mutate({ call: "parcels-export", filter, format, language: f.language })}
-          data-testid={`export-${format}`}
-        >
-          {t(`lists.export.${format}`)}
-        </SecondaryButton>
-      ))}
-      <ErrorBanner error={save.error} />
-    </>
+    </ListToolbar>
   );
 }

@@ -11,7 +11,6 @@ import { type Column, Table } from "../../../components/Table";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { ImportButton } from "../../../shared/files/ImportButton";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { ListToolbar } from "../../../shared/list/Toolbar";
 import { BatchDialog } from "../batch/extension";
 import "../../../shared/list/list.css";
 import { navigate } from "../../../shared/navigation/route";
@@ -19,7 +18,7 @@ import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { StateChip } from "../../../shared/subject/State";
 import { EXTENSIONS, ParcelActions } from "./Actions";
 import { ParcelPanel } from "./Detail";
-import { Chips, Controls } from "./Filters";
+import { ParcelToolbar } from "./Filters";
 import { useParcelFilter, useParcelRows, useParcelSelection } from "./list";
 
 /** More lines would make a row tall; the order's page has all. */
@@ -143,6 +142,7 @@ export function ParcelsPage() {
   const selection = useParcelSelection(filter);
   const columns = useColumns(open !== null);
   const list = { selection, filter, total: page.data?.total };
+  const isEmpty = page.data?.total === 0 && !page.data.stages.all;
   useShortcuts({ Escape: () => show({}) });
   return (
     <PageFrame layout="list">
@@ -157,9 +157,7 @@ export function ParcelsPage() {
       </PageHead>
       <div className={open ? "sr-split sr-split-open" : "sr-split"}>
         <div className="sr-list">
-          <ListToolbar chips={<Chips choices={choices} counts={page.data} />} isBesidePage={open !== null}>
-            <Controls choices={choices} counts={page.data} />
-          </ListToolbar>
+          {!isEmpty && <ParcelToolbar choices={choices} counts={page.data} />}
           <QueryStatus query={page} lines={10} />
           {page.data?.total === 0 && <EmptyState>{t(emptyTextKey(filter, page.data))}</EmptyState>}
           {page.data?.stages.unreadable && (

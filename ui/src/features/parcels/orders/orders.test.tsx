@@ -23,7 +23,7 @@ it("selects all matching orders, loaded or not, and keeps them after they have l
   expect(requestsOf(core, "parcels-select")[0]?.filter.stage).toBe("unpaid");
   expect(requestsOf(core, "parcels-mark")).toEqual([{ call: "parcels-mark", orders, mark: "paid" }]);
   expect(screen.getByTestId("selection-count").textContent).toContain("300");
-  fireEvent.click(screen.getByTestId("chip-shipped"));
+  fireEvent.click(screen.getByTestId("chip-all"));
   await waitFor(() => expect(screen.queryByTestId("selection")).toBeNull());
 });
 

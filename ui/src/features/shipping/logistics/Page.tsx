@@ -18,8 +18,9 @@ import { Trains } from "../bulk/Trains";
 import { MapLink } from "../map/Link";
 import { ShipmentDetail } from "./Detail";
 
-const CHIPS = ["open", ...POSITION_CHIPS, "late", "held", "delivered", "all"];
-const OCCASIONAL_CHIPS = [...FREIGHT_CHIPS, "exception", "discrepancy", "cancelled"];
+/** Warnings come before positions, so that they are the last to fold. */
+const CHIPS = ["open", ...FREIGHT_CHIPS, "late", "held", "exception", "discrepancy", ...POSITION_CHIPS, "all"];
+const RARE_CHIPS = ["delivered", "cancelled"];
 const SHARED_COLUMNS: readonly ColumnName[] = [
   "conveyance",
   "code",
@@ -78,7 +79,7 @@ export function ShipmentsPage() {
         table="shipments"
         path={["shipments"]}
         chips={CHIPS}
-        occasionalChips={OCCASIONAL_CHIPS}
+        rareChips={RARE_CHIPS}
         searchesAll
         columns={isForwarder ? FORWARDER_COLUMNS : TRADER_COLUMNS}
         empty={<EmptyText />}

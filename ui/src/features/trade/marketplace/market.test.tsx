@@ -222,6 +222,7 @@ describe("listing search", () => {
       fireEvent.click(await screen.findByTestId(filter));
       fireEvent.click(await screen.findByText(option));
     };
+    fireEvent.click(await screen.findByTestId("more-filters"));
     await choose("filter-certified", /^Safety: by a vouched-for inspector$/);
     await choose("filter-stars", /4 of 5 stars or more$/);
     await waitFor(() => expect(last()?.offers).toEqual({ certified: "safety", stars: 4 }));

@@ -14,23 +14,23 @@ import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { OrdersDetail } from "./Detail";
 import { openStep } from "./OrderSteps";
 
-const INVOICE_FILTERS = ["unpaid", "all", "open", "owed", "disputed", "reported", "settled", "late"];
-/** Each is shown while it has orders: first the work that is left, then the stages. */
+const INVOICE_FILTERS = ["unpaid", "late", "disputed", "reported", "all"];
+/** The work that is left. */
 const ORDER_FILTERS = [
   "sales",
   "due-to-ship",
+  "late",
   "unshipped",
   "uninvoiced",
   "purchases",
   "unreceived",
-  "late",
   "enquired",
-  "quoted",
-  "ordered",
-  "delivered",
-  "closed",
-  "cancelled",
+  "all",
 ];
+const STAGE_FILTERS = {
+  orders: ["quoted", "ordered", "delivered", "closed", "cancelled"],
+  invoices: ["open", "owed", "settled"],
+};
 const EARLIEST_DUE_FIRST = { "due-to-ship": "due", unshipped: "due", unreceived: "due", late: "due" };
 const COLUMNS: Record<"orders" | "invoices", readonly ColumnName[]> = {
   orders: [
@@ -125,7 +125,8 @@ export function OrdersPage(props: { tab: string }) {
         key={tab}
         table={tab}
         path={path}
-        chips={tab === "orders" ? [firstChip, "all"] : INVOICE_FILTERS}
+        chips={tab === "orders" ? [firstChip, ...ORDER_FILTERS] : INVOICE_FILTERS}
+        rareChips={STAGE_FILTERS[tab]}
         chipSorts={EARLIEST_DUE_FIRST}
         searchesAll={tab === "orders"}
         footer={() =>
@@ -138,7 +139,6 @@ export function OrdersPage(props: { tab: string }) {
         columns={COLUMNS[tab]}
         empty={t(`orders.empty-${tab}`)}
         emptyAction={tab === "orders" && <CreateFirstButton kind={primary} />}
-        occasionalChips={tab === "orders" ? ORDER_FILTERS : undefined}
         selectionBar={({ subjects }) =>
           tab === "orders" && (
             <WhenUnlocked>

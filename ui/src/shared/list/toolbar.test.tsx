@@ -1,0 +1,73 @@
+// Tests what every list shows of its filters and export, and the order in which it opens.
+
+import { fireEvent, screen, waitFor } from "@testing-library/react";
+import { expect, it } from "vitest";
+import { lotRow, READY_SESSION } from "../../test/mock-core";
+import { axeViolations, renderPage, requestsOf } from "../../test/render";
+
+async function openList(hash: string, chips: Record<string, number>) {
+  const transport = renderPage(READY_SESSION, hash, {
+    list: () => ({ rows: [lotRow(0)], total: 1, chips }),
+    "export-list": () => new Promise(() => {}),
+  });
+  await screen.findByTestId(`row-${lotRow(0).subject}`);
+  return transport;
+}
+
+const shownChips = () => screen.queryAllByTestId(/^chip-/).map((chip) => chip.dataset.testid?.slice("chip-".length));
+const sortedHeaders = () =>
+  [...document.querySelectorAll("[aria-sort$=scending]")].map((head) => [
+    head.textContent,
+    head.getAttribute("aria-sort"),
+  ]);
+
+it("leaves out filters without rows, and folds the rare ones", async () => {
+  await openList("#/shipments", { all: 3, open: 1, "eta-slipped": 1, held: 0, cancelled: 2 });
+  expect(shownChips()).toEqual(["open", "eta-slipped", "all"]);
+  for (const id of ["period", "period-this-month", "filter-party", "numbers"])
+    expect(screen.queryByTestId(id)).toBeNull();
+  fireEvent.click(screen.getByTestId("more-filters"));
+  expect(shownChips()).toEqual(["open", "eta-slipped", "all", "cancelled"]);
+  for (const id of ["period", "filter-party", "numbers"]) expect(screen.getByTestId(id)).toBeVisible();
+  expect(await axeViolations()).toEqual([]);
+});
+
+it("never folds a filter that is in use, even one without rows", async () => {
+  await openList("#/shipments?chip=cancelled&from=2027-01-01&to=2027-01-31", { all: 3 });
+  expect(shownChips()).toEqual(["all", "cancelled"]);
+  expect(screen.getByTestId("period")).toHaveTextContent("This month");
+  expect(screen.queryByTestId("filter-party")).toBeNull();
+});
+
+it("offers both formats behind one export button", async () => {
+  const transport = await openList("#/orders/invoices", { all: 1 });
+  expect(screen.queryByTestId(/^export-/)).toBeNull();
+  fireEvent.click(screen.getByTestId("export"));
+  fireEvent.click(await screen.findByTestId("export-csv"));
+  await waitFor(() => expect(requestsOf(transport, "export-list")).toMatchObject([{ format: "csv" }]));
+});
+
+it("shows only the first step of an empty list", async () => {
+  renderPage(READY_SESSION, "#/goods/products", { list: () => ({ rows: [], total: 0, chips: {} }) });
+  await waitFor(() => expect(document.querySelector(".sr-list .sr-empty button")).not.toBeNull());
+  expect(document.querySelectorAll(".sr-list :is(button, input)")).toHaveLength(1);
+});
+
+it.each([
+  ["#/orders", "date", "Date"],
+  ["#/orders/invoices", "date", "Date"],
+  ["#/orders/contracts", "number", "Number"],
+  ["#/goods/lots", "date", "Made on"],
+  ["#/shipments", "number", "Number"],
+  ["#/credit/guarantees", "due", "Valid until"],
+])("opens %s with the newest %s first", async (hash, sort, header) => {
+  const transport = await openList(hash, { all: 1 });
+  expect(requestsOf(transport, "list").find(({ limit }) => limit > 1)).toMatchObject({ sort, descending: true });
+  expect(sortedHeaders()).toEqual([[header, "descending"]]);
+});
+
+it("shows the column that sorts a list, although the user once hid it", async () => {
+  localStorage.setItem("sealroad-columns-lots", JSON.stringify(["status"]));
+  await openList("#/goods/lots", { all: 1 });
+  expect(sortedHeaders()).toEqual([["Made on", "descending"]]);
+});
