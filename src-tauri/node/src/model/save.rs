@@ -5,6 +5,7 @@ use super::{changes, intern, money, moves, relations, sales};
 use crate::error::Result;
 use crate::inputs::Input;
 use crate::store::Sql;
+use crate::views::hidden;
 use ledger::{Hash, Time};
 use rusqlite::{Connection, params};
 use std::collections::BTreeSet;
@@ -44,8 +45,10 @@ impl ReadModel<'_> {
                     changes::mark_readers(views, Input::revision(&stale.subject, earlier))?;
                 }
             }
+            let hidden = hidden::ids(views)?;
             for (stale, rows) in subjects {
-                let Some(rows) = rows else {
+                let is_hidden = u32::try_from(stale.id).is_ok_and(|id| hidden.contains(id));
+                let Some(rows) = rows.as_ref().filter(|_| !is_hidden) else {
                     forget(views, stale)?;
                     continue;
                 };

@@ -99,6 +99,16 @@ impl Node {
         Ok(self.entry(subject)?.map_or(Reading::None, |_| reading))
     }
 
+    /// Hides exactly those rows whose subjects pass a test from all tables, searches and the read model. It waits for
+    /// the indexer, so neither a commit listener nor a query may call it.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn hide_rows(&self, is_hidden: impl FnMut(&Subject) -> Result<bool>) -> Result<()> {
+        self.wait_for_views();
+        self.views.hide_rows(is_hidden)
+    }
+
     /// The firms that read a subject under the reading rules, or get its disclosure, each with the reason. A light node
     /// knows only the reasons in the records that it holds.
     ///

@@ -5,7 +5,7 @@ use super::id_set::{FEW_ROWS, IN_LIST, IdSet};
 use super::participants::party_column;
 use super::query::RowQuery;
 use super::text_search::TextQuery;
-use super::{offers, shipments};
+use super::{hidden, offers, shipments};
 use crate::error::Result;
 use crate::store::Sql;
 use ledger::{DAY_MILLIS, Party, Subject, Time};
@@ -122,6 +122,7 @@ pub fn apply(views: &Connection, query: &RowQuery) -> Result<(Option<IdSet>, Vec
     }
     selection.keep_offers(&query.offers, &query.now)?;
     selection.hide_partners(query.hidden_partners)?;
+    selection.leave_out(&hidden::ids(views)?)?;
     Ok((selection.ids, not_found))
 }
 
@@ -136,8 +137,15 @@ impl Selection<'_> {
                 "SELECT id FROM keys WHERE key = ?",
                 [shipments::party_key(&partner)],
             )?;
+            self.leave_out(&hidden)?;
+        }
+        Ok(())
+    }
+
+    fn leave_out(&mut self, ids: &IdSet) -> Result<()> {
+        if ids.count() > 0 {
             let last: u32 = self.views.query_value("SELECT max(id) FROM rows", [])?;
-            self.keep(IdSet::covering(last).without(&hidden));
+            self.keep(IdSet::covering(last).without(ids));
         }
         Ok(())
     }
@@ -233,9 +241,9 @@ fn ids_numbered(views: &Connection, query: &RowQuery, number: &str) -> Result<Ve
         return Ok(found.into_iter().map(|(_, id)| id).collect());
     }
     let sql = "SELECT id FROM rows INDEXED BY rows_type_number
-                 WHERE type IN (SELECT value FROM json_each(?2)) AND number IN (?1, upper(?1))
+                 WHERE type IN (SELECT value FROM json_each(?2)) AND number IN (?1, upper(?1)) AND id NOT IN hidden
                UNION SELECT id FROM rows WHERE code <> '' AND code IN (?1, upper(?1), substr('000000' || ?1, -14))
-                 AND +type IN (SELECT value FROM json_each(?2))";
+                 AND +type IN (SELECT value FROM json_each(?2)) AND id NOT IN hidden";
     views.query_column(
         sql,
         params![number.trim(), serde_json::json!(query.type_filter).to_string()],

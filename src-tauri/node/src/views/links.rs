@@ -15,7 +15,8 @@ pub fn save(views: &Connection, id: i64, member: Option<Party>) -> Result<()> {
 }
 
 pub fn partners(views: &Connection, member: Option<&Party>) -> Result<Vec<Subject>> {
-    let sql = "SELECT subject FROM linked CROSS JOIN rows USING(id) WHERE ?1 IS NULL OR member = ?1 ORDER BY at, id";
+    let sql = "SELECT subject FROM linked CROSS JOIN rows USING(id)
+               WHERE (?1 IS NULL OR member = ?1) AND id NOT IN hidden ORDER BY at, id";
     views.query_all(sql, [member.map(Party::to_string)], |row| {
         let subject = row.get::<_, String>(0)?.parse::<Subject>();
         subject.map_err(|_| NodeError::damaged(VIEWS_FILE, "a subject is malformed"))

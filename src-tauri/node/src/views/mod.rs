@@ -7,6 +7,7 @@ mod deliveries;
 mod disclosed;
 pub mod documents;
 mod filters;
+pub mod hidden;
 mod id_set;
 mod journey;
 mod links;

@@ -4,7 +4,7 @@ use super::chips::Chips;
 use super::documents::DocumentFilter;
 use super::stored_row::{self, ROW_COLUMNS};
 use super::text_search::TextQuery;
-use super::{filters, order, shipments};
+use super::{filters, hidden, order, shipments};
 use crate::error::Result;
 use crate::store::Sql;
 use ledger::{Party, Time};
@@ -147,7 +147,9 @@ pub fn page_ids(views: &Connection, query: &RowQuery) -> Result<(Vec<u32>, RowPa
 
 /// The rows whose ids a query returns, by subject.
 fn fetch_rows(views: &Connection, ids: &str, text: &str, limit: u32) -> Result<Vec<Row>> {
-    let sql = format!("SELECT {ROW_COLUMNS} FROM rows NOT INDEXED WHERE id IN ({ids}) ORDER BY subject LIMIT ?2");
+    let sql = format!(
+        "SELECT {ROW_COLUMNS} FROM rows NOT INDEXED WHERE id IN ({ids}) AND id NOT IN hidden ORDER BY subject LIMIT ?2"
+    );
     let mut rows = views.query_all(&sql, params![text, limit], stored_row::read)?;
     fill_shipment_places(views, &mut rows)?;
     Ok(rows)
@@ -176,17 +178,22 @@ pub fn firms_named(views: &Connection, name: &str) -> Result<Vec<Row>> {
     fetch_rows(views, &selects.join(" UNION "), name, u32::MAX)
 }
 
-/// Sets the place of shipped goods from the row of their shipment.
+/// Sets the place of shipped goods from the row of their shipment. Goods in a hidden one are at no known place.
 fn fill_shipment_places(views: &Connection, rows: &mut [Row]) -> Result<()> {
     let mut places = BTreeMap::new();
     for row in rows {
         let Some(shipment) = &row.shipment else { continue };
         if !places.contains_key(shipment) {
             let found = as_stored(views, shipment)?.and_then(|row| row.place);
-            places.insert(shipment.clone(), found);
+            places.insert(shipment.clone(), (hidden::contains(views, shipment)?, found));
         }
-        if let Some(Some(place)) = places.get(shipment) {
-            row.place = Some(place.clone());
+        match places.get(shipment) {
+            Some((true, _)) => {
+                row.shipment = None;
+                row.place = None;
+            }
+            Some((false, Some(place))) => row.place = Some(place.clone()),
+            _ => {}
         }
     }
     Ok(())
@@ -215,9 +222,11 @@ pub fn search(views: &Connection, text: &str, limit: u32) -> Result<Vec<Row>> {
     );
     let mut found = fetch_rows(views, sql, &exact, limit)?;
     if let Some(words) = TextQuery::parse(&exact) {
+        let hidden = hidden::ids(views)?;
         let by_words = words
-            .newest(views, limit)?
+            .newest(views, limit.saturating_add(hidden.count()))?
             .into_iter()
+            .filter(|id| !hidden.contains(*id))
             .map(|id| shipments::row_by_id(views, id));
         let mut by_words = by_words.collect::<Result<Vec<_>>>()?;
         fill_shipment_places(views, &mut by_words)?;

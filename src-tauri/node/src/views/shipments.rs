@@ -144,7 +144,7 @@ pub fn save(
 
 /// The ids of the rows with a key.
 fn ids(views: &Connection, key: &str) -> Result<Vec<u32>> {
-    views.query_column("SELECT id FROM keys WHERE key = ?1", [key])
+    views.query_column("SELECT id FROM keys WHERE key = ?1 AND id NOT IN hidden", [key])
 }
 
 /// The ids of the shipments that have this number, each with the first kind that matches.
@@ -181,7 +181,8 @@ pub fn runs(views: &Connection, of: Option<&[Row]>, offset: u32, limit: u32) -> 
     let keys = of.map(|rows| serde_json::json!(Vec::from_iter(rows.iter().filter_map(run_column))).to_string());
     let sql = "SELECT min(id), count(*), count(*) FILTER (WHERE flags & ?1), count(*) FILTER (WHERE flags & ?2),
                  count(*) FILTER (WHERE flags & ?3)
-               FROM rows WHERE run IS NOT NULL AND (?4 IS NULL OR run IN (SELECT value FROM json_each(?4)))
+               FROM rows WHERE run IS NOT NULL AND id NOT IN hidden
+                 AND (?4 IS NULL OR run IN (SELECT value FROM json_each(?4)))
                GROUP BY run ORDER BY run DESC LIMIT ?5 OFFSET ?6";
     let [departing, in_transit, held] = ["departing", "in-transit", "held"].map(chips::flag);
     let runs = views.query_all(sql, params![departing, in_transit, held, keys, limit, offset], |row| {
@@ -194,7 +195,7 @@ pub fn runs(views: &Connection, of: Option<&[Row]>, offset: u32, limit: u32) -> 
             held: row.get(4)?,
         })
     })?;
-    let sql = "SELECT count(*) FROM (SELECT DISTINCT run FROM rows WHERE run IS NOT NULL)
+    let sql = "SELECT count(*) FROM (SELECT DISTINCT run FROM rows WHERE run IS NOT NULL AND id NOT IN hidden)
                WHERE ?1 IS NULL OR run IN (SELECT value FROM json_each(?1))";
     Ok((runs, views.query_value(sql, [keys])?))
 }

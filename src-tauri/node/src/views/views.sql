@@ -22,6 +22,8 @@ CREATE INDEX firms_de ON rows(lower(members ->> '$.name.de')) WHERE type IN ('pa
 CREATE INDEX rows_code ON rows(code) WHERE code <> '';
 -- The numbers of a series in the order of their counters (series.rs). For IN, each write would build a table.
 CREATE INDEX rows_series ON rows(type, length(number), number) WHERE type = 'order' OR type = 'invoice' OR type = 'shipment' OR type = 'partner';
+-- The rows that no query finds (hidden.rs).
+CREATE TABLE hidden(id INTEGER PRIMARY KEY);
 -- The partners that are linked to a member.
 CREATE TABLE linked(id INTEGER PRIMARY KEY, member TEXT NOT NULL);
 -- Bitmaps of the rows that count for the same chips (row_groups.rs); bit n of a word is the id 64 * word + n.
