@@ -108,8 +108,8 @@ pub struct Detail {
 pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     let subject = parse_subject(subject)?;
     let subject = resolve_code(workspace, subject)?;
-    if let Some(goods) = disclosed::view(workspace, &subject)? {
-        return open_disclosed(workspace, goods);
+    if let Some((goods, row)) = find_disclosed(workspace, &subject)? {
+        return open_disclosed(workspace, goods, row);
     }
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
     let pending = PendingView::new(workspace);
@@ -229,12 +229,25 @@ fn page_timeline(
     Ok(entries)
 }
 
+/// What is known of a lot or item whose records are withheld, and its row.
+fn find_disclosed(workspace: &Workspace, subject: &Subject) -> Result<Option<(DisclosedGoods, Row)>> {
+    if let Some(goods) = disclosed::view(workspace, subject)? {
+        return Ok(Some((goods, names::row(workspace, subject)?)));
+    }
+    let Some(goods) = crate::sample::disclosed_instead(workspace, subject)? else {
+        return Ok(None);
+    };
+    let mut row = names::row(workspace, subject)?;
+    // The sample's tables have the owner's stock.
+    row.quantity = None;
+    Ok(Some((goods, row)))
+}
+
 /// The page of a lot or item whose records are withheld. All its recalls are in `inherited_recalls`.
-fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail> {
+fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods, row: Row) -> Result<Detail> {
     let received = first_received(workspace, &goods.subject)?;
     let expires = expiry::of(&PendingView::new(workspace), &goods.subject)?.map(|day| day.to_string());
     let stocktaking = Stocktaking::of(&PendingView::new(workspace), &goods.subject)?.if_any();
-    let row = names::row(workspace, &goods.subject)?;
     let inherited_recalls = disclosed::recalls(&goods);
     let mentioned = serde_json::json!([goods, goods.subject.owner(), row.shipment]);
     let view = View::Disclosed(Box::new(goods));

@@ -1,5 +1,6 @@
 //! Builds the ledger explorer's pages: blocks, records by time, and a record with its explained proof.
 
+use crate::sample;
 use base::convert::{check_limit, saturating_u32};
 use base::error::{ErrorCode, Result};
 use ledger::{CommitCertificate, Hash, Header, Record, Subject, Time, Trust, Verdict};
@@ -67,10 +68,21 @@ pub(crate) fn records_page(workspace: &Workspace, query: RecordQuery) -> Result<
     let from = bound(&query.from, "from")?;
     let to = bound(&query.to, "to")?;
     let limit = check_limit(query.limit, 500)?;
-    let (stored, total) =
-        workspace
-            .node
-            .records_between(from, to, query.height.map(u64::from), u64::from(query.offset), limit)?;
+    let height = query.height.map(u64::from);
+    let between = |offset: u32, limit| workspace.node.records_between(from, to, height, offset.into(), limit);
+    let (stored, total) = if sample::is_restricted(workspace) {
+        let mut readable = Vec::new();
+        for stored in between(0, u32::MAX)?.0 {
+            if sample::may_read_record(workspace, &stored.record)? {
+                readable.push(stored);
+            }
+        }
+        let total = readable.len() as u64;
+        let page = readable.into_iter().skip(query.offset as usize).take(limit as usize);
+        (page.collect(), total)
+    } else {
+        between(query.offset, limit)?
+    };
     let mut records = Vec::with_capacity(stored.len());
     for stored in stored {
         records.push(timeline::build_entry(workspace, &decode(stored)?)?);

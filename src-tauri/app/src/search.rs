@@ -318,7 +318,6 @@ fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<Sear
     add_purchases(workspace, text, limit, &mut rows)?;
     let mut seen = BTreeSet::new();
     rows.retain(|row| has_page(row) && seen.insert(row.subject.clone()));
-    crate::sample::hide_others_results(workspace, &mut rows)?;
     if let ([row], true) = (rows.as_slice(), exact.is_none() && resolved.known.is_empty()) {
         exact = query.is_exact_match(row).then(|| row.subject.clone());
         if exact.is_some() || query.label.is_none() {

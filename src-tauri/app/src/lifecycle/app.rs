@@ -168,6 +168,7 @@ impl App {
             Stage::Ready(workspace) => {
                 workspace.sync_clock();
                 follow_up::retry(workspace);
+                crate::sample::hide_unreadable_rows(workspace)?;
                 Ok(Arc::clone(workspace))
             }
             Stage::FirstRun => Err(UserError::new(ErrorCode::FirstRun)),

@@ -130,7 +130,6 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
     if let Some(topic) = query.offers.certified {
         query.among = Some(goods::badges::listings::certified(workspace, topic)?);
     }
-    crate::sample::hide_others_business(workspace, list.table, &mut query)?;
     include_linked_partners(workspace, &mut query)?;
     twins::hide(workspace, &mut query)?;
     ranking::apply(workspace, list.table, &mut query)?;

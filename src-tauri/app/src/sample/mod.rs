@@ -16,7 +16,7 @@ pub use script::ScriptResolver;
 pub use story::{MINUTE_MS, Step, root_key_names, sample_story, start_of_day};
 pub(crate) use story::{Story, all_root_key_names};
 pub use tour::next_step;
-pub(crate) use visibility::{hide_others_business, hide_others_results};
+pub(crate) use visibility::{disclosed_instead, hide_unreadable_rows, is_restricted, may_read_record};
 
 use base::error::{Result, UserError};
 use clerk::Clerk;

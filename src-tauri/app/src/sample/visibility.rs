@@ -1,85 +1,77 @@
-//! Keeps other firms' business out of the full sample's lists and search. Its firms share one ledger, whereas a
-//! member's desktop holds only what the member may read.
+//! Applies the reading rule to the full sample. Its firms share one ledger, whereas validators serve a member's desktop
+//! only what the member may read.
 
 use super::full::OPERATOR;
-use base::convert::parse_subject;
-use base::error::Result;
-use node::RowQuery;
+use base::error::{ErrorCode, Result, UserError};
+use ledger::disclosure::Audience;
+use ledger::{Party, Record, Subject};
+use node::NodeError;
+use parking_lot::Mutex;
 use systems::access::Reading;
-use systems::view::Row;
+use systems::projection::{AttestedFacts, DisclosedGoods};
 use workspace::open_ledger::Workspace;
-use workspace::query::list_types::Table;
-use workspace::query::parties::SHOP_PREFIX;
+use workspace::query::disclosures;
 
-fn is_full_sample(workspace: &Workspace) -> bool {
+/// The firm and the height for which rows were last hidden.
+#[derive(Default)]
+struct HiddenFor(Mutex<Option<(Party, u64)>>);
+
+/// Whether the ledger holds more than the acting firm may read, and must not show it.
+pub(crate) fn is_restricted(workspace: &Workspace) -> bool {
     workspace.is_sample() && workspace.public_key(OPERATOR).is_some()
 }
 
-fn may_read(workspace: &Workspace, subject: &str) -> Result<bool> {
-    let us = workspace.party();
-    let subject = parse_subject(subject)?;
-    Ok(subject.owner() == Some(us) || workspace.node.may_read(Some(&us), &subject)? >= Reading::Disclosure)
+fn reading(workspace: &Workspace, us: &Party, subject: &Subject) -> Result<Reading, NodeError> {
+    if subject.owner() == Some(*us) {
+        return Ok(Reading::Whole);
+    }
+    workspace.node.may_read(Some(us), subject)
 }
 
-/// Removes the results of a search that the acting firm may not read. It changes nothing outside the full sample.
-pub(crate) fn hide_others_results(workspace: &Workspace, rows: &mut Vec<Row>) -> Result<()> {
-    if !is_full_sample(workspace) {
+/// Hides what the acting firm may not read from all tables, searches and the read model.
+pub(crate) fn hide_unreadable_rows(workspace: &Workspace) -> Result<()> {
+    if !is_restricted(workspace) {
         return Ok(());
     }
-    for row in std::mem::take(rows) {
-        // Goods stay, since anybody can scan their labels.
-        let is_business =
-            ["order", "invoice", "shipment", "filing", "contract", "partner"].contains(&row.r#type.as_str());
-        if !is_business || may_read(workspace, &row.subject)? {
-            rows.push(row);
-        }
+    let hidden_for = workspace.extension::<HiddenFor>();
+    let mut hidden_for = hidden_for.0.lock();
+    let us = workspace.party();
+    let wanted = Some((us, workspace.height()));
+    if *hidden_for != wanted {
+        let is_hidden = |subject: &Subject| reading(workspace, &us, subject).map(|ours| ours < Reading::Disclosure);
+        workspace.node.hide_rows(is_hidden)?;
+        *hidden_for = wanted;
     }
     Ok(())
 }
 
-/// Narrows a query to the rows that the acting firm may read. It changes nothing outside the full sample.
-pub(crate) fn hide_others_business(workspace: &Workspace, table: Table, query: &mut RowQuery) -> Result<()> {
-    let is_business = matches!(
-        table,
-        Table::Orders
-            | Table::Invoices
-            | Table::Shipments
-            | Table::Filings
-            | Table::Lots
-            | Table::Contracts
-            | Table::Products
-    );
-    if !is_business || !is_full_sample(workspace) {
-        return Ok(());
-    }
-    // The board shows parcels once they are named, as `among` would name them.
-    let hides_parcels = table == Table::Shipments && query.text.is_empty();
-    let all = workspace.node.current_page(&RowQuery {
-        type_filter: query.type_filter.clone(),
-        reader: query.reader,
-        hidden_partners: hides_parcels.then_some(SHOP_PREFIX),
-        chip: "all".to_owned(),
-        sort: "number".to_owned(),
-        limit: u32::MAX,
-        now: query.now.clone(),
-        ..RowQuery::default()
-    })?;
+/// Whether the acting firm signed a record or reads one of its subjects whole.
+pub(crate) fn may_read_record(workspace: &Workspace, record: &Record) -> Result<bool> {
     let us = workspace.party();
-    // Anybody may read listed products, but a maker's desktop fetches them only when asked.
-    let own_products = format!("product:{us}:");
-    let is_maker = all.rows.iter().any(|row| row.subject.starts_with(&own_products));
-    if table == Table::Products {
-        if is_maker && query.by.is_empty() && query.text.is_empty() {
-            query.by = us.to_string();
-        }
-        return Ok(());
-    }
-    let mut readable = Vec::new();
-    for row in all.rows {
-        if may_read(workspace, &row.subject)? {
-            readable.push(row.subject);
+    for subject in record.subjects() {
+        if reading(workspace, &us, subject)? == Reading::Whole {
+            return Ok(true);
         }
     }
-    query.among = Some(readable);
-    Ok(())
+    Ok(*record.party() == us)
+}
+
+/// What the acting firm gets in place of a subject's records; `None` if it gets those. A subject that it may not read
+/// is unknown.
+pub(crate) fn disclosed_instead(workspace: &Workspace, subject: &Subject) -> Result<Option<DisclosedGoods>> {
+    if !is_restricted(workspace) {
+        return Ok(None);
+    }
+    let us = workspace.party();
+    let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", subject);
+    match reading(workspace, &us, subject)? {
+        Reading::None | Reading::Routing => Err(unknown()),
+        Reading::Disclosure if matches!(subject.type_name(), "lot" | "item") => {
+            let file = disclosures::fetch(workspace, subject, &Audience::Party(us))?;
+            let facts = AttestedFacts::of(&file.statement).map_err(|_| UserError::from(NodeError::NotAttested))?;
+            let mut goods = facts.disclosed_goods(file.head.time).into_iter();
+            goods.find(|one| one.subject == *subject).map(Some).ok_or_else(unknown)
+        }
+        Reading::Disclosure | Reading::Whole => Ok(None),
+    }
 }
