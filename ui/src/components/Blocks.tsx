@@ -5,6 +5,7 @@ import { IconAlertTriangle } from "@tabler/icons-react";
 import { type ComponentProps, type FormEvent, type ReactNode, useId } from "react";
 import { ActionBar } from "./ActionBar";
 import { useHeadingFocus } from "./focus";
+import { NoticeArea, NoticePage, PlacedNotice } from "./NoticeArea";
 
 export interface KeyFigure {
   label: string;
@@ -91,18 +92,17 @@ export function Facts(props: { items: Array<[string, ReactNode]> }) {
   );
 }
 
-export function Banner({
-  tone,
-  id,
-  title,
-  children,
-}: {
+interface BannerProps {
   tone: "refused" | "late" | "agreed" | "signed";
   title: ReactNode;
   children?: ReactNode;
   id?: string;
-}) {
-  return (
+  /** Stays beside the control that it answers, instead of joining the page's notices. */
+  isInline?: boolean;
+}
+
+export function Banner({ tone, id, title, children, isInline }: BannerProps) {
+  const banner = (
     <div className={`sr-banner sr-tone-${tone}`} data-testid={id} role="status">
       <IconAlertTriangle size={18} aria-hidden="true" />
       <div>
@@ -111,6 +111,7 @@ export function Banner({
       </div>
     </div>
   );
+  return isInline ? banner : <PlacedNotice>{banner}</PlacedNotice>;
 }
 
 export function EmptyState(props: { children: ReactNode; action?: ReactNode }) {
@@ -141,8 +142,15 @@ export const PlainList = (props: ComponentProps<"ul">) => <ul className="sr-plai
 
 export const ButtonRow = (props: ComponentProps<"div">) => <div className="sr-actions" {...props} />;
 
-/** The facts and banners at the top of a subject's page. */
-export const DetailTop = (props: ComponentProps<"div">) => <div className="sr-detail-top" {...props} />;
+/** The facts at the top of a subject's page. Its notices precede them, unless it has a `NoticeArea` further up. */
+export function DetailTop({ children, ...rest }: ComponentProps<"div">) {
+  return (
+    <div className="sr-detail-top" {...rest}>
+      <NoticeArea />
+      {children}
+    </div>
+  );
+}
 
 /** The state chips below a subject's heading. */
 export const StateRow = (props: ComponentProps<"div">) => <div className="sr-line sr-detail-states" {...props} />;
@@ -187,11 +195,7 @@ export const SecondaryButton = (props: NativeButtonProps) => <Button size="compa
 
 /** The frame of a subject's page or panel. */
 export function DetailPage(props: { subject: string; children: ReactNode }) {
-  return (
-    <div className="sr-detail" data-testid={`detail-${props.subject}`}>
-      {props.children}
-    </div>
-  );
+  return <NoticePage id={`detail-${props.subject}`}>{props.children}</NoticePage>;
 }
 
 /** A form that calls `onSubmit` instead of reloading the page. */

@@ -18,7 +18,7 @@ export function ErrorBanner(props: { error: unknown; onRetry?: () => void }) {
   if (typeof props.error === "object") shownErrors.add(props.error);
   const error = asUserError(props.error);
   return (
-    <Banner tone="refused" title={errorMessage(t, error)} id="problem">
+    <Banner tone="refused" title={errorMessage(t, error)} id="problem" isInline>
       {error.code === "node.damaged" && <RepairButton />}
       <RestatedLink problem={error} />
       {error.values.blocker && (

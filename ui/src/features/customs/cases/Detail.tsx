@@ -5,6 +5,7 @@ import { useTranslation } from "react-i18next";
 import type { CaseFile, CustomsCase, Detail, FilingView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { DetailPage, DetailTop, Hint, PageHead, Section } from "../../../components/Blocks";
+import { NoticeArea } from "../../../components/NoticeArea";
 import { Actions } from "../../../shared/actions/Actions";
 import { AwaitingAction } from "../../../shared/actions/AwaitingAction";
 import { OutdatedFiling } from "../../../shared/customs/OutdatedFiling";
@@ -156,6 +157,7 @@ export function CustomsDetail({ detail }: DetailProps) {
         }
       />
       <CaseFigures view={view} values={declaredValues(detail, view.versions.at(-1))} customsCase={one} />
+      <NoticeArea />
       <Concerns subject={view.subject} />
       {!locked && <SettleConcerns filing={view.subject} hasReleased={isAuthority && view.status === "released"} />}
       <AwaitingAction detail={detail} />

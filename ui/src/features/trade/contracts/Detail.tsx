@@ -1,6 +1,7 @@
 // The contract detail page: parties, facts, clauses with their claims, and history.
 
 import { DetailPage, DetailTop, PageHead, Section } from "../../../components/Blocks";
+import { NoticeArea } from "../../../components/NoticeArea";
 import { Actions } from "../../../shared/actions/Actions";
 import { AwaitingAction } from "../../../shared/actions/AwaitingAction";
 import { nameOf, useLocale } from "../../../shared/format/format";
@@ -49,6 +50,7 @@ export function ContractsDetail({ detail }: DetailProps) {
         pdfs={owing ? ["contract", "penalties"] : ["contract"]}
       />
       <ContractFigures view={view} />
+      <NoticeArea />
       <AwaitingAction detail={detail} />
       <DetailTop>
         <ContractFacts view={view} names={names} />

@@ -2,6 +2,7 @@
 
 import type { OrderView, PartyRef, PdfKind } from "../../../api/generated";
 import { Banner, DetailPage, DetailTop, Facts, Hint, PageHead, Section } from "../../../components/Blocks";
+import { NoticeArea } from "../../../components/NoticeArea";
 import { Actions } from "../../../shared/actions/Actions";
 import { AwaitingAction } from "../../../shared/actions/AwaitingAction";
 import { onlyReceives } from "../../../shared/actions/actionLabel";
@@ -190,6 +191,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         }
       />
       <OrderFigures detail={detail} view={view} />
+      <NoticeArea />
       <UnconfirmedNotice detail={detail} />
       <OneSidedPurchase {...props} />
       <OrderStepper view={view} isDelivered={detail.row.status === "delivered"} />
