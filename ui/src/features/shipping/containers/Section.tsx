@@ -86,10 +86,13 @@ function History({ row, onEdit }: { row: ContainerProgress; onEdit?(edit: Edit):
 function ContainerRows({
   row,
   isOnly,
+  hasOwnSlip,
   onEdit,
 }: {
   row: ContainerProgress;
   isOnly: boolean;
+  /** A slip that all containers share has its notice at the top of the page. */
+  hasOwnSlip: boolean;
   onEdit?(edit: Edit): void;
 }) {
   const { t, f } = useLocale();
@@ -124,7 +127,7 @@ function ContainerRows({
         <td>
           {row.eta ? f.when(row.eta) : !row.final_eta && "—"}
           {row.final_eta && <Subline>{t("containers.final-eta", { when: f.when(row.final_eta) })}</Subline>}
-          {row.eta_slip && <Subline>{slipText(row.eta_slip)}</Subline>}
+          {row.eta_slip && hasOwnSlip && <Subline>{slipText(row.eta_slip)}</Subline>}
         </td>
         <td>
           {onEdit && (
@@ -220,6 +223,7 @@ export function ContainersSection({ view }: { view: ShipmentView }) {
               key={`${row.container} ${rows.length}`}
               row={row}
               isOnly={rows.length === 1}
+              hasOwnSlip={rows.some((other) => other.eta_slip?.days !== row.eta_slip?.days)}
               onEdit={session.locked ? undefined : setOpen}
             />
           ))}

@@ -111,6 +111,7 @@ it("heads the page with the working status and the slip of the ETA", async () =>
   expect(await screen.findByTestId("state-rolled")).toHaveTextContent("Rolled 1/2");
   expect(screen.queryByTestId("state-packed")).toBeNull();
   expect(screen.getByTestId("eta-slip-banner")).toHaveTextContent("25 days after the first ETA");
+  expect(document.body.textContent?.match(/25 d/g)).toHaveLength(1);
   await userEvent.click(screen.getByText("The first ETA was a typing error"));
   expect(requestsOf(core, "eta-slip-settle")).toMatchObject([{ shipment: SUBJECT, is_mistake: true }]);
   await userEvent.click(await screen.findByText("Undo"));

@@ -117,28 +117,39 @@ function DeliverySummary({ move, due }: { move: MovementView; due: string | null
   );
 }
 
-/** Exceptions still unresolved at delivery, shown as notes rather than warnings. */
+/** Unresolved exceptions that events have overtaken, shown as notes rather than warnings. */
 function UnresolvedExceptions(props: { exceptions: ExceptionView[] }) {
   const { t, f } = useLocale();
   return props.exceptions.map((one) => (
     <p key={one.record} className="sr-soft sr-tight" data-testid="exception-unresolved">
-      {t("shipments.unresolved", { what: t(`values.code.${one.code}`) })} · {f.when(one.at)}{" "}
+      {joinParts(
+        t("shipments.unresolved", { what: t(`values.code.${one.code}`) }),
+        noteText(t, one.note),
+        f.when(one.at),
+      )}{" "}
       <ProofLink record={one.record} />
     </p>
   ));
 }
 
-/**
- * Shows shortages and exceptions. A delay or hold ends with delivery; problems with the goods remain until resolved.
- */
+/** As on Home, a delay ends with the next movement, and a hold once all the goods have left its place. */
+function isOvertaken(view: ShipmentView, { code, at, packages }: ExceptionView, place: Place | undefined): boolean {
+  if (code !== "delay" && code !== "held") return false;
+  if (view.stage === "delivered") return true;
+  const later = view.movements.filter((move) => move.event !== "packed" && move.at.time > at.time);
+  if (code === "delay") return later.length > 0;
+  const isWhole = packages.length === 0 && !view.plan?.more_containers?.length;
+  return isWhole && later.some((move) => move.event === "departed" && place && isSamePlace(place, move.place));
+}
+
+/** Shows shortages and exceptions. Problems with the goods remain until they are resolved. */
 function ShipmentProblems({ view, row, timeline }: { view: ShipmentView; row: Row; timeline: TimelineEntry[] }) {
   const { t, f } = useLocale();
-  const endedByDelivery = (one: ExceptionView) =>
-    view.stage === "delivered" && (one.code === "delay" || one.code === "held");
   const placeOf = (one: ExceptionView) => {
     const entry = timeline.find(({ id }) => id === one.record);
     return entry && (bodyOf(entry.payload).place as Place | undefined);
   };
+  const hasEnded = (one: ExceptionView) => isOvertaken(view, one, placeOf(one));
   const missing = row.discrepancy?.missing ?? 0;
   const sent = row.quantity?.value ?? 0;
   const departed = view.stage !== "delivered" && view.movements.find(({ event }) => event === "departed");
@@ -153,9 +164,9 @@ function ShipmentProblems({ view, row, timeline }: { view: ShipmentView; row: Ro
         </Banner>
       )}
       {view.exceptions.map(
-        (one) => !endedByDelivery(one) && <ExceptionBanner key={one.record} exception={one} place={placeOf(one)} />,
+        (one) => !hasEnded(one) && <ExceptionBanner key={one.record} exception={one} place={placeOf(one)} />,
       )}
-      <UnresolvedExceptions exceptions={view.exceptions.filter(endedByDelivery)} />
+      <UnresolvedExceptions exceptions={view.exceptions.filter(hasEnded)} />
     </>
   );
 }
@@ -336,6 +347,9 @@ function ShipmentHead({ detail, view }: Pick<DetailProps, "detail"> & { view: Sh
   const first = view.legs[0];
   const last = view.legs.at(-1);
   const recalled = row.recalled || detail.inherited_recalls.length > 0;
+  // A slipped ETA has its notice below.
+  const working = row.transport?.working && { ...row.transport.working, eta_slip: null };
+  const transport = row.transport && { ...row.transport, working };
   const route = first && last ? `${f.town(first.from)} → ${f.town(last.to)}` : f.local(row.name);
   return (
     <PageHead
@@ -343,7 +357,7 @@ function ShipmentHead({ detail, view }: Pick<DetailProps, "detail"> & { view: Sh
       subtitle={route}
       status={
         <>
-          <RowStates row={{ ...row, status: view.stage, recalled }} />
+          <RowStates row={{ ...row, status: view.stage, recalled, transport }} />
           {!row.transport?.working?.is_held && view.filings.some((filing) => filing.held) && (
             <StateChip state="held" subjectType="shipment" />
           )}

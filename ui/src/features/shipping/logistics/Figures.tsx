@@ -37,8 +37,7 @@ function useArrival({ stops, cargo }: Journey, row: Row, progress: ShipmentProgr
     // The place is named only if the route goes on from there.
     const port = !progress?.final_eta && progress?.port_of_discharge;
     const place = port && destination && !isSamePlace(port, destination.place) && port;
-    const slip = working?.eta_slip && t("eta-slip.short", { days: working.eta_slip.days });
-    return { id, tone, label: t("fields.eta"), value: f.eventDay(eta), note: joinParts(place && f.town(place), slip) };
+    return { id, tone, label: t("fields.eta"), value: f.eventDay(eta), note: place && f.town(place) };
   }
   // A rollover outdates the plan.
   const planned = cargo?.status !== "rolled" && destination?.arrives;

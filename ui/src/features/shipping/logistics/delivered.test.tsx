@@ -96,6 +96,21 @@ it("does not call a statement of loss final, since the next one replaces it", as
   expect(screen.getByTestId("consequences")).not.toHaveTextContent("cannot be corrected");
 });
 
+it.each([
+  ["2026-11-14T11:00:00.000Z", "exception-unresolved"],
+  ["2026-11-16T11:00:00.000Z", "exception-banner"],
+])("warns of a delay only until the next movement: %s", async (time, id) => {
+  const page = shipmentDetail();
+  const view = page.view as ShipmentView;
+  const movements = view.movements.map((move) => ({ ...move, event: "arrived" }));
+  const exceptions = view.exceptions.map((one) => ({ ...one, at: { ...one.at, time } }));
+  const open = () => ({ ...page, view: { ...view, stage: "at-place", movements, exceptions } });
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open });
+  const shown = await screen.findAllByTestId(/^exception-/);
+  expect(shown.map((one) => one.dataset.testid)).toEqual([id]);
+  expect(shown[0]).toHaveTextContent("snow");
+});
+
 describe("a shipment for a consignee without the app", () => {
   async function buttonsAt(place: MovementView["place"], code?: string) {
     const page = shipmentDetail();
