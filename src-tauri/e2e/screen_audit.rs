@@ -94,8 +94,11 @@ pub async fn export_pdfs(desktop: &Desktop, document: &str) -> TestResult {
         desktop
             .choose_in_menu(&format!("[data-testid=paper-{document}]"))
             .await?;
-        desktop.activate("[data-testid=export-confirm]").await?;
-        let saved = desktop.download_path(".pdf").await?;
+        // Only a warning, such as that invoice and packing list disagree, has to be confirmed.
+        let saved = tokio::select! {
+            saved = desktop.download_path(".pdf") => saved?,
+            Ok(()) = desktop.activate("[data-testid=export-confirm]") => desktop.download_path(".pdf").await?,
+        };
         desktop.save_artifact(&format!("papers/{document}-{tag}.pdf"), &fs::read(&saved)?)?;
         fs::remove_file(saved)?;
         desktop.wait_for_count("[role=menu]", 0).await?;

@@ -102,6 +102,8 @@ interface ActionsProps {
   blocked?: readonly BlockedAction[];
   /** The PDF documents available at this stage. */
   pdfs?: readonly PdfKind[];
+  /** Saving this one of them is the next step. */
+  mainPdf?: PdfKind;
 }
 
 function BlockedActions({ blocked }: { blocked: readonly BlockedAction[] }) {
@@ -156,11 +158,11 @@ function changeStatus(
   else openEditForm(kind, row.subject, status);
 }
 
-function SubjectFiles({ detail, pdfs, isProofMain }: Pick<ActionsProps, "detail" | "pdfs"> & { isProofMain: boolean }) {
+function SubjectFiles({ detail, pdfs, mainPdf, isProofMain }: ActionsProps & { isProofMain: boolean }) {
   const { view, row } = detail;
   return (
     <>
-      {pdfs && <PdfMenu subject={row.subject} kinds={pdfs} />}
+      {pdfs && <PdfMenu subject={row.subject} kinds={pdfs} main={mainPdf} />}
       {view.type === "shipment" && <TransportPapers shipments={[row.subject]} />}
       <SendSubject detail={detail} />
       <ExportMenu
@@ -195,7 +197,8 @@ function SubjectActions(props: ActionsProps) {
   const first = props.hasMain && isAllUnlikely ? undefined : allowed[0];
   const others = allowed.filter((a) => a !== first);
   const second = others[0] && !later.includes(others[0].kind) ? others[0] : undefined;
-  const main = first && !props.hasMain && !isProofMain && sortKey(first.kind) < ACTION_ORDER.length && first;
+  const hasMain = props.hasMain || isProofMain || props.mainPdf;
+  const main = first && !hasMain && sortKey(first.kind) < ACTION_ORDER.length && first;
   return (
     <ActionBar key={subject}>
       {!detail.withheld && props.before}
@@ -223,7 +226,7 @@ function SubjectActions(props: ActionsProps) {
         </Action>
       )}
       <BlockedActions blocked={locked ? [] : [...(props.blocked ?? []), ...blocked]} />
-      <SubjectFiles detail={detail} pdfs={props.pdfs} isProofMain={isProofMain} />
+      <SubjectFiles {...props} isProofMain={isProofMain} />
     </ActionBar>
   );
 }

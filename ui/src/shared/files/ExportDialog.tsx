@@ -9,7 +9,7 @@ import { ErrorBanner, LoadingSkeleton } from "../errors/CallStatus";
 import { isReadableNumber, useLocale } from "../format/format";
 import { Dialog } from "../inputs/controls";
 import { canRevise, PaperWarnings } from "../papers/PaperRevisions";
-import { type ExportCall, type ExportState, useExport } from "./useExport";
+import { type ExportCall, type ExportState, hiddenDisclosure, useExport } from "./useExport";
 
 /** These types come first. */
 const TYPE_ORDER = ["product", "lot", "item", "shipment", "order", "invoice"];
@@ -119,6 +119,7 @@ export function ExportDialog(props: { exporter: ExportState }) {
   if (!unconfirmed) return null;
   const { call, file, audiences } = unconfirmed;
   const warnings = file?.warnings;
+  const disclosure = hiddenDisclosure(call, file);
   const isOutdated = warnings?.some(({ code }) => code === "outdated");
   const saveKey = isOutdated ? "papers.save-as-issued" : "papers.save-anyway";
   const shouldRevise = canRevise(warnings) && warnings?.some(({ code }) => code === "disagree");
@@ -132,7 +133,7 @@ export function ExportDialog(props: { exporter: ExportState }) {
         <ErrorBanner error={error} />
         <PaperWarnings warnings={warnings} />
         {file && <EmbeddedEvidence file={file} />}
-        {file?.disclosure && <DisclosureSummary disclosure={file.disclosure} />}
+        {disclosure && <DisclosureSummary disclosure={disclosure} />}
         {containsEvidence(call, file) && <HowToOpen />}
         <ButtonRow className="sr-actions sr-export-buttons">
           {file && (

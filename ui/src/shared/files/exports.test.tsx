@@ -93,15 +93,20 @@ it("asks for confirmation from the palette too", async () => {
   expect(savedFiles).toEqual(["evidence"]);
 });
 
-it("warns that a PDF contains prices before saving", async () => {
+it("saves a PDF at once, and says what it discloses only if evidence is attached", async () => {
   const paper = () => exportedFile("order.pdf", { ...DISCLOSURE, prices: true });
   renderPage(READY_SESSION, `#/subject/${encodeURIComponent(M.ORDER)}`, { open: () => M.orderDetail(), paper });
   await findAction("papers");
   await userEvent.click(await screen.findByTestId("paper-order-confirmation"));
+  await waitFor(() => expect(savedFiles).toEqual(["order.pdf"]));
+  expect(screen.queryByTestId("export-dialog")).toBeNull();
+  await findAction("papers");
+  await userEvent.click(await screen.findByTestId("paper-evidence"));
+  await userEvent.click(screen.getByTestId("paper-order-confirmation"));
   expect(await screen.findByTestId("export-dialog")).toHaveTextContent("Prices and amountsIncluded");
-  expect([savedFiles, screen.queryByTestId("export-how")]).toEqual([[], null]);
+  expect(savedFiles).toHaveLength(1);
   await userEvent.click(screen.getByTestId("export-confirm"));
-  expect(savedFiles).toEqual(["order.pdf"]);
+  expect(savedFiles).toHaveLength(2);
 });
 
 it("suggests the customer, and offers another audience when that fails", async () => {

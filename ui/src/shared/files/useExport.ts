@@ -1,5 +1,5 @@
-// Hook that requests an export from the core. A file that discloses data, or comes with a warning, is saved only after
-// the user confirms.
+// Hook that requests an export from the core. A file that discloses more than its user can read in it, or comes with a
+// warning, is saved only after the user confirms.
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
@@ -16,6 +16,11 @@ export const REPORTS: readonly PdfKind[] = ["penalties", "credit-report", "custo
 const SUBJECTLESS_FORMATS = ["anchor", "verifier"];
 /** Export formats of a subject that are made for an audience. */
 const AUDIENCE_FORMATS = ["evidence", "credential"];
+
+/** A document shows all that it discloses, unless evidence is attached to it. */
+export function hiddenDisclosure(call: ExportCall, file: ExportReply | undefined) {
+  return call.call === "export" || (call.call === "paper" && call.evidence) ? file?.disclosure : undefined;
+}
 
 /** A trade document is issued only once the user can no longer decline it. */
 function firstRequest(call: ExportCall, atOnce: boolean): ExportCall {
@@ -59,7 +64,8 @@ export function useExport(about: { subject?: string | null; record?: string | nu
     reset();
     setConfirms(!atOnce);
     mutation.mutate(firstRequest(call, atOnce), {
-      onSuccess: (file: ExportReply, sent) => !file.warnings && (atOnce || !file.disclosure) && accept(sent, file),
+      onSuccess: (file: ExportReply, sent) =>
+        !file.warnings && (atOnce || !hiddenDisclosure(call, file)) && accept(sent, file),
     });
   };
   const run = (format: string) => {
@@ -82,7 +88,11 @@ export function useExport(about: { subject?: string | null; record?: string | nu
   };
   // With a choice of audience the dialog stays open after an error, since another choice may work.
   const unconfirmed = call &&
-    (audiences.data || file?.warnings || (confirms && file?.disclosure)) && { call, file, audiences: audiences.data };
+    (audiences.data || file?.warnings || (confirms && hiddenDisclosure(call, file))) && {
+      call,
+      file,
+      audiences: audiences.data,
+    };
   const pending = audiences.isPending || mutation.isPending;
   const error = audiences.error ?? mutation.error;
   return { run, request, revise, chooseAudience, confirm, reset, unconfirmed, pending, error };

@@ -59,22 +59,20 @@ export function OutdatedPapers({ issued, onPrint, children }: IssuedProps & { ch
   const outdated = issued.flatMap((paper) => (paper.outdated ? [{ paper, warning: paper.outdated }] : []));
   if (!outdated.length) return null;
   return (
-    <div className="sr-paper-result">
-      <Banner tone="late" title={t("papers.outdated")} id="papers-outdated">
-        {outdated.map(({ paper, warning }, at) => (
-          <Explained key={`${paper.paper} ${paper.number}`} warning={warning} open={at === 0}>
-            <SecondaryButton
-              size="compact-xs"
-              onClick={() => onPrint(paper, "next")}
-              data-testid={`revise-${paper.paper}`}
-            >
-              {t("papers.issue-revision", { number: paper.next })}
-            </SecondaryButton>
-          </Explained>
-        ))}
-        {children}
-      </Banner>
-    </div>
+    <Banner tone="late" title={t("papers.outdated")} id="papers-outdated">
+      {outdated.map(({ paper, warning }, at) => (
+        <Explained key={`${paper.paper} ${paper.number}`} warning={warning} open={at === 0}>
+          <SecondaryButton
+            size="compact-xs"
+            onClick={() => onPrint(paper, "next")}
+            data-testid={`revise-${paper.paper}`}
+          >
+            {t("papers.issue-revision", { number: paper.next })}
+          </SecondaryButton>
+        </Explained>
+      ))}
+      {children}
+    </Banner>
   );
 }
 

@@ -7,9 +7,10 @@ import { type ReactNode, useState } from "react";
 import type { IssuedPaper, PaperChoice, PaperGap, PaperOptions, PdfKind } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Action } from "../../components/ActionBar";
-import { Link, SecondaryButton } from "../../components/Blocks";
+import { Banner, Link, SecondaryButton } from "../../components/Blocks";
+import { BankAccountButton } from "../billing/BankAccounts";
 import { ExportResult } from "../files/ExportDialog";
-import { type ExportState, REPORTS, useExport } from "../files/useExport";
+import { type ExportCall, type ExportState, REPORTS, useExport } from "../files/useExport";
 import { formPageUrl } from "../form/open";
 import { joinParts, useLocale } from "../format/format";
 import { routeUrl, subjectUrl } from "../navigation/route";
@@ -32,33 +33,43 @@ function gapUrl({ code, subject }: PaperGap): string {
   return subjectUrl(subject);
 }
 
-function Gaps({ all, language }: { all: PaperGap[]; language: string }) {
+/** An order's missing account is asked for in place, in the order's currency. */
+function GapItem({ gap }: { gap: PaperGap }) {
   const { t } = useLocale();
-  const gaps = all.filter(({ code }) => language !== "zh" || !code.endsWith("-name"));
-  if (!gaps.length) return null;
+  const enabled = gap.code === "bank" && gap.subject.startsWith("order:");
+  const currency = useCall({ call: "billing", subject: gap.subject }, { enabled }).data?.order?.currency;
+  const id = `paper-gap-${gap.code}`;
+  if (enabled && currency) {
+    return (
+      <>
+        <span data-testid={id}>{t("papers.gap-account", { currency })}</span>
+        <BankAccountButton currency={currency} />
+      </>
+    );
+  }
   return (
-    <p className="sr-paper-gaps" data-testid="paper-gaps">
-      {t("papers.gaps")}
-      {gaps.map((gap) => (
-        <Link key={gap.code} href={gapUrl(gap)} data-testid={`paper-gap-${gap.code}`}>
-          {t(`papers.gap.${gap.code}`)}
-          {gap.code.startsWith("vat-") && t("papers.gap-correct")}
-        </Link>
-      ))}
-    </p>
+    <Link href={gapUrl(gap)} data-testid={id}>
+      {t(`papers.gap.${gap.code}`)}
+      {gap.code.startsWith("vat-") && t("papers.gap-correct")}
+    </Link>
   );
 }
 
 function Remarks({ options, language }: { options: PaperOptions; language: string }) {
-  const { f } = useLocale();
+  const { t, f } = useLocale();
+  const gaps = options.gaps.filter(({ code }) => language !== "zh" || !code.endsWith("-name"));
   return (
     <>
-      <Gaps all={options.gaps} language={language} />
-      {options.e_invoice && (
-        <p className="sr-paper-gaps" data-testid="e-invoice">
-          {f.local(options.e_invoice)}
-        </p>
+      {gaps.length > 0 && (
+        <Banner tone="late" id="paper-gaps" title={t("papers.gaps")}>
+          <div className="sr-paper-gaps">
+            {gaps.map((gap) => (
+              <GapItem key={gap.code} gap={gap} />
+            ))}
+          </div>
+        </Banner>
       )}
+      {options.e_invoice && <Banner tone="late" id="e-invoice" title={f.local(options.e_invoice)} />}
     </>
   );
 }
@@ -171,8 +182,17 @@ function PaperItems(props: PaperItemsProps) {
   );
 }
 
+function SaveAction({ call, exporter }: { call: ExportCall; exporter: ExportState }) {
+  const { t } = useLocale();
+  return (
+    <Action isMain loading={exporter.pending} onClick={() => exporter.request(call)} data-testid="save-pdf">
+      {t("papers.save-pdf")}
+    </Action>
+  );
+}
+
 /** `kinds` lists the documents available now; for an order, invoice or shipment, until the core has listed them. */
-export function PdfMenu({ kinds, subject }: { subject: string; kinds: readonly PdfKind[] }) {
+export function PdfMenu({ kinds, subject, main }: { subject: string; kinds: readonly PdfKind[]; main?: PdfKind }) {
   const { t, f } = useLocale();
   const single = useExport();
   const set = useExport();
@@ -212,6 +232,7 @@ export function PdfMenu({ kinds, subject }: { subject: string; kinds: readonly P
 
   return (
     <>
+      {main && <SaveAction call={{ call: "paper", paper: main, subject, language }} exporter={single} />}
       {shipment && (
         <Action
           place="files"

@@ -1,6 +1,6 @@
 // Tests the documents of a page and the letterhead settings.
 
-import { screen } from "@testing-library/react";
+import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { PaperOptions, PaperWarning } from "../../api/generated";
@@ -11,6 +11,7 @@ import { renderPage, requestsOf } from "../../test/render";
 import { subjectUrl } from "../navigation/route";
 
 const FILE = { name: "documents-S-1.zip", content: btoa("%PDF"), path: null, size: 4 };
+const OURS = { language: "en", ours: true, shipment: null };
 URL.createObjectURL = () => "blob:x";
 URL.revokeObjectURL = () => undefined;
 
@@ -127,4 +128,36 @@ it("signs a letterhead text when its field is left, and keeps the pictures", asy
   expect(requestsOf(transport, "letterhead-save")).toEqual([
     { call: "letterhead-save", letterhead: { ...stored, contact: ["Tel. 1", "Fax 2"] } },
   ]);
+});
+
+it("says once that an order lacks a bank account, and asks for it there", async () => {
+  renderPage({ ...READY_SESSION, party: M.INVOICE_VIEW.seller }, subjectUrl(M.ORDER), {
+    open: () => M.orderDetail({ invoices: [] }),
+    billing: () => ({ order: { currency: "EUR", deposits: [] }, invoices: [], bank: null }),
+    "paper-options": () => ({ ...OURS, papers: [{ paper: "pro-forma" }], gaps: [{ code: "bank", subject: M.ORDER }] }),
+  });
+  const notices = (await screen.findByText("bank account for EUR")).closest(".sr-notices");
+  expect(notices).toContainElement(screen.getByTestId("account-add"));
+  expect(screen.getAllByText(/^(?!Add).*bank account/)).toHaveLength(1);
+});
+
+it("leads from a new invoice to its PDF, and names what that lacks beforehand", async () => {
+  const issued: object[] = [];
+  const gaps = [{ code: "product-name", subject: M.TOWEL }];
+  const transport = renderPage({ ...READY_SESSION, party: M.INVOICE_VIEW.seller }, subjectUrl(M.INVOICE), {
+    open: () => M.invoiceDetail({ standing: "open" }),
+    "paper-options": () => ({ ...OURS, papers: [{ paper: "invoice" }], gaps, issued: [...issued] }),
+    paper: ({ dry_run }) => {
+      if (dry_run) return { ...FILE, unissued: true, disclosure: { prices: true } };
+      issued.push({ paper: "invoice", subject: M.INVOICE, number: "R-1", revisions: [], next: 2, cancelled: false });
+      return FILE;
+    },
+  });
+  const save = await screen.findByTestId("save-pdf");
+  expect(save).toHaveAttribute("data-variant", "filled");
+  expect(screen.getByTestId("paper-gaps")).toHaveTextContent("a product’s name in English or German");
+  await userEvent.click(save);
+  expect(await screen.findByTestId("exported")).toHaveTextContent(FILE.name);
+  expect(requestsOf(transport, "paper").map(({ dry_run }) => dry_run)).toEqual([true, false]);
+  await waitFor(() => expect(screen.queryByTestId("save-pdf")).toBeNull());
 });

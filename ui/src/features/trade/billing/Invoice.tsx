@@ -16,6 +16,7 @@ import {
   Soft,
   Warning,
 } from "../../../components/Blocks";
+import { NoticeArea } from "../../../components/NoticeArea";
 import { Actions } from "../../../shared/actions/Actions";
 import { AwaitingAction } from "../../../shared/actions/AwaitingAction";
 import { BankWarning } from "../../../shared/billing/BankNotice";
@@ -142,6 +143,14 @@ function SellerKeptHint({ view }: { view: InvoiceView }) {
   return "partner" in view.buyer && !isOurs ? <Hint>{t("billing.seller-kept")}</Hint> : null;
 }
 
+/** Whether it is our unpaid invoice and its PDF has never been saved. An opening invoice was sent before it came here. */
+function useIsUnsent(view: InvoiceView, sheet: InvoiceSheet | undefined): boolean {
+  const isOurs = useSession().party === view.seller;
+  const options = useCall({ call: "paper-options", subject: view.subject }).data;
+  const isNew = ["open", "owed"].includes(view.standing) && !view.void && !sheet?.cancelled && !sheet?.billed?.opening;
+  return isOurs && isNew && !!options && !options.issued?.some(({ paper }) => paper === "invoice");
+}
+
 export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView }) {
   const { t, f } = useLocale();
   const { names, row } = detail;
@@ -156,6 +165,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
   const isLoading = useAwaitsButtons(view.subject);
   const payable = usePayable(view);
   const isOpen = view.standing !== "settled";
+  const isUnsent = useIsUnsent(view, sheet);
   const payee = view.lender ?? view.seller;
   const pledged = isBuyer ? "orders.pledged" : "orders.pledged-others";
   return (
@@ -167,9 +177,11 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
         next={"partner" in view.buyer ? "marketplace.payment-confirmed" : undefined}
         later={["marketplace.credited", ...(request ? ["credit.finance-asked"] : [])]}
         pdfs={["invoice"]}
+        mainPdf={isUnsent ? "invoice" : undefined}
         after={view.seller === party && !view.void && <CorrectButton record={view.record} isPinned />}
       />
       <InvoiceFigures detail={detail} view={view} sheet={sheet} />
+      <NoticeArea />
       <UnconfirmedNotice detail={detail} />
       <PurchaseMatches view={view} />
       <RejectedNotice count={page?.rejected} />

@@ -2,8 +2,7 @@
 
 import type { OrderView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { Banner, ButtonRow, Facts, SecondaryButton, Section, Warning } from "../../../components/Blocks";
-import { BankAccountButton } from "../../../shared/billing/BankAccounts";
+import { ButtonRow, Facts, SecondaryButton, Section, Warning } from "../../../components/Blocks";
 import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
 import { MoneyButton } from "../../../shared/billing/Money";
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
@@ -51,18 +50,10 @@ export function OrderRejectedNotice({ view }: { view: OrderView }) {
   return <RejectedNotice count={useOrderBilling(view).page?.rejected} />;
 }
 
-/** Warns of a changed account, or asks the seller for the one that its pro forma invoice lacks. */
+/** Warns of a changed account. A missing one is a gap of the order's documents. */
 export function OrderBankNotice({ view }: { view: OrderView }) {
-  const { t } = useLocale();
   const { page, sells, isLive } = useOrderBilling(view);
-  if (!page || !(isLive || view.closed)) return null;
-  if (page.bank || view.closed || !sells || !page.order || view.invoices.length > 0)
-    return <BankWarning notice={page.bank} isSeller={sells} />;
-  return (
-    <Banner tone="signed" id="bank-missing" title={t("billing.bank-missing", { currency: page.order.currency })}>
-      <BankAccountButton currency={page.order.currency} />
-    </Banner>
-  );
+  return (isLive || view.closed) && <BankWarning notice={page?.bank} isSeller={sells} />;
 }
 
 export function OrderBilling({ view }: { view: OrderView }) {
