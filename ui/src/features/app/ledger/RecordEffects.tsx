@@ -5,6 +5,7 @@ import type {
   Quantity,
   RecordEffects,
   ResponseRecord,
+  Row,
   RowFieldChange,
   SubjectEffect,
   TimelineEntry,
@@ -16,6 +17,7 @@ import { useLocale } from "../../../shared/format/format";
 import { navigate, recordUrl } from "../../../shared/navigation/route";
 import { kindOf } from "../../../shared/records/payload";
 import { SubjectLink } from "../../../shared/records/RecordBody";
+import { useSession } from "../../../shared/session/session";
 import { systemOf } from "../systems";
 
 /** The row fields whose changes are reported, most informative first. The other fields only identify the subject. */
@@ -157,6 +159,17 @@ function responseEffects(effects: SubjectEffect[]): SubjectEffect[] {
   return changes.length ? changes : effects.filter(({ took }) => took !== "heard");
 }
 
+/** The page to which an effect leads. Only its company reads a credit file, so another's leads to that company. */
+function usePageOf(): (subject: string) => string {
+  const { party } = useSession();
+  return (subject) => (subject === `credit:${party}:self` ? subject : subject.replace(/^credit:/, "party:"));
+}
+
+function EffectLink({ row }: { row: Row }) {
+  const subject = usePageOf()(row.subject);
+  return <SubjectLink id={subject} names={{ [subject]: { ...row, subject } }} />;
+}
+
 function EffectList(props: { effects: SubjectEffect[] }) {
   const { t } = useLocale();
   const describe = useDescribeEffect();
@@ -166,7 +179,7 @@ function EffectList(props: { effects: SubjectEffect[] }) {
         <li key={moved.row.subject} data-testid={`moved-${moved.row.type}`} data-took={moved.took}>
           <Soft>{t(`types.${moved.row.type}`, moved.row.type)}</Soft>
           <span>
-            <SubjectLink id={moved.row.subject} names={{ [moved.row.subject]: moved.row }} />
+            <EffectLink row={moved.row} />
           </span>
           <span className={isChange(moved) ? undefined : "sr-soft"}>{describe(moved)}</span>
         </li>
@@ -214,6 +227,7 @@ export function RecordEffectsSection({ entry }: { entry: TimelineEntry }) {
 function EffectsGraph(props: { entry: TimelineEntry; effects: RecordEffects }) {
   const { t } = useLocale();
   const { nodes, edges } = useEffectsGraph(props.entry, props.effects);
+  const pageOf = usePageOf();
   const isRecord = (id: string) => !id.includes(":");
   return (
     <FlowGraph
@@ -221,7 +235,7 @@ function EffectsGraph(props: { entry: TimelineEntry; effects: RecordEffects }) {
       nodes={nodes}
       edges={edges}
       isWide={nodes.every(({ step }) => step < 2)}
-      onOpen={(id) => navigate([isRecord(id) ? "record" : "subject", id])}
+      onOpen={(id) => navigate(isRecord(id) ? ["record", id] : ["subject", pageOf(id)])}
     />
   );
 }

@@ -1,8 +1,10 @@
 // Tests how the record page shows the effects of a record.
 
 import { screen, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { RecordEffects, Row, SubjectEffect } from "../../../api/generated";
+import { subjectUrl } from "../../../shared/navigation/route";
 import { ENTRY, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
@@ -77,6 +79,22 @@ describe("effects of a record", () => {
     expect(drawn.querySelectorAll("path")).toHaveLength(6);
     expect(requestsOf(transport, "consequences")).toEqual([{ call: "consequences", record: ENTRY.id }]);
     expect(await axeViolations()).toEqual([]);
+  });
+
+  it("lead to another company's page instead of its credit file, which only it reads", async () => {
+    const files = [ME, "did:key:other"].map((party) => ({
+      row: subjectRow("credit", "self", { subject: `credit:${party}:self` }),
+      took: "heard" as const,
+      collects: true,
+      changes: [],
+    }));
+    const consequences = () => ({ moved: files, followed: [], cut: false });
+    renderPage(READY_SESSION, `#/record/${ENTRY.id}`, { consequences });
+    const links = (await screen.findAllByTestId("moved-credit")).map((line) => within(line).getByRole("link"));
+    const pages = [subjectUrl(`credit:${ME}:self`), subjectUrl("party:did:key:other:self")];
+    expect(links.map((link) => link.getAttribute("href"))).toEqual(pages);
+    await userEvent.click(screen.getByTestId("trace-credit:did:key:other:self"));
+    expect(window.location.hash).toBe(pages[1]);
   });
 
   it("are not requested for an unconfirmed record", async () => {
