@@ -12,6 +12,8 @@ export interface Placement {
   isPinned?: boolean;
   /** The menu that holds the action even if there is room for a button, unless it is the main one. */
   place?: "more" | "files";
+  /** The choices of a group. */
+  items?: unknown;
 }
 
 /** `hidden` more buttons give way for lack of width, but never a pinned one or the only one. */
@@ -25,10 +27,14 @@ export function arrangeActions<A extends Placement>(actions: A[], maxButtons: nu
   const allowed = byPriority.slice(0, hasMore ? room - 1 : room);
   const kept = Math.max(allowed.length - hidden, main ? 0 : 1);
   const shown = allowed.filter((action, index) => index < kept || action.isPinned);
+  const beside = candidates.filter((action) => shown.includes(action));
+  const more = others.filter((action) => action.place !== "files" && !shown.includes(action));
+  // A single action takes the place of More, unless its label is the last thing that does not fit.
+  const isSingle = more.length === 1 && !more[0]?.items && hidden < maxButtons;
   return {
     main,
-    beside: candidates.filter((action) => shown.includes(action)),
-    more: others.filter((action) => action.place !== "files" && !shown.includes(action)),
+    beside: isSingle ? [...beside, ...more] : beside,
+    more: isSingle ? [] : more,
     files: others.filter((action) => action.place === "files"),
   };
 }

@@ -3,7 +3,7 @@
 import { MantineProvider, Menu } from "@mantine/core";
 import { render, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { expect, it, vi } from "vitest";
 import { Action, ActionBar } from "../../components/ActionBar";
 import { axeViolations } from "../../test/render";
@@ -52,6 +52,23 @@ it("reaches both menus by keyboard, and returns the focus to their button", asyn
   expect(await axeViolations()).toEqual([]);
 });
 
+it("has no More for a single action, but for a single group", () => {
+  const barWith = (items?: ReactNode) => (
+    <MantineProvider env="test">
+      <ActionBar>
+        <Action place="more" items={items}>
+          Archive
+        </Action>
+        <Action>Edit</Action>
+      </ActionBar>
+    </MantineProvider>
+  );
+  const { rerender } = render(barWith());
+  expect(labels("button")).toEqual(["Edit", "Archive"]);
+  rerender(barWith(<Menu.Item>Now</Menu.Item>));
+  expect(labels("button")).toEqual(["Edit", "More"]);
+});
+
 function Split() {
   const [isOpen, setOpen] = useState(false);
   return (
@@ -69,12 +86,13 @@ it("keeps a dialog open after its menu has closed, and then returns the focus", 
     <MantineProvider env="test">
       <ActionBar>
         <Split />
+        <Action place="more">Merge</Action>
       </ActionBar>
     </MantineProvider>,
   );
   const more = screen.getByRole("button", { name: "More" });
   await userEvent.click(more);
-  await userEvent.click(screen.getByRole("menuitem"));
+  await userEvent.click(screen.getByRole("menuitem", { name: "Split" }));
   expect(screen.queryByRole("menu")).toBeNull();
   await userEvent.click(await screen.findByRole("button", { name: "Close" }));
   expect(more).toHaveFocus();

@@ -371,7 +371,7 @@ describe("invoice financing", () => {
       check: (request: Call) => ({ problems: JSON.stringify(request).includes('"advance":12000') ? [problem] : [] }),
     });
     expect(await screen.findByTestId("state-offered")).toHaveTextContent("Offer made");
-    expect(screen.queryByTestId("action-credit.finance-declined")).toBeNull();
+    expect(screen.getByTestId("action-credit.finance-declined")).toHaveAttribute("data-variant", "default");
     await user.click(screen.getByRole("button", { name: "Change the offer" }));
     const amounts = await screen.findByTestId("finance-amount");
     expect(amounts).toHaveTextContent(/45,000\.00Advance.*36,000\.00Fee.*675\.00$/);

@@ -182,7 +182,6 @@ describe("a loan", () => {
       "loan-preview": () => sheet.schedule,
       "loan-review": refuse,
     });
-    await user.click(await screen.findByTestId("action-more"));
     await user.click(await screen.findByTestId("loan-countered"));
     await user.type(await screen.findByTestId("field-rate"), ".5");
     await user.click(screen.getByTestId("review"));

@@ -6,6 +6,7 @@ import { expect, it, onTestFinished } from "vitest";
 import type { Call, Detail, Payload, TimelineEntry } from "../../../api/generated";
 import { i18next, loadLanguage } from "../../../app/i18n";
 import { diffVersions, previousVersions, titleKey } from "../../../shared/records/versions";
+import { findAction } from "../../../test/actions";
 import { ENTRY, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
@@ -90,8 +91,7 @@ it("does not resave a discarded draft", async () => {
 
 it("archives a product without changing other fields", async () => {
   const transport = renderPage(READY_SESSION, PAGE_URL, { open: () => productDetail() });
-  await userEvent.click(await screen.findByTestId("action-more"));
-  await userEvent.click(await screen.findByTestId("action-archived"));
+  await userEvent.click(await findAction("action-archived"));
   expect(await screen.findByTestId("save")).toHaveTextContent("Archive product");
   expect(screen.queryByTestId("field-details.name")).toBeNull();
   await userEvent.click(screen.getByTestId("save"));

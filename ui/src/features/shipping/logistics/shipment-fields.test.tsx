@@ -73,8 +73,9 @@ describe("an imported shipment", () => {
     const actions = ["logistics.departed", "logistics.exception-raised"].map((kind) => ({ kind, refused: null }));
     Object.assign(detail, { actions, row: { ...ROW, transport: { working } } });
     renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => detail });
-    await screen.findByTestId("action-logistics.exception-raised");
-    expect(screen.queryByRole("button", { name: "Record departure" })).toBeNull();
+    const [first] = await screen.findAllByTestId(/^action-logistics/);
+    expect(first).toHaveAttribute("data-testid", "action-logistics.exception-raised");
+    expect(screen.getByRole("button", { name: "Record departure" })).toHaveAttribute("data-variant", "default");
   });
 
   it("prefills the departure with its seal number", () => {
