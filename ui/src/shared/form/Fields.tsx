@@ -14,6 +14,7 @@ import { RecordMember } from "../records/RecordBody";
 import { noteText } from "../shipping/findings";
 import { placeOfTime } from "../time/LocalTime";
 import { countryChoices } from "./countries";
+import { DateField } from "./DateField";
 import { FoldedFields, useFolding } from "./Folding";
 import { MoneyField, PricesField } from "./MoneyFields";
 import { PartyField } from "./PartyField";
@@ -142,7 +143,6 @@ function RecordField({
 }
 
 function TextField({ c, field }: { c: FieldControl; field: Field }) {
-  const { t } = useLocale();
   const common = {
     label: c.label,
     withAsterisk: c.required,
@@ -152,7 +152,7 @@ function TextField({ c, field }: { c: FieldControl; field: Field }) {
     onChange: (event: { currentTarget: { value: string } }) => c.set(event.currentTarget.value),
   };
   if (field.type === "long") return <LongText {...common} keepsLines={field.keepsLines} />;
-  if (field.type === "day") return <TextInput {...common} placeholder={t("forms.day-hint")} />;
+  if (field.type === "day") return <DateField {...common} onChange={c.set} />;
   if (field.type === "share") return <TextInput {...common} inputMode="decimal" rightSection="%" />;
   return <TextInput {...common} inputMode={field.type === "count" || field.type === "grams" ? "decimal" : undefined} />;
 }

@@ -18,12 +18,12 @@ interface AssembledBody {
 
 /**
  * Parses a local time such as `2026-11-03 14:02`, in any format `parseDate` accepts, at an offset such as `+08:00`.
- * Returns UTC with milliseconds, or null if invalid.
+ * An offset in the text comes first. Returns UTC with milliseconds, or null if invalid.
  */
 export function parseInstant(text: string, zone: string, defaultTime = "00:00:00.000"): string | null {
   const input = parseDate(text);
   if (!input || !/^[+-]\d\d:\d\d$/.test(zone)) return null;
-  const date = new Date(`${input.day}T${input.clock ? `${input.clock}:00.000` : defaultTime}${zone}`);
+  const date = new Date(`${input.day}T${input.clock ? `${input.clock}:00.000` : defaultTime}${input.zone ?? zone}`);
   return Number.isNaN(date.getTime()) ? null : date.toISOString();
 }
 
@@ -102,7 +102,7 @@ function parseQuantity(value: unknown): ParsedField {
 function parseTime(value: unknown, withZone: boolean, defaultTime?: string): ParsedField {
   const input = (value ?? {}) as { text?: string; zone?: string };
   if (!input.text?.trim()) return {};
-  const zone = input.zone ?? utcOffset(new Date());
+  const zone = parseDate(input.text)?.zone ?? input.zone ?? utcOffset(new Date());
   const time = parseInstant(input.text, zone, defaultTime);
   if (!time) return { problem: "not-a-time" };
   return { value: withZone ? { time, zone } : time };

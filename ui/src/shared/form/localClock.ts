@@ -5,7 +5,7 @@ import { currentTime } from "../time/clock";
 import { useTimeZone } from "../time/LocalTime";
 import { offsetAtWallTime, utcOffset } from "../time/zones";
 import { formatTimeInput, parseInstant } from "./assemble";
-import { parseDate } from "./dates";
+import { dateText, parseDate } from "./dates";
 import type { FieldControl } from "./pickers";
 
 interface TimeInputState {
@@ -46,7 +46,7 @@ export function useLocalClock(c: FieldControl): TimeInputState {
   const keepsOffset = mode === "chosen" || (mode === "untouched" && !timeZone && zone !== zoneFor(text));
   return {
     text,
-    zone,
+    zone: parseDate(text)?.zone ?? zone,
     setText(next) {
       setMode(keepsOffset ? "chosen" : "typed");
       c.set({ text: next, zone: keepsOffset ? zone : zoneFor(next) });
@@ -58,7 +58,8 @@ export function useLocalClock(c: FieldControl): TimeInputState {
     },
     setZone(next) {
       setMode("chosen");
-      c.set({ text, zone: next });
+      const date = parseDate(text);
+      c.set({ text: date?.zone ? dateText({ ...date, zone: undefined }) : text, zone: next });
     },
   };
 }

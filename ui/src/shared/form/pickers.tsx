@@ -2,7 +2,7 @@
 
 import { ActionIcon, Button, Textarea, type TextareaProps, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { IconClock, IconX } from "@tabler/icons-react";
+import { IconX } from "@tabler/icons-react";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { LocalText, Place, Row, Table } from "../../api/generated";
@@ -12,6 +12,7 @@ import { Autocomplete } from "../../components/Select";
 import { displayNumber, joinParts, shortId, useLocale } from "../format/format";
 import { type AddOption, SearchMultiSelect, SearchSelect } from "../inputs/SearchSelect";
 import { useSession } from "../session/session";
+import { DateField } from "./DateField";
 import { useLocalClock } from "./localClock";
 
 export interface FieldControl {
@@ -37,31 +38,29 @@ export const baseInputProps = (c: FieldControl) => ({
   "data-testid": `field-${c.path}`,
 });
 
+/** The start of a time of day, so that the zone stays while its minutes are retyped. */
+const HAS_CLOCK = /\d[:：时點点]/;
+
+/** A day has no time zone to choose, so the zone appears with a time of day. */
 export function DateTimeField(c: FieldControl) {
   const { t } = useLocale();
   const { text, zone, setText, setZone, setNow } = useLocalClock(c);
   const zones = UTC_OFFSETS.includes(zone) ? UTC_OFFSETS : [zone, ...UTC_OFFSETS];
+  const hasClock = HAS_CLOCK.test(text);
+  const event = c.signsOffset && { placeholder: t("forms.time-hint"), onNow: setNow };
   return (
-    <div className="sr-pair">
-      <TextInput
-        {...baseInputProps(c)}
-        value={text}
-        placeholder={t("forms.time-hint")}
-        onChange={(e) => setText(e.currentTarget.value)}
-        rightSection={
-          <ActionIcon variant="subtle" size="sm" aria-label={t("forms.now")} title={t("forms.now")} onClick={setNow}>
-            <IconClock size={15} />
-          </ActionIcon>
-        }
-      />
-      <SearchSelect
-        label={t("forms.zone")}
-        aria-label={`${c.label}: ${t("forms.zone")}`}
-        data-testid={`zone-${c.path}`}
-        data={zones}
-        value={zone}
-        onChange={(value) => setZone(value ?? zone)}
-      />
+    <div className={hasClock ? "sr-pair" : undefined}>
+      <DateField {...baseInputProps(c)} {...event} value={text} onChange={setText} />
+      {hasClock && (
+        <SearchSelect
+          label={t("forms.zone")}
+          aria-label={`${c.label}: ${t("forms.zone")}`}
+          data-testid={`zone-${c.path}`}
+          data={zones}
+          value={zone}
+          onChange={(value) => setZone(value ?? zone)}
+        />
+      )}
     </div>
   );
 }

@@ -1,13 +1,16 @@
 // The period filter of a list, and the button that saves the list as a workbook or CSV file.
 
-import { Button, Menu, Popover, TextInput } from "@mantine/core";
+import { Button, Menu, Popover } from "@mantine/core";
 import { IconCalendar, IconDownload } from "@tabler/icons-react";
+import { useState } from "react";
 import type { Call, GeneratedFile, ListFormat, ListPeriod, ListQuery } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import type { ReplyOf } from "../../api/host";
 import { Action } from "../../components/ActionBar";
 import { ErrorBanner } from "../errors/CallStatus";
 import { saveFile } from "../files/saving";
+import { DateField } from "../form/DateField";
+import { localiseDateInput, parseDate } from "../form/dates";
 import { useLocale } from "../format/format";
 import { currentTime } from "../time/clock";
 import { firmWallTime } from "../time/zones";
@@ -48,21 +51,36 @@ export function periodOf(query: URLSearchParams): ListPeriod | undefined {
 export function PeriodFilter({ period, set }: { period: ListPeriod | undefined; set(period?: ListPeriod): void }) {
   const { t, f } = useLocale();
   const chosen = presetOf(period);
+  const [typed, setTyped] = useState<ListPeriod>({});
+  const choose = (next?: ListPeriod) => {
+    setTyped({});
+    set(next);
+  };
   const presetButton = (preset: Preset) => (
     <Button
       key={preset}
       size="xs"
       variant={preset === chosen ? "filled" : "default"}
       aria-pressed={preset === chosen}
-      onClick={() => set(preset === chosen ? undefined : presetPeriod(preset, currentTime()))}
+      onClick={() => choose(preset === chosen ? undefined : presetPeriod(preset, currentTime()))}
       data-testid={`period-${preset}`}
     >
       {t(`lists.period.${preset}`)}
     </Button>
   );
+  const dayField = (end: "from" | "to") => {
+    const text = typed[end] ?? localiseDateInput(period?.[end] ?? "");
+    const enter = (next: string) => {
+      setTyped({ ...typed, [end]: next });
+      const day = next.trim() && parseDate(next)?.day;
+      if (day !== undefined) set({ ...period, [end]: day });
+    };
+    const error = text.trim() && !parseDate(text) && t("errors.not-a-day");
+    return <DateField size="xs" w={200} label={t(`lists.period.${end}`)} value={text} error={error} onChange={enter} />;
+  };
   const days = period ? `${f.date(period.from)} – ${f.date(period.to)}` : t("lists.period.title");
   return (
-    <Popover position="bottom-start" withArrow shadow="md" trapFocus returnFocus>
+    <Popover position="bottom-start" withArrow shadow="md" trapFocus returnFocus onClose={() => setTyped({})}>
       <Popover.Target>
         <Button
           size="xs"
@@ -76,18 +94,9 @@ export function PeriodFilter({ period, set }: { period: ListPeriod | undefined; 
       <Popover.Dropdown>
         <div className="sr-stack">
           {PRESETS.map(presetButton)}
-          {(["from", "to"] as const).map((end) => (
-            <TextInput
-              key={end}
-              type="date"
-              size="xs"
-              max="9999-12-31"
-              label={t(`lists.period.${end}`)}
-              value={period?.[end] ?? ""}
-              onChange={(e) => set({ ...period, [end]: e.currentTarget.value })}
-            />
-          ))}
-          <Button size="xs" variant="subtle" onClick={() => set(undefined)}>
+          {dayField("from")}
+          {dayField("to")}
+          <Button size="xs" variant="subtle" onClick={() => choose(undefined)}>
             {t("lists.period.any")}
           </Button>
         </div>

@@ -39,6 +39,18 @@ it("never folds a filter that is in use, even one without rows", async () => {
   expect(screen.queryByTestId("filter-party")).toBeNull();
 });
 
+it("takes a typed period, and keeps it while the text is no date", async () => {
+  const transport = await openList("#/shipments?from=2027-01-01", { all: 3 });
+  fireEvent.click(screen.getByTestId("period"));
+  const end = await screen.findByLabelText("To");
+  const period = () => requestsOf(transport, "list").at(-1)?.period;
+  fireEvent.change(end, { target: { value: "24 Jan" } });
+  await expect.poll(period).toEqual({ from: "2027-01-01", to: "2027-01-24" });
+  fireEvent.change(end, { target: { value: "03/04/2027" } });
+  expect(end).toBeInvalid();
+  expect(period()).toEqual({ from: "2027-01-01", to: "2027-01-24" });
+});
+
 it("offers both formats behind one export button", async () => {
   const transport = await openList("#/orders/invoices", { all: 1 });
   expect(screen.queryByTestId(/^export-/)).toBeNull();

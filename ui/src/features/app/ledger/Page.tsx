@@ -1,6 +1,6 @@
 // The ledger explorer: lists blocks and their records, with a time filter and an explanation of blocks.
 
-import { Button, TextInput } from "@mantine/core";
+import { Button } from "@mantine/core";
 import { useState } from "react";
 import type { BlockRow, LocalText, TimelineEntry } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
@@ -18,6 +18,7 @@ import {
 import { type Column, Table } from "../../../components/Table";
 import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../../shared/errors/CallStatus";
 import { parseInstant } from "../../../shared/form/assemble";
+import { DateField } from "../../../shared/form/DateField";
 import { type Formats, shortId, useLocale } from "../../../shared/format/format";
 import { navigate, recordUrl, replaceRoute, useRoute } from "../../../shared/navigation/route";
 import { type Body, bodyOf, kindName } from "../../../shared/records/payload";
@@ -177,7 +178,7 @@ function RangeFields({ range, set }: { range: TimeRange; set(range: TimeRange): 
   return (
     <div className="sr-line sr-range">
       {(["from", "to"] as const).map((end) => (
-        <TextInput
+        <DateField
           key={end}
           size="xs"
           label={t(`ledger.${end}`)}
@@ -186,7 +187,7 @@ function RangeFields({ range, set }: { range: TimeRange; set(range: TimeRange): 
           value={range[end]}
           error={errorFor(end)}
           data-testid={`records-${end}`}
-          onChange={(e) => set({ ...range, [end]: e.currentTarget.value })}
+          onChange={(text) => set({ ...range, [end]: text })}
         />
       ))}
       {(range.from || range.to) && (

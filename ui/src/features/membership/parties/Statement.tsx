@@ -1,6 +1,6 @@
 // The button and dialog that save a statement of account.
 
-import { Button, TextInput } from "@mantine/core";
+import { Button } from "@mantine/core";
 import { useState } from "react";
 import type { AccountSide, PaperFormat } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
@@ -9,21 +9,19 @@ import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { saveFile } from "../../../shared/files/saving";
 import { dateInputInDays } from "../../../shared/form/assemble";
-import { localiseDateInput, parseDate } from "../../../shared/form/dates";
+import { DateField } from "../../../shared/form/DateField";
+import { dayOrText, localiseDateInput } from "../../../shared/form/dates";
 import { useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
 import { LANGUAGES } from "../../../shared/papers/PdfMenu";
 import { languageText } from "../../../shared/sales/terms";
 
-/** What is no date goes to the core as it is, whose error names it. */
-const dayOf = (text: string) => parseDate(text)?.day ?? text;
-
 function StatementDialog({ customer, side, onClose }: { customer: string; side?: AccountSide; onClose(): void }) {
   const { t } = useLocale();
-  const today = dayOf(dateInputInDays(0).text);
+  const today = dayOrText(dateInputInDays(0).text);
   // Early in a year, the last one is what is compared.
-  const year = dayOf(dateInputInDays(-90).text).slice(0, 4);
+  const year = dayOrText(dateInputInDays(-90).text).slice(0, 4);
   const [from, setFrom] = useState(localiseDateInput(`${year}-01-01`));
   const [to, setTo] = useState(localiseDateInput(today));
   const [language, setLanguage] = useState("en");
@@ -36,7 +34,15 @@ function StatementDialog({ customer, side, onClose }: { customer: string; side?:
       variant={format === "pdf" ? "filled" : "default"}
       loading={save.isPending && save.variables.format === format}
       onClick={() =>
-        save.mutate({ call: "statement-export", customer, side, from: dayOf(from), to: dayOf(to), format, language })
+        save.mutate({
+          call: "statement-export",
+          customer,
+          side,
+          from: dayOrText(from),
+          to: dayOrText(to),
+          format,
+          language,
+        })
       }
       data-testid={`statement-${format}`}
     >
@@ -48,8 +54,8 @@ function StatementDialog({ customer, side, onClose }: { customer: string; side?:
       <HelpTopic page="invoices" />
       <div className="sr-bill-stack">
         <div className="sr-bill-fields">
-          <TextInput label={t("account.from")} value={from} onChange={(event) => setFrom(event.currentTarget.value)} />
-          <TextInput label={t("account.to")} value={to} onChange={(event) => setTo(event.currentTarget.value)} />
+          <DateField label={t("account.from")} value={from} onChange={setFrom} />
+          <DateField label={t("account.to")} value={to} onChange={setTo} />
         </div>
         <Select
           label={t("account.language")}

@@ -23,6 +23,7 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { DateField } from "../../../shared/form/DateField";
 import { localiseDateInput, parseDate } from "../../../shared/form/dates";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { parseMinorUnits, toMoneyInput } from "../../../shared/format/money";
@@ -69,11 +70,11 @@ function useRefundDay(booked?: ParcelReturn) {
   const year = Math.min(...years);
   const field = (
     <>
-      <TextInput
+      <DateField
         label={t("after-sale.refund-day")}
         placeholder={booked ? f.day(booked.at) : t("after-sale.today")}
         value={typed}
-        onChange={(event) => setTyped(event.currentTarget.value)}
+        onChange={setTyped}
         error={!isValid && t("errors.billing.day", { value: typed })}
         data-testid="return-day"
       />

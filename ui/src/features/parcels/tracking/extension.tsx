@@ -1,6 +1,6 @@
 // A parcel's events, and the dialogs that enter or remove one.
 
-import { Button, NativeSelect, TextInput } from "@mantine/core";
+import { Button, NativeSelect } from "@mantine/core";
 import { useState } from "react";
 import type { ParcelEventLine, ParcelStatus } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
@@ -8,6 +8,8 @@ import { Action } from "../../../components/ActionBar";
 import { ButtonRow, SecondaryButton, Section, Subline, TableHead } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { ImportButton } from "../../../shared/files/ImportButton";
+import { DateField } from "../../../shared/form/DateField";
+import { dayOrText } from "../../../shared/form/dates";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
@@ -40,7 +42,8 @@ function SetStatus({ orders, onClose }: { orders: string[]; onClose(): void }) {
   const [day, setDay] = useState("");
   const set = useRefreshingMutation<"parcels-set-status">();
   const sign = () =>
-    status && set.mutate({ call: "parcels-set-status", orders, status, day: day || undefined }, closing(onClose));
+    status &&
+    set.mutate({ call: "parcels-set-status", orders, status, day: dayOrText(day) || undefined }, closing(onClose));
   return (
     <Dialog opened onClose={onClose} title={t("parcel-tracking.set")}>
       <HelpTopic page="parcel-tracking" />
@@ -53,12 +56,7 @@ function SetStatus({ orders, onClose }: { orders: string[]; onClose(): void }) {
           data-autofocus
           data-testid="parcel-status"
         />
-        <TextInput
-          label={t("parcel-tracking.day")}
-          placeholder={t("parcel-tracking.day-form")}
-          value={day}
-          onChange={(event) => setDay(event.currentTarget.value.trim())}
-        />
+        <DateField label={t("parcel-tracking.day")} value={day} onChange={setDay} />
         <ErrorBanner error={set.error} />
         <Problems problems={set.data} />
         <ButtonRow>

@@ -1,5 +1,6 @@
 // Enters the status, vessel or ETA of containers by hand, or corrects or removes a line of their history.
 
+import { DateField } from "../../../shared/form/DateField";
 import { Concerns } from "../../../shared/goods/Concerns";
 import "./containers.css";
 import { Button, Checkbox, NativeSelect, TextInput } from "@mantine/core";
@@ -9,7 +10,7 @@ import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/ho
 import { ButtonRow, QuietButton, SecondaryButton, SubmitForm } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { formatTimeInput } from "../../../shared/form/assemble";
-import { localiseDateInput, parseDate } from "../../../shared/form/dates";
+import { parseDate } from "../../../shared/form/dates";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
@@ -51,7 +52,7 @@ interface Props {
 /** The core applies the zone of the place, and names a text that is no date. */
 function localTime(text: string): string {
   const date = parseDate(text);
-  return date ? `${date.day}${date.clock ? `T${date.clock}:00` : ""}` : text;
+  return date ? `${date.day}${date.clock ? `T${date.clock}:00${date.zone ?? ""}` : ""}` : text;
 }
 
 function initialTexts({ kind, wrong }: Props): Texts {
@@ -82,7 +83,7 @@ export function ContainerChoice(props: { all: string[]; chosen: string[]; onChan
 function StatusFields({ texts, set }: { texts: Texts; set(texts: Texts): void }) {
   const { t } = useLocale();
   const kinds = [...new Set(["", ...KINDS, texts.kind])];
-  const example = localiseDateInput("2027-03-15");
+  const example = t("forms.day-hint");
   const hints = {
     time: texts.kind === "last-free-day" ? example : t("containers.now"),
     place: t("containers.usual-place"),
@@ -95,6 +96,18 @@ function StatusFields({ texts, set }: { texts: Texts; set(texts: Texts): void })
       : kind
         ? t(`tracking.kinds.${kind}`)
         : t("containers.same-status");
+  const input = (name: (typeof FIELDS)[number]) => {
+    const props = {
+      label: t(`containers.head.${name === "conveyance" && texts.kind === "rolled" ? "new-vessel" : name}`),
+      placeholder: hints[name],
+      maxLength: 60,
+      value: texts[name],
+      "data-testid": `status-${name}`,
+    };
+    const enter = (text: string) => set({ ...texts, [name]: text });
+    if (name === "time" || name === "eta") return <DateField key={name} {...props} onChange={enter} />;
+    return <TextInput key={name} {...props} onChange={(event) => enter(event.currentTarget.value)} />;
+  };
   return (
     <>
       <NativeSelect
@@ -105,17 +118,7 @@ function StatusFields({ texts, set }: { texts: Texts; set(texts: Texts): void })
         data-testid="status-kind"
         data-autofocus
       />
-      {FIELDS.slice(texts.kind ? 0 : 2).map((name) => (
-        <TextInput
-          key={name}
-          label={t(`containers.head.${name === "conveyance" && texts.kind === "rolled" ? "new-vessel" : name}`)}
-          placeholder={hints[name]}
-          maxLength={60}
-          value={texts[name]}
-          onChange={(event) => set({ ...texts, [name]: event.currentTarget.value })}
-          data-testid={`status-${name}`}
-        />
-      ))}
+      {FIELDS.slice(texts.kind ? 0 : 2).map(input)}
     </>
   );
 }

@@ -8,6 +8,8 @@ import { useCall, useCallMutation } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Banner, ButtonRow, Hint, QuietButton, SubmitForm } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { DateField } from "../../../shared/form/DateField";
+import { dayOrText } from "../../../shared/form/dates";
 import { useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
@@ -28,10 +30,10 @@ export function CargoLossBanner({ shipment }: { shipment: string }) {
 
 function LossDialog({ shipment, found, onClose }: { shipment: string; found: boolean; onClose(): void }) {
   const { t } = useLocale();
-  const [day, setDay] = useInputState("");
+  const [day, setDay] = useState("");
   const [reason, setReason] = useInputState("");
   const review = useCallMutation<"review-cargo-loss">();
-  const statement = found ? { found } : { day };
+  const statement = found ? { found } : { day: dayOrText(day) };
   const title = t(found ? "cargo-loss.found" : "cargo-loss.lost");
   return (
     <Dialog opened onClose={onClose} title={title} size={review.data ? 820 : undefined} closeOnClickOutside={false}>
@@ -53,7 +55,7 @@ function LossDialog({ shipment, found, onClose }: { shipment: string; found: boo
           {!found && (
             <>
               <Hint>{t("cargo-loss.hint")}</Hint>
-              <TextInput type="date" label={t("fields.day")} value={day} onChange={setDay} data-testid="loss-day" />
+              <DateField label={t("fields.day")} value={day} onChange={setDay} data-testid="loss-day" />
             </>
           )}
           <TextInput label={t("fields.reason")} value={reason} onChange={setReason} data-testid="loss-reason" />

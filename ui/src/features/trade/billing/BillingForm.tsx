@@ -24,7 +24,7 @@ import { useReviewWithGoods } from "../sales/GoodsQuestion";
 import { BillingAmounts } from "./BillingAmounts";
 import { BillingScope, CustomerField, RESET } from "./BillingScope";
 import { CreditChoices } from "./CreditChoices";
-import { dayText, subjectOf, TextField, useTyped } from "./inputs";
+import { DayField, dayText, subjectOf, TextField, useTyped } from "./inputs";
 import { DEPOSIT_KIND } from "./kinds";
 import { SetOffChoice } from "./SetOffs";
 import { VatFields } from "./VatFields";
@@ -48,8 +48,8 @@ function HeadFields({ credits, draft, typed, problems, set }: PartProps) {
           </QuietButton>
         )}
       </div>
-      <TextField {...field} name="day" label={t("billing.day")} value={typed.day ?? dayText(draft.billed.day)} />
-      {!credits && <TextField {...field} name="due" label={t("billing.due")} value={typed.due ?? dayText(draft.due)} />}
+      <DayField {...field} name="day" label={t("billing.day")} value={typed.day ?? dayText(draft.billed.day)} />
+      {!credits && <DayField {...field} name="due" label={t("billing.due")} value={typed.due ?? dayText(draft.due)} />}
     </div>
   );
 }

@@ -33,7 +33,17 @@ import { replaceRoute } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import { sanctionsWarnings, useSigning } from "../../../shared/signing/signing";
-import { dayText, moneyText, Parser, type SupplierTarget, subjectOf, TextField, useCorrects, useTyped } from "./inputs";
+import {
+  DayField,
+  dayText,
+  moneyText,
+  Parser,
+  type SupplierTarget,
+  subjectOf,
+  TextField,
+  useCorrects,
+  useTyped,
+} from "./inputs";
 import { DEPOSIT_KIND, REFUND_KIND } from "./kinds";
 import { ReceiptForm } from "./ReceiptForm";
 
@@ -148,7 +158,7 @@ function PaymentFields({ kind, claim, choices = [], typed, assembled, problems, 
             value={typed.charges ?? ""}
           />
         )}
-        <TextField
+        <DayField
           {...field}
           name="day"
           label={t("billing.day")}

@@ -22,7 +22,16 @@ import { replaceRoute } from "../../../shared/navigation/route";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import { sanctionsWarnings, useSigning } from "../../../shared/signing/signing";
 import { Credits, Difference, ItemTable, isSent, type ReceiptProps } from "./Allocations";
-import { dayText, moneyText, type SupplierTarget, subjectOf, TextField, useCorrects, useTyped } from "./inputs";
+import {
+  DayField,
+  dayText,
+  moneyText,
+  type SupplierTarget,
+  subjectOf,
+  TextField,
+  useCorrects,
+  useTyped,
+} from "./inputs";
 import { MOVE_KIND, PAYMENT_KIND, RECEIPT_KIND, SUPPLIER_MOVE_KIND } from "./kinds";
 import { Payees } from "./Payees";
 import { assembleReceipt, type ReceiptValues, shownMoney, unitRatio, wantedSum } from "./receiptValues";
@@ -76,7 +85,7 @@ function MoneyFields({ draft, typed, problems, set }: ReceiptProps) {
         )}
       </div>
       <div className="sr-bill-fields">
-        <TextField {...{ problems, set }} name="day" label={t("billing.day")} value={typed.day ?? dayText(draft.day)} />
+        <DayField {...{ problems, set }} name="day" label={t("billing.day")} value={typed.day ?? dayText(draft.day)} />
         <TextField
           {...{ problems, set }}
           name="reference"
@@ -149,7 +158,7 @@ function ReceiptFields(props: FieldsProps) {
       <MoneyFields {...props} />
       {props.isCorrection && !draft.source && (
         <div className="sr-bill-fields">
-          <TextField
+          <DayField
             {...{ problems, set }}
             name="returned"
             label={t("account.returned-on")}

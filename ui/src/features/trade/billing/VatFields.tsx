@@ -5,7 +5,7 @@ import type { VatDraft, VatTreatment } from "../../../api/generated";
 import { Banner, ButtonRow, Hint, SecondaryButton } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format/format";
 import { navigate } from "../../../shared/navigation/route";
-import { dayText, TextField } from "./inputs";
+import { DayField, dayText, TextField } from "./inputs";
 import type { PartProps } from "./values";
 
 const TREATMENTS: VatTreatment[] = ["taxed", "intra-community", "export", "reverse-charge", "outside-scope", "exempt"];
@@ -89,7 +89,7 @@ export function VatFields(part: VatProps) {
           onChange={(event) => set(choice(event.currentTarget.value as VatTreatment))}
           data-testid="field-vat_treatment"
         />
-        <TextField
+        <DayField
           {...{ problems, set }}
           name="supply_day"
           label={t("billing.vat.supply-day")}

@@ -1,10 +1,11 @@
 // What the forms of invoices and payments share: typed text kept as a draft, its parsing, and the review.
 
-import { TextInput } from "@mantine/core";
+import { TextInput, type TextInputProps } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
 import type { Correcting, UserError } from "../../../api/generated";
 import { useReplaced } from "../../../shared/correction/context";
+import { DateField } from "../../../shared/form/DateField";
 import { localiseDateInput, parseDate } from "../../../shared/form/dates";
 import type { StoredDraft } from "../../../shared/form/draft";
 import type { FormPageProps, FormValues } from "../../../shared/form/spec";
@@ -92,22 +93,28 @@ interface TextFieldProps {
   set(change: Record<string, string>): void;
 }
 
-export function TextField({ name, label, value, problems, unit, hint, set }: TextFieldProps) {
+function useInputProps({ name, label, value, problems, hint }: TextFieldProps) {
   const { t } = useTranslation();
   const problem = problems.find((one) => one.field === name);
+  const inputWrapperOrder: TextInputProps["inputWrapperOrder"] = ["label", "input", "description", "error"];
+  const error = problem && errorMessage(t, problem);
+  return { label, value, error, description: hint, inputWrapperOrder, "data-testid": `field-${name}` };
+}
+
+export function TextField(props: TextFieldProps) {
+  const { name, unit, set } = props;
   return (
     <TextInput
-      label={label}
-      value={value}
+      {...useInputProps(props)}
       onChange={(event) => set({ [name]: event.currentTarget.value })}
-      error={problem && errorMessage(t, problem)}
-      description={hint}
-      inputWrapperOrder={["label", "input", "description", "error"]}
       inputMode={unit ? "decimal" : undefined}
       rightSection={unit && <small>{unit}</small>}
       rightSectionWidth={unit ? 44 : undefined}
       autoComplete="off"
-      data-testid={`field-${name}`}
     />
   );
+}
+
+export function DayField(props: TextFieldProps) {
+  return <DateField {...useInputProps(props)} onChange={(text) => props.set({ [props.name]: text })} />;
 }

@@ -10,7 +10,7 @@ import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { dateInputInDays } from "../../../shared/form/assemble";
 import { parseDate } from "../../../shared/form/dates";
 import { useLocale } from "../../../shared/format/format";
-import { dayText, moneyText, Parser, TextField } from "../billing/inputs";
+import { DayField, dayText, moneyText, Parser, TextField } from "../billing/inputs";
 import { EarlierYearWarning, EntryDialog, type EntryEvents, RemoveButton } from "./EntryDialog";
 
 interface Props {
@@ -54,7 +54,7 @@ function CreditNoteForm({ invoice, replaces, onSaved, onEdited }: EntryEvents & 
       )}
       <TextField name="reference" label={t("payables.credit-number")} value={typed.reference} {...shared} />
       <SimpleGrid cols={2}>
-        <TextField name="day" label={t("columns.date")} value={typed.day} {...shared} />
+        <DayField name="day" label={t("columns.date")} value={typed.day} {...shared} />
         <TextField name="amount" label={t("billing.credit-amount")} value={typed.amount} unit={currency} {...shared} />
       </SimpleGrid>
       <ErrorBanner error={!((error?.field ?? "") in typed) && error} />

@@ -14,7 +14,7 @@ import { dateInputInDays } from "../../../shared/form/assemble";
 import { parseDate } from "../../../shared/form/dates";
 import { CURRENCIES } from "../../../shared/format/money";
 import { DAY_MS } from "../../../shared/time/day";
-import { dayText, moneyText, Parser, TextField } from "../billing/inputs";
+import { DayField, dayText, moneyText, Parser, TextField } from "../billing/inputs";
 import { termsOf } from "../sales/prefill";
 import { EarlierYearWarning, EntryDialog, type EntryEvents, RemoveButton } from "./EntryDialog";
 
@@ -97,9 +97,10 @@ function Fields({ order, replaces, typed, problems, set }: FieldsProps) {
   const [amount] = useDebouncedValue(total.amount, 300);
   const advances = useCall({ call: "payable-book", subject: order ?? "" }, { enabled: !!order }).data?.advances;
   const available = (advances?.find((one) => one.currency === currency)?.free ?? 0) + (replaces?.deposit ?? 0);
-  const field = (name: (typeof FIELDS)[number], hint?: string) => (
-    <TextField label={t(`supplier-invoice.${name}`)} value={typed[name]} {...{ name, problems, set, hint }} />
-  );
+  const field = (name: (typeof FIELDS)[number], hint?: string) => {
+    const Input = name === "day" || name === "due" ? DayField : TextField;
+    return <Input label={t(`supplier-invoice.${name}`)} value={typed[name]} {...{ name, problems, set, hint }} />;
+  };
   return (
     <>
       {field("number")}

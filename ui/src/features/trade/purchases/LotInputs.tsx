@@ -3,6 +3,7 @@
 import { Button, TextInput } from "@mantine/core";
 import { errorMessage } from "../../../api/errors";
 import type { Detail, UserError } from "../../../api/generated";
+import { DateField } from "../../../shared/form/DateField";
 import { useLocale } from "../../../shared/format/format";
 import { useProductLabel } from "./ReceivedLots";
 import { isBlank, type LotRow, withFurtherLot } from "./values";
@@ -41,17 +42,21 @@ function LotInputRow({ detail, lots, problemOf, set, row, at }: LotInputsProps &
   const input = (column: Column) => {
     const problem = problemOf(row, column);
     const isAmount = column === "received" || column === "rejected";
+    const props = {
+      "aria-label": `${t(COLUMNS[column])}: ${product} ${row.known.number}`,
+      maxLength: 60,
+      value: row[column],
+      error: problem && errorMessage(t, problem),
+      "data-testid": `field-lines.${at}.${column}`,
+    };
+    if (column === "expires") return <DateField {...props} onChange={(text) => enter(column, text)} />;
     return (
       <TextInput
-        aria-label={`${t(COLUMNS[column])}: ${product} ${row.known.number}`}
+        {...props}
         inputMode={isAmount ? "decimal" : undefined}
         rightSection={isAmount && <small className="sr-soft">{t(`units.${row.known.received.unit}`)}</small>}
-        maxLength={60}
         autoComplete="off"
-        value={row[column]}
-        error={problem && errorMessage(t, problem)}
         onChange={(event) => enter(column, event.currentTarget.value)}
-        data-testid={`field-lines.${at}.${column}`}
       />
     );
   };

@@ -20,7 +20,7 @@ import { idOf, joinParts, shortId, useLocale } from "../../../shared/format/form
 import { replaceRoute } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
-import { TextField } from "../billing/inputs";
+import { DayField, TextField } from "../billing/inputs";
 import { amountText, type LineQuantities } from "../sales/LineQuantities";
 import { LotInputs } from "./LotInputs";
 import { Differences } from "./Receipts";
@@ -111,9 +111,10 @@ interface HeadFieldsProps {
 
 function HeadFields({ receipt, values, problems, set }: HeadFieldsProps) {
   const { t } = useLocale();
-  const text = (name: "day" | "made_on" | "packages" | "note", label: string, hint?: string) => (
-    <TextField {...{ name, problems, set }} label={t(label)} hint={hint && t(hint)} value={values[name]} />
-  );
+  const text = (name: "day" | "made_on" | "packages" | "note", label: string, hint?: string) => {
+    const Input = name === "day" || name === "made_on" ? DayField : TextField;
+    return <Input {...{ name, problems, set }} label={t(label)} hint={hint && t(hint)} value={values[name]} />;
+  };
   const originProblem = problems.find(({ field }) => field === "origin");
   const lacksLots = receipt.lines.every(({ lot, source, expected }) => !lot && (source === "typed" || !expected));
   const withoutLots = values.without_lots ?? (lacksLots && receipt.lines.some(({ source }) => source === "untracked"));

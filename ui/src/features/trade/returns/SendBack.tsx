@@ -6,6 +6,8 @@ import type { Detail, PurchasedStock, Quantity } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, PageFrame, PageHead, SecondaryButton, Warning } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { DateField } from "../../../shared/form/DateField";
+import { dayOrText } from "../../../shared/form/dates";
 import { ambiguousNumberError, decimalToInput, parseAmount } from "../../../shared/form/numbers";
 import { joinParts, shortId, useLocale } from "../../../shared/format/format";
 import { replaceRoute } from "../../../shared/navigation/route";
@@ -88,18 +90,13 @@ function SendBackForm({ detail, isScrap }: { detail: Detail; isScrap: boolean })
         {parts.flatMap((part) =>
           stocks.map((stock) => <PartInput key={keyOf(stock, part)} {...{ stock, part, typed }} set={setTyped} />),
         )}
-        <TextInput
-          label={t("send-back.day")}
-          placeholder={t("send-back.day-format")}
-          value={day}
-          onChange={(event) => setDay(event.currentTarget.value)}
-        />
+        <DateField label={t("send-back.day")} value={day} onChange={setDay} />
         <ErrorBanner error={error} />
         <ButtonRow>
           <Button
             disabled={goods.length === 0 || parsed.length < stocks.length}
             loading={isPending}
-            onClick={() => mutate({ call, order, goods, day: day.trim() || undefined })}
+            onClick={() => mutate({ call, order, goods, day: dayOrText(day) || undefined })}
             data-testid="review"
           >
             {t("forms.review")}

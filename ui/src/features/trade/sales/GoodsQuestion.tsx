@@ -8,6 +8,7 @@ import { useCall } from "../../../api/hooks";
 import { Hint, Paragraph, QuietButton } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { countryChoices } from "../../../shared/form/countries";
+import { DateField } from "../../../shared/form/DateField";
 import { localiseDateInput, parseDate } from "../../../shared/form/dates";
 import { decimalToTrimmedInput, parseAmount } from "../../../shared/form/numbers";
 import { joinParts, shortId, useLocale } from "../../../shared/format/format";
@@ -98,11 +99,11 @@ export function GoodsQuestion({ goods, onAnswer, onClose }: QuestionProps) {
       <Paragraph>{t("goods-issue.why", { goods: f.list(goods.lines.map((line) => goodsText(f, line))) })}</Paragraph>
       {goods.may_book && (
         <>
-          <TextInput
+          <DateField
             label={t("goods-issue.day")}
             value={issue.typedDay}
             error={!day && t("errors.billing.day", { value: issue.typedDay })}
-            onChange={(event) => issue.setTypedDay(event.currentTarget.value)}
+            onChange={issue.setTypedDay}
             data-testid="issue-day"
           />
           <LotRows rows={issue.rows} setRows={issue.setRows} />

@@ -6,7 +6,8 @@ import type { Detail, ReturnableLot } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, Link, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
-import { parseDate } from "../../../shared/form/dates";
+import { DateField } from "../../../shared/form/DateField";
+import { dayOrText } from "../../../shared/form/dates";
 import { ambiguousNumberError, parseAmount } from "../../../shared/form/numbers";
 import { joinParts, nameOf, shortId, useLocale } from "../../../shared/format/format";
 import { replaceRoute, subjectUrl } from "../../../shared/navigation/route";
@@ -54,7 +55,7 @@ function ReturnForm({ detail }: { detail: Detail }) {
   const lots = useCall({ call: "returnable-lots", order, with_packed: true });
   const [typed, setTyped] = useState<Record<string, string>>({});
   const [typedDay, setTypedDay] = useState("");
-  const day = parseDate(typedDay)?.day ?? (typedDay.trim() || undefined);
+  const day = dayOrText(typedDay) || undefined;
   const { mutate, reset, data: review, error, isPending } = useCallMutation<"return-review">();
   const after = ["subject", order];
   if (review)
@@ -80,12 +81,7 @@ function ReturnForm({ detail }: { detail: Detail }) {
           set={(text) => setTyped({ ...typed, [keyOf(lot)]: text })}
         />
       ))}
-      <TextInput
-        label={t("stock.returned-on")}
-        placeholder={t("forms.day-hint")}
-        value={typedDay}
-        onChange={(event) => setTypedDay(event.currentTarget.value)}
-      />
+      <DateField label={t("stock.returned-on")} value={typedDay} onChange={setTypedDay} />
       <ErrorBanner error={error} />
       {error?.code === "sales.return-in-file" && (
         <ButtonRow>
