@@ -72,9 +72,24 @@ impl Desktop {
             .await?)
     }
 
-    /// Moves the focus by Tab to, or into, the element that matches a selector.
-    pub async fn tab_to(&self, selector: &str) -> Result<()> {
+    /// Waits for an element. If its form has folded it, returns the selector of the button that shows it.
+    pub async fn fold_button(&self, selector: &str) -> Result<Option<String>> {
         self.find(selector).await?;
+        let script = "return document.querySelector(arguments[0])?.closest('[data-fold]')?.dataset.fold ?? null";
+        let id = self.page().execute(script, vec![json!(selector)]).await?;
+        Ok(id.as_str().map(|id| format!("[id=\"{id}\"]")))
+    }
+
+    /// Moves the focus by Tab to, or into, the element that matches a selector, and unfolds it first if need be.
+    pub async fn tab_to(&self, selector: &str) -> Result<()> {
+        if let Some(button) = self.fold_button(selector).await? {
+            self.tab_to_shown(&button).await?;
+            self.press_keys([ENTER]).await?;
+        }
+        self.tab_to_shown(selector).await
+    }
+
+    async fn tab_to_shown(&self, selector: &str) -> Result<()> {
         let deadline = Instant::now() + TIMEOUT;
         loop {
             let distance = self.page().execute(TAB_DISTANCE_SCRIPT, vec![json!(selector)]).await?;

@@ -64,7 +64,16 @@ impl User {
         Ok(clicked.map_err(|error| format!("{testid}: {error}"))?)
     }
 
+    /// Shows a field that its form has folded.
+    async fn unfold(&self, testid: &str) -> TestResult {
+        if let Some(button) = self.desktop.fold_button(&format!("[data-testid='{testid}']")).await? {
+            self.count_action().click_on(&button).await?;
+        }
+        Ok(())
+    }
+
     async fn retype(&self, testid: &str, text: &str) -> TestResult {
+        self.unfold(testid).await?;
         self.click(testid).await?;
         self.desktop.press_chord(CONTROL, 'a', 1).await?;
         self.desktop.fill(testid, text).await
@@ -317,10 +326,11 @@ async fn correct_cancel_and_reroute(user: &User) -> TestResult {
     user.finish_task("correct a container number", 4 - 1);
     user.click(edit).await?;
     let via = "field-details.legs.via.place";
+    user.unfold(via).await?;
     user.count_action().choose(via, "Khorgos", "(CNHRS)").await?;
     user.save().await?;
     user.desktop.wait_for_count("[data-testid=route-strip] li", 3).await?;
-    user.finish_task("reroute", 4 - 1);
+    user.finish_task("reroute", 5 - 1);
     user.desktop.screenshot("rerouted").await?;
     user.start_action("cancelled").await?;
     user.save().await?;

@@ -34,6 +34,9 @@ export function useHeadingFocus(): RefObject<HTMLHeadingElement | null> {
 
 const FIELD_SELECTOR = 'input:not([type="file"]):not([type="hidden"]):enabled, textarea:enabled';
 
+const firstField = (box: Element | null | undefined) =>
+  [...(box?.querySelectorAll<HTMLElement>(FIELD_SELECTOR) ?? [])].find((field) => !field.closest("[hidden]"));
+
 /**
  * On each step of a multi-step view, focuses its first field or else its heading, unless the user is typing elsewhere.
  * Pass null when the step manages focus itself.
@@ -42,7 +45,7 @@ export function useStepFocus(step: string | null): RefObject<HTMLDivElement | nu
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (step === null || isTyping(document.activeElement)) return;
-    const field = box.current?.querySelector<HTMLElement>(FIELD_SELECTOR);
+    const field = firstField(box.current);
     const heading = hasHadFocus ? box.current?.querySelector("h1") : null;
     (field ?? heading)?.focus({ preventScroll: true });
   }, [step]);
@@ -67,8 +70,7 @@ export function useListEntryFocus(count: number): RefObject<HTMLFieldSetElement 
   useEffect(() => {
     const add = list.current?.querySelector<HTMLElement>(":scope > button");
     const newest = [...(list.current?.querySelectorAll(":scope > .sr-list-entry") ?? [])].at(-1);
-    if (count > before.current && document.activeElement === add)
-      newest?.querySelector<HTMLElement>(FIELD_SELECTOR)?.focus();
+    if (count > before.current && document.activeElement === add) firstField(newest)?.focus();
     if (count < before.current && isFocusFree()) add?.focus();
     before.current = count;
   }, [count]);

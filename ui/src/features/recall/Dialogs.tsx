@@ -109,7 +109,7 @@ export function ProgressDialog(props: { id: string; holder: RecallHolding; isOwn
     const parts = possible ? [affected, possible].filter(({ value }) => value > 0) : [affected];
     const most = joinParts(`≤ ${parts.map(f.quantity).join(" + ")}`, taken_back && t("recall.without-returns"));
     const labelText = f.pair(t("recall.recovered"), joinParts(article, f.local(name), most));
-    return { path: `recovered${n}`, type: "text", optional: true, wide: true, labelText };
+    return { path: `recovered${n}`, type: "text", optional: true, folds: "never", wide: true, labelText };
   });
   const typed = holder.amounts.map(({ recovered: { value, scale } }, n) => [
     `recovered${n}`,

@@ -1,14 +1,13 @@
 // The form that starts a recall. It shows who has how much while the goods are chosen.
 
-import { Group, Radio } from "@mantine/core";
+import { Radio } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMemo, useState } from "react";
-import { flushSync } from "react-dom";
 import { errorMessage } from "../../api/errors";
 import type { RecallReview, RecallScope, RecallTemplate, RecallTerms, UserError } from "../../api/generated";
 import { useCall, useSubject } from "../../api/hooks";
 import { call } from "../../api/host";
-import { Hint, PageHead, SecondaryButton, Section, UnfoldButton, Warning } from "../../components/Blocks";
+import { Hint, PageHead, Section, UnfoldButton, Warning } from "../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../components/focus";
 import { useShortcuts } from "../../components/shortcuts";
 import { ErrorBanner, QueryStatus } from "../../shared/errors/CallStatus";
@@ -52,7 +51,12 @@ const WORDING: Field[] = [
   { path: "hazard", type: "select", options: ["serious", "other", "quality"] },
   { path: "reason", type: "local", wide: true, abroad: true },
   { path: "instruction", type: "local", wide: true, abroad: true },
-  { ...optional("remedies", "many"), options: ["repair", "replacement", "refund"], optionPrefix: "recall.remedy" },
+  {
+    ...optional("remedies", "many"),
+    folds: "never",
+    options: ["repair", "replacement", "refund"],
+    optionPrefix: "recall.remedy",
+  },
 ];
 const PATHS = ["risk", ...[GOODS, CONTACT, ...CONDITIONS, ...WORDING].map((field) => field.path)];
 
@@ -122,11 +126,9 @@ interface InputsProps {
   values: FormValues;
   problems: UserError[];
   set(values: FormValues): void;
-  /** Reviews these values at once. */
-  review?(values: FormValues): void;
 }
 
-function Risks({ templates, values, problems, set, review }: Omit<InputsProps, "about">) {
+function Risks({ templates, values, problems, set }: Omit<InputsProps, "about">) {
   const { t } = useLocale();
   const problem = problems.find(({ field }) => field === "risk");
   const withRisk = (risk: string) => {
@@ -141,30 +143,22 @@ function Risks({ templates, values, problems, set, review }: Omit<InputsProps, "
       value={(values.risk as string | undefined) ?? null}
       onChange={(risk) => set(withRisk(risk))}
     >
-      {templates.map(({ risk }) => (
-        <Group key={risk} mt={6} justify="space-between" wrap="nowrap">
+      <div className="sr-recall-risks">
+        {templates.map(({ risk }) => (
           <Radio
+            key={risk}
             value={risk}
             label={t(`recall.risk.${risk}`)}
             aria-invalid={Boolean(problem)}
             data-testid={`recall-risk-${risk}`}
           />
-          {review && (
-            <SecondaryButton
-              size="compact-xs"
-              aria-label={`${t("forms.review")}: ${t(`recall.risk.${risk}`)}`}
-              onClick={() => review(withRisk(risk))}
-            >
-              {t("forms.review")}
-            </SecondaryButton>
-          )}
-        </Group>
-      ))}
+        ))}
+      </div>
     </Radio.Group>
   );
 }
 
-function Inputs({ about, templates, values, problems, set, review }: InputsProps) {
+function Inputs({ about, templates, values, problems, set }: InputsProps) {
   const { t, f } = useLocale();
   const shared = { kind: RECALL_KIND, values, problems, detail: useSubject(about).data ?? null };
   const me = useSession().party ?? "";
@@ -185,7 +179,7 @@ function Inputs({ about, templates, values, problems, set, review }: InputsProps
       {showsConditions && <Fields {...shared} me={me} fields={CONDITIONS} set={set} />}
       <Fields {...shared} me={me} fields={[CONTACT]} set={set} />
       <ContactWarning terms={values as Partial<RecallTerms>} />
-      <Risks {...{ templates, values, problems, set, review }} />
+      <Risks {...{ templates, values, problems, set }} />
       {!showsWording && <Hint>{f.local(values.reason as RecallTerms["reason"] | undefined)}</Hint>}
       <UnfoldButton aria-expanded={showsWording} onClick={() => setWording(!wording)} data-testid="recall-wording">
         {t("recall.wording")}
@@ -203,23 +197,14 @@ function RecallForm(props: FormPageProps & { templates: RecallTemplate[] }) {
   const { values, draft } = form;
   const [prepared, setPrepared] = useState<RecallReview | null>(null);
   const formRef = useStepFocus(prepared ? null : RECALL_KIND);
-  const { scope, problems } = useMemo(() => assemble(values), [values]);
-  const submitWith = (entered: FormValues) =>
+  const { scope, terms, problems } = useMemo(() => assemble(values), [values]);
+  const submit = () =>
     form.submit(async () => {
-      const { scope, terms, problems } = assemble(entered);
       const notice = values.notice as string | undefined;
       if (scope && problems.length === 0) setPrepared(await call({ call: "recall-review", scope, terms, notice }));
       else focusFirstInvalid(formRef.current);
       return [];
     });
-  const submit = () => submitWith(values);
-  const reviewAtOnce = (entered: FormValues) => {
-    // The draft is saved first, and must have them.
-    flushSync(() => form.change(entered));
-    submitWith(entered);
-  };
-  // With the goods given, only the risk is left to choose. The review warns of a missing contact.
-  const review = scope && !values.reason ? reviewAtOnce : undefined;
   useShortcuts({ "ctrl+enter": submit }, !prepared);
   if (prepared)
     return <RecallReviewScreen prepared={prepared} draft={draft.id.current} onBack={() => setPrepared(null)} />;
@@ -229,11 +214,10 @@ function RecallForm(props: FormPageProps & { templates: RecallTemplate[] }) {
       <PageHead title={t(`actions.${RECALL_KIND}`)} subtitle={t("recall.lead")} />
       <ErrorBanner error={shown.find((one) => !PATHS.includes(one.field?.split(".")[0] ?? "")) ?? draft.failed} />
       <div className="sr-recall-form">
-        <Inputs {...{ about, templates, values, review }} problems={shown} set={form.change} />
+        <Inputs {...{ about, templates, values }} problems={shown} set={form.change} />
         <Impact scope={scope} onChoose={(subjects) => form.change({ ...values, ...NO_CONDITIONS, subjects })} />
       </div>
       <FormFooter
-        pinned
         busy={form.busy}
         draft={draft}
         mayDiscard={draft.saved !== null || props.draft !== null}

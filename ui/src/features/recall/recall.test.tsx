@@ -116,7 +116,10 @@ it("reviews in the user's language first, and saves letters and mailing once on 
     "recall-paper": () => new Promise(() => undefined),
     "parcels-recall-mailing": () => new Promise(() => undefined),
   });
-  await userEvent.click(await screen.findByRole("button", { name: "Review: Fire or overheating" }));
+  const risk = await screen.findByRole("radio", { name: "Fire or overheating" });
+  expect(screen.getAllByRole("button", { name: /Review/ })).toHaveLength(1);
+  await userEvent.click(risk);
+  await userEvent.click(screen.getByTestId("review"));
   await expect.poll(() => requestsOf(transport, "recall-review")).toMatchObject([{ terms }]);
   expect(await screen.findByTestId("recall-terms")).toHaveTextContent("It burnsEs brennt");
   await userEvent.click(screen.getByTestId("sign"));

@@ -13,6 +13,7 @@ import { FileTypeIcon } from "../files/Documents";
 import { useLocale } from "../format/format";
 import { FIRST_PAGES } from "../membership/exchangePages";
 import { useSession } from "../session/session";
+import { Foldable } from "./MoreFields";
 
 /** Limits on the bytes per file and the files per record. The core enforces them too. */
 const MAX_FILE_BYTES = 47 * 1_048_576;
@@ -87,10 +88,12 @@ export function AttachmentsField({ audience, ...props }: AttachmentsProps & { au
   // A solo ledger has no peer to send a document to.
   if (audience === "counterparty" ? !exchange.data || exchange.data.card === null : sample) return null;
   return (
-    <Section title={t("documents.attach")} id="attach">
-      <Hint>{t(audience === "counterparty" ? "documents.attach-why" : "notes.attach-why")}</Hint>
-      <FilePicker {...props} />
-    </Section>
+    <Foldable name={t("documents.attach")} isEmpty={props.attachments.length === 0}>
+      <Section title={t("documents.attach")} id="attach">
+        <Hint>{t(audience === "counterparty" ? "documents.attach-why" : "notes.attach-why")}</Hint>
+        <FilePicker {...props} />
+      </Section>
+    </Foldable>
   );
 }
 

@@ -2,7 +2,8 @@
 
 import { Button, Checkbox, Input, TextInput } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
-import { useContext } from "react";
+import type { TFunction } from "i18next";
+import { useContext, useRef } from "react";
 import { errorMessage } from "../../api/errors";
 import type { Detail, LocalText, Row, UserError } from "../../api/generated";
 import { useListEntryFocus } from "../../components/focus";
@@ -15,8 +16,9 @@ import { noteText } from "../shipping/findings";
 import { placeOfTime } from "../time/LocalTime";
 import { countryChoices } from "./countries";
 import { DateField } from "./DateField";
-import { FoldedFields, useFolding } from "./Folding";
+import { FoldedFields, hasRequiredField, useFolding, useIsFoldable } from "./Folding";
 import { MoneyField, PricesField } from "./MoneyFields";
+import { FoldContext, MoreFields, useFoldedParts } from "./MoreFields";
 import { PartyField } from "./PartyField";
 import { PlaceField } from "./PlaceField";
 import { ProductField } from "./ProductField";
@@ -42,6 +44,10 @@ export interface FieldsProps {
   values: FormValues;
   prefix?: string;
   problems: UserError[];
+  /** Errors that the form shows elsewhere. Their fields are not folded. */
+  refused?: UserError[];
+  /** The fields are a lesser part of their form, and are folded even if none of them is required. */
+  foldsAll?: boolean;
   detail: Detail | null;
   me: string;
   /** The record body assembled so far. Price fields take their lines from it. */
@@ -171,6 +177,7 @@ function ListField(props: FieldsProps & { field: Field; path: string; label: str
         <div key={n} className="sr-list-entry">
           <Fields
             {...props}
+            foldsAll={false}
             collapsible={field.collapsible}
             fields={field.fields ?? []}
             values={entry}
@@ -212,6 +219,7 @@ function GroupField(props: FieldsProps & { field: Field; path: string; label: st
       {(current || !field.optional) && (
         <Fields
           {...props}
+          foldsAll={false}
           collapsible={field.collapsible}
           fields={field.fields ?? []}
           values={current ?? {}}
@@ -246,15 +254,17 @@ function enterNumber({ fields, values, set, field }: FieldsProps & { field: Fiel
   set(next);
 }
 
-/** The i18n keys of a field's label, most specific first. */
-const labelKeys = (kind: string, field: Field, path: string) =>
-  field.label ?? [`fields.${kind}.${field.path}`, `fields.${path.replace(/\.\d+/g, "")}`, `fields.${field.path}`];
+function labelOf(t: TFunction, { kind, prefix = "" }: FieldsProps, field: Field): string {
+  const inParent = `${prefix}${field.path}`.replace(/\.\d+/g, "");
+  const keys = field.label ?? [`fields.${kind}.${field.path}`, `fields.${inParent}`, `fields.${field.path}`];
+  return (field.labelText ?? t(keys)) + (field.type === "grams" ? " (kg)" : "");
+}
 
 function FieldInput(props: FieldsProps & { field: Field }) {
   const { t } = useLocale();
   const { field } = props;
   const path = `${props.prefix ?? ""}${field.path}`;
-  const label = (field.labelText ?? t(labelKeys(props.kind, field, path))) + (field.type === "grams" ? " (kg)" : "");
+  const label = labelOf(t, props, field);
   if (field.type === "list") return <ListField {...props} path={path} label={label} />;
   if (field.type === "group") return <GroupField {...props} path={path} label={label} />;
   const value = props.values[field.path];
@@ -267,14 +277,16 @@ function FieldInput(props: FieldsProps & { field: Field }) {
   if (field.custom) {
     const nestedProblems = props.problems.filter((p) => p.field === path || p.field?.startsWith(`${path}.`));
     return (
-      <field.custom.Input
-        label={label}
-        path={path}
-        problems={nestedProblems}
-        value={value}
-        detail={props.detail}
-        set={set}
-      />
+      <FoldContext value={null}>
+        <field.custom.Input
+          label={label}
+          path={path}
+          problems={nestedProblems}
+          value={value}
+          detail={props.detail}
+          set={set}
+        />
+      </FoldContext>
     );
   }
   // A stop displays its own missing values.
@@ -337,20 +349,42 @@ function ValueInput(props: FieldsProps & { field: Field; c: FieldControl }) {
   }
 }
 
-export function Fields(props: FieldsProps) {
+const isWide = (field: Field) =>
+  field.wide ?? ["list", "group", "flow", "long", "subjects", "parties", "prices", "custom"].includes(field.type);
+
+function FieldGrid(props: FieldsProps) {
+  const { t } = useLocale();
   const hints = useContext(FieldHintsContext);
   const { facts, open, unfold, containerRef } = useFolding(props);
-  const isWide = (field: Field) =>
-    field.wide ?? ["list", "group", "flow", "long", "subjects", "parties", "prices", "custom"].includes(field.type);
+  const isFoldable = useIsFoldable(props);
+  const needed = useRef(new Set<string>());
+  for (const field of open) if (field.folds !== "until-error" || !isFoldable(field)) needed.current.add(field.path);
+  const offered = open.filter((field) => needed.current.has(field.path));
+  const folds = !props.collapsible && (props.foldsAll || hasRequiredField(props.fields));
+  const foldOf = useFoldedParts(
+    offered.map((field) => ({ key: field.path, name: labelOf(t, props, field), isEmpty: folds && isFoldable(field) })),
+  );
   return (
     <div className="sr-fields" ref={containerRef}>
       {facts.length > 0 && <FoldedFields facts={facts} prefix={props.prefix} unfold={unfold} />}
-      {open.map((field) => (
-        <div key={field.path} className={isWide(field) ? "sr-field sr-wide" : "sr-field"}>
+      {offered.map((field) => (
+        <div key={field.path} className={isWide(field) ? "sr-field sr-wide" : "sr-field"} {...foldOf(field.path)}>
           <FieldInput {...props} field={field} />
           {hints.render(`${props.prefix ?? ""}${field.path}`)}
         </div>
       ))}
+    </div>
+  );
+}
+
+/** The fields of one form share its `MoreFields`; those outside any have their own. */
+export function Fields(props: FieldsProps) {
+  if (useContext(FoldContext)) return <FieldGrid {...props} />;
+  return (
+    <div>
+      <MoreFields>
+        <FieldGrid {...props} />
+      </MoreFields>
     </div>
   );
 }

@@ -1,5 +1,5 @@
-// Collapses valid, prefilled fields into read-only text so that the remaining input is easy to spot. Everything to be
-// signed stays visible, and one click makes it editable.
+// Decides which fields need no input: empty, optional ones, which `MoreFields` folds, and valid, prefilled ones, which
+// collapse into read-only text. Everything to be signed stays visible, and one click makes it editable.
 
 import { Button } from "@mantine/core";
 import { IconPencil } from "@tabler/icons-react";
@@ -12,7 +12,30 @@ import type { Body } from "../records/payload";
 import { MemberValue } from "../records/RecordBody";
 import { assembleBody } from "./assemble";
 import { type FieldsProps, problemAt } from "./Fields";
-import { type Field, FieldHintsContext } from "./spec";
+import { type Field, FieldHintsContext, type FormValues } from "./spec";
+
+/** Whether an input parses without an error to nothing. */
+function holdsNothing(field: Field, values: FormValues): boolean {
+  if (field.isBlank) return field.isBlank(values[field.path]);
+  const { body, problems } = assembleBody([field], values);
+  const value = body[field.path];
+  return problems.length === 0 && (value === undefined || (Array.isArray(value) && value.length === 0));
+}
+
+/** Returns whether a field is optional and has no value, error or warning. */
+export function useIsFoldable({ values, prefix = "", problems, refused = [] }: Omit<FieldsProps, "fields">) {
+  const { hasWarning } = useContext(FieldHintsContext);
+  return (field: Field): boolean => {
+    const path = `${prefix}${field.path}`;
+    // These may show more than an input.
+    const isComposite = field.type === "custom" || field.type === "prices";
+    if (field.folds === "never" || (isComposite && !field.folds)) return false;
+    return holdsNothing(field, values) && !problemAt([...problems, ...refused], path, true) && !hasWarning(path);
+  };
+}
+
+/** Fields that are all optional are what the user came for, so only those beside a required one are folded. */
+export const hasRequiredField = (fields: Field[]): boolean => fields.some((field) => !field.optional);
 
 type Fact = [string, ReactNode];
 

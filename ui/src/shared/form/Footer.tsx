@@ -1,4 +1,4 @@
-// The buttons below a form: save, review, leave and discard.
+// The buttons below a form, which stay in view: save, review, leave and discard.
 
 import { Button, Loader } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
@@ -15,8 +15,6 @@ interface FormFooterProps {
   draft: Draft;
   mayDiscard: boolean;
   resubmits?: string;
-  /** Stays in view, for a long form. */
-  pinned?: boolean;
   /** The main button may read "Cancel shipment", beside which "Cancel" would be ambiguous. */
   changesStatus?: boolean;
   /** The button that signs without a review, where the form has one. */
@@ -26,11 +24,11 @@ interface FormFooterProps {
 }
 
 export function FormFooter(props: FormFooterProps) {
-  const { busy, save, pinned, onReview, mayDiscard, draft, resubmits, onDiscarded } = props;
+  const { busy, save, onReview, mayDiscard, draft, resubmits, onDiscarded } = props;
   const { t } = useTranslation();
   const loader = busy ? <Loader size={12} /> : null;
   return (
-    <footer className={save || pinned ? "sr-form-foot sr-pinned-foot" : "sr-form-foot"}>
+    <footer className="sr-form-foot sr-pinned-foot">
       {save && (
         <Button onClick={save.run} data-disabled={busy} rightSection={loader} data-testid="save">
           {save.label}

@@ -29,6 +29,7 @@ import { Fields, type FieldsProps } from "./Fields";
 import { FormFooter } from "./Footer";
 import { FormFiles, useFormFiles } from "./FormFiles";
 import { toFormValues } from "./fill";
+import { MoreFields } from "./MoreFields";
 import { PrivateFieldInputs } from "./PrivateFieldInputs";
 import { useRowLabel } from "./pickers";
 import { RoleNotice } from "./RoleNotice";
@@ -165,6 +166,7 @@ function useReview(save: () => Promise<void>) {
   const [review, setReview] = useState<Review | null>(null);
   const [busy, setBusy] = useState(false);
   const [failed, setFailed] = useState<UserError | null>(null);
+  const [refused, setRefused] = useState<UserError[]>([]);
   // A ref, because state updates too late to block the second click of a double click.
   const running = useRef(false);
   const requestReview = async (request: Call, sign?: (review: Review) => Promise<void>) => {
@@ -174,17 +176,19 @@ function useReview(save: () => Promise<void>) {
     await save();
     try {
       const result = (await call(request)) as Review;
+      setRefused(result.problems);
       setFailed(sign ? (result.problems[0] ?? null) : null);
       if (!sign || hasWarnings(result)) setReview(result);
       else if (result.problems.length === 0) await sign(result);
     } catch (problem) {
+      setRefused([asUserError(problem)]);
       setFailed(asUserError(problem));
     } finally {
       running.current = false;
       setBusy(false);
     }
   };
-  return { review, setReview, busy, failed, requestReview, clearError: () => setFailed(null) };
+  return { review, setReview, busy, failed, refused, requestReview, clearError: () => setFailed(null) };
 }
 
 /** The route to open when the form is done. */
@@ -276,7 +280,7 @@ function FormBody(props: FormBodyProps) {
   const { values, attached, draft, assembled, checked, problems, update, markSubmitted } = useFormInput(props);
   const { body, privateBody, record } = assembled;
   const files = useFormFiles(form, body, values, attached);
-  const { review, setReview, busy, failed, requestReview, clearError } = useReview(draft.save);
+  const { review, setReview, busy, failed, refused, requestReview, clearError } = useReview(draft.save);
   const formRef = useStepFocus(review ? null : form.kind);
   const after = review ? targetAfter(props, review, values.number) : exitTarget(props);
   const signAtOnce = useSignWithoutReview(props, draft, values.number);
@@ -321,9 +325,11 @@ function FormBody(props: FormBodyProps) {
       {!start.detail && <PrefilledSubject kind={form.kind} members={origin.fixed} />}
       <FormErrors failed={unshownError} draftFailed={draft.failed} {...{ problems, form }} />
       {warning}
-      <FormFiles {...{ form, files, values, change }}>
-        <AllFields {...{ form, start, values, problems, body, privateBody, checked }} set={change} />
-      </FormFiles>
+      <MoreFields>
+        <FormFiles {...{ form, files, values, change }}>
+          <AllFields {...{ form, start, values, problems, refused, body, privateBody, checked }} set={change} />
+        </FormFiles>
+      </MoreFields>
       {form.kind.endsWith(".corrected") && <RecordToCorrect start={start} record={values.record} />}
       <FormFooter
         busy={busy}
@@ -339,7 +345,7 @@ function FormBody(props: FormBodyProps) {
   );
 }
 
-interface AllFieldsProps extends Pick<FieldsProps, "values" | "problems" | "set"> {
+interface AllFieldsProps extends Pick<FieldsProps, "values" | "problems" | "refused" | "set"> {
   form: Form;
   start: FormContext;
   body: Body;
@@ -347,14 +353,19 @@ interface AllFieldsProps extends Pick<FieldsProps, "values" | "problems" | "set"
   checked: CheckResult;
 }
 
-function AllFields({ form, start, values, problems, body, privateBody, checked, set }: AllFieldsProps) {
+function AllFields({ form, start, privateBody, checked, ...input }: AllFieldsProps) {
+  const { values, body, set } = input;
   const Layout = form.Layout ?? DefaultLayout;
-  const shared = { kind: form.kind, values, problems, detail: start.detail, me: start.me, body, set };
+  const shared = { ...input, kind: form.kind, detail: start.detail, me: start.me };
+  // Without other fields, the private ones are what the form is for.
+  const foldsAll = form.fields.length > 0;
   return (
     <>
       <Layout body={body} privateBody={privateBody} from={start}>
         <Fields {...shared} fields={form.fields} />
-        {form.private && <PrivateFieldInputs {...shared} fields={form.private} checked={checked.private} />}
+        {form.private && (
+          <PrivateFieldInputs {...shared} fields={form.private} checked={checked.private} foldsAll={foldsAll} />
+        )}
       </Layout>
       {form.Extra && <form.Extra values={values} from={start} set={set} />}
     </>

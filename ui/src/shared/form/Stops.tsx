@@ -6,9 +6,10 @@ import { errorMessage } from "../../api/errors";
 import { Fieldset, IconButton } from "../../components/Blocks";
 import { SearchSelect } from "../inputs/SearchSelect";
 import { type FieldsProps, problemAt } from "./Fields";
+import { useFoldedParts } from "./MoreFields";
 import { PlaceField, type PlaceFunction } from "./PlaceField";
 import { DateTimeField, type FieldControl } from "./pickers";
-import type { FormValues } from "./spec";
+import type { Field, FormValues } from "./spec";
 
 const MODES = ["rail", "truck", "vessel", "barge", "air"];
 
@@ -98,9 +99,12 @@ function StopButtons({
   );
 }
 
-export function StopsField({ c, problems }: FieldsProps & { c: FieldControl }) {
+export function StopsField({ c, problems, field }: FieldsProps & { c: FieldControl; field: Field }) {
+  const { t } = useTranslation();
   const stops = (c.value as FormValues[] | undefined) ?? [{}, { mode: "rail" }];
   const last = stops.length - 1;
+  const isDirect = stops.length === 2 && field.folds !== "never";
+  const foldOf = useFoldedParts([{ key: "via", name: t("forms.stop.via"), isEmpty: isDirect }]);
   // The empty stop before the destination becomes a real one under the same React key, so it keeps the focus while
   // typing.
   const rows = [...stops.keys()].flatMap((n) => (n === last ? [null, n] : [n]));
@@ -109,7 +113,7 @@ export function StopsField({ c, problems }: FieldsProps & { c: FieldControl }) {
   return (
     <Fieldset path={c.path} legend={c.label}>
       {rows.map((n) => (
-        <div key={n === last ? "last" : (n ?? last)} className="sr-list-entry">
+        <div key={n === last ? "last" : (n ?? last)} className="sr-list-entry" {...(n === null && foldOf("via"))}>
           <StopInput
             n={n}
             last={n === last}

@@ -81,6 +81,13 @@ export interface Field {
   labelText?: string;
   type: FieldType;
   optional?: boolean;
+  /**
+   * An optional field is folded while it is empty. `never`: the usual case has it. `if-empty`: also a custom field.
+   * `until-error`: it only answers an error, and is not offered before.
+   */
+  folds?: "never" | "if-empty" | "until-error";
+  /** Whether the input holds nothing of the user's, where it starts with more than blanks. */
+  isBlank?(value: unknown): boolean;
   /** The field is shown only if this returns true; otherwise `fixed` may supply its member. */
   when?(from: FormContext): boolean;
   /** `select`, `many`: the values, in the order the record requires. `yes-no`: the two option names, yes first. */

@@ -5,6 +5,7 @@ import { type ClipboardEvent, type KeyboardEvent, memo, type ReactNode, useMemo,
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
+import { useFoldedParts } from "../form/MoreFields";
 import { RemoveButton } from "../inputs/controls";
 import { fillBlock, type GridRow, isBlock, splitBlock } from "./block";
 import "./grid.css";
@@ -17,6 +18,8 @@ export interface GridColumn {
   /** In pixels; columns without a width share the rest. */
   width?: number;
   numeric?: boolean;
+  /** Folded by the form's `MoreFields` while no row has a value or an error in it. */
+  optional?: boolean;
   /** Makes the cell a choice. */
   options?: ReadonlyArray<{ value: string; label: string }>;
   /** The id of a `datalist` with suggestions. */
@@ -66,6 +69,8 @@ interface RowProps extends Pick<GridProps, "path" | "columns" | "note"> {
   removable: boolean;
   /** The row's error messages by column, as JSON, so that equal errors compare equal. */
   errors: string;
+  /** The attributes of the folded columns by their keys, as JSON likewise. */
+  folds: string;
   actions: RowActions;
 }
 
@@ -105,6 +110,7 @@ function Cell({ column, row, index, path, actions, error }: RowProps & { column:
 const Row = memo(function Row(props: RowProps) {
   const { columns, row, index, actions } = props;
   const errors = JSON.parse(props.errors) as Record<string, string>;
+  const folds = JSON.parse(props.folds) as Record<string, object>;
   const messages = [...new Set(Object.values(errors))];
   const labelsOf = (message: string) => columns.filter(({ key }) => errors[key] === message).map(({ label }) => label);
   const note = props.note?.(row, (next) => actions.replace(index, next));
@@ -113,7 +119,7 @@ const Row = memo(function Row(props: RowProps) {
       <tr>
         <th scope="row">{index + 1}</th>
         {columns.map((column) => (
-          <td key={column.key} className={column.numeric ? "sr-cells-number" : undefined}>
+          <td key={column.key} className={column.numeric ? "sr-cells-number" : undefined} {...folds[column.key]}>
             <Cell {...props} column={column} error={errors[column.key]} />
           </td>
         ))}
@@ -124,7 +130,7 @@ const Row = memo(function Row(props: RowProps) {
       {(messages.length > 0 || note) && (
         <tr className="sr-cells-note" data-testid={`note-${props.path}.${index}`}>
           <td />
-          <td colSpan={columns.length + 1}>
+          <td colSpan={columns.length - Object.keys(folds).length + 1}>
             {messages.map((message) => (
               <p key={message} className="sr-field-error">
                 {labelsOf(message).length > 0 && <strong>{labelsOf(message).join(", ")} · </strong>}
@@ -178,16 +184,28 @@ function useRowActions(props: GridProps): RowActions {
   }, []);
 }
 
-export function Grid(props: GridProps) {
+/** The error messages by row and column. */
+function useErrors({ path, problems }: GridProps): Map<string, Record<string, string>> {
   const { t } = useTranslation();
-  const { path, columns, rows, fixed } = props;
-  const actions = useRowActions(props);
   const errors = new Map<string, Record<string, string>>();
-  for (const problem of props.problems) {
+  for (const problem of problems) {
     if (!problem.field?.startsWith(`${path}.`)) continue;
     const [row = "", key = ""] = problem.field.slice(path.length + 1).split(".");
     errors.set(row, { ...errors.get(row), [key]: errors.get(row)?.[key] ?? errorMessage(t, problem) });
   }
+  return errors;
+}
+
+export function Grid(props: GridProps) {
+  const { path, columns, rows, fixed } = props;
+  const actions = useRowActions(props);
+  const errors = useErrors(props);
+  const isUnused = ({ key, show }: GridColumn) =>
+    rows.every((row) => !row[key] && !show?.(row)) && [...errors.values()].every((row) => !row[key]);
+  const foldOf = useFoldedParts(
+    columns.flatMap((one) => (one.optional ? { key: one.key, name: one.label, isEmpty: isUnused(one) } : [])),
+  );
+  const folds = JSON.stringify(Object.fromEntries(columns.map(({ key }) => [key, foldOf(key)])));
   const paste = (event: ClipboardEvent) => {
     const cell = cellOf(event.target);
     const text = event.clipboardData.getData("text/plain");
@@ -208,7 +226,7 @@ export function Grid(props: GridProps) {
   return (
     <div className="sr-cells">
       <table
-        style={{ minWidth: leastWidth(columns) }}
+        style={{ minWidth: leastWidth(columns.filter(({ key }) => !foldOf(key))) }}
         aria-label={props.label}
         onKeyDown={moveFocus}
         onPaste={paste}
@@ -218,7 +236,13 @@ export function Grid(props: GridProps) {
           <tr>
             <td className="sr-cells-edge" />
             {columns.map(({ key, label, width, numeric }) => (
-              <th key={key} scope="col" style={{ width }} className={numeric ? "sr-cells-number" : undefined}>
+              <th
+                key={key}
+                scope="col"
+                style={{ width }}
+                className={numeric ? "sr-cells-number" : undefined}
+                {...foldOf(key)}
+              >
                 {label}
               </th>
             ))}
@@ -229,7 +253,7 @@ export function Grid(props: GridProps) {
           {(fixed ? rows : [...rows, BLANK_ROW]).map((row, index) => (
             <Row
               key={index}
-              {...{ path, columns, row, index, actions }}
+              {...{ path, columns, row, index, actions, folds }}
               note={props.note}
               removable={!fixed && index < rows.length}
               errors={JSON.stringify(errors.get(String(index)) ?? {})}

@@ -17,6 +17,7 @@ import { IconButton, Link } from "../../components/Blocks";
 import { useFocusReturnOnUnmount } from "../../components/focus";
 import { ErrorBoundary } from "../errors/ErrorBoundary";
 import { SaveNotice } from "../files/saving";
+import { FoldContext } from "../form/MoreFields";
 import { recordUrl } from "../navigation/route";
 
 export const MIN_PASSPHRASE_LENGTH = 8;
@@ -66,7 +67,9 @@ export function Dialog({ children, ...props }: ModalProps) {
   useFocusReturnOnUnmount(props.opened);
   return (
     <Modal closeButtonProps={{ "aria-label": t("common.close") }} attributes={{ header: { role: "none" } }} {...props}>
-      <ErrorBoundary>{children}</ErrorBoundary>
+      <ErrorBoundary>
+        <FoldContext value={null}>{children}</FoldContext>
+      </ErrorBoundary>
       <SaveNotice />
     </Modal>
   );

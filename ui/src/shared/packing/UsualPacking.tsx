@@ -22,6 +22,7 @@ export const CARTON_FIELDS: Field[] = ["per_carton", "net_grams", "gross_grams",
   type: "text",
   label: `packing.carton.${path}`,
   optional: true,
+  folds: "never",
 }));
 const FIELDS = CARTON_FIELDS.map((field) => ({ ...field, optional: field.path !== "per_carton" }));
 

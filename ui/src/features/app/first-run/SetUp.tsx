@@ -23,7 +23,7 @@ const TRADE_ROLES = ["manufacturer", "exporter", "buyer", "carrier", "forwarder"
 const profileFields = (roles: string[]): Field[] => [
   { path: "name", type: "local", abroad: true },
   { path: "country", type: "country" },
-  { path: "address", type: "text", optional: true, wide: true },
+  { path: "address", type: "text", optional: true, folds: "never", wide: true },
   { path: "roles", type: "many", options: roles },
 ];
 

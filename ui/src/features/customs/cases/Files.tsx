@@ -39,7 +39,7 @@ const FIELDS: Field[] = [
   textField("office"),
   textField("border"),
   textField("port"),
-  textField("leaves"),
+  { path: "leaves", type: "day", optional: true },
   {
     path: "transport",
     type: "select",
@@ -52,13 +52,14 @@ const FIELDS: Field[] = [
 
 /** Blank fields are sent as empty strings; the customs rules decide which may be empty. */
 function toParticulars(body: Body, models: string[], particulars: CebParticulars): CebParticulars {
-  const texts = Object.fromEntries(["exchange", "office", "border", "port", "leaves"].map((name) => [name, ""]));
+  const texts = Object.fromEntries(["exchange", "office", "border", "port"].map((name) => [name, ""]));
   // Post is no mode of a shipment, so it has a member of its own.
   const post = body.transport === "post" && { transport: particulars.transport, by_post: true };
   return {
     ...texts,
     ...body,
     ...post,
+    leaves: String(body.leaves ?? "").slice(0, 10),
     models: models.map((model) => model.trim()),
     at: particulars.at,
   } as unknown as CebParticulars;
@@ -139,9 +140,11 @@ function ParticularsForm({ initial, view }: { view: FilingView; initial: CebExpo
   const otherProblems = problems.filter((problem) => !hasField(problem));
   const run = () => {
     const result = parseUnitFactors(units);
-    setParseProblems(result.problems);
-    if (result.problems.length) return exportMutation.reset();
-    const entered = toParticulars(assembleBody(FIELDS, values).body, models, particulars);
+    const typed = assembleBody(FIELDS, values);
+    const unread = [...result.problems, ...typed.problems.filter(({ code }) => code !== "required")];
+    setParseProblems(unread);
+    if (unread.length) return exportMutation.reset();
+    const entered = toParticulars(typed.body, models, particulars);
     exportMutation.mutate({
       call: "ceb-export",
       filing: view.subject,

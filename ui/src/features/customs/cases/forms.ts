@@ -174,9 +174,9 @@ const supplyDocumentForm: Form = {
   certificatesOf: (body) => body.filing as string | undefined,
   fields: [
     customField("request", recordChoiceField(openRequests)),
-    { path: "certificates", type: "subjects", from: ["certificates"], optional: true, empty: true },
+    { path: "certificates", type: "subjects", from: ["certificates"], optional: true, folds: "never", empty: true },
   ],
-  private: [{ path: "note", type: "long", optional: true }],
+  private: [{ path: "note", type: "long", optional: true, folds: "never" }],
   start: (from) => ({ request: openRequests(filingViewOf(from))[0]?.record }),
   fixed: filingRef,
 };

@@ -150,7 +150,7 @@ const offerGuaranteeForm: Form = {
   home: ["credit", "guarantees"],
   fields: [customField("debtor", SIDE_FIELD), { path: "cap", type: "share" }, UNTIL, NUMBER],
   // A guarantor does not read the order's prices.
-  private: [{ path: "amount", type: "money", optional: true }],
+  private: [{ path: "amount", type: "money", optional: true, folds: "never" }],
   start: (from) => ({
     number: generateNumber("GUA", from.letter),
     debtor: contractOf(from)?.seller,

@@ -81,7 +81,6 @@ export function CallForm({ page, title, subtitle, about, fields, initial, reques
       <FormFooter
         busy={form.busy}
         draft={draft}
-        pinned={below !== undefined}
         mayDiscard={draft.saved !== null || page.draft !== null}
         resubmits={again}
         onReview={submit}

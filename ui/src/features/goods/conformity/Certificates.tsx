@@ -17,8 +17,8 @@ const FIELDS = labelled("conformity", [
   { path: "standard", type: "text", wide: true },
   { path: "number", type: "text" },
   { path: "issuer", type: "text" },
-  { path: "valid_from", type: "day", optional: true },
-  { path: "valid_until", type: "day", optional: true },
+  { path: "valid_from", type: "day", optional: true, folds: "never" },
+  { path: "valid_until", type: "day", optional: true, folds: "never" },
 ]);
 const REASON = labelled("conformity", [{ path: "reason", type: "text", wide: true }]);
 

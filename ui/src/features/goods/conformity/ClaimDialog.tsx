@@ -16,7 +16,7 @@ const DECLARED_BY: Field = { path: "declared_by", type: "text", optional: true }
 const PART = labelled(PREFIX, [
   { path: "material", type: "select", options: MATERIALS, optionPrefix: `${PREFIX}.materials` },
   { path: "grams", type: "text" },
-  { path: "recycled_percent", type: "text", optional: true },
+  { path: "recycled_percent", type: "text", optional: true, folds: "never" },
 ]);
 const FIELDS: Record<SupplierClaimKind, Field[]> = {
   plots: labelled(PREFIX, [
@@ -25,13 +25,13 @@ const FIELDS: Record<SupplierClaimKind, Field[]> = {
     { path: "from", type: "day" },
     { path: "until", type: "day" },
     { ...yesNo("deforestation_free"), wide: true },
-    { path: "locations", type: "long", keepsLines: true, optional: true },
+    { path: "locations", type: "long", keepsLines: true, optional: true, folds: "never" },
   ]),
   emissions: labelled(PREFIX, [
     DECLARED_BY,
     { path: "installation", type: "text" },
     { path: "direct", type: "text" },
-    { path: "indirect", type: "text", optional: true },
+    { path: "indirect", type: "text", optional: true, folds: "never" },
     { path: "year", type: "count" },
     yesNo("default_values"),
   ]),

@@ -64,7 +64,7 @@ const productForm: Form = {
     },
     { path: "net_grams", type: "grams", optional: true },
     { path: "gtin", type: "text", optional: true },
-    { path: "hs", type: "hs", optional: true, nationalPath: "tariff" },
+    { path: "hs", type: "hs", optional: true, nationalPath: "tariff", folds: "never" },
     { path: "description", type: "local", optional: true, wide: true },
   ],
   start: () => ({ unit: "H87" }),
@@ -209,9 +209,9 @@ const correctionForm: Form = {
   fields: [
     { path: "record", type: "record", candidates: correctableRecords },
     { path: "reason", type: "select", options: CORRECTION_REASONS },
-    { path: "quantity", type: "quantity", optional: true },
-    { ...PLACE_FIELD, optional: true },
-    { ...AT, optional: true },
+    { path: "quantity", type: "quantity", optional: true, folds: "never" },
+    { ...PLACE_FIELD, optional: true, folds: "never" },
+    { ...AT, optional: true, folds: "never" },
     { path: "note", type: "long" },
   ],
   start: (from) => ({

@@ -12,6 +12,7 @@ export const MATERIALS_FIELD: Field = {
   label: "materials.title",
   type: "list",
   optional: true,
+  isBlank: (rows) => !((rows ?? []) as FormValues[]).some(isFilled),
   fields: [
     { path: "material", type: "text", optional: true, label: "materials.material", from: ["products"] },
     { path: "number", type: "text", optional: true, label: "materials.number", from: ["lots"] },
@@ -21,7 +22,13 @@ export const MATERIALS_FIELD: Field = {
     { path: "received", type: "quantity", optional: true, label: "materials.received" },
   ],
 };
-export const DIFFERENCE_FIELD: Field = { path: "difference", type: "text", optional: true, wide: true };
+export const DIFFERENCE_FIELD: Field = {
+  path: "difference",
+  type: "text",
+  optional: true,
+  wide: true,
+  folds: "until-error",
+};
 
 const isFilled = (row: FormValues) =>
   Boolean(row.material || row.number || row.supplier || (row.quantity as { text?: string } | undefined)?.text);

@@ -1,6 +1,6 @@
 // Shows what kind of data a file is taken for, says when that is doubtful, and changes it.
 
-import { NativeSelect } from "@mantine/core";
+import { NativeSelect, type NativeSelectProps } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { UnfoldButton, Warning } from "../../../components/Blocks";
 import type { useImport } from "./useImport";
@@ -21,17 +21,34 @@ export const IMPORT_KINDS = [
   "epcis",
 ] as const;
 
-export function KindSelect({ controller }: Props) {
+interface KindChoiceProps extends Omit<NativeSelectProps, "value" | "onChange"> {
+  /** Null leaves it to the file's content. */
+  value: string | null;
+  onChange(as: string | null): void;
+}
+
+export function KindChoice({ value, onChange, ...props }: KindChoiceProps) {
   const { t } = useTranslation();
-  const { as, preview } = controller.state;
   return (
     <NativeSelect
+      {...props}
       label={t("import.kind")}
+      maw={320}
+      value={value ?? "guess"}
+      data={["guess", ...IMPORT_KINDS].map((kind) => ({ value: kind, label: t(`import.kinds.${kind}`) }))}
+      onChange={({ currentTarget }) => onChange(currentTarget.value === "guess" ? null : currentTarget.value)}
+    />
+  );
+}
+
+export function KindSelect({ controller }: Props) {
+  const { as, preview } = controller.state;
+  return (
+    <KindChoice
       mb={16}
       disabled={controller.reading}
-      value={preview?.platform ? "shop-orders" : (preview?.as ?? as ?? "guess")}
-      data={["guess", ...IMPORT_KINDS].map((value) => ({ value, label: t(`import.kinds.${value}`) }))}
-      onChange={({ currentTarget: { value } }) => controller.readAs(value === "guess" ? null : value)}
+      value={preview?.platform ? "shop-orders" : (preview?.as ?? as)}
+      onChange={controller.readAs}
       data-testid="import-kind"
     />
   );

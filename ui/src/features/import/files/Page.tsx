@@ -1,6 +1,6 @@
 // The import page: choose a file, preview it and confirm. An import that matches its preview ends on the list page.
 
-import { Button, SegmentedControl } from "@mantine/core";
+import { Button, Menu } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ComponentProps, useEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
@@ -17,7 +17,7 @@ import { navigate, routeUrl, useRoute } from "../../../shared/navigation/route";
 import { LockedForm, WhenUnlocked } from "../../../shared/session/Unlock";
 import { hasGoodsToSign } from "./EventGoods";
 import { ImportHistory } from "./History";
-import { IMPORT_KINDS, KindHints, KindSelect } from "./Kind";
+import { IMPORT_KINDS, KindChoice, KindHints, KindSelect } from "./Kind";
 import { PartnerFile } from "./PartnerFile";
 import { Preview } from "./Preview";
 import { affectedRows, countUnlisted } from "./Problems";
@@ -33,20 +33,16 @@ const WRONG_TYPE_ERRORS = ["is-events", "is-products", "is-shipments", "is-table
 function TemplateDownloads() {
   const { t, i18n } = useTranslation();
   const template = useCallMutation<"import-template">((file) => saveFile(file.name, file.content));
+  const items = SHEET_KINDS.map((as) => (
+    <Menu.Item key={as} onClick={() => template.mutate({ call: "import-template", as, language: i18n.language })}>
+      {t(`import.kinds.${as}`)}
+    </Menu.Item>
+  ));
   return (
     <>
-      <ButtonRow>
-        {SHEET_KINDS.map((as) => (
-          <Button
-            key={as}
-            mt={16}
-            variant="default"
-            onClick={() => template.mutate({ call: "import-template", as, language: i18n.language })}
-          >
-            {t(`import.templates.${as}`)}
-          </Button>
-        ))}
-      </ButtonRow>
+      <Action items={items} data-testid="import-templates">
+        {t("import.template")}
+      </Action>
       <ErrorBanner error={template.error} />
     </>
   );
@@ -66,14 +62,6 @@ function FilePicker({
   return (
     <>
       <ReceiptsResult reader={receipts} />
-      <SegmentedControl
-        mb={16}
-        style={{ flexWrap: "wrap" }}
-        aria-label={t("import.kind")}
-        value={as ?? "guess"}
-        onChange={(v) => onTypeChange(v === "guess" ? null : v)}
-        data={["guess", ...IMPORT_KINDS].map((value) => ({ value, label: t(`import.kinds.${value}`) }))}
-      />
       <FileDrop
         id="import-drop"
         title={t("import.drop")}
@@ -84,10 +72,11 @@ function FilePicker({
         <p className="sr-soft sr-drop-hint">{t(`import.hint.${as ?? "guess"}`)}</p>
         <p className="sr-soft sr-drop-hint">{t("partner-file.drop")}</p>
       </FileDrop>
-      <TemplateDownloads />
-      <p>
+      <div className="sr-import-options">
+        <KindChoice value={as} onChange={onTypeChange} data-testid="import-as" />
+        <TemplateDownloads />
         <Link href={routeUrl(["import", "readings"])}>{t("import.review.title")}</Link>
-      </p>
+      </div>
       <ImportHistory />
     </>
   );

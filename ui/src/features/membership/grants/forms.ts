@@ -16,7 +16,7 @@ const READER: Field = { path: "reader", type: "party" };
 const giveForm: Form = {
   kind: "grants.given",
   home: ["sharing"],
-  fields: [SUBJECT, READER, { ...UNTIL, optional: true }],
+  fields: [SUBJECT, READER, { ...UNTIL, optional: true, folds: "never" }],
   start: (from) => ({ subject: from.detail?.row.subject }),
   Extra: Readers,
 };

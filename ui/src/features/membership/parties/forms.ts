@@ -16,7 +16,7 @@ const ROLES = "manufacturer exporter buyer carrier forwarder warehouse inspector
 const PROFILE_FIELDS: Field[] = [
   { path: "name", type: "local", abroad: true },
   { path: "country", type: "country" },
-  { path: "address", type: "text", optional: true, wide: true },
+  { path: "address", type: "text", optional: true, wide: true, folds: "never" },
   { path: "roles", type: "many", options: ROLES },
   {
     path: "identifiers",
@@ -112,7 +112,7 @@ const mergePartnerForm: Form = {
 };
 
 const KEY: Field = { path: "key", type: "text", wide: true };
-const REVOCATION_FIELDS: Field[] = [REASON, { path: "suspected_since", type: "time", optional: true }];
+const REVOCATION_FIELDS: Field[] = [REASON, { path: "suspected_since", type: "time", optional: true, folds: "never" }];
 
 const grantMandateForm: Form = {
   kind: "parties.mandate-granted",
@@ -135,7 +135,7 @@ const grantMandateForm: Form = {
         "supply-chain.*",
       ],
     },
-    { path: "until", type: "time", optional: true, endOfDay: true },
+    { path: "until", type: "time", optional: true, folds: "never", endOfDay: true },
   ],
   start: () => ({ holder: "clerk", kinds: ["logistics.*", "parties.*"] }),
 };

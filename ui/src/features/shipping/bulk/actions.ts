@@ -21,7 +21,7 @@ const FIELDS = {
   arrive: [AT, PLACE],
   deliver: [AT],
   eta: [{ ...ETA, optional: false }],
-  delay: [optional("days", "count", "bulk.days"), PLACE, NOTE],
+  delay: [{ ...optional("days", "count", "bulk.days"), folds: "never" }, PLACE, NOTE],
   "end-delay": [{ ...NOTE, label: "fields.note" }],
   reroute: [],
   assign: [{ ...CONVEYANCE, optional: false }, CARRIER, day("departs", "bulk.field.departs"), ETA],

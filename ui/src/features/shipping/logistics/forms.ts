@@ -140,7 +140,7 @@ const planForm: Form = {
     { path: "due", type: "time", optional: true, endOfDay: true },
     { path: "consignor", type: "who" },
     { path: "consignee", type: "who" },
-    { path: "container", type: "text", optional: true },
+    { path: "container", type: "text", optional: true, folds: "never" },
     { path: "tracking", type: "text", optional: true },
     { path: "legs", type: "flow" },
     { path: "eta", type: "time", optional: true, endOfDay: true },
@@ -184,7 +184,7 @@ const packForm: Form = {
       fields: [
         { path: "mark", type: "text" },
         { path: "kind", type: "select", options: ["CT", "PX", "CR", "BX", "BG", "RO"], optionPrefix: "values.package" },
-        { path: "gross_grams", type: "grams", optional: true },
+        { path: "gross_grams", type: "grams", optional: true, folds: "never" },
         {
           path: "contents",
           type: "list",
@@ -273,7 +273,7 @@ const handoverAcceptForm: Form = {
   kind: "logistics.handover-accepted",
   home: LIST_PATH,
   documents: true,
-  fields: [PACKAGES_FIELD, AT, { path: "remark", type: "text", optional: true, wide: true }],
+  fields: [PACKAGES_FIELD, AT, { path: "remark", type: "text", optional: true, folds: "never", wide: true }],
   start: (from) => ({ at: nowInput(), packages: String(shipmentOf(from)?.offer?.packages ?? "") }),
   fixed: (from) => ({ ...shipmentRef(from), offer: shipmentOf(from)?.offer?.record }),
 };
@@ -306,7 +306,7 @@ const raiseExceptionForm: Form = {
     { path: "packages", type: "texts", optional: true },
     PLACE_FIELD,
     AT,
-    { path: "expected", type: "time", optional: true, endOfDay: true },
+    { path: "expected", type: "time", optional: true, endOfDay: true, folds: "never" },
     { path: "note", type: "long" },
   ],
   start: (from) => ({ place: lastPlace(shipmentOf(from)), at: nowInput() }),
@@ -330,8 +330,8 @@ const correctionForm: Form = {
   fields: [
     { path: "record", type: "record", candidates: correctableRecords },
     { path: "reason", type: "select", options: ["incorrect-entry", "did-not-occur", "remeasured"] },
-    { ...PLACE_FIELD, optional: true },
-    { ...AT, optional: true },
+    { ...PLACE_FIELD, optional: true, folds: "never" },
+    { ...AT, optional: true, folds: "never" },
     { path: "note", type: "long" },
   ],
   start: (from) => ({ record: from.detail ? correctableRecords(from.detail, from.me).at(-1)?.id : undefined }),

@@ -21,7 +21,7 @@ import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 
 const FIELDS: Field[] = [
   { path: "unscanned", type: "count", label: "receiving.received" },
-  { path: "unscanned_damaged", type: "count", label: "receiving.damaged", optional: true },
+  { path: "unscanned_damaged", type: "count", label: "receiving.damaged", optional: true, folds: "never" },
   { path: "seals", type: "text", label: "receiving.seals", optional: true },
   {
     path: "is_seal_broken",

@@ -6,11 +6,12 @@ import type { BillableLine, BillingDraft, Row } from "../../../api/generated";
 import { Hint } from "../../../components/Blocks";
 import { plainAmountOf } from "../../../shared/billing/stated";
 import { amountText } from "../../../shared/billing/Tables";
+import { Foldable } from "../../../shared/form/MoreFields";
 import { ProductField } from "../../../shared/form/ProductField";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { Grid, type GridColumn, type GridRow } from "../../../shared/grid/Grid";
 import { sellingUnitText } from "../../../shared/sales/sellingUnits";
-import { moneyText, TextField } from "./inputs";
+import { moneyText, OptionalField, TextField } from "./inputs";
 import { chargesOf, feeRows, hasNoOrder, lineRows, type PartProps, priceChangeOf, withQuantity } from "./values";
 
 function useLineColumns(draft: BillingDraft, credits: boolean): GridColumn[] {
@@ -59,6 +60,7 @@ function useLineColumns(draft: BillingDraft, credits: boolean): GridColumn[] {
         : []),
       {
         ...cell("discount", "sales.discount"),
+        optional: true,
         show: show((line, row) => (line.billed.free ? t("sales.free") : credits ? row.discount : undefined)),
       },
       {
@@ -130,13 +132,15 @@ function Fees({ credits, draft, typed, problems, set }: PartProps) {
   const rows = typed.fees ?? feeRows(draft);
   if (credits && !rows.length) return null;
   return (
-    <Grid
-      path="fees"
-      label={t("sales.fees")}
-      {...{ columns, rows, problems }}
-      fixed={credits}
-      onChange={(fees) => set({ fees })}
-    />
+    <Foldable name={t("sales.fees")} isEmpty={rows.length === 0}>
+      <Grid
+        path="fees"
+        label={t("sales.fees")}
+        {...{ columns, rows, problems }}
+        fixed={credits}
+        onChange={(fees) => set({ fees })}
+      />
+    </Foldable>
   );
 }
 
@@ -146,12 +150,16 @@ function Charges({ draft, typed, problems, set }: PartProps) {
   const field = (name: "discount" | "vat") => ({ name, problems, set, value: typed[name] ?? proposed[name] });
   return (
     <>
-      <TextField
+      <OptionalField
         {...field("discount")}
         label={t("sales.total-discount")}
         hint={t("sales.discount-hint", { currency: draft.billed.currency })}
       />
-      <TextField {...field("vat")} label={t("sales.vat")} set={(rate) => set({ ...rate, vat_treatment: undefined })} />
+      <OptionalField
+        {...field("vat")}
+        label={t("sales.vat")}
+        set={(rate) => set({ ...rate, vat_treatment: undefined })}
+      />
       {field("vat").value && (
         <NativeSelect
           label={t("sales.vat_mode")}
@@ -175,6 +183,8 @@ export function BillingAmounts(part: PartProps) {
   });
   if (draft.billed.opening) return <TextField {...money("total", adjustment)} label={t("billing.total")} />;
   const available = t("billing.deposit-left", { amount: f.money({ amount: draft.available, currency }) });
+  // A plain amount is a usual way to credit.
+  const Reduction = credits ? TextField : OptionalField;
   const isTaxed = draft.lines.some((line) => line.billed.vat_rate);
   return (
     <>
@@ -182,7 +192,7 @@ export function BillingAmounts(part: PartProps) {
       <Fees {...part} />
       <div className="sr-bill-fields">
         {!credits && <Charges {...part} />}
-        <TextField
+        <Reduction
           {...money("reduction", credits ? Math.max(replaces ? plainAmountOf(draft.billed) : 0, 0) : -adjustment)}
           label={t(credits ? "billing.credit-amount" : "billing.reduction")}
           hint={isTaxed ? t(credits ? "billing.with-vat" : "billing.after-vat") : undefined}

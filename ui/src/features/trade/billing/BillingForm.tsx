@@ -16,6 +16,7 @@ import { useReplaced } from "../../../shared/correction/context";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { FormFooter } from "../../../shared/form/Footer";
 import { DeclaredFormPage } from "../../../shared/form/FormPage";
+import { Foldable, MoreFields } from "../../../shared/form/MoreFields";
 import type { FormPageProps } from "../../../shared/form/spec";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { navigate } from "../../../shared/navigation/route";
@@ -24,7 +25,7 @@ import { useReviewWithGoods } from "../sales/GoodsQuestion";
 import { BillingAmounts } from "./BillingAmounts";
 import { BillingScope, CustomerField, RESET } from "./BillingScope";
 import { CreditChoices } from "./CreditChoices";
-import { DayField, dayText, subjectOf, TextField, useTyped } from "./inputs";
+import { DayField, dayText, OptionalField, subjectOf, TextField, useTyped } from "./inputs";
 import { DEPOSIT_KIND } from "./kinds";
 import { SetOffChoice } from "./SetOffs";
 import { VatFields } from "./VatFields";
@@ -96,12 +97,13 @@ function PrintedFields({ draft, typed, problems, set }: PartProps) {
     name,
     value: typed[name] ?? draft.billed[name] ?? "",
   });
+  const note = typed.note ?? draft.note ?? "";
   const notify = notifyOf(typed, draft);
   return (
     <>
       <div className="sr-bill-fields">
-        <TextField {...text("letter_of_credit")} label={t("sales.letter-of-credit")} />
-        <TextField {...text("consignee")} label={t("sales.consignee")} hint={t("billing.consignee-hint")} />
+        <OptionalField {...text("letter_of_credit")} label={t("sales.letter-of-credit")} />
+        <OptionalField {...text("consignee")} label={t("sales.consignee")} hint={t("billing.consignee-hint")} />
         {(text("consignee").value || notify.name || notify.address) && (
           <>
             <TextField {...field} name="notify.name" label={t("billing.notify-name")} value={notify.name} />
@@ -115,12 +117,14 @@ function PrintedFields({ draft, typed, problems, set }: PartProps) {
           onChange={(bank) => set({ bank })}
           currency={draft.billed.currency}
         />
-        <Textarea
-          label={t("fields.partner_note")}
-          value={typed.note ?? draft.note ?? ""}
-          onChange={(event) => set({ note: event.currentTarget.value })}
-          data-testid="field-note"
-        />
+        <Foldable name={t("fields.partner_note")} isEmpty={!note}>
+          <Textarea
+            label={t("fields.partner_note")}
+            value={note}
+            onChange={(event) => set({ note: event.currentTarget.value })}
+            data-testid="field-note"
+          />
+        </Foldable>
       </div>
     </>
   );
@@ -250,8 +254,10 @@ function BillingForm(props: FormPageProps & { about: string }) {
     <div className="sr-form" ref={formRef} data-testid={`form-${kind}`}>
       <PageHead title={t(`actions.${kind}`)} subtitle={joinParts(f.local(draft.customer), target)} />
       <ErrorBanner error={general ?? form.draft.failed} />
-      <BillingFields {...task} {...{ draft, typed }} problems={shown} set={set} saveDraft={form.draft.save} />
-      <FormFooter {...footer} pinned onReview={submit} />
+      <MoreFields>
+        <BillingFields {...task} {...{ draft, typed }} problems={shown} set={set} saveDraft={form.draft.save} />
+      </MoreFields>
+      <FormFooter {...footer} onReview={submit} />
       {dialog}
     </div>
   );

@@ -3,6 +3,7 @@
 import { Checkbox, Group } from "@mantine/core";
 import type { BillingChoice } from "../../../api/generated";
 import { numberOf } from "../../../shared/billing/Tables";
+import { Foldable } from "../../../shared/form/MoreFields";
 import { PartyField } from "../../../shared/form/PartyField";
 import { SubjectField } from "../../../shared/form/pickers";
 import { useLocale } from "../../../shared/format/format";
@@ -81,14 +82,16 @@ export function BillingScope({ about, draft, typed, problems, set }: PartProps) 
         onChange={(shipments) => set({ ...RESET, orders, shipments })}
       />
       {!draft.billed.opening && !(needsOrder && hasNoOrder(draft)) && (
-        <SubjectField
-          key={orders.length}
-          label={t("billing.add-order")}
-          path="add-order"
-          from={["orders"]}
-          {...{ required: false, error: undefined, value: undefined, known: [] }}
-          set={(order) => typeof order === "string" && setOrders([...new Set([...orders, order])])}
-        />
+        <Foldable name={t("billing.add-order")} isEmpty={orders.length > 0}>
+          <SubjectField
+            key={orders.length}
+            label={t("billing.add-order")}
+            path="add-order"
+            from={["orders"]}
+            {...{ required: false, error: undefined, value: undefined, known: [] }}
+            set={(order) => typeof order === "string" && setOrders([...new Set([...orders, order])])}
+          />
+        </Foldable>
       )}
     </div>
   );

@@ -328,7 +328,6 @@ export function ReceiptForm(props: ReceiptFormProps) {
       <ErrorBanner error={problems.find(({ field }) => !FIELD.test(field ?? "")) ?? form.draft.failed} />
       <FormFooter
         {...footer}
-        pinned
         save={isRoutine ? { label: t("forms.save"), run: () => submit(true) } : undefined}
         onReview={() => submit(false)}
       />

@@ -8,6 +8,7 @@ import { useReplaced } from "../../../shared/correction/context";
 import { DateField } from "../../../shared/form/DateField";
 import { localiseDateInput, parseDate } from "../../../shared/form/dates";
 import type { StoredDraft } from "../../../shared/form/draft";
+import { Foldable } from "../../../shared/form/MoreFields";
 import type { FormPageProps, FormValues } from "../../../shared/form/spec";
 import { useCallForm } from "../../../shared/form/useCallForm";
 import { parseMinorUnits, toMoneyInput } from "../../../shared/format/money";
@@ -112,6 +113,16 @@ export function TextField(props: TextFieldProps) {
       rightSectionWidth={unit ? 44 : undefined}
       autoComplete="off"
     />
+  );
+}
+
+/** A field that the usual case leaves empty. */
+export function OptionalField(props: TextFieldProps) {
+  const { name, label, value, problems } = props;
+  return (
+    <Foldable name={label} isEmpty={!value && problems.every(({ field }) => field !== name)}>
+      <TextField {...props} />
+    </Foldable>
   );
 }
 

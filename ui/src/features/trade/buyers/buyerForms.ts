@@ -28,7 +28,7 @@ const opinionForm: Form = {
   home: ["market"],
   fields: [
     { path: "text", type: "local", wide: true, when: stanceIs("flag", "reply") },
-    { path: "text", type: "local", wide: true, optional: true, when: stanceIs("endorse") },
+    { path: "text", type: "local", wide: true, optional: true, folds: "never", when: stanceIs("endorse") },
   ],
   step: (from) => (from.prefill?.stance ? `${OPINION_KIND}.${from.prefill.stance}` : undefined),
   startsWithReview: stanceIs("withdraw"),
@@ -61,7 +61,7 @@ const tenderForm: Form = {
       ],
     },
     UNTIL,
-    { path: "text", type: "local", optional: true, wide: true },
+    { path: "text", type: "local", optional: true, folds: "never", wide: true },
   ],
   step: (from) => (listingOf(from) ? `${TENDER_KIND}.group` : undefined),
   start: (from) => ({

@@ -37,7 +37,7 @@ export const GENERAL_TERMS: Field[] = [
 export const withThirdPartyDefaults = (_from: FormContext, before: FormValues, next: FormValues): FormValues =>
   next.third_party && !before.third_party ? { ...next, third_party: { role: "arbitrator", days: "30" } } : next;
 
-const STATEMENT: Field = { path: "statement", type: "long", optional: true };
+const STATEMENT: Field = { path: "statement", type: "long", optional: true, folds: "never" };
 const disputeOf = (from: FormContext) => viewOf(from.detail, "dispute");
 const disputeNumber = ({ detail }: FormContext) => `${detail?.row.number.slice(0, 40)}-${localMinuteDigits().slice(4)}`;
 

@@ -35,9 +35,9 @@ const PAGE_FIELD: Field = {
   fields: [
     { path: "origin", type: "country" },
     { path: "brand", type: "text", optional: true },
-    { path: "price", type: "money", optional: true },
+    { path: "price", type: "money", optional: true, folds: "never" },
     { path: "price_per", type: "count", optional: true },
-    { path: "text", type: "local", optional: true, wide: true },
+    { path: "text", type: "local", optional: true, folds: "never", wide: true },
     customField("pictures", picturesField),
     {
       path: "claims",

@@ -16,9 +16,11 @@ import { Obstacle } from "../../../shared/correction/parts";
 import { LoadingSkeleton, QueryStatus } from "../../../shared/errors/CallStatus";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
 import { resumeDraft, type StoredDraft } from "../../../shared/form/draft";
-import { Fields } from "../../../shared/form/Fields";
+import { Fields, problemAt } from "../../../shared/form/Fields";
+import { useIsFoldable } from "../../../shared/form/Folding";
 import { FormFooter } from "../../../shared/form/Footer";
 import { DeclaredFormPage } from "../../../shared/form/FormPage";
+import { Foldable, MoreFields } from "../../../shared/form/MoreFields";
 import { FLAT, rowsBy } from "../../../shared/form/merge";
 import type { Field, FormPageProps } from "../../../shared/form/spec";
 import { useCallForm } from "../../../shared/form/useCallForm";
@@ -87,7 +89,7 @@ interface PartProps {
 }
 
 function ShipFields({ fields, ...part }: PartProps & { fields: Field[] }) {
-  return <Fields kind={PLAN_KIND} {...part} fields={fields} detail={null} me="" />;
+  return <Fields kind={PLAN_KIND} foldsAll {...part} fields={fields} detail={null} me="" />;
 }
 
 function Route({ isNew, ...part }: PartProps & { isNew: boolean }) {
@@ -114,30 +116,41 @@ function Loading(part: PartProps) {
     () => ["number", "kind", "seal"].map((key) => ({ key, label: t(`packing.container.${key}`) })),
     [t],
   );
+  const hasError = (path: string) => problemAt(problems, path, true) !== undefined;
+  const hasPallets = Object.values(values.pallets).some(Boolean) || hasError("pallets");
+  const hasContainers = values.containers.length > 0 || hasError("containers");
+  const isFoldable = useIsFoldable({ ...part, kind: PLAN_KIND, detail: null, me: "" });
+  const fields = [...V.TRANSPORT_FIELDS, V.MARKS_FIELD, ...V.OTHER_FIELDS];
   return (
     <>
-      <Section title={t("packing.pallets")}>
-        <Fields
-          kind={PLAN_KIND}
-          prefix="pallets."
-          fields={V.PALLET_FIELDS}
-          values={values.pallets}
-          problems={problems}
-          detail={null}
-          me=""
-          set={(pallets) => set({ ...values, pallets })}
-        />
-      </Section>
-      <Section title={t("packing.transport")}>
-        <Grid
-          path="containers"
-          label={t("packing.transport")}
-          {...{ columns, problems }}
-          rows={values.containers}
-          onChange={(containers) => set({ ...values, containers })}
-        />
-        <ShipFields {...part} fields={[...V.TRANSPORT_FIELDS, V.MARKS_FIELD, ...V.OTHER_FIELDS]} />
-      </Section>
+      <Foldable name={t("packing.pallets")} isEmpty={!hasPallets}>
+        <Section title={t("packing.pallets")}>
+          <Fields
+            kind={PLAN_KIND}
+            prefix="pallets."
+            fields={V.PALLET_FIELDS}
+            values={values.pallets}
+            problems={problems}
+            detail={null}
+            me=""
+            set={(pallets) => set({ ...values, pallets })}
+          />
+        </Section>
+      </Foldable>
+      <Foldable isEmpty={!hasContainers && fields.every(isFoldable)}>
+        <Section title={t("packing.transport")}>
+          <Foldable name={t("containers.title")} isEmpty={!hasContainers}>
+            <Grid
+              path="containers"
+              label={t("packing.transport")}
+              {...{ columns, problems }}
+              rows={values.containers}
+              onChange={(containers) => set({ ...values, containers })}
+            />
+          </Foldable>
+          <ShipFields {...part} fields={fields} />
+        </Section>
+      </Foldable>
     </>
   );
 }
@@ -258,9 +271,11 @@ function ShipForm(props: ShipFormProps) {
     <div className="sr-form sr-ship" ref={formRef} data-testid={`form-${form.kind}`}>
       <ShipHead proposal={chosen} isNew={isNew} />
       <ChangedMeanwhile conflicts={state.conflicts} />
-      <Route {...part} isNew={isNew} />
-      <Cartons {...part} {...{ chosen, find, list }} />
-      <Loading {...part} />
+      <MoreFields>
+        <Route {...part} isNew={isNew} />
+        <Cartons {...part} {...{ chosen, find, list }} />
+        <Loading {...part} />
+      </MoreFields>
       {list && <ListPreview list={list} />}
       <Obstacle problem={problem} record={corrects?.record ?? ""} reason={corrects?.reason ?? ""} />
       {shown && (

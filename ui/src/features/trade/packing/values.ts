@@ -35,13 +35,13 @@ export interface ShipValues extends FormValues {
 }
 
 export const NUMBER_FIELD: Field = { path: "number", type: "text", label: "packing.number" };
-export const ORDERS_FIELD: Field = { path: "orders", type: "subjects", from: ["orders"], optional: true };
+export const ORDERS_FIELD: Field = { path: "orders", type: "subjects", from: ["orders"], optional: true, wide: false };
 export const ONE_LEG_FIELDS: Field[] = [
   { path: "from", type: "place", label: "packing.from" },
   { path: "to", type: "place", label: "packing.to" },
   { path: "mode", type: "select", options: ["vessel", "rail", "truck", "air", "barge"] },
 ];
-export const STOPS_FIELD: Field = { path: "legs", type: "flow" };
+export const STOPS_FIELD: Field = { path: "legs", type: "flow", folds: "never" };
 export const TRANSPORT_FIELDS: Field[] = [
   { path: "conveyance", type: "text", optional: true },
   { path: "bill_of_lading", type: "text", optional: true },

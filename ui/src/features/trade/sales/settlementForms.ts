@@ -97,12 +97,12 @@ const confirmPaymentForm: Form = {
   Page: PaymentPage,
   home: INVOICES_PATH,
   fields: [
-    { path: "payment", type: "record", candidates: unconfirmedPayments, optional: true },
+    { path: "payment", type: "record", candidates: unconfirmedPayments, optional: true, folds: "never" },
     AT,
     { path: "whole", ...YES_NO },
   ],
   // A lender's balance rests on this wherever no report states what arrived.
-  private: [{ ...AMOUNT_FIELD, optional: true }],
+  private: [{ ...AMOUNT_FIELD, optional: true, folds: "never" }],
   relatedSubject: (detail) => viewOf(detail, "invoice")?.pledged,
   start(from) {
     // A lender learns the invoice's currency from the request for financing.
@@ -218,7 +218,7 @@ const closeReturnForm: Form = {
     REFUND_FIELD,
     { path: "shipment", type: "subject", from: ["shipments"], optional: true },
   ],
-  private: [{ ...AMOUNT_FIELD, optional: true }],
+  private: [{ ...AMOUNT_FIELD, optional: true, folds: "never" }],
   start: (from) => withRefund(from, { request: firstReturnId(from), refund: "100" }),
   deriveValues: (from, before, next) =>
     before.request === next.request && before.refund === next.refund ? next : withRefund(from, next),

@@ -74,7 +74,7 @@ function useColumns({ layout, context, rows }: LinesGridProps, list: string, has
     const hint = (row: LineRow) => (isBlank(row) ? t("sales.paste-here") : undefined);
     const columns: Array<Omit<GridColumn, "label"> | false> = [
       { key: "product", width: 130, list, placeholder: hint },
-      hasArticles && { key: "customer_article", width: 104 },
+      hasArticles && { key: "customer_article", width: 112, optional: true },
       { key: "name", show: (row) => (row.subject ? (row.name ?? "") : undefined) },
       { key: "quantity", width: 84, numeric: true },
       { key: "unit", width: 84, options: units },
@@ -84,11 +84,11 @@ function useColumns({ layout, context, rows }: LinesGridProps, list: string, has
         numeric: true,
         show: (row) => (sellingKind(row) ? undefined : ""),
       },
-      layout !== "unpriced" && { key: "price", width: 96, numeric: true, placeholder: listPrice },
+      layout !== "unpriced" && { key: "price", width: 116, numeric: true, placeholder: listPrice },
       layout === "priced" && { key: "amount", width: 112, numeric: true, placeholder: amount },
-      layout === "priced" && { key: "discount", width: 96, list: `${list}-discount` },
+      layout === "priced" && { key: "discount", width: 96, list: `${list}-discount`, optional: true },
       context.isTaxed === true && { key: "vat_rate", width: 64, numeric: true },
-      layout === "priced" && { key: "text", width: 104 },
+      layout === "priced" && { key: "text", width: 104, optional: true },
     ];
     const label = (key: string) => {
       const name = t(
@@ -220,8 +220,7 @@ export function LinesGrid(props: LinesGridProps) {
   const { path, rows, problems } = props;
   const onChange = useFirstProducts(props);
   const list = useId();
-  const [wantsArticles, setWantsArticles] = useState(false);
-  const hasArticles = wantsArticles || rows.some((row) => row.customer_article !== undefined);
+  const hasArticles = props.context.customer !== undefined || rows.some((row) => row.customer_article !== undefined);
   const columns = useColumns(props, list, hasArticles);
   useUsualCartons(rows, props.onChange);
   const { last, failed, read } = useBlockReader({ ...props, onChange });
@@ -245,9 +244,6 @@ export function LinesGrid(props: LinesGridProps) {
           {t("sales.create-all", { products: open.length })}
         </SecondaryButton>
       )}
-      {props.context.customer && !hasArticles && (
-        <SecondaryButton onClick={() => setWantsArticles(true)}>{t("sales.add-customer-articles")}</SecondaryButton>
-      )}
       <FileButton key={filled.length} onChange={readFile} inputProps={{ "aria-label": t("sales.from-file") }}>
         {(button) => <SecondaryButton {...button}>{t("sales.from-file")}</SecondaryButton>}
       </FileButton>
@@ -255,7 +251,6 @@ export function LinesGrid(props: LinesGridProps) {
   );
   return (
     <Section title={t("fields.lines")} actions={actions} id="lines">
-      {filled.length === 0 && <Hint>{t("sales.paste-hint")}</Hint>}
       <Grid {...{ path, columns, rows, problems, onChange, edit, note }} label={t("fields.lines")} onPaste={paste} />
       <Suggestions id={list} products={props.products} typed={typed} />
       <datalist id={`${list}-discount`}>

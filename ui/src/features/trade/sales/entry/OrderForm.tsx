@@ -5,7 +5,7 @@ import { errorMessage } from "../../../../api/errors";
 import type { Review, Row } from "../../../../api/generated";
 import { useCall, useLastError, useSubject } from "../../../../api/hooks";
 import { Action } from "../../../../components/ActionBar";
-import { Banner, ButtonRow, PageHead, SecondaryButton, Section, Warning } from "../../../../components/Blocks";
+import { Banner, ButtonRow, PageHead, SecondaryButton, Warning } from "../../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../../components/focus";
 import { useShortcuts } from "../../../../components/shortcuts";
 import { useActionLabel } from "../../../../shared/actions/actionLabel";
@@ -16,6 +16,7 @@ import type { StoredDraft } from "../../../../shared/form/draft";
 import { Fields } from "../../../../shared/form/Fields";
 import { FormFooter } from "../../../../shared/form/Footer";
 import { DeclaredFormPage } from "../../../../shared/form/FormPage";
+import { MoreFields } from "../../../../shared/form/MoreFields";
 import { openPrefilled } from "../../../../shared/form/open";
 import type { FormPageProps } from "../../../../shared/form/spec";
 import { idOf, useLocale } from "../../../../shared/format/format";
@@ -153,8 +154,12 @@ function OrderInputs({ form, kind, detail }: { form: OrderFormState; kind: strin
   const shared = { kind, values, problems, detail, me, set };
   const isPriced = purpose !== "enquiry";
   return (
-    <>
-      <Fields {...shared} fields={fields.head} />
+    <MoreFields>
+      <div className="sr-order-row">
+        <Fields {...shared} fields={fields.head} />
+        <Fields {...shared} fields={fields.delivery} prefix="delivery." />
+        <Fields {...shared} fields={fields.validity} foldsAll />
+      </div>
       {listedCurrency && listedCurrency !== values.currency && (
         <Warning role="status">
           {t("sales.listed-currency", { listed: listedCurrency, currency: values.currency })}
@@ -172,24 +177,19 @@ function OrderInputs({ form, kind, detail }: { form: OrderFormState; kind: strin
         />
       )}
       {seller && <SupplierArticles form={form} seller={seller} />}
-      <Section title={t("orders.terms")}>
-        <div className="sr-order-terms">
-          <Fields {...shared} fields={fields.delivery} prefix="delivery." />
-          <Fields {...shared} fields={fields.payment} />
-          {isPriced && form.side === "buyer" && (
-            <BankAccountSelect
-              value={values.bank_account}
-              currency={values.currency}
-              onChange={(id) => set({ bank_account: id })}
-            />
-          )}
-        </div>
-      </Section>
-      <Section title={t("sales.more")}>
-        {isPriced && <KnownAddresses form={form} />}
-        <Fields {...shared} fields={fields.more} />
-      </Section>
-    </>
+      <div className="sr-order-row">
+        <Fields {...shared} fields={fields.payment} />
+        {isPriced && form.side === "buyer" && (
+          <BankAccountSelect
+            value={values.bank_account}
+            currency={values.currency}
+            onChange={(id) => set({ bank_account: id })}
+          />
+        )}
+        <Fields {...shared} fields={fields.more} foldsAll />
+      </div>
+      {isPriced && <KnownAddresses form={form} />}
+    </MoreFields>
   );
 }
 
@@ -250,7 +250,6 @@ function OrderForm(props: OrderFormProps) {
       <ChangedMeanwhile conflicts={form.conflicts} />
       <OrderInputs form={form} kind={kind} detail={props.detail} />
       <FormFooter
-        pinned
         busy={form.busy}
         draft={draft}
         mayDiscard={draft.saved !== null || props.draft !== null}

@@ -7,6 +7,7 @@ import { errorMessage } from "../../../../api/errors";
 import type { OrderInput } from "../../../../api/generated";
 import { useCall } from "../../../../api/hooks";
 import { Hint, Soft } from "../../../../components/Blocks";
+import { Foldable, MoreFields } from "../../../../shared/form/MoreFields";
 import { useLocale } from "../../../../shared/format/format";
 import { Grid, type GridColumn } from "../../../../shared/grid/Grid";
 import { FieldError } from "../../../../shared/inputs/controls";
@@ -34,9 +35,9 @@ function Charges({ form: { values, problems, set, context } }: { form: OrderForm
   const { t } = useLocale();
   const { currency, isTaxed } = context;
   const columns = useMemo((): GridColumn[] => {
-    const options = ["", "freight", "insurance", "other"].map((value) => ({
+    const options = ["freight", "insurance", "mould", "other"].map((value) => ({
       value,
-      label: t(`sales.fee.${value || "mould"}`),
+      label: t(`sales.fee.${value}`),
     }));
     return [
       { key: "kind", label: t("sales.fees"), width: 170, options },
@@ -56,26 +57,39 @@ function Charges({ form: { values, problems, set, context } }: { form: OrderForm
     };
   };
   const modes = ["", "included"].map((value) => ({ value, label: t(`sales.vat-mode.${value || "added"}`) }));
+  const isEmpty = (path: "discount" | "vat") => !values[path] && !problemAt(path);
+  const hasNoFees = !values.fees?.length && !problemAt("fees");
   return (
-    <div className="sr-order-terms sr-above">
-      <div className="sr-fields">
-        <TextInput
-          label={t("sales.total-discount")}
-          placeholder={t("sales.discount-hint", { currency })}
-          {...input("discount")}
-        />
-        <TextInput label={t("sales.vat")} inputMode="decimal" {...input("vat")} />
-        {isTaxed && <NativeSelect label={t("sales.vat_mode")} data={modes} {...input("vat_mode")} />}
+    <Foldable isEmpty={isEmpty("discount") && isEmpty("vat") && hasNoFees}>
+      <div className="sr-order-terms sr-above">
+        <Foldable isEmpty>
+          <Hint>{t("sales.free-hint")}</Hint>
+        </Foldable>
+        <div className="sr-fields">
+          <Foldable name={t("sales.total-discount")} isEmpty={isEmpty("discount")}>
+            <TextInput
+              label={t("sales.total-discount")}
+              placeholder={t("sales.discount-hint", { currency })}
+              {...input("discount")}
+            />
+          </Foldable>
+          <Foldable name={t("sales.vat")} isEmpty={isEmpty("vat")}>
+            <TextInput label={t("sales.vat")} inputMode="decimal" {...input("vat")} />
+          </Foldable>
+          {isTaxed && <NativeSelect label={t("sales.vat_mode")} data={modes} {...input("vat_mode")} />}
+        </div>
+        <Foldable name={t("sales.fees")} isEmpty={hasNoFees}>
+          <Grid
+            path="fees"
+            label={t("sales.fees")}
+            rows={values.fees ?? []}
+            {...{ columns, problems }}
+            onChange={(fees) => set({ fees })}
+          />
+          <FieldError error={problemAt("fees")} />
+        </Foldable>
       </div>
-      <Grid
-        path="fees"
-        label={t("sales.fees")}
-        rows={values.fees ?? []}
-        {...{ columns, problems }}
-        onChange={(fees) => set({ fees })}
-      />
-      <FieldError error={problemAt("fees")} />
-    </div>
+    </Foldable>
   );
 }
 
@@ -96,19 +110,21 @@ export function PricedLines({ form }: { form: OrderFormState }) {
     });
   };
   return (
-    <>
-      <LinesGrid
-        path="lines"
-        layout="priced"
-        rows={values.rows}
-        {...{ problems, products, seller, context, total }}
-        sum={isPlain ? sum : amounts?.subtotal}
-        onChange={setRows}
-        onCurrency={(currency) => set({ currency })}
-      />
-      <Charges form={form} />
+    <div className="sr-order-lines">
+      <MoreFields>
+        <LinesGrid
+          path="lines"
+          layout="priced"
+          rows={values.rows}
+          {...{ problems, products, seller, context, total }}
+          sum={isPlain ? sum : amounts?.subtotal}
+          onChange={setRows}
+          onCurrency={(currency) => set({ currency })}
+        />
+        <Charges form={form} />
+      </MoreFields>
       <div className="sr-order-sum">
-        <Hint>{error ? errorMessage(t, error) : context.listPrice ? source : t("sales.free-hint")}</Hint>
+        <Hint>{error ? errorMessage(t, error) : context.listPrice && source}</Hint>
         {amounts ? (
           <CalculationTable calculation={amounts} />
         ) : (
@@ -120,6 +136,6 @@ export function PricedLines({ form }: { form: OrderFormState }) {
           </output>
         )}
       </div>
-    </>
+    </div>
   );
 }

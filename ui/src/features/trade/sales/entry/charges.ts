@@ -24,7 +24,7 @@ import {
   problem,
 } from "./lines";
 
-/** A fee as typed. Without a kind it is for a mould. */
+/** A fee as typed. */
 type FeeRow = Partial<Record<"kind" | "text" | "amount" | "vat_rate", string>>;
 
 export interface ChargeValues {
@@ -36,7 +36,7 @@ export interface ChargeValues {
 }
 
 const FEE_WORDS: Array<[string, RegExp]> = [
-  ["", /mou?ld|tool|werkzeug|formkosten|模/i],
+  ["mould", /mou?ld|tool|werkzeug|formkosten|模/i],
   ["freight", /freight|shipping|fracht|versand|运/i],
   ["insurance", /insur|versicherung|保险/i],
 ];
@@ -73,7 +73,7 @@ export function pricingValues({ currency, lines, discount, fees, vat }: Pricing,
   const charges: ChargeValues = {
     discount: discountText(discount, currency),
     fees: fees.map(({ kind, text, amount, vat_rate }) => ({
-      kind: kind === "mould" ? "" : kind,
+      kind,
       text,
       amount: moneyText(amount, currency),
       vat_rate: rateText(vat_rate),
@@ -95,9 +95,10 @@ export function feeOfLine(row: LineRow, context: LineContext): FeeRow {
 export function parseCharges(values: ChargeValues, { currency, isTaxed }: LineContext, problems: UserError[]) {
   const fees = (values.fees ?? []).flatMap((row, n) => {
     if (isBlankFee(row)) return [];
+    if (!row.kind) problems.push(problem("required", `fees.${n}.kind`));
     if (!row.amount?.trim()) problems.push(problem("required", `fees.${n}.amount`));
     return {
-      kind: (row.kind || "mould") as FeeKind,
+      kind: row.kind as FeeKind,
       text: row.text?.trim() || undefined,
       amount: parseMoney(row.amount, currency, `fees.${n}.amount`, problems) ?? 0,
       vat_rate: isTaxed ? parseRate(row.vat_rate, `fees.${n}.vat_rate`, problems) : undefined,

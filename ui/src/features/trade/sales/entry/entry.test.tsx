@@ -300,7 +300,7 @@ describe("commercial lines", () => {
     return { transport, entry };
   }
 
-  it("take five inputs for free spares, a discount and a mould fee", async () => {
+  it("take six inputs for free spares, a discount and a mould fee", async () => {
     const transport = await openSale({ "order-amounts": () => amounts });
     type("lines.0.product", "LT-100");
     type("lines.0.quantity", "1200");
@@ -309,6 +309,7 @@ describe("commercial lines", () => {
       "lines.1.quantity": "20",
       "lines.1.price": "0",
       discount: "3",
+      "fees.0.kind": "mould",
       "fees.0.amount": "800",
     };
     for (const [field, text] of Object.entries(inputs)) type(field, text);

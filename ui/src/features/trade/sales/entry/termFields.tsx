@@ -40,7 +40,7 @@ export function textChoice(path: string, label: string, Input: CustomField["Inpu
     parse: (value) => (value ? { value: String(value) } : {}),
     fill: (value) => value,
   };
-  return { path, label, type: "custom", custom, optional, wide: false };
+  return { path, label, type: "custom", custom, optional, wide: false, folds: "if-empty" };
 }
 
 export const plainOptions = (values: string[]) => values.map((value) => ({ value, label: value }));

@@ -228,7 +228,7 @@ const addressField = (path: string): Field => ({
   fields: ADDRESS_FIELDS,
 });
 
-type OrderFields = Record<"head" | "delivery" | "payment" | "more", Field[]>;
+type OrderFields = Record<"head" | "delivery" | "validity" | "payment" | "more", Field[]>;
 
 /** The fields around the grid. A firm with a key answers one change at a time, so its delivery terms have their own form. */
 export function orderFields(
@@ -245,13 +245,12 @@ export function orderFields(
     head: only([
       (isNew || !hasKey) && { path: side, type: isPriced ? "who" : "party", label: `sales.${side}` },
       isNew && { path: "number", type: "text" },
-      isPriced && { path: "reference", type: "text", optional: true, label: reference },
+      isPriced && { path: "reference", type: "text", optional: true, folds: "never", label: reference },
+      isPriced && CURRENCY_FIELD,
     ]),
     delivery:
       purpose === "change" && hasKey ? [] : [INCOTERM_FIELD, PLACE_FIELD, { path: "by", type: "time", endOfDay: true }],
-    payment: only([
-      isPriced && CURRENCY_FIELD,
-      isPriced && { path: "freight", type: "text", optional: true },
+    validity: only([
       expires && {
         path: "until",
         type: "time",
@@ -259,10 +258,11 @@ export function orderFields(
         optional: side === "seller",
         label: `sales.until-${side}`,
       },
-      isPriced && SCHEDULE_FIELD,
-      isPriced && PAYMENT_TEXT_FIELD,
     ]),
+    payment: only([isPriced && SCHEDULE_FIELD]),
     more: only([
+      isPriced && PAYMENT_TEXT_FIELD,
+      isPriced && { path: "freight", type: "text", optional: true },
       isPriced && LANGUAGE_FIELD,
       isPriced && { path: "withdrawal", type: "count", optional: true },
       isPriced && { path: "letter_of_credit", type: "text", optional: true, label: "sales.letter-of-credit" },
@@ -277,7 +277,10 @@ export function orderFields(
 
 /** The input of the call with the sum of its lines; it is complete if there are no problems. */
 export function assembleOrder(values: OrderValues, purpose: OrderPurpose, fields: OrderFields, context: LineContext) {
-  const { body, problems } = assembleBody([...fields.head, ...fields.payment, ...fields.more], values);
+  const { body, problems } = assembleBody(
+    [...fields.head, ...fields.validity, ...fields.payment, ...fields.more],
+    values,
+  );
   const delivery = assembleBody(fields.delivery, values, "delivery.");
   const found: UserError[] = [...problems, ...delivery.problems];
   const parsed = values.rows.flatMap((row, n) => (isBlank(row) ? [] : parseLine(row, `lines.${n}`, context, found)));
