@@ -6,15 +6,43 @@ use crate::output::outln;
 use app::sample;
 use app::{App, ErrorCode, Options, Result, UserError};
 use base::convert::{any_language, decode_base64};
-use ledger::{Subject, Trust, Verdict};
+use clap::Args;
+use ledger::{Hash, Record, Report, Subject, Trust, Verdict};
 use serde_json::{Value, json};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use systems::{KindId, Payload};
+use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::records::subjects::written_subjects;
+use workspace::records::subjects::{main_subject, written_subjects};
+
+/// The files that the seller hands over, each with the message that describes it.
+pub(super) const DOCUMENTS: [(&str, &str); 3] = [
+    ("invoice.pdf", "terminal.demo-invoice"),
+    ("label.pdf", "terminal.demo-label"),
+    ("passport.html", "terminal.demo-passport"),
+];
+
+/// Arguments of `sealroad demo`.
+#[derive(Debug, Args)]
+pub(crate) struct DemoArgs {
+    /// Output folder.
+    #[arg(long, value_name = "DIR")]
+    pub(crate) out: PathBuf,
+    /// Print the journey step by step.
+    #[arg(long)]
+    play: bool,
+    /// Go on to the invoice, and also write it, a label and a passport.
+    #[arg(long)]
+    documents: bool,
+    /// Also run the trade on four validators, and sum it up on one screen. Writes the documents, and keeps the sample
+    /// in --data or else in the output folder, replacing an earlier sample there.
+    #[arg(long, conflicts_with = "play")]
+    pub(crate) overview: bool,
+}
 
 /// Plays the journey and writes `evidence.json` and `anchor.json`.
-pub(super) fn run(context: &CliContext, out: &Path, play: bool, documents: bool) -> Result<u8> {
+pub(super) fn run(context: &CliContext, args: &DemoArgs) -> Result<u8> {
+    let out = args.out.as_path();
     std::fs::create_dir_all(out).map_err(|error| UserError::file(out, &error))?;
     let (folder, _temporary) = match &context.data {
         Some(folder) => (folder.clone(), None),
@@ -25,41 +53,63 @@ pub(super) fn run(context: &CliContext, out: &Path, play: bool, documents: bool)
     };
     let app = App::open(Options { data: Some(folder) })?;
     call(&app, json!({ "call": "load-sample" }))?;
-    if play {
+    if args.play {
         print_history(context, &app)?;
     }
-    let last_step = if documents { KindId::Invoiced } else { KindId::Delivered };
-    let last_subjects = play_tour(context, &app, last_step, play)?;
+    let last_step = if args.documents {
+        KindId::Invoiced
+    } else {
+        KindId::Delivered
+    };
+    let last_subjects = play_tour(context, &app, last_step, args.play)?;
+    let (item, report) = write_evidence(&app, out)?;
+    let files = out.display().to_string();
+    context.print(
+        "terminal.demo-written",
+        &[("folder", &files), ("subject", item.as_str())],
+    );
+    if args.play {
+        verify::print_report(context, &report, Some(item.as_str()));
+    }
+    if report.verdict() != Verdict::Accepted {
+        return Ok(1);
+    }
+    if args.documents {
+        write_documents(context, &app, &item, &last_subjects, out)?;
+        outln!("");
+        context.print("terminal.demo-summary", &[]);
+        for (name, message) in DOCUMENTS {
+            outln!(
+                "\n  {}\n  {}",
+                out.join(name).display(),
+                context.translate(message, &[])
+            );
+        }
+    }
+    Ok(0)
+}
+
+/// Writes the evidence of the sample's travelled item and the anchor. Returns the item and the evidence's verification.
+pub(super) fn write_evidence(app: &App, out: &Path) -> Result<(Subject, Report)> {
     let firm = app.workspace()?;
     let item = sample::demo_item(&firm)?;
     let evidence = firm.node.evidence(&item, Vec::new())?;
     let anchor = firm.node.anchor();
     write_file(&out.join("evidence.json"), &evidence)?;
     write_file(&out.join("anchor.json"), &anchor.to_bytes())?;
-    let report = ledger::verify(&evidence, &Trust::Expect(anchor), None);
-    let files = out.display().to_string();
-    context.print(
-        "terminal.demo-written",
-        &[("folder", &files), ("subject", item.as_str())],
-    );
-    if play {
-        verify::print_report(context, &report, Some(item.as_str()));
-    }
-    if report.verdict() != Verdict::Accepted {
-        return Ok(1);
-    }
-    if documents {
-        let invoice = last_subjects
-            .iter()
-            .find(|subject| subject.as_str().starts_with("invoice:"));
-        let invoice = invoice.ok_or_else(|| ErrorCode::BadSample.with("what", "invoice"))?;
-        write_documents(context, &app, &item, invoice, out)?;
-    }
-    Ok(0)
+    Ok((item, ledger::verify(&evidence, &Trust::Expect(anchor), None)))
 }
 
-/// Writes what the seller hands over, and a summary that says where it is.
-fn write_documents(context: &CliContext, app: &App, item: &Subject, invoice: &Subject, out: &Path) -> Result<()> {
+/// Writes the [`DOCUMENTS`] of an item and of the invoice among the subjects.
+pub(super) fn write_documents(
+    context: &CliContext,
+    app: &App,
+    item: &Subject,
+    subjects: &[Subject],
+    out: &Path,
+) -> Result<()> {
+    let invoice = subjects.iter().find(|subject| subject.as_str().starts_with("invoice:"));
+    let invoice = invoice.ok_or_else(|| ErrorCode::BadSample.with("what", "invoice"))?;
     let language = context.language.tag();
     let paper = call(
         app,
@@ -68,22 +118,14 @@ fn write_documents(context: &CliContext, app: &App, item: &Subject, invoice: &Su
     let request = json!({ "subject": item, "base_url": "https://passport.example", "language": language });
     let label = call(app, json!({ "call": "labels", "request": request }))?["file"].take();
     let passport = call(app, json!({ "call": "passport-file", "subject": item, "serial": null }))?;
-    outln!("");
-    context.print("terminal.demo-summary", &[]);
-    for (name, message, file) in [
-        ("invoice.pdf", "terminal.demo-invoice", paper),
-        ("label.pdf", "terminal.demo-label", label),
-        ("passport.html", "terminal.demo-passport", passport),
-    ] {
+    for ((name, _), file) in DOCUMENTS.into_iter().zip([paper, label, passport]) {
         let content = file["content"].as_str().ok_or(ErrorCode::BadReply)?;
-        let path = out.join(name);
-        write_file(&path, &decode_base64(content, "content")?)?;
-        outln!("\n  {}\n  {}", path.display(), context.translate(message, &[]));
+        write_file(&out.join(name), &decode_base64(content, "content")?)?;
     }
     Ok(())
 }
 
-fn call(app: &App, request: Value) -> Result<Value> {
+pub(super) fn call(app: &App, request: Value) -> Result<Value> {
     app.call(request)
         .map_err(|error| base::json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::BadReply)))
 }
@@ -94,36 +136,28 @@ fn print_history(context: &CliContext, app: &App) -> Result<()> {
     let (mut stored, _) = firm.node.records_between(None, None, None, 0, 500)?;
     stored.reverse();
     for stored in stored {
-        let payload = Payload::parse(stored.record.kind(), stored.record.body_json())?;
-        let party = names::party_name(&firm, stored.record.party())?;
-        print_record_line(
-            context,
-            &stored.record.claimed().to_string(),
-            any_language(&party),
-            &payload,
-            stored.record.subjects(),
-        );
+        print_record_line(context, &firm, &stored.record.claimed().to_string(), &stored.record)?;
     }
     Ok(())
 }
 
-fn print_record_line(context: &CliContext, time: &str, party: &str, payload: &Payload, subjects: &[Subject]) {
+fn print_record_line(context: &CliContext, firm: &Workspace, time: &str, record: &Record) -> Result<()> {
+    let payload = Payload::parse(record.kind(), record.body_json())?;
+    let party = names::party_name(firm, record.party())?;
     let kind_label = context.translate(&format!("kinds.{}", payload.kind().without_form()), &[]);
-    let about = subjects
-        .iter()
-        .find(|subject| subject.owner().is_some())
-        .map(subject_number)
-        .unwrap_or_default();
     outln!(
-        "{}  {party}: {kind_label} {about}",
-        time.get(..16).unwrap_or(time).replace('T', " ")
+        "{}  {}: {kind_label} {}",
+        time.get(..16).unwrap_or(time).replace('T', " "),
+        any_language(&party),
+        subject_number(&main_subject(record)?)
     );
+    Ok(())
 }
 
-/// The owner-assigned number of a subject; empty for a party's `self` subjects.
+/// The owner-assigned number of a subject; empty for a party and its `self` subjects.
 pub(super) fn subject_number(subject: &Subject) -> String {
     let last = subject.as_str().rsplit(':').next().unwrap_or_default();
-    if last == "self" {
+    if last == "self" || subject.owner().is_none() {
         String::new()
     } else {
         ledger::ids::decode(last)
@@ -132,7 +166,7 @@ pub(super) fn subject_number(subject: &Subject) -> String {
 
 /// Runs the sample's guided tour up to `last_step`, reviewing and signing each step as its party, and returns the
 /// subjects that this step writes. `sealroad story` covers the later steps.
-fn play_tour(context: &CliContext, app: &App, last_step: KindId, play: bool) -> Result<Vec<Subject>> {
+pub(super) fn play_tour(context: &CliContext, app: &App, last_step: KindId, play: bool) -> Result<Vec<Subject>> {
     while let Some(next) = sample::next_step(&*app.workspace()?)? {
         call(app, json!({ "call": "step-into", "party": next.party }))?;
         let subjects = written_subjects(&next.payload, &next.party);
@@ -150,9 +184,10 @@ fn play_tour(context: &CliContext, app: &App, last_step: KindId, play: bool) -> 
         }
         if play {
             let firm = app.workspace()?;
-            let party = names::party_name(&firm, &next.party)?;
+            let id: Hash = base::json::from_value(signed["records"][0][0].clone()).map_err(UserError::bad_reply)?;
+            let stored = firm.node.record(&id)?.ok_or(ErrorCode::NotConfirmed)?;
             let now = firm.node.head().map(|head| head.time.to_string()).unwrap_or_default();
-            print_record_line(context, &now, any_language(&party), &next.payload, &subjects);
+            print_record_line(context, &firm, &now, &stored.record)?;
         }
         if next.payload.kind_id() == last_step {
             return Ok(subjects);

@@ -8,6 +8,7 @@ mod demo;
 mod files;
 mod goods;
 mod output;
+mod overview;
 mod parcels;
 mod records;
 mod servers;
@@ -79,17 +80,7 @@ impl From<LanguageArg> for Language {
 #[derive(Debug, Subcommand)]
 enum Command {
     /// Create a sample network, run the whole journey, and write evidence.json and anchor.json.
-    Demo {
-        /// Output folder.
-        #[arg(long, value_name = "DIR")]
-        out: PathBuf,
-        /// Print the journey step by step.
-        #[arg(long)]
-        play: bool,
-        /// Go on to the invoice, and also write it, a label and a passport.
-        #[arg(long)]
-        documents: bool,
-    },
+    Demo(demo::DemoArgs),
     /// Serve the user interface to a browser on this machine; prints one JSON line {url, token}.
     Serve {
         /// Port; 0 for any.
@@ -402,7 +393,8 @@ fn parse_and_execute() -> ExitCode {
 /// Runs one command and returns its exit code.
 fn execute(context: &CliContext, command: Command) -> Result<u8> {
     match command {
-        Command::Demo { out, play, documents } => demo::run(context, &out, play, documents),
+        Command::Demo(args) if args.overview => overview::run(context, &args.out),
+        Command::Demo(args) => demo::run(context, &args),
         Command::Serve { port } => serve::serve(context, port),
         Command::Verify {
             file,

@@ -39,6 +39,13 @@ fn record_write_error(reason: String) {
     }
 }
 
+/// The columns that a terminal gives a text. Chinese characters and their punctuation take two.
+pub(crate) fn columns(text: &str) -> usize {
+    text.chars()
+        .map(|letter| if letter >= '\u{2E80}' { 2 } else { 1 })
+        .sum()
+}
+
 /// Fails if part of the output could not be written.
 pub(crate) fn check_written() -> Result<()> {
     match WRITE_ERROR.lock().ok().and_then(|mut lost| lost.take()) {

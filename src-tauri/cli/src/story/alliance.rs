@@ -7,7 +7,7 @@ use node::transport::{Address, Limits};
 use node::{
     Clock, DataFolder, Invitation, Network, NetworkConfig, Node, Options, Outcome, SimulatedClock, ValidatorDescriptor,
 };
-use std::collections::BTreeSet;
+use std::cell::RefCell;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -18,6 +18,42 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 /// Polling interval.
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
+/// What a validator is started from, also after a stop.
+struct ValidatorSetup {
+    path: PathBuf,
+    vote_seed: [u8; 32],
+    node_seed: [u8; 32],
+    address: SocketAddr,
+}
+
+impl ValidatorSetup {
+    fn start(
+        &self,
+        folder: DataFolder,
+        invitation: &Invitation,
+        clock: &Arc<SimulatedClock>,
+    ) -> Result<RunningValidator> {
+        let clock: Arc<dyn Clock> = Arc::<SimulatedClock>::clone(clock);
+        let options = Options {
+            views: false,
+            ..Options::new(Some(SecretKey::from_seed(&self.vote_seed)), clock)
+        };
+        let node = Arc::new(Node::open_with(&folder, options)?);
+        let membership = NetworkConfig {
+            key: SecretKey::from_seed(&self.node_seed),
+            listen: Some(self.address),
+            validators: invitation.seats.clone(),
+            party: None,
+            device: None,
+            workers: 1,
+            limits: Limits::default(),
+            proxy: None,
+        };
+        let network = Network::start(&node, membership)?;
+        Ok(RunningValidator { node, network, folder })
+    }
+}
+
 /// One running validator.
 struct RunningValidator {
     node: Arc<Node>,
@@ -25,18 +61,27 @@ struct RunningValidator {
     folder: DataFolder,
 }
 
+impl RunningValidator {
+    /// Stops it and returns its folder.
+    fn stop(self) -> PathBuf {
+        self.network.stop();
+        self.node.close();
+        self.folder.path().to_path_buf()
+    }
+}
+
 /// All validators, sharing one simulated clock.
 pub(super) struct LocalAlliance {
     pub(super) clock: Arc<SimulatedClock>,
-    running: Vec<RunningValidator>,
+    invitation: Invitation,
+    setups: Vec<ValidatorSetup>,
+    /// The first validator's node, which runs throughout and so can be borrowed while the last is stopped.
+    first: Arc<Node>,
+    running: RefCell<Vec<RunningValidator>>,
 }
 
 fn founding_error(what: impl ToString) -> UserError {
     ErrorCode::BadFounding.with("what", what)
-}
-
-fn random_key() -> Result<SecretKey> {
-    Ok(SecretKey::from_seed(&node::random()?))
 }
 
 fn poll_until<T>(poll: impl Fn() -> Result<Option<T>>) -> Result<T> {
@@ -56,23 +101,26 @@ impl LocalAlliance {
     /// Creates an alliance in a folder, with a validator for each operator.
     pub(super) fn start(path: &Path, operators: &[Party], clock: Arc<SimulatedClock>) -> Result<Self> {
         let ports = allocate_ports(0, u16::try_from(operators.len()).map_err(founding_error)?)?;
-        let mut keys = Vec::new();
+        let mut setups = Vec::new();
         let mut descriptors = Vec::new();
         let mut set = Vec::new();
         for (party, port) in operators.iter().zip(ports) {
-            let vote = random_key()?;
-            let own = random_key()?;
-            let at = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
             let name = format!("validator-{}", descriptors.len() + 1);
-            let descriptor =
-                ValidatorDescriptor::new(name, *party, vote.public(), own.public(), vec![Address::from(at)]);
-            descriptors.push(descriptor);
+            let setup = ValidatorSetup {
+                path: path.join(&name),
+                vote_seed: node::random()?,
+                node_seed: node::random()?,
+                address: SocketAddr::from((Ipv4Addr::LOCALHOST, port)),
+            };
+            let [vote, own] = [&setup.vote_seed, &setup.node_seed].map(|seed| SecretKey::from_seed(seed).public());
+            let addresses = vec![Address::from(setup.address)];
+            descriptors.push(ValidatorDescriptor::new(name, *party, vote, own, addresses));
             set.push(Validator {
-                key: vote.public(),
+                key: vote,
                 party: *party,
                 weight: 1,
             });
-            keys.push((vote, own, at));
+            setups.push(setup);
         }
         let set = ValidatorSet::new(set).map_err(founding_error)?;
         let created = clock.now();
@@ -80,44 +128,53 @@ impl LocalAlliance {
         let genesis = Genesis::new("Story", Profile::Alliance, GenesisClock::Simulated, created, nonce, set);
         let invitation = Invitation::new(genesis.map_err(founding_error)?, descriptors);
         let mut running = Vec::new();
-        for (descriptor, (vote, own, at)) in invitation.seats.iter().zip(keys) {
-            let folder = DataFolder::open(path.join(&descriptor.name))?;
+        for setup in &setups {
+            let folder = DataFolder::open(&setup.path)?;
             Node::prepare(&folder, &invitation.genesis)?;
             invitation.save(folder.path())?;
-            let clock: Arc<dyn Clock> = Arc::<SimulatedClock>::clone(&clock);
-            let options = Options {
-                views: false,
-                ..Options::new(Some(vote), clock)
-            };
-            let node = Arc::new(Node::open_with(&folder, options)?);
-            let membership = NetworkConfig {
-                key: own,
-                listen: Some(at),
-                validators: invitation.seats.clone(),
-                party: None,
-                device: None,
-                workers: 1,
-                limits: Limits::default(),
-                proxy: None,
-            };
-            let network = Network::start(&node, membership)?;
-            running.push(RunningValidator { node, network, folder });
+            running.push(setup.start(folder, &invitation, &clock)?);
         }
-        Ok(Self { clock, running })
+        let first = running.first().ok_or_else(|| founding_error("no validator"))?;
+        Ok(Self {
+            clock,
+            invitation,
+            setups,
+            first: Arc::clone(&first.node),
+            running: RefCell::new(running),
+        })
     }
 
-    pub(super) fn nodes(&self) -> impl Iterator<Item = &Node> {
-        self.running.iter().map(|running| running.node.as_ref())
+    /// The nodes of the validators that are running.
+    pub(super) fn nodes(&self) -> Vec<Arc<Node>> {
+        let running = self.running.borrow();
+        running.iter().map(|running| Arc::clone(&running.node)).collect()
     }
 
     /// The validator to which records are submitted.
-    pub(super) fn first_node(&self) -> Result<&Node> {
-        self.nodes().next().ok_or_else(|| founding_error("no validator"))
+    pub(super) fn first_node(&self) -> &Node {
+        &self.first
+    }
+
+    /// Stops the last validator once it has the newest block, and returns that block's height.
+    pub(super) fn stop_last(&self) -> Result<u64> {
+        let height = self.wait_until_synced()?;
+        let last = self.running.borrow_mut().pop();
+        last.ok_or_else(|| founding_error("no validator"))?.stop();
+        Ok(height)
+    }
+
+    /// Starts the stopped validator from its folder, and returns the height at which it has caught up.
+    pub(super) fn restart_last(&self) -> Result<u64> {
+        let stopped = self.setups.get(self.running.borrow().len());
+        let setup = stopped.ok_or_else(|| founding_error("no validator is stopped"))?;
+        let restarted = setup.start(DataFolder::open(&setup.path)?, &self.invitation, &self.clock)?;
+        self.running.borrow_mut().push(restarted);
+        self.wait_until_synced()
     }
 
     /// Submits records and waits until they are confirmed; the height of the last.
     pub(super) fn submit_and_confirm(&self, records: Vec<Record>) -> Result<u64> {
-        let node = self.first_node()?;
+        let node = self.first_node();
         let mut last = 0;
         for receipt in node.submit(records)? {
             last = match receipt.outcome {
@@ -132,7 +189,7 @@ impl LocalAlliance {
 
     /// Opens an offline copy of the current ledger, as a disconnected desktop would have it.
     pub(super) fn offline_copy(&self, path: &Path) -> Result<Node> {
-        self.first_node()?.backup(path)?;
+        self.first_node().backup(path)?;
         let clock: Arc<dyn Clock> = Arc::<SimulatedClock>::clone(&self.clock);
         let options = Options {
             views: false,
@@ -141,22 +198,18 @@ impl LocalAlliance {
         Ok(Node::open_with(&DataFolder::open(path)?, options)?)
     }
 
-    /// Waits until all have the newest block.
-    pub(super) fn wait_until_synced(&self) -> Result<()> {
+    /// Waits until all have the same newest block, and returns its height.
+    pub(super) fn wait_until_synced(&self) -> Result<u64> {
         poll_until(|| {
-            let heights = self.nodes().map(|node| node.head().map(|head| head.height));
-            let heights: BTreeSet<Option<u64>> = heights.collect();
-            Ok((heights.len() == 1).then_some(()))
+            let newest = self.first.head();
+            let is_synced = self.nodes().iter().all(|node| node.head() == newest);
+            Ok(is_synced.then(|| newest.map_or(0, |head| head.height)))
         })
     }
 
     /// Stops all validators and returns their folders.
     pub(super) fn stop(self) -> Vec<PathBuf> {
-        let stop = |running: RunningValidator| {
-            running.network.stop();
-            running.node.close();
-            running.folder.path().to_path_buf()
-        };
-        self.running.into_iter().map(stop).collect()
+        let running = self.running.into_inner();
+        running.into_iter().map(RunningValidator::stop).collect()
     }
 }

@@ -7,6 +7,7 @@
 mod alliance;
 mod checks;
 mod effects;
+pub(crate) mod narration;
 
 use super::demo::subject_number;
 use super::{CliContext, TempFolder, print_json, write_file};
@@ -30,7 +31,7 @@ use systems::alliance::records::{MemberVote, MemberVoted};
 use systems::contracts::records::{ClauseAmount, Condition};
 use systems::shared::goods::LocalText;
 use workspace::records::compose::{Composer, PrivateValues};
-use workspace::records::subjects::written_subjects;
+use workspace::records::subjects::{main_subject, written_subjects};
 
 /// The first of the story's firms run the validators.
 const VALIDATOR_COUNT: usize = 4;
@@ -47,8 +48,11 @@ struct StepReport {
     /// Its kind.
     step: String,
     who: LocalText,
-    /// The record's main subject.
+    /// The first of the record's subjects that has an owner, which scripts read. It need not be the main one.
     about: Option<Subject>,
+    /// The record's main subject.
+    #[serde(skip)]
+    subject: Subject,
     record: Hash,
     height: u64,
     moved: Vec<ChangedSubject>,
@@ -79,10 +83,11 @@ struct StoryReport {
 /// Runs the story: exit 0 if every record had its expected effects.
 pub(super) fn run(context: &CliContext, out: Option<&Path>, json: bool) -> Result<u8> {
     let folder = TempFolder::create()?;
-    let report = run_story(out.unwrap_or(&folder.0), |report| {
+    let report = run_story(out.unwrap_or(&folder.0), |report, _| {
         if !json {
             print_step(context, report);
         }
+        Ok(())
     })?;
     if json {
         print_json(&report)?;
@@ -108,11 +113,9 @@ fn print_step(context: &CliContext, report: &StepReport) {
     let what = context.translate(&format!("kinds.{}", report.step), &[]);
     let about = report.about.as_ref().map(subject_number).unwrap_or_default();
     outln!("{who}: {what} {about}");
-    let name = |of: &str| i18n::catalog(context.language).get(&format!("subject.{of}")).cloned();
-    let list = |types: BTreeSet<&str>| types.into_iter().filter_map(name).collect::<Vec<_>>().join(", ");
-    let moved = list(report.moved.iter().map(|moved| moved.of.as_str()).collect());
+    let moved = subject_names(context, report.moved.iter().map(|moved| moved.of.as_str()));
     outln!("    {}", context.translate("terminal.story-moved", &[("what", &moved)]));
-    let unmoved = list(report.unmoved.iter().map(String::as_str).collect());
+    let unmoved = subject_names(context, report.unmoved.iter().map(String::as_str));
     if !unmoved.is_empty() {
         outln!(
             "    {}",
@@ -121,7 +124,14 @@ fn print_step(context: &CliContext, report: &StepReport) {
     }
 }
 
-fn run_story(path: &Path, on_step: impl Fn(&StepReport)) -> Result<StoryReport> {
+/// Lists types of subjects by name, each once.
+fn subject_names<'a>(context: &CliContext, types: impl Iterator<Item = &'a str>) -> String {
+    let name = |of: &str| i18n::catalog(context.language).get(&format!("subject.{of}")).cloned();
+    let types: BTreeSet<&str> = types.collect();
+    types.into_iter().filter_map(name).collect::<Vec<_>>().join(", ")
+}
+
+fn run_story(path: &Path, mut on_step: impl FnMut(&StepReport, &LocalAlliance) -> Result<()>) -> Result<StoryReport> {
     let story = sample::sample_story()?;
     let today = sample::start_of_day(SystemClock.now());
     let clock = Arc::new(SimulatedClock::new(story.start_time(today)?));
@@ -135,7 +145,7 @@ fn run_story(path: &Path, on_step: impl Fn(&StepReport)) -> Result<StoryReport> 
     let operators: Vec<&'static str> = sample::root_key_names().into_iter().take(VALIDATOR_COUNT).collect();
     let operator_parties: Vec<Party> = operators.iter().filter_map(|name| parties.get(name).copied()).collect();
     let alliance = LocalAlliance::start(path, &operator_parties, clock)?;
-    let node = alliance.first_node()?;
+    let node = alliance.first_node();
     let mut runner = StoryRunner {
         alliance: &alliance,
         keys,
@@ -159,7 +169,7 @@ fn run_story(path: &Path, on_step: impl Fn(&StepReport)) -> Result<StoryReport> 
             alliance.clock.set(today.plus_millis(NOON_MS));
         }
         for report in runner.run_steps(batch)? {
-            on_step(&report);
+            on_step(&report, &alliance)?;
             steps.push(report);
         }
     }
@@ -191,11 +201,12 @@ fn run_final_checks(
 ) -> Result<StoryChecks> {
     alliance.wait_until_synced()?;
     let mut checks = StoryChecks::default();
-    let node = alliance.first_node()?;
+    let node = alliance.first_node();
     if let Some(contract) = contract {
         let evidence = node.evidence(contract, Vec::new())?;
         let now = alliance.clock.now();
-        checks::check_penalty(alliance.nodes(), contract, &evidence, now, &mut checks)?;
+        let nodes = alliance.nodes();
+        checks::check_penalty(nodes.iter().map(Arc::as_ref), contract, &evidence, now, &mut checks)?;
         write_file(&path.join("evidence.json"), &evidence)?;
         write_file(&path.join("anchor.json"), &node.anchor().to_bytes())?;
     }
@@ -233,7 +244,7 @@ impl StoryRunner<'_> {
     fn run_steps(&mut self, steps: &[Step]) -> Result<Vec<StepReport>> {
         let alliance = self.alliance;
         if !steps.iter().any(|step| step.apart) {
-            let signed = self.sign_all(alliance.first_node()?, steps)?;
+            let signed = self.sign_all(alliance.first_node(), steps)?;
             return self.submit(signed);
         }
         let folder = TempFolder::create()?;
@@ -295,6 +306,7 @@ impl StoryRunner<'_> {
         Ok(StepReport {
             step: payload.kind().without_form().to_owned(),
             about: about.find(|subject| subject.owner().is_some()),
+            subject: main_subject(&record)?,
             who: self.names.get(&step.r#as).cloned().unwrap_or_default(),
             record: record.id(),
             height,
@@ -376,6 +388,6 @@ impl StoryRunner<'_> {
         let filing = subjects
             .find(|subject| subject.owner() == Some(*record.party()) && subject.as_str().starts_with("filing:"));
         let filing = filing.ok_or(ErrorCode::BadRecord)?;
-        checks::find_contradictions(self.alliance.first_node()?, filing)
+        checks::find_contradictions(self.alliance.first_node(), filing)
     }
 }

@@ -10,6 +10,7 @@ mod erasure;
 mod feeds;
 mod labels;
 mod maintenance;
+mod overview;
 mod passport_server;
 mod print;
 mod risk;
@@ -80,7 +81,14 @@ fn verify_exits_with_right_codes_on_demo_evidence() {
     let data = folder.path_of("data");
     let demo = sealroad(&["demo", "--out", &out, "--data", &data, "--play"]);
     assert!(demo.status.success(), "{demo:?}");
-    assert!(String::from_utf8_lossy(&demo.stdout).contains("Rheinbett Trading Ltd.: Delivered JL-0117"));
+    let played = String::from_utf8_lossy(&demo.stdout);
+    let is_delivery = |line: &str| line.contains("  Rheinbett ") && line.ends_with(": Delivered JL-0117");
+    assert!(played.lines().any(is_delivery), "{played}");
+    // These records also notify the contract, whose subject sorts before the shipment's.
+    assert!(
+        played.contains("Departed JL-0117") && !played.contains("Arrived K-2041"),
+        "{played}"
+    );
     let evidence = format!("{out}/evidence.json");
     let anchor = format!("{out}/anchor.json");
     let accepted = sealroad(&["verify", &evidence, "--anchor", &anchor, "--json"]);

@@ -39,7 +39,7 @@ type Result<T = ()> = std::result::Result<T, String>;
 
 const USAGE: &str = "usage: cargo xtask COMMAND
   start [ARGS]             build and open the window, passing ARGS such as --data DIR;
-                           without a display, play the demo in the terminal
+                           without a display, show one trade on four validators in the terminal
   test                     run the unit, call, UI and compatibility tests
   test --e2e [--lint]      run the others: windows, the terminal, networks and faults
   test --all [--lint]      run both levels; --lint adds the checks of `lint --quick`

@@ -1,4 +1,4 @@
-//! `cargo xtask start`: builds the program and opens its window, or plays the demo if there is no display.
+//! `cargo xtask start`: builds the program and opens its window, or shows an overview if there is no display.
 
 use std::{
     env,
@@ -26,13 +26,13 @@ pub fn run(args: &[&str]) -> Result<i32> {
     let is_set = |name: &str| env::var_os(name).is_some_and(|value| !value.is_empty());
     let mut command;
     if let Some(reason) = why_no_display(env::consts::OS, is_set) {
-        println!("No display ({reason}): playing the demo in the terminal.");
+        println!("No display ({reason}): showing one trade in the terminal instead of the window.");
         announce("sealroad", "the terminal program", TERMINAL_CPU_MINUTES);
         setup::prepare(Level::Cli)?;
         // The documents need its fonts, and the passport is one of its pages.
         setup::prepare_ui()?;
         command = user_command(&build("sealroad")?);
-        command.args(["demo", "--play", "--documents"]);
+        command.args(["demo", "--overview"]);
         if !args.iter().any(|arg| *arg == "--out" || arg.starts_with("--out=")) {
             command.arg("--out").arg(paths::repo("target/journey"));
         }
