@@ -7,6 +7,7 @@ mod compliance;
 mod demo;
 mod files;
 mod goods;
+mod help;
 mod output;
 mod overview;
 mod parcels;
@@ -22,7 +23,7 @@ use app::log_file::{self, LevelFilter};
 use app::{ErrorCode, Result, UserError};
 use base::files::{TempFolder, read_file, read_up_to, write_file};
 use base::i18n::{self, Language};
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory as _, Parser, Subcommand};
 use compliance::{customs, risk, sanctions};
 use files::{documents, feeds, import_export, imports, partner_files, print};
 use goods::{conformity, labels, passport, recall, trace};
@@ -352,8 +353,23 @@ pub fn run() -> ExitCode {
     })
 }
 
+/// Parses the arguments, or prints the help or a usage error and exits.
+fn parse_arguments() -> Arguments {
+    Arguments::try_parse().unwrap_or_else(|error| {
+        // Parsing again with our help spares every other run the loading of its translations.
+        let program = Arguments::command();
+        let text = help::text(&program, help::language(std::env::args_os()));
+        program
+            .override_help(text)
+            .try_get_matches()
+            .err()
+            .unwrap_or(error)
+            .exit()
+    })
+}
+
 fn parse_and_execute() -> ExitCode {
-    let arguments = Arguments::parse();
+    let arguments = parse_arguments();
     let chosen = arguments.lang.map(Language::from);
     if let Some(language) = chosen {
         language.set_override();

@@ -8,6 +8,7 @@ mod customs;
 mod epcis;
 mod erasure;
 mod feeds;
+mod help;
 mod labels;
 mod maintenance;
 mod overview;
