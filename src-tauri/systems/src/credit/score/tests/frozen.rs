@@ -23,5 +23,8 @@ fn earlier_models_give_the_released_reports_byte_for_byte() {
         }
     }
     let bytes = ledger::canonical::to_bytes(&reports).unwrap();
-    assert_eq!(Hash::of(&bytes).to_string(), "ed3663d20b2c5fe34347197d72b64106e6a91ccdb28e130cddccd9a8b97eaf0d");
+    assert_eq!(
+        Hash::of(&bytes).to_string(),
+        "ed3663d20b2c5fe34347197d72b64106e6a91ccdb28e130cddccd9a8b97eaf0d"
+    );
 }
