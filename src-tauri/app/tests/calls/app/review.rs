@@ -73,7 +73,7 @@ fn check_order_previews(deal: &PreviewFixture) {
         &json!({ "order": deal.order, "offer": "00".repeat(32) }),
         &[
             "From now on you are bound to deliver: to Duisburg Intermodal Terminal (DEDUI), by ….",
-            "Rheinbett Trading Ltd. is bound to pay EUR 6,195.60 for it.",
+            "Rheinbett Handels GmbH is bound to pay EUR 6,195.60 for it.",
             PAST_DELIVERY_WARNING,
         ],
     );
@@ -109,7 +109,7 @@ fn check_contract_previews(deal: &PreviewFixture) {
             "Late delivery: each day or part of a day after … costs you EUR 30.98, up to EUR 309.78 in all.",
             "Missing goods: it costs you in proportion to these goods, EUR 1,239.12 at most.",
             "Your maximum liability under this contract is EUR 1,548.90.",
-            "Rheinbett Trading Ltd. may owe you up to EUR 1,363.03 under these clauses.",
+            "Rheinbett Handels GmbH may owe you up to EUR 1,363.03 under these clauses.",
             LINE_WEIGHT_NOTICE,
             PAST_DELIVERY_WARNING,
         ],
@@ -151,7 +151,7 @@ fn check_guarantee_previews(deal: &PreviewFixture) {
         "credit.guarantee-offered",
         &json!({ "number": "F-3", "contract": deal.contract, "debtor": deal.seller, "creditor": deal.buyer, "cap": 500,
             "until": FAR_FUTURE }),
-        &["If Rheinbett Trading Ltd. accepts, it can call up to 5% of the contract value from you until …."],
+        &["If Rheinbett Handels GmbH accepts, it can call up to 5% of the contract value from you until …."],
     );
     deal.assert_preview(
         &deal.buyer,

@@ -41,7 +41,7 @@ const EXPECTED_PREVIEWS: [(&str, &[&str]); 7] = [
     ),
     (
         "thread.settle",
-        &["If Rheinbett Trading Ltd. agrees, EUR 61.96 is owed, and nobody can dispute it any more."],
+        &["If Rheinbett Handels GmbH agrees, EUR 61.96 is owed, and nobody can dispute it any more."],
     ),
     (
         "thread.agree",
