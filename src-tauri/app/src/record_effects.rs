@@ -3,6 +3,7 @@
 //! This module is independent of the systems. It replays each written subject and compares its table row and summary
 //! just before and just after the record.
 
+use crate::sample;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use node::StoredRecord;
@@ -90,7 +91,8 @@ fn collect_responses(workspace: &Workspace, stored: StoredRecord) -> Result<(Vec
             let responds_to = Some(node.record.stored.record.id());
             let depth = node.depth + 1;
             for decoded in responses_to(workspace, &node.record)? {
-                if known.insert(decoded.stored.record.id()) {
+                let record = &decoded.stored.record;
+                if sample::may_read_record(workspace, record)? && known.insert(record.id()) {
                     queue.push_back(ResponseNode {
                         record: decoded,
                         responds_to,
@@ -156,7 +158,7 @@ fn replay_transitions(workspace: &Workspace, nodes: &[ResponseNode]) -> Result<T
             continue;
         };
         let count = position_in_history(workspace, &subject, last)? + 1;
-        if count <= MAX_REPLAYED {
+        if count <= MAX_REPLAYED && !sample::is_withheld(workspace, &subject)? {
             fold_records(workspace, &subject, count, &wanted, &mut transitions)?;
         }
     }
@@ -210,11 +212,12 @@ fn subject_effects(
     for subject in &in_propagation_order(decoded, &now)? {
         let is_passive = systems::is_sink(subject);
         // The record itself shows that such a subject was notified, even if we do not hold the subject.
-        let mut effect = if is_passive || workspace.node.is_withheld(subject)? {
-            SubjectEffectKind::Heard
-        } else {
-            SubjectEffectKind::Unread
-        };
+        let mut effect =
+            if is_passive || workspace.node.is_withheld(subject)? || sample::is_withheld(workspace, subject)? {
+                SubjectEffectKind::Heard
+            } else {
+                SubjectEffectKind::Unread
+            };
         let mut changes = Vec::new();
         if let Some(Transition { before, after }) = transition(subject) {
             let was = before

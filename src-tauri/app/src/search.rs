@@ -279,7 +279,7 @@ fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<Sear
     let query = parse_query(normalize_query(text));
     let text = gs1::without_symbology(normalize_query(text));
     await_tables(workspace)?;
-    let mut resolved = query.resolve(workspace)?;
+    let mut resolved = crate::sample::resolve_code(workspace, &query)?;
     let mut exact = resolved.exact_subject().map(ToString::to_string);
     let mut rows = Vec::new();
     if let Some(subject) = resolved.known.first() {

@@ -16,7 +16,9 @@ pub use script::ScriptResolver;
 pub use story::{MINUTE_MS, Step, root_key_names, sample_story, start_of_day};
 pub(crate) use story::{Story, all_root_key_names};
 pub use tour::next_step;
-pub(crate) use visibility::{disclosed_instead, hide_unreadable_rows, is_restricted, may_read_record};
+pub(crate) use visibility::{
+    disclosed_instead, hide_unreadable_rows, is_restricted, is_withheld, may_read_record, resolve_code,
+};
 
 use base::error::{Result, UserError};
 use clerk::Clerk;

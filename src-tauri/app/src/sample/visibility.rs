@@ -3,6 +3,7 @@
 
 use super::full::OPERATOR;
 use base::error::{ErrorCode, Result, UserError};
+use goods::labels::codes::{ParsedQuery, ResolvedCode};
 use ledger::disclosure::Audience;
 use ledger::{Party, Record, Subject};
 use node::NodeError;
@@ -45,15 +46,33 @@ pub(crate) fn hide_unreadable_rows(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
+/// What a search text names. A container's or tracking number leads to no stranger's shipment, whereas a label tells
+/// whoever holds it of its goods.
+pub(crate) fn resolve_code(workspace: &Workspace, query: &ParsedQuery) -> Result<ResolvedCode> {
+    let mut resolved = query.resolve(workspace)?;
+    if query.label.is_none() && is_restricted(workspace) {
+        for subject in std::mem::take(&mut resolved.known) {
+            if reading(workspace, &workspace.party(), &subject)? >= Reading::Disclosure {
+                resolved.known.push(subject);
+            }
+        }
+    }
+    Ok(resolved)
+}
+
+/// Whether the ledger holds a subject's records although the acting firm may not read them.
+pub(crate) fn is_withheld(workspace: &Workspace, subject: &Subject) -> Result<bool> {
+    Ok(is_restricted(workspace) && reading(workspace, &workspace.party(), subject)? < Reading::Whole)
+}
+
 /// Whether the acting firm signed a record or reads one of its subjects whole.
 pub(crate) fn may_read_record(workspace: &Workspace, record: &Record) -> Result<bool> {
-    let us = workspace.party();
     for subject in record.subjects() {
-        if reading(workspace, &us, subject)? == Reading::Whole {
+        if !is_withheld(workspace, subject)? {
             return Ok(true);
         }
     }
-    Ok(*record.party() == us)
+    Ok(*record.party() == workspace.party())
 }
 
 /// What the acting firm gets in place of a subject's records; `None` if it gets those. A subject that it may not read

@@ -5,13 +5,13 @@ use app::App;
 use ledger::Party;
 use serde_json::{Value, json};
 
-fn act_as(app: &App, firm: &str) -> String {
+pub(super) fn act_as(app: &App, firm: &str) -> String {
     let party = Party::of(app.workspace().unwrap().public_key(firm).unwrap()).to_string();
     call_ok(app, json!({ "call": "step-into", "party": party }));
     party
 }
 
-fn column(rows: &Value, pointer: &str) -> Vec<Value> {
+pub(super) fn column(rows: &Value, pointer: &str) -> Vec<Value> {
     let rows = rows.as_array().unwrap().iter();
     rows.filter_map(|row| row.pointer(pointer).cloned()).collect()
 }

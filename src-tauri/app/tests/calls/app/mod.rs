@@ -33,6 +33,7 @@ pub(crate) mod reports;
 mod reservations;
 mod restored_main;
 mod review;
+mod sample_reading;
 mod screens;
 mod search;
 mod sole_validator;
