@@ -139,10 +139,7 @@ fn the_sample_fills_every_table() {
         .iter()
         .map(|entry| entry["code"].as_str().unwrap())
         .collect();
-    assert!(
-        watched.contains(&"recall") && watched.contains(&"exception"),
-        "{watched:?}"
-    );
+    assert!(watched.contains(&"recall") && watched.contains(&"late"), "{watched:?}");
     assert_eq!(home["waiting"][0]["code"], "offer-unanswered");
     assert_eq!(
         call_error_code(&app, json!({ "call": "load-sample" })),

@@ -118,6 +118,35 @@ fn assert_rebuild_is_identical(app: App, folder: &TestFolder) {
 }
 
 #[test]
+fn a_delay_leaves_home_with_the_next_movement_and_a_hold_when_the_goods_leave_its_place() {
+    let folder = TestFolder::new();
+    let app = forwarder_app(&folder);
+    sign_record(&app, "logistics.shipment-planned", shipment_plan(&app, "S"));
+    let shipment = own_subject(&app, "shipment", "S");
+    let border = place("Alashankou", "CNAKL");
+    let open_after = |kind: &str, place: &Value, day: u8| {
+        let body = json!({ "shipment": shipment, "place": place, "at": january_time(day), "mode": "rail" });
+        sign_record(&app, kind, body);
+        let home = call_ok(&app, json!({ "call": "home" }));
+        let entries = home["watch"].as_array().unwrap().iter();
+        let mut codes = Vec::from_iter(entries.filter_map(|entry| entry["values"]["exception"].as_str()));
+        codes.sort_unstable();
+        codes.join(" ")
+    };
+    for code in ["damage", "delay", "held"] {
+        let body = json!({ "shipment": shipment, "code": code, "packages": [], "place": border,
+            "at": january_time(3), "note": "At the border" });
+        sign_record(&app, "logistics.exception-raised", body);
+    }
+    assert_eq!(
+        open_after("logistics.departed", &place("Xi'an", "CNXIA"), 2),
+        "damage delay held"
+    );
+    assert_eq!(open_after("logistics.arrived", &border, 4), "damage held");
+    assert_eq!(open_after("logistics.departed", &border, 5), "damage");
+}
+
+#[test]
 fn shortage_and_damage_show_on_page_list_and_home_after_delivery() {
     let folder = TestFolder::new();
     let app = forwarder_app(&folder);

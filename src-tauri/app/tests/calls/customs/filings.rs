@@ -1,7 +1,9 @@
 //! Tests complete EU declarations and their files, China's receipts and the user's rules, on the sample's container.
 
 use crate::testing::read_model::assert_equals_rebuilt;
-use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role, trade};
+use crate::testing::{
+    STEPS_TO_DELIVERY, TestFolder, app_with_sample, call_error_code, call_ok, follow_tour, party_with_role, trade,
+};
 use app::App;
 use base::convert::{decode_base64, encode_base64};
 use base::i18n::{Language, catalog};
@@ -475,6 +477,9 @@ fn receipts_reach_their_filing_in_any_order() {
         json!([["receipt-held", "原因500"]]),
         "the release was read by mistake"
     );
+    follow_tour(&border.app, STEPS_TO_DELIVERY);
+    border.call(json!({ "call": "step-into", "party": border.us }));
+    assert_eq!(on_home(), json!([]), "the goods have been delivered");
 }
 
 #[test]

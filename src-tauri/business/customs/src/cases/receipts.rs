@@ -9,13 +9,15 @@ use crate::filings::data_sets::receipts;
 use crate::filings::types::{
     AnsweredMessage, CustomsOutcome, CustomsReceipt, CustomsReceiptFile, CustomsReceiptsRead, FilingReceipts,
 };
-use base::convert::decode_base64;
+use base::convert::{decode_base64, parse_subject};
 use base::error::Result;
 use base::sort::IndirectSort;
 use ledger::{Subject, Time};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::State;
 use systems::customs::view::{FilingStatus, FilingView};
+use systems::logistics::state::Stage;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
@@ -208,7 +210,17 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<(
     for number in order_numbers(derivation.pending, view)? {
         derivation.relate(BY_ORDER, &number);
     }
-    let open = load(derivation.workspace, OPEN, &view.subject)?;
+    let mut open = load(derivation.workspace, OPEN, &view.subject)?;
+    // The delivery implies the release, whose receipt may never be imported.
+    if !open.is_empty()
+        && let Some(State::Shipment(shipment)) = derivation
+            .pending
+            .state_with_outbox(&parse_subject(&view.shipment)?)?
+            .as_deref()
+        && shipment.stage == Stage::Delivered
+    {
+        open.retain(|receipt| receipt.outcome != CustomsOutcome::Held);
+    }
     if let Some(receipt) = open.iter().max_by_key(|receipt| receipt.at) {
         let time = Some(receipt.at.to_string());
         let values = [("info", receipt.info.chars().take(120).collect::<String>())];

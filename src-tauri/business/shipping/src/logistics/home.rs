@@ -1,10 +1,12 @@
 //! Home page entries for shipments: custody offers, delays, shortages and exceptions.
 
 use base::error::Result;
+use formats::gazetteer::is_same_place;
 use ledger::{DAY_MILLIS, Time};
 use systems::Payload;
 use systems::logistics::records::ExceptionCode;
-use systems::shared::goods::PartyRef;
+use systems::logistics::view::ExceptionView;
+use systems::shared::goods::{PartyRef, Place};
 use systems::shared::working_status::Lateness;
 use systems::view::{ShipmentView, Stage};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
@@ -56,14 +58,32 @@ fn delay_entry(lateness: &Lateness) -> HomeEntry {
     }
 }
 
-/// The name of the place of the exception that a record has raised.
-fn exception_place(found: &PendingSubject, record: &str) -> Option<String> {
+/// The place of the exception that a record has raised.
+fn exception_place<'a>(found: &'a PendingSubject, record: &str) -> Option<&'a Place> {
     found.records.iter().find_map(|decoded| match &decoded.payload {
-        Payload::ExceptionRaised(raised) if decoded.stored.record.id().to_string() == record => {
-            Some(raised.place.name.clone())
-        }
+        Payload::ExceptionRaised(raised) if decoded.stored.record.id().to_string() == record => Some(&raised.place),
         _ => None,
     })
+}
+
+/// Whether events have ended an exception that nobody has resolved. A delay ends with the next movement. A hold may be
+/// announced for a place ahead, or keep a part of the goods, so it ends only when all of them have left its place.
+fn is_overtaken(view: &ShipmentView, exception: &ExceptionView, place: Option<&Place>) -> bool {
+    let mut later = view.movements.iter().filter(|one| one.at.time > exception.at.time);
+    let is_whole = exception.packages.is_empty()
+        && view
+            .plan
+            .iter()
+            .all(|plan| plan.more_containers.as_ref().is_none_or(Vec::is_empty));
+    match exception.code {
+        code if code.outlasts_delivery() => false,
+        _ if view.stage == Stage::Delivered => true,
+        ExceptionCode::Delay => later.any(|one| one.event != "packed"),
+        _ => {
+            is_whole
+                && later.any(|one| one.event == "departed" && place.is_some_and(|at| is_same_place(at, &one.place)))
+        }
+    }
 }
 
 /// Adds missing packages, and the open exceptions that still matter.
@@ -85,12 +105,13 @@ fn add_problems(derivation: &Derivation<'_>, view: &ShipmentView, found: &Pendin
     }
     for exception in &view.exceptions {
         let is_repeat = is_shortage_listed && exception.code == ExceptionCode::Shortage;
-        if !is_repeat && (!delivered || exception.code.outlasts_delivery()) {
+        let place = exception_place(found, &exception.record);
+        if !is_repeat && !is_overtaken(view, exception, place) {
             let code = serde_json::json!(exception.code)
                 .as_str()
                 .unwrap_or_default()
                 .to_owned();
-            let place = exception_place(found, &exception.record).unwrap_or_default();
+            let place = place.map(|place| place.name.clone()).unwrap_or_default();
             let values = [("exception", code), ("note", exception.note.clone()), ("place", place)];
             let time = Some(exception.at.time.to_string());
             derivation.add_news(HomeColumn::Watch, home_entry("exception", None, time, &values));
