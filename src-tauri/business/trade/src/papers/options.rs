@@ -44,6 +44,13 @@ fn is_only_chinese(name: &LocalText) -> bool {
     printed.contains(is_han) && !(is_translated && printed.contains(|one: char| one.is_ascii_alphabetic()))
 }
 
+/// How many of the firms and products that a document prints have only a Chinese name.
+pub(super) fn count_chinese_names(trade: &Consignment) -> usize {
+    let products = trade.lines.iter().map(|line| &line.name);
+    let names = products.chain([&trade.seller.name, &trade.buyer.name]);
+    names.filter(|name| is_only_chinese(name)).count()
+}
+
 /// The present name counts, since the next revision prints it.
 fn lacks_latin_name(line: &TradeLine) -> bool {
     is_only_chinese(line.present_name.as_ref().unwrap_or(&line.name))

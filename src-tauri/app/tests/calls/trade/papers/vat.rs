@@ -259,6 +259,9 @@ fn a_name_that_is_only_chinese_is_a_gap_of_order_and_invoice() {
     }
     export.edit(&product, |product| product["name"]["en"] = json!("Desk lamp"));
     assert_eq!(gaps(&export, &invoice), json!([]));
+    let printed = export.reprint("invoice", &invoice, None);
+    assert_eq!(codes(&printed), [""; 0]);
+    assert_has(&printed["text"], &["Desk lamp"]);
 }
 
 #[test]

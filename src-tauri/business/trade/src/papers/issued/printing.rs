@@ -5,6 +5,7 @@ use super::form;
 use super::store::{self, Head, Storage, Stored};
 use crate::papers::agreement::{disagreement, price_disagreement};
 use crate::papers::build::{Builder, Content, is_ours};
+use crate::papers::options::count_chinese_names;
 use crate::papers::render::{Marks, TradeDocument};
 use crate::papers::types::{PaperChoice, PaperWarning, PaperWarningCode as Code};
 use base::error::{ErrorCode, Result};
@@ -119,7 +120,16 @@ fn to_issue(builder: &Builder<'_>, document: &Document, wanted: Wanted<'_>) -> R
     match (wanted, document.in_force()) {
         // The Latin name that was asked for is younger than the record.
         (Wanted::InForce, None) if present.consignment.unprintable_partner().is_some() => document.revised(workspace),
-        (Wanted::InForce, None) => Ok(Some(present.clone())),
+        (Wanted::InForce, None) => {
+            // So is a translation that has closed a gap.
+            let is_translated = |revised: &Content| {
+                count_chinese_names(&revised.consignment) < count_chinese_names(&present.consignment)
+            };
+            Ok(document
+                .revised(workspace)?
+                .filter(is_translated)
+                .or_else(|| Some(present.clone())))
+        }
         (Wanted::Next, Some(issued))
             if issued.stored.content().is_some() && document.reason_to_revise(builder)?.is_none() =>
         {
