@@ -44,7 +44,7 @@ pub use base::platform;
 pub mod internals {
     pub use crate::export::disclosure::DisclosureScan;
     pub use crate::export::report::{PdfContent, PdfDocument, render};
-    pub use crate::home::home_page;
+    pub use crate::home::{Arrangement, home_page};
     pub use crate::lifecycle::reservations::release_abandoned;
     pub use crate::lifecycle::startup::SAMPLE_FOLDER;
     pub use crate::migrate::source::SourceLedger;

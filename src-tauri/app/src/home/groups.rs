@@ -1,7 +1,7 @@
 //! Merges the stored tasks into the columns of Home, and pages each group of like entries.
 
-use super::column_order;
 use super::ranking::{self, Rank};
+use super::{column_order, subjects};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::Result;
 use base::sort::IndirectSort;
@@ -15,7 +15,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::read_model::tasks;
 
-const COLUMNS: [HomeColumn; 3] = [HomeColumn::Now, HomeColumn::Waiting, HomeColumn::Watch];
+pub(super) const COLUMNS: [HomeColumn; 3] = [HomeColumn::Now, HomeColumn::Waiting, HomeColumn::Watch];
 
 /// The page of one group of Home.
 #[derive(Clone, Debug, Deserialize, TS)]
@@ -27,6 +27,17 @@ pub struct GroupPage {
     pub offset: u32,
     /// 1–500.
     pub limit: u32,
+}
+
+/// What the groups hold, and in which order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrangement {
+    /// Every entry, the earliest first.
+    ByTime,
+    /// Every entry, the costliest first.
+    ByCost,
+    /// One entry for each subject: the most urgent first, then the costliest.
+    BySubject,
 }
 
 struct Group {
@@ -61,14 +72,27 @@ fn groups_of(column: HomeColumn, stored: Vec<(String, u32)>, entries: Vec<HomeEn
 }
 
 /// Takes the entries out of the columns, and returns all groups with their ranks.
-fn ranked_groups(workspace: &Workspace, home: &mut Home, main_currency: &str) -> Result<Vec<(Rank, Group)>> {
+fn ranked_groups(
+    workspace: &Workspace,
+    home: &mut Home,
+    main_currency: &str,
+    arrangement: Arrangement,
+) -> Result<Vec<(Rank, Group)>> {
+    if arrangement == Arrangement::BySubject {
+        subjects::join(workspace, home, main_currency)?;
+    }
     let model = workspace.node.read_model();
     let now = workspace.clock.now();
     let mut ranked = Vec::new();
     for column in COLUMNS {
         let entries = std::mem::take(home.column(column));
-        for group in groups_of(column, model.targets(column.name(), "")?, entries) {
-            let first_stored = tasks::page(model, column, &group.name, main_currency, 0..1)?;
+        let stored = match arrangement {
+            Arrangement::ByTime | Arrangement::ByCost => model.targets(column.name(), "")?,
+            // They are among the entries.
+            Arrangement::BySubject => Vec::new(),
+        };
+        for group in groups_of(column, stored, entries) {
+            let first_stored = tasks::page(model, column, &group.name, main_currency, 0..group.stored.min(1))?;
             let candidates = group.entries.iter().chain(&first_stored);
             let highest = candidates
                 .map(|entry| ranking::rank(column, entry, main_currency, now))
@@ -80,7 +104,7 @@ fn ranked_groups(workspace: &Workspace, home: &mut Home, main_currency: &str) ->
 }
 
 /// Leaves one entry for the recalled deliveries of a lot, which would all read the same.
-fn join_deliveries(entries: &mut Vec<HomeEntry>) {
+pub(super) fn join_deliveries(entries: &mut Vec<HomeEntry>) {
     let mut seen = BTreeSet::new();
     entries.retain(|entry| match &entry.row {
         Some(row) if entry.code == "recall" && row.r#type == "lot" => {
@@ -92,15 +116,17 @@ fn join_deliveries(entries: &mut Vec<HomeEntry>) {
 }
 
 /// Gives stored tasks the current rows of their subjects.
-fn add_rows<'a>(workspace: &Workspace, stored: impl Iterator<Item = &'a mut HomeEntry>) -> Result<()> {
+pub(super) fn add_rows<'a>(workspace: &Workspace, entries: impl Iterator<Item = &'a mut HomeEntry>) -> Result<()> {
     let mut rows = Vec::new();
-    for task in stored {
+    for task in entries.filter(|entry| entry.row.is_none() && entry.subject.is_some()) {
         let subject = parse_subject(task.subject.as_deref().unwrap_or_default())?;
         rows.push(task.row.insert(names::row(workspace, &subject)?));
     }
-    workspace
-        .node
-        .with_outbox(|tables| names::refresh_rows(workspace, tables, rows))?;
+    if !rows.is_empty() {
+        workspace
+            .node
+            .with_outbox(|tables| names::refresh_rows(workspace, tables, rows))?;
+    }
     Ok(())
 }
 
@@ -110,13 +136,13 @@ pub(super) fn arrange(
     home: &mut Home,
     limit: u32,
     expanded: Option<&GroupPage>,
-    by_cost: bool,
+    arrangement: Arrangement,
 ) -> Result<()> {
     let model = workspace.node.read_model();
     let mut groups = Vec::new();
     let main_currency = ranking::main_currency(workspace)?;
     let mut pages = Vec::new();
-    for (rank, group) in ranked_groups(workspace, home, &main_currency)? {
+    for (rank, group) in ranked_groups(workspace, home, &main_currency, arrangement)? {
         let column = group.column;
         let key = format!("{} {}", column.name(), group.name);
         let given = saturating_u32(group.entries.len() as u64);
@@ -130,10 +156,10 @@ pub(super) fn arrange(
         let room = limit - saturating_u32(entries.len() as u64);
         let start = offset.saturating_sub(given);
         let positions = start..start.saturating_add(room);
-        let stored = if by_cost {
-            tasks::page(model, column, &group.name, &main_currency, positions)?
-        } else {
-            column_order::page(model, column, &group.name, positions)?
+        let stored = match arrangement {
+            Arrangement::ByTime => column_order::page(model, column, &group.name, positions)?,
+            Arrangement::ByCost => tasks::page(model, column, &group.name, &main_currency, positions)?,
+            Arrangement::BySubject => Vec::new(),
         };
         let shown = saturating_u32((entries.len() + stored.len()) as u64);
         groups.push(HomeGroup {
@@ -150,6 +176,10 @@ pub(super) fn arrange(
     }
     add_rows(workspace, pages.iter_mut().flat_map(|(.., stored)| stored))?;
     place(home, groups, pages, &main_currency, workspace.clock.now());
+    if arrangement == Arrangement::BySubject {
+        add_rows(workspace, home.entries())?;
+        add_rows(workspace, home.further_entries())?;
+    }
     Ok(())
 }
 

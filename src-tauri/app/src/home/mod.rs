@@ -4,6 +4,9 @@ pub(crate) mod answers;
 mod column_order;
 mod groups;
 mod ranking;
+mod subjects;
+
+pub use groups::Arrangement;
 
 use crate::concurrent_edits::notices;
 use crate::sample;
@@ -44,7 +47,7 @@ pub fn home_page(
     workspace: &Arc<Workspace>,
     limit: Option<u32>,
     expanded: Option<&GroupPage>,
-    by_cost: bool,
+    arrangement: Arrangement,
 ) -> Result<Home> {
     for limit in limit.into_iter().chain(expanded.map(|page| page.limit)) {
         check_limit(limit, MAX_PAGE_ENTRIES)?;
@@ -64,10 +67,12 @@ pub fn home_page(
     read_model::current(workspace, &types)?;
     trade::payables::current(workspace)?;
     read_model::without_collecting(|| add_sections(workspace, &mut home))?;
-    groups::arrange(workspace, &mut home, limit.unwrap_or(u32::MAX), expanded, by_cost)?;
-    trade::sales::outstanding::mark_recalled_orders(workspace, &mut home.now);
-    let entries = home.now.iter_mut().chain(&mut home.waiting).chain(&mut home.watch);
-    let rows = entries.filter_map(|entry| entry.row.as_mut());
+    groups::arrange(workspace, &mut home, limit.unwrap_or(u32::MAX), expanded, arrangement)?;
+    trade::sales::outstanding::mark_recalled_orders(workspace, &mut home);
+    let rows = home.entries().flat_map(|entry| {
+        let further = entry.further.iter_mut().flatten();
+        entry.row.iter_mut().chain(further.filter_map(|one| one.row.as_mut()))
+    });
     working_status::rows::show_in_all(&PendingView::new(workspace), rows)?;
     Ok(home)
 }
@@ -177,7 +182,15 @@ calls!(
         /// Within a group, the largest overdue amounts and costs come first, instead of the earliest.
         #[ts(optional)]
         by_cost: Option<bool>,
+        /// Lists and counts each subject or recall once, by its most urgent entry, which holds the others. Implies `by_cost`.
+        #[ts(optional)]
+        by_subject: Option<bool>,
     ) -> Result<Home> {
-        home_page(workspace, limit, expanded.as_ref(), by_cost == Some(true))
+        let arrangement = match (by_subject, by_cost) {
+            (Some(true), _) => Arrangement::BySubject,
+            (_, Some(true)) => Arrangement::ByCost,
+            _ => Arrangement::ByTime,
+        };
+        home_page(workspace, limit, expanded.as_ref(), arrangement)
     }
 );

@@ -1918,7 +1918,11 @@ expanded?: GroupPage,
 /**
  * Within a group, the largest overdue amounts and costs come first, instead of the earliest.
  */
-by_cost?: boolean, }
+by_cost?: boolean, 
+/**
+ * Lists and counts each subject or recall once, by its most urgent entry, which holds the others. Implies `by_cost`.
+ */
+by_subject?: boolean, }
 | { "call": "record", 
 /**
  * RecordId.
@@ -12659,7 +12663,11 @@ values: { [key in string]: string },
 /**
  * Localised placeholder values.
  */
-names: { [key in string]: LocalText }, };
+names: { [key in string]: LocalText }, 
+/**
+ * With `by_subject`: the other entries of its subject or recall, the most urgent first.
+ */
+further?: Array<HomeEntry>, };
 
 export type HomeGroup = { 
 /**

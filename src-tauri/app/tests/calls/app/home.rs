@@ -1,8 +1,9 @@
 //! Tests Home on a ledger that also holds other firms' trade.
 
 use crate::testing::trade::TradeFixture;
-use crate::testing::{TestFolder, app_with_sample, call_ok, party_with_role};
+use crate::testing::{TestFolder, app_with_sample, call_ok, follow_tour, party_with_role};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
 /// The inquiry that awaits a party's answer at this place on Home, and how many do.
 fn pending_on_home(trade: &TradeFixture, who: &Value, offset: u32) -> (Value, Value) {
@@ -79,5 +80,54 @@ fn holders_of_goods_see_recalls_and_expiring_certificates() {
         let mut watched = home["watch"].as_array().unwrap().iter();
         let serious = watched.any(|entry| entry["values"]["hazard"] == "serious");
         assert_eq!(serious, had, "{role}");
+    }
+}
+
+fn entries_of(home: &Value) -> Vec<&Value> {
+    let columns = ["now", "waiting", "watch"].into_iter();
+    columns.flat_map(|column| home[column].as_array().unwrap()).collect()
+}
+
+/// A task's own entry and those within it.
+fn matters_of(task: &Value) -> impl Iterator<Item = &Value> {
+    std::iter::once(task).chain(task["further"].as_array().into_iter().flatten())
+}
+
+#[test]
+fn each_subject_and_recall_has_one_task_that_holds_all_its_entries() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
+    follow_tour(&app, usize::MAX);
+    for role in ["manufacturer", "buyer"] {
+        call_ok(
+            &app,
+            json!({ "call": "step-into", "party": party_with_role(&app, role) }),
+        );
+        let plain = call_ok(&app, json!({ "call": "home" }));
+        let joined = call_ok(&app, json!({ "call": "home", "by_subject": true }));
+        let entries = entries_of(&plain);
+        let tasks = entries_of(&joined);
+        assert!(entries.iter().all(|entry| entry.get("further").is_none()));
+        assert!(tasks.len() < entries.len(), "{role}");
+
+        let describe = |entry: &Value| json!([entry["code"], entry["row"], entry["values"]]).to_string();
+        let mut wanted = Vec::from_iter(entries.iter().copied().map(describe));
+        let mut found = Vec::from_iter(tasks.iter().copied().flat_map(matters_of).map(describe));
+        wanted.sort();
+        found.sort();
+        assert_eq!(found, wanted, "{role}");
+
+        let own = tasks.iter().filter(|task| task["values"]["recalled"].is_null());
+        let subjects = Vec::from_iter(own.filter_map(|task| task["subject"].as_str()));
+        assert_eq!(BTreeSet::from_iter(&subjects).len(), subjects.len(), "{subjects:?}");
+        let is_of_recall =
+            |entry: &Value| entry["row"]["number"] == "PC-1102" || entry["values"]["number"] == "PC-1102";
+        let recalls = tasks.iter().filter(|task| matters_of(task).any(is_of_recall));
+        assert_eq!(recalls.count(), 1, "{role}: {joined:#}");
+
+        let first = call_ok(&app, json!({ "call": "home", "by_subject": true, "limit": 1 }));
+        let groups = first["groups"].as_array().unwrap().iter();
+        let total: u64 = groups.map(|group| group["total"].as_u64().unwrap()).sum();
+        assert_eq!(total, tasks.len() as u64, "{role}");
     }
 }

@@ -233,6 +233,11 @@ fn each_customer_gets_a_letter_about_its_own_goods_and_the_report_adds_up() {
         (&home["waiting"][0]["code"], &home["waiting"][0]["values"]["count"]),
         (&json!("recall-awaited"), &json!("2"))
     );
+    let tasks = firm.call(json!({ "call": "home", "by_subject": true }));
+    assert!(!tasks["watch"].to_string().contains("\"code\":\"recall"), "{tasks:#}");
+    let further = tasks["waiting"][0]["further"].as_array().unwrap().iter();
+    let lots = Vec::from_iter(further.filter_map(|entry| entry["row"]["number"].as_str()));
+    assert!(lots.contains(&"K-77") && lots.contains(&"批次7"), "{lots:?}");
 
     let paper = |paper: &str| file(firm, json!({ "call": "recall-paper", "id": id, "paper": paper }));
     let letters = unzip(paper("letters"));

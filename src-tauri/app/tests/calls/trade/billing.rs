@@ -12,7 +12,7 @@ use crate::testing::trade::{TradeFixture, create_goods, entered_order_body, piec
 use crate::testing::{
     TestFolder, app_with_firm, app_with_sample, call_ok, effect_sentences, follow_tour, product_payload,
 };
-use app::internals::home_page;
+use app::internals::{Arrangement, home_page};
 use base::convert;
 use base64::Engine as _;
 use ledger::DAY_MILLIS;
@@ -646,7 +646,7 @@ fn overdue_invoices_age_and_late_payments_are_counted() {
     assert_equals_rebuilt(&trade.app);
     assert_eq!(account().balances[0].ageing, [0, 0, 10_000, 0, 0]);
     let is_ours = |entry: &HomeEntry| entry.subject == Some(subject("invoice", "T-9"));
-    let home = home_page(&workspace, None, None, false).unwrap();
+    let home = home_page(&workspace, None, None, Arrangement::ByTime).unwrap();
     assert!(
         home.now
             .iter()

@@ -59,6 +59,9 @@ pub fn add_entry(derivation: &Derivation<'_>, same_kind: &[Concern]) {
     if same_kind.iter().any(|concern| concern.hazard == Some(Hazard::Serious)) {
         values.push(("hazard", "serious".to_owned()));
     }
+    if matches!(first.kind, ConcernKind::Recall | ConcernKind::MaterialRecall) {
+        values.push(("recalled", first.subject.to_string()));
+    }
     // It is no news, and an HS code is too coarse to be sure of it.
     let column = if first.kind == ConcernKind::MissingCertificate {
         HomeColumn::Watch

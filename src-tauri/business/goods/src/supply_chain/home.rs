@@ -170,8 +170,9 @@ fn lot_recall(workspace: &Workspace, lot: &Subject, product: Option<&Subject>) -
 }
 
 fn recall_entry(code: &str, goods: &Subject, recalls: &[RecallView]) -> HomeEntry {
-    let since = recalls.iter().map(|recall| recall.since.clone()).max();
-    let mut entry = home_entry(code, None, since, &[]);
+    let newest = recalls.iter().max_by_key(|recall| &recall.since);
+    let record = newest.map(|recall| ("recall_record", recall.record.clone()));
+    let mut entry = home_entry(code, None, newest.map(|recall| recall.since.clone()), record.as_slice());
     entry.subject = Some(goods.to_string());
     if recalls.iter().any(|recall| recall.hazard == Hazard::Serious) {
         entry.values.insert("hazard".to_owned(), "serious".to_owned());

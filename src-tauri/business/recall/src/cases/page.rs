@@ -12,7 +12,7 @@ use base::sort::IndirectSort;
 use goods::supply_chain::recalls::recall_cases::{self, Case};
 use goods::supply_chain::recalls::recall_types::{RecallAnswer, RecallScope, RecallStatus};
 use ledger::Subject;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::supply_chain::records::Hazard;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
@@ -172,6 +172,22 @@ pub(crate) fn list(workspace: &Workspace) -> Result<Vec<RecallSummary>> {
     }
     all.order_by(|one, other| other.since.cmp(&one.since));
     Ok(all)
+}
+
+/// The id of the recall or notice that names some goods. Of several, it is one that is still under way.
+pub fn ids_by_goods(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
+    let notices = mail::notices(workspace)?;
+    let mut cases = recall_cases::all(workspace)?;
+    cases.order_by_key(|case| case.status() == RecallStatus::Open);
+    let mut ids = BTreeMap::new();
+    for notice in &notices {
+        ids.extend(notice.goods.iter().map(|goods| (goods.to_string(), notice.id.clone())));
+    }
+    for case in &cases {
+        let named = scope_of(case, &notices).subjects.into_iter();
+        ids.extend(named.map(|goods| (goods, case.details.id.clone())));
+    }
+    Ok(ids)
 }
 
 /// The goods that a notice names, with others.

@@ -21,7 +21,7 @@ use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::money::Money;
 use systems::view::{OrderView, Row};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
-use workspace::hooks::home_types::HomeEntry;
+use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -108,21 +108,25 @@ fn remind_of_rest(derivation: &Derivation<'_>, view: &OrderView) {
 
 /// Keeps Home from urging to ship recalled goods. Only the shown tasks are checked, and only beside a recall: as a
 /// derivation, each order would depend on every movement of its lots. Unreadable goods have an entry of their own.
-pub fn mark_recalled_orders(workspace: &Workspace, tasks: &mut [HomeEntry]) {
-    if !tasks.iter().any(|task| task.code.contains("recall")) {
+pub fn mark_recalled_orders(workspace: &Workspace, home: &mut Home) {
+    let is_of_recall = |task: &HomeEntry| task.code.contains("recall");
+    if !home.now.iter().any(is_of_recall) && !home.further_entries().any(|task| is_of_recall(task)) {
         return;
     }
     let mut finder = Finder::new(workspace);
     let is_recall = |concern: &Concern| matches!(concern.kind, ConcernKind::Recall | ConcernKind::MaterialRecall);
-    for task in tasks.iter_mut().filter(|task| task.code == "order-to-ship") {
-        if let Some(order) = task.subject.as_deref().and_then(|text| text.parse::<Subject>().ok())
+    let mut mark = |task: &mut HomeEntry| {
+        if task.code == "order-to-ship"
+            && let Some(order) = task.subject.as_deref().and_then(|text| text.parse::<Subject>().ok())
             && finder
                 .of(&order)
                 .is_ok_and(|concerns| concerns.found.iter().any(is_recall))
         {
             "order-with-recall".clone_into(&mut task.code);
         }
-    }
+    };
+    home.entries().for_each(&mut mark);
+    home.further_entries().for_each(mark);
 }
 
 /// Cancelling an order does not unpack its goods, which may still leave and are missing from the stock.

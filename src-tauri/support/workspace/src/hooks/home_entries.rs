@@ -19,6 +19,7 @@ pub fn home_entry(code: &str, row: Option<Row>, time: Option<String>, values: &[
             .map(|(name, value)| ((*name).to_owned(), value.clone()))
             .collect(),
         names: BTreeMap::new(),
+        further: None,
     }
 }
 

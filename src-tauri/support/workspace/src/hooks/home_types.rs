@@ -30,6 +30,16 @@ impl Home {
             HomeColumn::Watch => &mut self.watch,
         }
     }
+
+    /// The entries of all columns, without those within them.
+    pub fn entries(&mut self) -> impl Iterator<Item = &mut HomeEntry> {
+        self.now.iter_mut().chain(&mut self.waiting).chain(&mut self.watch)
+    }
+
+    /// The entries that stand within others.
+    pub fn further_entries(&mut self) -> impl Iterator<Item = &mut HomeEntry> {
+        self.entries().flat_map(|entry| entry.further.iter_mut().flatten())
+    }
 }
 
 /// How soon an entry needs attention, the soonest first.
@@ -91,6 +101,10 @@ pub struct HomeEntry {
     pub values: std::collections::BTreeMap<String, String>,
     /// Localised placeholder values.
     pub names: std::collections::BTreeMap<String, systems::shared::goods::LocalText>,
+    /// With `by_subject`: the other entries of its subject or recall, the most urgent first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub further: Option<Vec<HomeEntry>>,
 }
 
 impl HomeEntry {

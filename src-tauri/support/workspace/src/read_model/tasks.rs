@@ -121,6 +121,7 @@ fn stored_page(
             time,
             values,
             names,
+            further: None,
         })
     };
     model

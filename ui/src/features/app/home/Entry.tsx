@@ -1,8 +1,9 @@
-// One entry of Home: its sentence, and where it leads.
+// One task of Home: its sentence, where it leads, and the further matters of its subject.
 
 import { Button } from "@mantine/core";
-import type { HomeEntry, LocalText, Urgency } from "../../../api/generated";
+import type { HomeEntry, LocalText } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
+import { PlainList } from "../../../components/Blocks";
 import { ResetButton } from "../../../shared/backup/ResetDamaged";
 import { payableUrl } from "../../../shared/billing/Payables";
 import { formPageUrl } from "../../../shared/form/open";
@@ -19,7 +20,6 @@ import { DismissDelay } from "./DismissDelay";
 import { LotOrigins } from "./LotOrigins";
 import { PartnerMail } from "./PartnerMail";
 import { ReplacedData } from "./ReplacedData";
-import { UrgencyChip } from "./UrgencyChip";
 
 /** Link targets for entries that concern no single subject. */
 const ENTRY_LINKS: Record<string, string> = {
@@ -191,46 +191,11 @@ function NextStatusButton({ entry: { subject, values } }: { entry: HomeEntry }) 
   );
 }
 
-export function EntryItem({ entry, urgency }: { entry: HomeEntry; urgency: Urgency }) {
-  const { t, f } = useLocale();
-  const typed = useDraftName();
-  const sentence = useEntryText();
-  const page = entryUrl(entry);
-  const state = EXCEPTION_STATES.find((one) => one === entry.values.exception);
-  const inside = (
-    <>
-      <span>
-        {state && <StateChip state={state} />} <span>{sentence(entry)}</span>{" "}
-        {entry.values.hazard && <strong>{t(`values.hazard.${entry.values.hazard}`)}</strong>}
-      </span>
-      <span className="sr-soft sr-todo-details">
-        {entry.row && entry.row.type !== "party" && !entry.row.generated_number && <span>{entry.row.number}</span>}
-        {entry.code === "exception" && entry.values.place && <span>{f.town({ name: entry.values.place })}</span>}
-        {entry.code.startsWith("concern-") && entry.row?.type === "finance" && <span>{t("concerns.whole-order")}</span>}
-        {entry.draft && typed(entry.draft) && <span>{typed(entry.draft)}</span>}
-        {entry.code === "rolled" && entry.values.vessel && <span>→ {entry.values.vessel}</span>}
-        {entry.code === "eta-slipped" && (
-          <span>{`${f.date(entry.values.first)} → ${f.date(entry.values.current)}`}</span>
-        )}
-        {entry.values.last_day && <FreeUntil values={entry.values} />}
-        {entry.time && !entry.values.last_day && (
-          <time dateTime={entry.time} title={entry.time}>
-            {entry.code === "recall-hidden" ? f.date(entry.time) : f.ago(entry.time)}
-          </time>
-        )}
-      </span>
-    </>
-  );
+/** The buttons that settle an entry on the spot. */
+function EntryControls({ entry }: { entry: HomeEntry }) {
+  const { t } = useLocale();
   return (
-    <li className="sr-todo" data-testid={`home-${entry.code}`}>
-      <UrgencyChip urgency={urgency} />
-      {page ? (
-        <a href={page} className="sr-todo-body">
-          {inside}
-        </a>
-      ) : (
-        <div className="sr-todo-body">{inside}</div>
-      )}
+    <>
       {entry.code === "edit-conflict" && <EditConflict values={entry.values} />}
       {entry.code.startsWith("partner-mail-") && <PartnerMail values={entry.values} />}
       {entry.code.startsWith("count-") && <CountSettlement entry={entry} />}
@@ -257,6 +222,77 @@ export function EntryItem({ entry, urgency }: { entry: HomeEntry; urgency: Urgen
           </Button>
         </div>
       )}
+    </>
+  );
+}
+
+/** Further matters beyond these are folded. */
+const MAX_OPEN_MATTERS = 3;
+
+function FurtherMatters({ task }: { task: HomeEntry }) {
+  const { t } = useLocale();
+  const items = task.further?.map((entry, n) => <EntryItem key={n} entry={entry} within={task} />);
+  if (!items) return null;
+  // The fold's own line takes the place of one.
+  const open = items.length > MAX_OPEN_MATTERS ? MAX_OPEN_MATTERS - 1 : items.length;
+  return (
+    <div className="sr-todo-further">
+      <PlainList>{items.slice(0, open)}</PlainList>
+      {items.length > open && (
+        <details>
+          <summary>{t("home.more-matters", { n: items.length - open })}</summary>
+          <PlainList>{items.slice(open)}</PlainList>
+        </details>
+      )}
+    </div>
+  );
+}
+
+/** `within` is the task in which a further matter stands. */
+export function EntryItem({ entry, within }: { entry: HomeEntry; within?: HomeEntry }) {
+  const { t, f } = useLocale();
+  const typed = useDraftName();
+  const sentence = useEntryText();
+  const page = entryUrl(entry);
+  const state = EXCEPTION_STATES.find((one) => one === entry.values.exception);
+  const { row } = entry;
+  const hasNumber = row && row.type !== "party" && !row.generated_number && row.subject !== within?.row?.subject;
+  const hazard = entry.values.hazard !== within?.values.hazard && entry.values.hazard;
+  const inside = (
+    <>
+      <span>
+        {state && <StateChip state={state} />} <span>{sentence(entry)}</span>{" "}
+        {hazard && <strong>{t(`values.hazard.${hazard}`)}</strong>}
+      </span>
+      <span className="sr-soft sr-todo-details">
+        {hasNumber && <span>{row.number}</span>}
+        {entry.code === "exception" && entry.values.place && <span>{f.town({ name: entry.values.place })}</span>}
+        {entry.code.startsWith("concern-") && entry.row?.type === "finance" && <span>{t("concerns.whole-order")}</span>}
+        {entry.draft && typed(entry.draft) && <span>{typed(entry.draft)}</span>}
+        {entry.code === "rolled" && entry.values.vessel && <span>→ {entry.values.vessel}</span>}
+        {entry.code === "eta-slipped" && (
+          <span>{`${f.date(entry.values.first)} → ${f.date(entry.values.current)}`}</span>
+        )}
+        {entry.values.last_day && <FreeUntil values={entry.values} />}
+        {entry.time && !entry.values.last_day && (
+          <time dateTime={entry.time} title={entry.time}>
+            {entry.code === "recall-hidden" ? f.date(entry.time) : f.ago(entry.time)}
+          </time>
+        )}
+      </span>
+    </>
+  );
+  return (
+    <li className="sr-todo" data-testid={`home-${entry.code}`}>
+      {page ? (
+        <a href={page} className="sr-todo-body">
+          {inside}
+        </a>
+      ) : (
+        <div className="sr-todo-body">{inside}</div>
+      )}
+      <EntryControls entry={entry} />
+      <FurtherMatters task={entry} />
     </li>
   );
 }

@@ -4,6 +4,7 @@ import { useState } from "react";
 import type { GroupPage } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { PageHead } from "../../../components/Blocks";
+import { NoticeArea } from "../../../components/NoticeArea";
 import { KeyNotices } from "../../../shared/backup/KeyNotices";
 import { LoadingSkeleton, QueryStatus } from "../../../shared/errors/CallStatus";
 import { ImportButton } from "../../../shared/files/ImportButton";
@@ -33,7 +34,7 @@ export function HomePage() {
     setPaged(true);
     replaceRoute([], { group: page?.key, offset: page && String(page.offset) });
   };
-  const home = useCall({ call: "home", limit: FIRST_ENTRIES, expanded, by_cost: true }, { keepPrevious: true });
+  const home = useCall({ call: "home", limit: FIRST_ENTRIES, expanded, by_subject: true }, { keepPrevious: true });
   const backlog = home.data?.now.find((entry) => entry.code === "indexing")?.values.total;
   // The lists of an earlier visit must not say that nothing is to be done.
   const isOutdated = home.isFetching && !home.isFetchedAfterMount && !isPaged;
@@ -44,12 +45,14 @@ export function HomePage() {
         {!session.locked && <ImportButton id="home-import" />}
       </PageHead>
       <QueryStatus query={home} />
-      <LostRecalls />
-      <LossesNotice />
-      <KeyNotices />
-      <SynchronisedFolderNotice />
-      <ExposedFolderNotice />
-      <BackupNotice />
+      <NoticeArea>
+        <LostRecalls />
+        <LossesNotice />
+        <KeyNotices />
+        <SynchronisedFolderNotice />
+        <ExposedFolderNotice />
+        <BackupNotice />
+      </NoticeArea>
       <div className="sr-home">
         <div className="sr-home-main">
           {home.data && <FirstSteps />}

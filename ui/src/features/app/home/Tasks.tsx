@@ -1,8 +1,9 @@
-// The one list of Home, in the core's ranking. It shows the first entries of every group, and one group at a time in full.
+// The tasks of Home in the core's ranking, under three degrees of urgency. It shows the first tasks of every group, and
+// one group at a time in full.
 
-import { IconCheck } from "@tabler/icons-react";
+import { IconAlertTriangle, IconArrowRight, IconCheck, IconEye } from "@tabler/icons-react";
 import { Fragment } from "react";
-import type { GroupPage, Home, HomeColumn, HomeEntry, HomeGroup } from "../../../api/generated";
+import type { GroupPage, Home, HomeColumn, HomeEntry, HomeGroup, Urgency } from "../../../api/generated";
 import { PlainList, Soft, UnfoldButton } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format/format";
 import { Pager } from "../../../shared/list/Pager";
@@ -15,6 +16,22 @@ const MAX_LISTED_SLIPS = 3;
 const COLUMNS: HomeColumn[] = ["now", "waiting", "watch"];
 const BLANK_ENTRY = { subject: null, row: null, draft: null, time: null, names: {} };
 
+const DEGREES = [
+  { name: "urgent", Icon: IconAlertTriangle },
+  { name: "due", Icon: IconArrowRight },
+  { name: "watch", Icon: IconEye },
+] as const;
+
+const DEGREE_OF: Record<Urgency, (typeof DEGREES)[number]["name"]> = {
+  critical: "urgent",
+  costly: "urgent",
+  urgent: "urgent",
+  late: "due",
+  due: "due",
+  watch: "watch",
+  waiting: "watch",
+};
+
 type Group = HomeGroup & { entries: HomeEntry[] };
 
 interface Expansion {
@@ -26,7 +43,7 @@ interface Expansion {
 function summariseCases(group: Group): Group {
   if (group.key !== "now answer-owed customs.decided" || group.total <= MAX_LISTED_CASES) return group;
   const entry = { ...BLANK_ENTRY, code: "customs-cases", values: { cases: String(group.total) } };
-  return { ...group, total: 1, shown: 1, entries: [entry] };
+  return { ...group, shown: 1, entries: [entry] };
 }
 
 /** Replaces many ETAs that have slipped by the same days, as those of a train do, by one entry. */
@@ -52,7 +69,7 @@ function groupsOf(home: Home, column: HomeColumn): Group[] {
   };
   return (home.groups ?? [whole])
     .filter((group) => group.column === column)
-    .map((group) => summariseCases({ ...group, entries: rest.splice(0, group.shown) }));
+    .map((group) => ({ ...group, entries: rest.splice(0, group.shown) }));
 }
 
 function GroupFooter({ group, expanded, onExpand }: Expansion & { group: Group }) {
@@ -75,31 +92,42 @@ function GroupFooter({ group, expanded, onExpand }: Expansion & { group: Group }
 export function TaskList({ home, ...expansion }: Expansion & { home: Home }) {
   const { t, f } = useLocale();
   const groups = COLUMNS.flatMap((column) => groupsOf(home, column)).map((group) =>
-    group.key === expansion.expanded?.key ? group : summariseSlips(group),
+    group.key === expansion.expanded?.key ? group : summariseCases(summariseSlips(group)),
   );
   const tasks = groups
     .flatMap((group) => group.entries.map((entry, n) => ({ group, entry, n, rank: group.ranks[n] ?? 0 })))
     .sort((one, other) => one.rank - other.rank);
+  const degrees = DEGREES.map((degree) => ({
+    ...degree,
+    tasks: tasks.filter(({ group, n }) => DEGREE_OF[group.urgencies[n] ?? group.urgency] === degree.name),
+  })).filter((degree) => degree.tasks.length > 0);
   const total = groups.reduce((sum, group) => sum + group.total, 0);
   return (
     <section className="sr-tasks" aria-label={t("home.tasks")} data-testid="home-now">
       <h2>
         {t("home.tasks")} {total > 0 && <Soft>{f.number(total)}</Soft>}
       </h2>
-      {total === 0 ? (
+      {total === 0 && (
         <p className="sr-calm">
           <IconCheck size={16} aria-hidden="true" /> {t("home.no-tasks")}
         </p>
-      ) : (
-        <PlainList>
-          {tasks.map(({ group, entry, n }) => (
-            <Fragment key={`${group.key} ${n}`}>
-              <EntryItem entry={entry} urgency={group.urgencies[n] ?? group.urgency} />
-              {n === group.entries.length - 1 && <GroupFooter group={group} {...expansion} />}
-            </Fragment>
-          ))}
-        </PlainList>
       )}
+      {degrees.map(({ name, Icon, tasks }) => (
+        <Fragment key={name}>
+          <h3 data-degree={name}>
+            <Icon size={14} aria-hidden="true" />
+            {t(`home.urgency.${name}`)}
+          </h3>
+          <PlainList>
+            {tasks.map(({ group, entry, n }) => (
+              <Fragment key={`${group.key} ${n}`}>
+                <EntryItem entry={entry} />
+                {n === group.entries.length - 1 && <GroupFooter group={group} {...expansion} />}
+              </Fragment>
+            ))}
+          </PlainList>
+        </Fragment>
+      ))}
     </section>
   );
 }

@@ -203,7 +203,7 @@ export function BackupNotice() {
   }
   if (height < ONBOARDING_END_HEIGHT) return null;
   return (
-    <SoftParagraph style={{ marginBottom: 16 }}>
+    <SoftParagraph>
       {problem} {link}
     </SoftParagraph>
   );

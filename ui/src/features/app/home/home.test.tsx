@@ -185,6 +185,29 @@ it("lists the tasks of all columns by their rank", async () => {
   expect(tasks).not.toHaveTextContent("Nothing is due");
 });
 
+it("has three degrees of urgency, and keeps a subject's further matters within its task", async () => {
+  const entry = (code: string, n: number) => ({ code, row: lotRow(n), values: {}, names: {} });
+  const further = ["late", "rolled", "likely-late", "shortage"].map((code) => entry(code, 0));
+  const urgencies = ["critical", "costly", "urgent", "late", "due", "watch", "waiting"];
+  const now = urgencies.map((_, n) => (n ? entry("late", n) : { ...entry("recall", 0), further }));
+  const groups = [{ key: "now", column: "now", total: 7, offset: 0, shown: 7, ranks: [], urgencies }];
+  const transport = renderPage(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], groups }) });
+  const tasks = await screen.findByTestId("home-now");
+  expect(requestsOf(transport, "home")[0]).toMatchObject({ by_subject: true });
+  expect(tasks).toHaveTextContent(/^Tasks 7/);
+  const degrees = within(tasks).getAllByRole("heading", { level: 3 });
+  expect(degrees.map((one) => `${one.textContent} ${one.nextElementSibling?.childElementCount}`)).toEqual([
+    "Urgent 3",
+    "To do 2",
+    "Watch 2",
+  ]);
+  const recall = within(screen.getByTestId("home-recall"));
+  expect(recall.getByTestId("home-rolled")).toBeVisible();
+  expect(recall.getByTestId("home-shortage")).not.toBeVisible();
+  await userEvent.click(recall.getByText("2 more"));
+  expect(recall.getByTestId("home-shortage")).toBeVisible();
+});
+
 it("shows each currency apart, drops what is zero, and takes no failed read for zero", async () => {
   const owed = {
     currency: "USD",
