@@ -55,6 +55,10 @@ interface TableProps<R> {
   onSort?(key: string): void;
   onSelect(row: R): void;
   onOpen(row: R): void;
+  /** For a list without a side panel. */
+  opensOnClick?: boolean;
+  /** Rows of sums, which stay in view below the others. */
+  totals?: R[];
   onRange?(first: number, last: number): void;
   /** An extra cell at the end of a row, for a button. */
   rowAction?(row: R): ReactNode;
@@ -108,6 +112,7 @@ function ColumnPicker<R>({
   shown: Column<R>[];
   toggle(key: string): void;
 }) {
+  if (columns.every((column) => column.always)) return null;
   return (
     <Popover position="bottom-end" withArrow shadow="md" trapFocus returnFocus>
       <Popover.Target>
@@ -191,7 +196,7 @@ function HeaderCell<R>({
       role="columnheader"
       tabIndex={-1}
       aria-sort={column.sortable || on ? direction : undefined}
-      className={column.right ? "sr-cell sr-right" : "sr-cell"}
+      className={cellClass(column)}
     >
       {children}
       {column.sortable && onSort ? (
@@ -306,6 +311,28 @@ function useRestoreFocus(box: RefObject<HTMLDivElement | null>, chosen: boolean)
   }, [box, chosen]);
 }
 
+const cellClass = ({ right }: { right?: boolean }) => (right ? "sr-cell sr-right" : "sr-cell");
+
+/** Whether a click was on the row itself, and not on a link or button in it, or in a dialog that one has opened. */
+const isOnRow = ({ target, currentTarget }: MouseEvent) =>
+  target instanceof Element && currentTarget.contains(target) && !target.closest("a, button");
+
+function TotalRows<R>({ totals, count, shown }: { totals: R[]; count: number; shown: Column<R>[] }) {
+  return (
+    <div role="rowgroup" className="sr-table-totals">
+      {totals.map((total, n) => (
+        <div key={n} role="row" tabIndex={-1} aria-rowindex={count + n + 2} className="sr-row">
+          {shown.map((column) => (
+            <div key={column.key} role="gridcell" tabIndex={-1} className={cellClass(column)}>
+              <div>{column.cell(total)}</div>
+            </div>
+          ))}
+        </div>
+      ))}
+    </div>
+  );
+}
+
 const rowElementId = (table: string, index: number) => `${table}-${index}`;
 
 interface TableRowProps<R> extends TableProps<R> {
@@ -332,6 +359,7 @@ function TableRow<R>(props: TableRowProps<R>) {
     if (event.detail > 1) return;
     props.onPick(line.index);
     props.onSelect(row);
+    if (props.opensOnClick && isOnRow(event)) props.onOpen(row);
   };
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the table's own keys (j, k, Enter) move and open
@@ -348,11 +376,11 @@ function TableRow<R>(props: TableRowProps<R>) {
       onClick={pick}
       // Shift would otherwise select the text between two rows.
       onMouseDown={(event) => props.ticks && event.shiftKey && event.preventDefault()}
-      onDoubleClick={() => row && props.onOpen(row)}
+      onDoubleClick={() => row && !props.opensOnClick && props.onOpen(row)}
       data-testid={row && `row-${key}`}
     >
       {props.shown.map((c, n) => (
-        <div key={c.key} role="gridcell" tabIndex={-1} className={c.right ? "sr-cell sr-right" : "sr-cell"}>
+        <div key={c.key} role="gridcell" tabIndex={-1} className={cellClass(c)}>
           {n === 0 && row && props.ticks && (
             <input
               type="checkbox"
@@ -414,7 +442,7 @@ export function Table<R>(props: TableProps<R>) {
         ref={box}
         tabIndex={0}
         aria-label={props.label}
-        aria-rowcount={props.count + 1}
+        aria-rowcount={props.count + 1 + (props.totals?.length ?? 0)}
         aria-activedescendant={chosen && rowElementId(props.id, chosen.index)}
         data-testid={`table-${props.id}`}
       >
@@ -439,6 +467,7 @@ export function Table<R>(props: TableProps<R>) {
             />
           ))}
         </div>
+        {props.totals && <TotalRows totals={props.totals} count={props.count} shown={shown} />}
       </div>
     </div>
   );

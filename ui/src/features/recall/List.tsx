@@ -2,15 +2,17 @@
 
 import { IconAlertTriangle, IconArrowBackUp, IconCircleCheck, IconClock } from "@tabler/icons-react";
 import { useState } from "react";
-import type { RecallStatus } from "../../api/generated";
+import type { RecallStatus, RecallSummary } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { ButtonRow, EmptyState, Link, SecondaryButton, Subline, TableHead } from "../../components/Blocks";
+import { Action } from "../../components/ActionBar";
+import { EmptyState, Link, Subline } from "../../components/Blocks";
 import { Chip } from "../../components/Chip";
+import { descending } from "../../components/Table";
 import { CreateFirstButton } from "../../shared/actions/CreateButton";
 import { QueryStatus } from "../../shared/errors/CallStatus";
 import { useLocale } from "../../shared/format/format";
+import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../shared/list/RowsTable";
 import { routeUrl } from "../../shared/navigation/route";
-import { WhenUnlocked } from "../../shared/session/Unlock";
 import { AllowDialog } from "./Dialogs";
 import { RECALL_KIND } from "./Review";
 
@@ -30,53 +32,77 @@ export function RecallStatusChip({ status }: { status: RecallStatus }) {
   );
 }
 
-/** Stands beside the list even when that is empty, since a supplier's recall blocks goods too. */
-function AllowButton() {
+/** It is offered even if the list is empty, since a supplier's recall blocks goods too. */
+export function AllowAction() {
   const { t } = useLocale();
   const [open, setOpen] = useState(false);
   return (
-    <WhenUnlocked>
-      <SecondaryButton size="sm" onClick={() => setOpen(true)} data-testid="recall-allow">
+    <>
+      <Action onClick={() => setOpen(true)} data-testid="recall-allow">
         {t("recall.allow")}
-      </SecondaryButton>
+      </Action>
       {open && <AllowDialog onClose={() => setOpen(false)} />}
-    </WhenUnlocked>
+    </>
   );
 }
 
-export function RecallList() {
+const recallUrl = ({ id }: RecallSummary) => routeUrl(["recall", id]);
+
+function useColumns(): RowsColumn<RecallSummary>[] {
   const { t, f } = useLocale();
+  const reason = ({ terms }: RecallSummary) => f.local(terms.reason);
+  return [
+    {
+      key: "number",
+      label: t("columns.number"),
+      cell: (recall) => (
+        <>
+          <Link href={recallUrl(recall)}>{recall.number}</Link>
+          {recall.supplier && <Subline>{t("recall.from-supplier", { name: f.local(recall.supplier.name) })}</Subline>}
+        </>
+      ),
+      sortValue: ({ number }) => number,
+    },
+    { key: "reason", label: t("fields.reason"), cell: reason, sortValue: reason },
+    {
+      key: "status",
+      label: t("columns.status"),
+      cell: ({ status }) => <RecallStatusChip status={status} />,
+      sortValue: ({ status }) => Object.keys(STATUS_STYLES).indexOf(status),
+    },
+    {
+      key: "customers",
+      label: t("recall.customers"),
+      cell: ({ customers, acknowledged }) =>
+        customers > 0 && t("recall.answered", { count: acknowledged, all: customers }),
+    },
+    {
+      key: "since",
+      label: t("recall.since"),
+      cell: ({ since }) => <time title={since}>{f.day(since)}</time>,
+      sortValue: ({ since }) => Date.parse(since),
+    },
+  ];
+}
+
+export function RecallList() {
+  const { t } = useLocale();
   const recalls = useCall({ call: "recall-cases" });
+  const columns = useColumns();
   if (!recalls.data) return <QueryStatus query={recalls} />;
-  const columns = ["columns.number", "fields.reason", "columns.status", "recall.customers", "recall.since"];
+  if (recalls.data.length === 0)
+    return <EmptyState action={<CreateFirstButton kind={RECALL_KIND} />}>{t("recall.empty")}</EmptyState>;
   return (
-    <div className="sr-stack sr-recall-list">
-      {recalls.data.length === 0 ? (
-        <EmptyState action={<CreateFirstButton kind={RECALL_KIND} />}>{t("recall.empty")}</EmptyState>
-      ) : (
-        <table className="sr-recall-table" data-testid="recalls">
-          <TableHead columns={columns.map((key) => t(key))} />
-          <tbody>
-            {recalls.data.map(({ id, number, supplier, terms, status, customers, acknowledged, since }) => (
-              <tr key={id}>
-                <th scope="row">
-                  <Link href={routeUrl(["recall", id])}>{number}</Link>
-                  {supplier && <Subline>{t("recall.from-supplier", { name: f.local(supplier.name) })}</Subline>}
-                </th>
-                <td>{f.local(terms.reason)}</td>
-                <td>
-                  <RecallStatusChip status={status} />
-                </td>
-                <td>{customers > 0 && t("recall.answered", { count: acknowledged, all: customers })}</td>
-                <td>{f.day(since)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
-      <ButtonRow>
-        <AllowButton />
-      </ButtonRow>
-    </div>
+    <ListFrame data-testid="recalls">
+      <RowsTable
+        id="recalls"
+        label={t("tables.recalls")}
+        columns={columns}
+        rows={recalls.data}
+        keyOf={({ id }) => id}
+        sort={descending("since")}
+        onOpen={(recall) => openUrl(recallUrl(recall))}
+      />
+    </ListFrame>
   );
 }

@@ -5,7 +5,7 @@ import { PageFrame, PageHead } from "../../components/Blocks";
 import { CreateButton } from "../../shared/actions/CreateButton";
 import { WhenUnlocked } from "../../shared/session/Unlock";
 import { GoodsTabs } from "../goods/supply-chain/Page";
-import { RecallList } from "./List";
+import { AllowAction, RecallList } from "./List";
 
 export function RecallsPage() {
   const { t } = useTranslation();
@@ -14,6 +14,7 @@ export function RecallsPage() {
       <PageHead title={t("goods.title")}>
         <WhenUnlocked>
           <CreateButton kind="supply-chain.recalled" />
+          <AllowAction />
         </WhenUnlocked>
       </PageHead>
       <GoodsTabs tab="recalls" />

@@ -1,6 +1,6 @@
 // The table of suppliers' invoices, whichever way they came, and the unpaid ones on a supplier's page.
 
-import { type ReactNode, useState } from "react";
+import { useState } from "react";
 import type { Payable, SupplierAdvance } from "../../api/generated";
 import { useCall, useRefreshingMutation } from "../../api/hooks";
 import { Banner, Hint, Link, SecondaryButton, Subline, TableHead } from "../../components/Blocks";
@@ -13,7 +13,7 @@ import { StateChip } from "../subject/State";
 import { MoneyButton } from "./Money";
 import { BillTable } from "./Tables";
 
-export const PAYABLES_PAGE_SIZE = 25;
+const PAYABLES_PAGE_SIZE = 25;
 
 /** A member's invoice is a subject with a page of its own. */
 export const payableUrl = ({ number, subject }: Pick<Payable, "number" | "subject">) =>
@@ -66,65 +66,65 @@ export function AccountConflicts({ supplier }: { supplier: string }) {
   return advances.map((advance) => <ConflictNotice key={`${advance.id} ${advance.currency}`} item={advance} />);
 }
 
-interface TableProps {
-  invoices: readonly Payable[];
-  /** Adds the columns that a page has room for, and a panel has not. */
-  isWide?: boolean;
-  actions?(invoice: Payable): ReactNode;
-}
-
-function PayableRow({ invoice, isWide, actions }: Omit<TableProps, "invoices"> & { invoice: Payable }) {
-  const { t, f } = useLocale();
-  const money = (amount: number) => !invoice.is_incomplete && f.money({ amount, currency: invoice.currency });
+export function PayableNumber({ invoice }: { invoice: Payable }) {
+  const { t } = useLocale();
   return (
-    <tr>
-      <th scope="row">
-        <Link href={payableUrl(invoice)}>{invoice.number}</Link> <PayableState invoice={invoice} />
-        {invoice.has_conflict && <small className="sr-late-text sr-block">{t("payables.check")}</small>}
-      </th>
-      {isWide && (
-        <>
-          <td className="sr-bill-supplier">
-            <Link href={subjectUrl(invoice.supplier)}>{f.local(invoice.supplier_name)}</Link>
-          </td>
-          <td>
-            <PurchaseLinks invoice={invoice} />{" "}
-          </td>
-          <td>{f.date(invoice.day)}</td>
-        </>
-      )}
-      <td>{f.date(invoice.due)}</td>
-      <td>
-        {money(invoice.total)}
-        {invoice.credited !== 0 && <Subline>{f.pair(t("billing.credited"), money(invoice.credited) || "")}</Subline>}
-      </td>
-      <td>
-        {money(invoice.open)}
-        {invoice.unrecorded > 0 && !invoice.is_incomplete && (
-          <Subline>{f.pair(t("payables.only-supplier"), money(invoice.unrecorded) || "")}</Subline>
-        )}
-      </td>
-      {actions && <td>{actions(invoice)}</td>}
-    </tr>
+    <>
+      <Link href={payableUrl(invoice)}>{invoice.number}</Link>
+      {invoice.has_conflict && <small className="sr-late-text sr-block">{t("payables.check")}</small>}
+    </>
   );
 }
 
-export function PayableTable({ invoices, ...row }: TableProps) {
+/** The total with its credit notes, or what is open with what only the supplier has booked. */
+export function PayableAmount({ invoice, of }: { invoice: Payable; of: "total" | "open" }) {
+  const { t, f } = useLocale();
+  if (invoice.is_incomplete) return null;
+  const money = (amount: number) => f.money({ amount, currency: invoice.currency });
+  return (
+    <>
+      {money(invoice[of])}
+      {of === "total" && invoice.credited !== 0 && (
+        <Subline>{f.pair(t("billing.credited"), money(invoice.credited))}</Subline>
+      )}
+      {of === "open" && invoice.unrecorded > 0 && (
+        <Subline>{f.pair(t("payables.only-supplier"), money(invoice.unrecorded))}</Subline>
+      )}
+    </>
+  );
+}
+
+export function UnrecordedAdvice({ invoices }: { invoices: readonly Payable[] }) {
   const { t } = useLocale();
+  return invoices.some(({ unrecorded }) => unrecorded > 0) && <Hint>{t("payables.unrecorded-advice")}</Hint>;
+}
+
+/** The invoices on the page of a purchase or a supplier. */
+export function PayableTable({ invoices }: { invoices: readonly Payable[] }) {
+  const { t, f } = useLocale();
   if (invoices.length === 0) return null;
-  const wide = row.isWide ? ["account.supplier.name", "payables.purchase", "columns.date"] : [];
-  const columns = ["types.invoice", ...wide, "billing.due", "billing.total", "billing.open"].map((key) => t(key));
   return (
     <>
       <BillTable label={t("tables.supplier-invoices")} id="supplier-invoices">
-        <TableHead columns={row.actions ? [...columns, null] : columns} />
+        <TableHead columns={["types.invoice", "billing.due", "billing.total", "billing.open"].map((key) => t(key))} />
         <tbody>
           {invoices.map((invoice) => (
-            <PayableRow key={invoice.id} invoice={invoice} {...row} />
+            <tr key={invoice.id}>
+              <th scope="row">
+                <PayableNumber invoice={invoice} /> <PayableState invoice={invoice} />
+              </th>
+              <td>{f.date(invoice.due)}</td>
+              <td>
+                <PayableAmount invoice={invoice} of="total" />
+              </td>
+              <td>
+                <PayableAmount invoice={invoice} of="open" />
+              </td>
+            </tr>
           ))}
         </tbody>
       </BillTable>
-      {invoices.some(({ unrecorded }) => unrecorded > 0) && <Hint>{t("payables.unrecorded-advice")}</Hint>}
+      <UnrecordedAdvice invoices={invoices} />
     </>
   );
 }

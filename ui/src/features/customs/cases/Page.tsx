@@ -38,11 +38,11 @@ const COLUMNS: readonly ColumnName[] = [
 ];
 const LIST_PATH = ["customs", "filings"];
 
-function NewFilingButton() {
+function NewFilingButton({ isMain }: { isMain?: boolean }) {
   const { t } = useTranslation();
   return (
     <WhenUnlocked>
-      <Action isMain onClick={() => navigate(["customs", "declare"])} data-testid="new">
+      <Action isMain={isMain} onClick={() => navigate(["customs", "declare"])} data-testid={isMain ? "new" : undefined}>
         {t("actions.customs.filed")}
       </Action>
     </WhenUnlocked>
@@ -63,6 +63,7 @@ function FilingList() {
       rareChips={["declared", "released"]}
       columns={COLUMNS}
       empty={t(hasShops ? "customs.empty-freight" : "customs.empty")}
+      emptyAction={<NewFilingButton />}
       Detail={CustomsDetail}
     />
   );
@@ -105,7 +106,7 @@ export function CustomsPage(props: { tab: string }) {
           {t("filings.rules.title")}
         </Action>
         {isOwn && partyView?.profile.country === "CN" && <ReceiptsButton reader={reader} />}
-        {tab === "filings" && <NewFilingButton />}
+        {tab === "filings" && <NewFilingButton isMain />}
       </PageHead>
       <ReceiptsResult reader={reader} />
       {tabs.length > 1 && (

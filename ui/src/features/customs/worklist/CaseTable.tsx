@@ -1,8 +1,10 @@
 // The table of an officer's cases.
 
 import type { OfficerCase } from "../../../api/generated";
-import { Link, Soft, Subline, TableHead } from "../../../components/Blocks";
+import { Link, Soft, Subline } from "../../../components/Blocks";
+import { descending } from "../../../components/Table";
 import { joinParts, useLocale } from "../../../shared/format/format";
+import { openUrl, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
 import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
 import { RowStates } from "../../../shared/subject/State";
 import { useFormatHours } from "../cases/names";
@@ -32,7 +34,7 @@ function Reasons({ one, common }: { one: OfficerCase; common: ReturnType<typeof 
       {own.slice(0, SHOWN_REASONS).map((reason, n) => (
         <span key={n} className={n ? "sr-block sr-soft" : "sr-block"}>
           {reason.source === "concern" && reason.points > 0 ? (
-            <strong className="sr-warn">{f.local(reason.text)}</strong>
+            <span className="sr-warn sr-cell-figure">{f.local(reason.text)}</span>
           ) : (
             f.local(reason.text)
           )}
@@ -43,7 +45,7 @@ function Reasons({ one, common }: { one: OfficerCase; common: ReturnType<typeof 
   );
 }
 
-function Status({ one }: { one: OfficerCase }) {
+function Status({ one, closed }: { one: OfficerCase; closed: boolean }) {
   const { t, f } = useLocale();
   const hours = useFormatHours();
   const last = one.decisions.at(-1);
@@ -51,7 +53,7 @@ function Status({ one }: { one: OfficerCase }) {
   return (
     <>
       <span className="sr-line">{one.row ? <RowStates row={one.row} brief /> : noted}</span>
-      <Subline>{one.waited === null ? f.day(last?.at) : hours(one.waited)}</Subline>
+      {!closed && <Subline>{one.waited === null ? f.day(last?.at) : hours(one.waited)}</Subline>}
       {one.row?.due && <Subline>{f.pair(t("columns.filings.due"), f.time(one.row.due))}</Subline>}
       {one.appeals.length > 0 && <strong className="sr-block">{t("actions.customs.appeal-answered")}</strong>}
       {one.appeals.map((grounds, n) => (
@@ -61,44 +63,53 @@ function Status({ one }: { one: OfficerCase }) {
   );
 }
 
-export function CaseTable({ cases, closed }: { cases: OfficerCase[]; closed: boolean }) {
+const caseUrl = ({ row, id }: OfficerCase) => (row ? subjectUrl(id) : routeUrl(["customs", "case"], { id }));
+
+export function CaseTable({ cases, closed, loadMore }: { cases: OfficerCase[]; closed: boolean; loadMore?(): void }) {
   const { t, f } = useLocale();
   // Filings and tables are checked differently, so each has its own common reasons.
   const ofFilings = commonReasons(cases.filter((one) => one.row));
   const ofTables = commonReasons(cases.filter((one) => !one.row));
-  const columns = ["id", "goods", ...(closed ? ["note"] : ["points", "reasons"])];
+  const column = (key: string, cell: RowsColumn<OfficerCase>["cell"]) => ({
+    key,
+    label: t(`risk.columns.${key}`),
+    cell,
+    always: true,
+  });
+  const ofOpen = [
+    { ...column("points", ({ points }) => <strong>{points}</strong>), right: true },
+    column("reasons", (one) => <Reasons one={one} common={one.row ? ofFilings : ofTables} />),
+  ];
+  const ofClosed = [
+    column("date", ({ decisions, row }) => <time>{f.day(decisions.at(-1)?.at ?? row?.at)}</time>),
+    column("note", ({ decisions }) => decisions.at(-1)?.note),
+  ];
+  const columns = [
+    column("id", (one) => (
+      <>
+        <Link href={caseUrl(one)}>{one.number}</Link>
+        <Subline>{joinParts(one.firm, one.eori, one.mrn !== one.number && one.mrn, one.table)}</Subline>
+      </>
+    )),
+    column("goods", ({ goods, value }) => (
+      <>
+        {goods}
+        {value && <Subline>{f.money(value)}</Subline>}
+      </>
+    )),
+    ...(closed ? ofClosed : ofOpen),
+    { key: "status", label: t("columns.status"), cell: (one: OfficerCase) => <Status one={one} closed={closed} /> },
+  ];
   return (
-    <div className="sr-trade-scroll">
-      <table className="sr-worklist" data-testid="worklist">
-        <TableHead columns={[...columns.map((name) => t(`risk.columns.${name}`)), t("columns.status")]} />
-        <tbody>
-          {cases.map((one) => (
-            <tr key={one.id} data-testid={`case-${one.id}`}>
-              <th scope="row" className="sr-case-number">
-                <Link href={one.row ? subjectUrl(one.id) : routeUrl(["customs", "case"], { id: one.id })}>
-                  {one.number}
-                </Link>
-                <Subline>{joinParts(one.firm, one.eori, one.mrn !== one.number && one.mrn, one.table)}</Subline>
-              </th>
-              <td>
-                {one.goods}
-                {one.value && (
-                  <Subline>
-                    <span className="sr-nowrap">{f.money(one.value)}</span>
-                  </Subline>
-                )}
-              </td>
-              {!closed && <td className="sr-case-points">{one.points}</td>}
-              <td className="sr-case-reasons">
-                {closed ? one.decisions.at(-1)?.note : <Reasons one={one} common={one.row ? ofFilings : ofTables} />}
-              </td>
-              <td className="sr-case-status">
-                <Status one={one} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <RowsTable
+      id="worklist"
+      label={t(closed ? "risk.closed" : "risk.open")}
+      columns={columns}
+      rows={cases}
+      keyOf={({ id }) => id}
+      sort={descending(closed ? "date" : "points")}
+      onOpen={(one) => openUrl(caseUrl(one))}
+      loadMore={loadMore}
+    />
   );
 }

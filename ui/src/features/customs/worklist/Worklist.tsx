@@ -1,19 +1,19 @@
 // The officer's cases: the open ones by risk, each with its main reasons, or the closed ones. Both can be searched.
 
-import { Button, FileButton, Loader, TextInput } from "@mantine/core";
+import { Button, FileButton, Loader } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { IconSearch } from "@tabler/icons-react";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import type { WorklistPage, WorklistQuery } from "../../../api/generated";
-import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
+import { useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, EmptyState, Hint, QuietButton, SecondaryButton } from "../../../components/Blocks";
-import { FilterChip } from "../../../components/Chip";
 import { base64Of } from "../../../components/FileDrop";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
-import { saveFile } from "../../../shared/files/saving";
 import { useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
-import { Pager } from "../../../shared/list/Pager";
+import { ExportButton } from "../../../shared/list/ListTools";
+import { ListFrame } from "../../../shared/list/RowsTable";
+import { type ListChip, ListToolbar, SearchField } from "../../../shared/list/Toolbar";
+import { usePages } from "../../../shared/list/usePages";
 import { replaceRoute, useRoute } from "../../../shared/navigation/route";
 import { CaseTable } from "./CaseTable";
 
@@ -24,38 +24,23 @@ const SOURCES = ["ledger", "table"] as const;
 type Opening = ReturnType<typeof useRefreshingMutation<"declarations-open">>;
 type Removal = ReturnType<typeof useRefreshingMutation<"declarations-remove">>;
 
-function FileButtons({ query, opening }: { query: WorklistQuery; opening: Opening }) {
-  const { t, f } = useLocale();
-  const save = useCallMutation<"worklist-export">((file) => saveFile(file.name, file.content));
+function OpenTableButton({ opening }: { opening: Opening }) {
+  const { t } = useLocale();
   const open = async (file: File | null) =>
     file && opening.mutate({ call: "declarations-open", name: file.name, file: await base64Of(file) });
+  // A new input after each file, so that the same file can be chosen again once it is corrected.
   return (
-    <>
-      {/* A new input after each file, so that the same file can be chosen again once it is corrected. */}
-      <FileButton
-        key={opening.submittedAt}
-        onChange={open}
-        inputProps={{ "aria-label": t("risk.table.open"), "data-testid": "declarations-file" } as object}
-      >
-        {(button) => (
-          <SecondaryButton size="xs" loading={opening.isPending} {...button}>
-            {t("risk.table.open")}
-          </SecondaryButton>
-        )}
-      </FileButton>
-      {(["xlsx", "csv"] as const).map((format) => (
-        <SecondaryButton
-          key={format}
-          size="xs"
-          title={t(`lists.export.${format}-hint`)}
-          onClick={() => save.mutate({ call: "worklist-export", query, format, language: f.language })}
-          data-testid={`export-${format}`}
-        >
-          {t(`lists.export.${format}`)}
+    <FileButton
+      key={opening.submittedAt}
+      onChange={open}
+      inputProps={{ "aria-label": t("risk.table.open"), "data-testid": "declarations-file" } as object}
+    >
+      {(button) => (
+        <SecondaryButton size="xs" loading={opening.isPending} {...button}>
+          {t("risk.table.open")}
         </SecondaryButton>
-      ))}
-      <ErrorBanner error={save.error} />
-    </>
+      )}
+    </FileButton>
   );
 }
 
@@ -126,9 +111,8 @@ interface ListProps {
   show(change: Partial<WorklistQuery>): void;
 }
 
-function Cases({ page, query, show }: ListProps) {
+function NoCases({ page, query, show, firstStep }: ListProps & { firstStep: ReactNode }) {
   const { t, f } = useLocale();
-  if (page.cases.length) return <CaseTable cases={page.cases} closed={query.closed} />;
   const others = query.closed ? page.open : page.closed;
   if (query.text && others > 0) {
     const action = <Button onClick={() => show({ closed: !query.closed })}>{t("risk.show-matches")}</Button>;
@@ -137,35 +121,25 @@ function Cases({ page, query, show }: ListProps) {
   }
   if (query.text || query.source) return <EmptyState>{t("forms.nothing-found")}</EmptyState>;
   const none = query.closed ? t("risk.none-closed") : f.text([t("customs.desk-empty"), t("risk.or-table")]);
-  return <EmptyState>{none}</EmptyState>;
+  return <EmptyState action={firstStep}>{none}</EmptyState>;
 }
 
-function Filters({ page, query, show }: Omit<ListProps, "page"> & { page?: WorklistPage }) {
-  const { t, f } = useLocale();
-  return (
-    <>
-      {(["open", "closed"] as const).map((name) => (
-        <FilterChip
-          key={name}
-          id={`chip-${name}`}
-          label={t(`risk.${name}`)}
-          count={page && f.number(page[name])}
-          pressed={query.closed === (name === "closed")}
-          onClick={() => show({ closed: name === "closed" })}
-        />
-      ))}
-      {(page?.is_mixed || query.source) &&
-        SOURCES.map((name) => (
-          <FilterChip
-            key={name}
-            id={`chip-${name}`}
-            label={t(`risk.source.${name}`)}
-            pressed={query.source === name}
-            onClick={() => show({ source: query.source === name ? undefined : name })}
-          />
-        ))}
-    </>
-  );
+function useChips({ page, query, show }: Omit<ListProps, "page"> & { page?: WorklistPage }): ListChip[] {
+  const { t } = useLocale();
+  const stages = (["open", "closed"] as const).map((id) => ({
+    id,
+    label: t(`risk.${id}`),
+    count: page?.[id],
+    pressed: query.closed === (id === "closed"),
+    onClick: () => show({ closed: id === "closed" }),
+  }));
+  const sources = SOURCES.map((id) => ({
+    id,
+    label: t(`risk.source.${id}`),
+    pressed: query.source === id,
+    onClick: () => show({ source: query.source === id ? undefined : id }),
+  }));
+  return page?.is_mixed || query.source ? [...stages, ...sources] : stages;
 }
 
 export function Worklist() {
@@ -175,52 +149,63 @@ export function Worklist() {
   const source = SOURCES.find((name) => name === route.query.get("source"));
   const [typed, setTyped] = useState(route.query.get("text") ?? "");
   const [text] = useDebouncedValue(typed, 250);
-  const [offset, setOffset] = useState(0);
   const query = { closed, text, source };
-  const cases = useCall({ call: "worklist", query, offset, limit: PAGE_CASES }, { keepPrevious: true });
+  const request = { call: "worklist", query, limit: PAGE_CASES } as const;
+  const {
+    query: asked,
+    first: page,
+    pages,
+    loadMore,
+  } = usePages(request, PAGE_CASES, (one) => (closed ? one.closed : one.open));
   const opening = useRefreshingMutation<"declarations-open">();
   const removal = useRefreshingMutation<"declarations-remove">();
-  const page = cases.data;
-  const total = page?.[closed ? "closed" : "open"] ?? 0;
-  // The list may have shrunk.
-  if (page && offset > 0 && offset >= total) setOffset(0);
-  const isOutdated = typed !== text || cases.isPlaceholderData || opening.isPending || removal.isPending;
+  const cases = pages.flatMap((one) => one.cases);
+  const isEmpty = page?.open === 0 && page.closed === 0 && !typed && !text && !source && !asked.isPlaceholderData;
+  const isOutdated = typed !== text || asked.isPlaceholderData || opening.isPending || removal.isPending;
   // The route holds the search, so that it is still there on the way back from a case.
   const show = (change: Partial<WorklistQuery>) => {
     const next = { ...query, text: typed, ...change };
     setTyped(next.text);
-    setOffset(0);
     replaceRoute(route.parts, { closed: next.closed ? "1" : null, text: next.text, source: next.source ?? null });
   };
+  const chips = useChips({ page, query, show });
+  const openTable = <OpenTableButton opening={opening} />;
+  const search = (
+    <SearchField
+      {...((isOutdated || asked.isFetching) && { leftSection: <Loader size={14} /> })}
+      aria-label={t("risk.search")}
+      placeholder={t("risk.search")}
+      value={typed}
+      onText={(next) => show({ text: next })}
+      data-testid="case-search"
+    />
+  );
   return (
-    <div className="sr-stack sr-officer">
-      <div className="sr-officer-tools">
-        <Filters page={page} query={query} show={show} />
-        <TextInput
-          size="xs"
-          className="sr-officer-search"
-          leftSection={isOutdated || cases.isFetching ? <Loader size={14} /> : <IconSearch size={14} />}
-          aria-label={t("risk.search")}
-          placeholder={t("risk.search")}
-          value={typed}
-          onChange={(event) => show({ text: event.currentTarget.value })}
-          data-testid="case-search"
-        />
-        <FileButtons query={query} opening={opening} />
-      </div>
-      {removal.submittedAt > opening.submittedAt ? (
-        <RemovalResult removal={removal} />
-      ) : (
-        <OpeningResult opening={opening} />
+    <ListFrame>
+      {!isEmpty && (
+        <ListToolbar search={search} chips={chips}>
+          {openTable}
+          <ExportButton request={(format, language) => ({ call: "worklist-export", query, format, language })} />
+        </ListToolbar>
       )}
-      {page && isOutdated && <Hint role="status">{t("risk.updating")}</Hint>}
-      <div className="sr-officer-cases" aria-busy={isOutdated}>
-        {page ? <Cases page={page} query={query} show={show} /> : <QueryStatus query={cases} lines={8} />}
-      </div>
-      <Pager offset={offset} size={PAGE_CASES} total={total} onTurn={setOffset} />
-      {page && !closed && !typed && (
-        <RemoveTables tables={page.tables} removal={removal} onRemoved={() => show({ source: undefined })} />
+      <QueryStatus query={asked} lines={8} />
+      {page && cases.length === 0 && <NoCases {...{ page, query, show }} firstStep={isEmpty && openTable} />}
+      {cases.length > 0 && (
+        <div className="sr-list sr-officer-cases" aria-busy={isOutdated} data-testid="worklist">
+          <CaseTable key={JSON.stringify(query)} {...{ cases, closed, loadMore }} />
+        </div>
       )}
-    </div>
+      <div className="sr-list-footer">
+        {removal.submittedAt > opening.submittedAt ? (
+          <RemovalResult removal={removal} />
+        ) : (
+          <OpeningResult opening={opening} />
+        )}
+        {page && isOutdated && <Hint role="status">{t("risk.updating")}</Hint>}
+        {page && !closed && !typed && page.tables.length > 0 && (
+          <RemoveTables tables={page.tables} removal={removal} onRemoved={() => show({ source: undefined })} />
+        )}
+      </div>
+    </ListFrame>
   );
 }

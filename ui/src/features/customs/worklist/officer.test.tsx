@@ -46,7 +46,7 @@ const pageOf = (cases: OfficerCase[]) => ({ cases, open: cases.length, closed: 0
 it("lists a filing with its reasons, waiting time and appeal", async () => {
   const filing = { ...CHEAP, id: FILING, row: customsCase().row, waited: 180, appeals: [{ en: "The code is right." }] };
   renderPage(READY_SESSION, "#/customs/desk", { worklist: () => pageOf([filing]) });
-  const line = within(await screen.findByTestId(`case-${FILING}`));
+  const line = within(await screen.findByTestId(`row-${FILING}`));
   for (const text of ["33", /441 kg were packed/, "Far below the median.", "3 hours", "Answer the appeal", /is right/])
     expect(line.getByText(text)).toBeTruthy();
   expect(await axeViolations()).toEqual([]);
@@ -71,13 +71,22 @@ it("screens the parties that have a sanctions hit on the case's page", async () 
 });
 
 it("says when nothing waits, and searches the closed cases", async () => {
-  const worklist = ({ query }: Extract<Call, { call: "worklist" }>) =>
-    pageOf(query.closed && query.text === "DE777" ? [CHEAP] : []);
+  const worklist = ({ query }: Extract<Call, { call: "worklist" }>) => ({
+    ...pageOf(query.closed && query.text === "DE777" ? [CHEAP] : []),
+    closed: 1,
+  });
   renderPage(READY_SESSION, "#/customs/desk", { worklist });
   expect(await screen.findByText(/No cases await/)).toBeTruthy();
   fireEvent.click(screen.getByTestId("chip-closed"));
   fireEvent.change(screen.getByTestId("case-search"), { target: { value: "DE777" } });
   expect((await screen.findByRole("link", { name: "D-7" })).getAttribute("href")).toBe("#/customs/case?id=ab12");
+});
+
+it("offers only to open a table while there is no case at all", async () => {
+  renderPage(READY_SESSION, "#/customs/desk", { worklist: () => pageOf([]) });
+  await screen.findByText(/No cases await/);
+  expect(screen.getByTestId("declarations-file")).toBeInTheDocument();
+  expect(screen.queryByTestId(/^(chip-|case-search|export)/)).toBeNull();
 });
 
 it("leads from a search of the open cases to the closed one that matches", async () => {
@@ -94,7 +103,7 @@ it("leads from a search of the open cases to the closed one that matches", async
   expect(screen.getByText("Updating the list…")).toBeTruthy();
   expect(screen.queryByText("Remove the table week.csv")).toBeNull();
   fireEvent.click(await screen.findByText("Show them"));
-  const line = (await screen.findByTestId("case-ab12")).textContent ?? "";
+  const line = (await screen.findByTestId("row-ab12")).textContent ?? "";
   expect(line).toContain("Entry refused");
   expect(line.split(mrn)).toHaveLength(2);
 });

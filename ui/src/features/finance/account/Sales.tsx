@@ -1,29 +1,19 @@
 // Net sales in one currency: a chart of the months, and a table by customer or product.
 
-import { SegmentedControl } from "@mantine/core";
 import { useState } from "react";
-import type { SalesQuery, SalesReport, SalesRows, SalesSums } from "../../../api/generated";
-import { useCall, useCallMutation } from "../../../api/hooks";
-import { Action } from "../../../components/ActionBar";
-import {
-  ButtonRow,
-  EmptyState,
-  Hint,
-  Link,
-  PageFrame,
-  PageHead,
-  Soft,
-  TableHead,
-  Warning,
-} from "../../../components/Blocks";
+import type { SalesQuery, SalesReport, SalesRow, SalesRows, SalesSums } from "../../../api/generated";
+import { EmptyState, Hint, Link, PageFrame, PageHead, Soft, Warning } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
+import { descending } from "../../../components/Table";
 import { CustomerSelect } from "../../../shared/billing/CustomerSelect";
-import { amountText, BillTable } from "../../../shared/billing/Tables";
-import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
-import { saveFile } from "../../../shared/files/saving";
+import { amountText } from "../../../shared/billing/Tables";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { minorDigits } from "../../../shared/format/money";
-import { Pager } from "../../../shared/list/Pager";
+import { ExportButton } from "../../../shared/list/ListTools";
+import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
+import { type FurtherFilter, ListToolbar } from "../../../shared/list/Toolbar";
+import { usePages } from "../../../shared/list/usePages";
 import { OrderTabs } from "../../../shared/navigation/PageTabs";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { currentYear } from "../../../shared/time/clock";
@@ -57,124 +47,129 @@ function Chart({ report: { months, total, currency } }: { report: SalesReport })
   );
 }
 
-function SalesTable({ report: { months, total, rows, currency }, by }: { report: SalesReport; by: SalesRows }) {
+function SalesTable(props: { report: SalesReport; rows: SalesRow[]; by: SalesRows; loadMore?(): void }) {
   const { t, f } = useLocale();
-  const all = [total, ...rows.map((row) => row.sums)];
-  const hasOpening = all.some((sums) => sums.opening !== 0);
-  const isUsed = (_: unknown, n: number) => all.some((sums) => sums.months[n] !== 0);
-  const head = [`${t("account.sales.net")} (${currency})`, ...months.filter(isUsed)];
-  if (hasOpening) head.push(t("account.sales.opening"));
-  const cells = (sums: SalesSums) => {
-    const amounts = [sums.net, ...sums.months.filter(isUsed), sums.opening];
-    return head.map((label, n) => <td key={label}>{amounts[n] ? amountText(f, amounts[n] ?? 0, currency) : "–"}</td>);
+  const { rows, by, loadMore } = props;
+  const { months, total, currency } = props.report;
+  const totalRow: SalesRow = { subject: "", number: "", name: {}, sums: total };
+  const isUsed = (amountOf: (sums: SalesSums) => number | undefined) =>
+    [totalRow, ...rows].some(({ sums }) => amountOf(sums));
+  const figure = (key: string, label: string, amountOf: (sums: SalesSums) => number | undefined) => ({
+    key,
+    label,
+    right: true,
+    always: true,
+    cell: ({ sums }: SalesRow) => (amountOf(sums) ? amountText(f, amountOf(sums) ?? 0, currency) : "–"),
+  });
+  const name = (row: SalesRow) => {
+    if (row === totalRow) return t("account.sales.total");
+    if (!row.subject) return t("account.sales.no-product");
+    return <Link href={subjectUrl(row.subject)}>{joinParts(f.local(row.name), row.number)}</Link>;
   };
+  const hasOpening = isUsed((sums) => sums.opening);
+  const columns: RowsColumn<SalesRow>[] = [
+    { key: "name", label: t(`account.sales.${by}`), cell: name },
+    figure("net", `${t("account.sales.net")} (${currency})`, (sums) => sums.net),
+    ...months.flatMap((month, n) =>
+      isUsed((sums) => sums.months[n]) ? figure(month, month, (sums) => sums.months[n]) : [],
+    ),
+    ...(hasOpening ? [figure("opening", t("account.sales.opening"), (sums) => sums.opening)] : []),
+  ];
   return (
     <>
-      <BillTable label={t("account.sales.net")} id="sales-table">
-        <TableHead columns={[t(`account.sales.${by}`), ...head]} />
-        <tbody>
-          {rows.map(({ subject, number, name, sums }) => (
-            <tr key={subject}>
-              <th scope="row">
-                {subject ? (
-                  <Link href={subjectUrl(subject)}>{joinParts(f.local(name), number)}</Link>
-                ) : (
-                  t("account.sales.no-product")
-                )}
-              </th>
-              {cells(sums)}
-            </tr>
-          ))}
-        </tbody>
-        <tfoot>
-          <tr>
-            <th scope="row">{t("account.sales.total")}</th>
-            {cells(total)}
-          </tr>
-        </tfoot>
-      </BillTable>
-      <Hint>{f.text([t("account.sales.why"), hasOpening && t("account.sales.opening-why")])}</Hint>
+      <RowsTable
+        id="sales"
+        label={t("account.sales.net")}
+        {...{ columns, rows, loadMore }}
+        totals={[totalRow]}
+        keyOf={({ subject }) => subject ?? ""}
+        sort={descending("net")}
+        onOpen={({ subject }) => subject && openUrl(subjectUrl(subject))}
+      />
+      <div className="sr-list-footer">
+        <Hint>{f.text([t("account.sales.why"), hasOpening && t("account.sales.opening-why")])}</Hint>
+      </div>
     </>
   );
 }
 
-function Filters({ query, onChange }: { query: SalesQuery; onChange(query: SalesQuery): void }) {
+function useFilters(query: SalesQuery, onChange: (query: SalesQuery) => void): FurtherFilter[] {
   const { t } = useLocale();
   const years = Array.from({ length: YEARS + 1 }, (_, n) => String(currentYear() - n));
   const monthOf = (year: string, month: string) => (year === LAST_12_MONTHS ? undefined : `${year}-${month}`);
-  return (
-    <div className="sr-bill-fields">
-      <Select
-        label={t("account.sales.period")}
-        data={[
-          { value: LAST_12_MONTHS, label: t("account.sales.last-months") },
-          ...years.map((value) => ({ value, label: value })),
-        ]}
-        value={query.from?.slice(0, 4) ?? LAST_12_MONTHS}
-        onChange={(year) => year && onChange({ ...query, from: monthOf(year, "01"), to: monthOf(year, "12") })}
-      />
-      <CustomerSelect
-        value={query.customer}
-        placeholder={t("account.sales.all-customers")}
-        onChange={(customer) => onChange({ ...query, customer, by: customer ? "product" : query.by })}
-      />
-    </div>
+  const period = (
+    <Select
+      label={t("account.sales.period")}
+      data={[
+        { value: LAST_12_MONTHS, label: t("account.sales.last-months") },
+        ...years.map((value) => ({ value, label: value })),
+      ]}
+      value={query.from?.slice(0, 4) ?? LAST_12_MONTHS}
+      onChange={(year) => year && onChange({ ...query, from: monthOf(year, "01"), to: monthOf(year, "12") })}
+    />
   );
+  const customer = (
+    <CustomerSelect
+      value={query.customer}
+      placeholder={t("account.sales.all-customers")}
+      onChange={(customer) => onChange({ ...query, customer, by: customer ? "product" : query.by })}
+    />
+  );
+  return [
+    { key: "period", control: period, isInUse: query.from !== undefined },
+    { key: "customer", control: customer, isInUse: !!query.customer },
+  ];
 }
 
 export function SalesPage() {
-  const { t, f } = useLocale();
-  const [shown, show] = useState<{ query: SalesQuery; currency?: string; offset?: number }>({
+  const { t } = useLocale();
+  const [shown, show] = useState<{ query: SalesQuery; currency?: string }>({
     query: { by: "customer", basis: "dated" },
   });
-  const { query, currency, offset = 0 } = shown;
-  const asked = useCall({ call: "sales-report", ...shown, limit: PAGE_SIZE }, { keepPrevious: true });
-  const save = useCallMutation<"sales-export">((file) => saveFile(file.name, file.content));
-  const report = asked.data;
+  const { query, currency } = shown;
+  const asked = usePages({ call: "sales-report", ...shown, limit: PAGE_SIZE }, PAGE_SIZE, (page) => page.row_count);
+  const report = asked.first;
+  const hasSales = report !== undefined && report.currencies.length > 0;
+  const groupings = (["customer", "product"] as const).map((by) => ({
+    id: by,
+    label: t(`account.sales.${by}`),
+    pressed: by === query.by,
+    onClick: () => show({ currency, query: { ...query, by } }),
+  }));
+  const currencies = (report?.currencies ?? []).map((id) => ({
+    id,
+    label: id,
+    pressed: id === report?.currency,
+    onClick: () => show({ query, currency: id }),
+  }));
   return (
-    <PageFrame layout="wide">
-      <PageHead title={t("nav.orders")}>
-        <Action
-          loading={save.isPending}
-          onClick={() => save.mutate({ call: "sales-export", query, format: "xlsx", language: f.language })}
-          data-testid="export-xlsx"
-        >
-          {t("lists.export.xlsx")}
-        </Action>
-      </PageHead>
+    <PageFrame layout="list">
+      <PageHead title={t("nav.orders")} />
       <OrderTabs tab="sales" />
-      <div className="sr-bill-stack sr-sales">
-        <ErrorBanner error={save.error} />
-        <Filters query={query} onChange={(next) => show({ query: next })} />
-        {!report && <QueryStatus query={asked} />}
+      <ListFrame>
+        <ListToolbar
+          chips={hasSales ? [...groupings, ...(currencies.length > 1 ? currencies : [])] : []}
+          filters={useFilters(query, (next) => show({ query: next }))}
+        >
+          {hasSales && (
+            <ExportButton request={(format, language) => ({ call: "sales-export", query, format, language })} />
+          )}
+        </ListToolbar>
+        <QueryStatus query={asked.query} />
         {report?.is_incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>}
-        {report?.currencies.length === 0 && <EmptyState>{t("account.sales.empty")}</EmptyState>}
-        {report && report.currencies.length > 0 && (
+        {report && !hasSales && <EmptyState>{t("account.sales.empty")}</EmptyState>}
+        {hasSales && (
           <>
-            <ButtonRow>
-              <SegmentedControl
-                data={["customer", "product"].map((value) => ({ value, label: t(`account.sales.${value}`) }))}
-                value={query.by}
-                onChange={(by) => show({ currency, query: { ...query, by: by as SalesRows } })}
-              />
-              <SegmentedControl
-                aria-label={t("account.sales.currency")}
-                data={report.currencies}
-                value={report.currency}
-                onChange={(next) => show({ query, currency: next })}
-              />
-            </ButtonRow>
             <Chart report={report} />
-            <SalesTable report={report} by={query.by} />
-            <Pager
-              offset={offset}
-              size={PAGE_SIZE}
-              total={report.row_count}
-              onTurn={(next) => show({ ...shown, offset: next })}
+            <SalesTable
+              report={report}
+              rows={asked.pages.flatMap((page) => page.rows)}
+              by={query.by}
+              loadMore={asked.loadMore}
             />
           </>
         )}
-      </div>
+      </ListFrame>
     </PageFrame>
   );
 }

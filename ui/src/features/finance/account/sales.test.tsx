@@ -16,11 +16,11 @@ it("shows one currency at a time, a negative month below the axis and opening in
       is_incomplete: false,
     }),
   });
-  expect(await screen.findByTestId("sales-table")).toHaveTextContent(
+  expect(await screen.findByTestId("table-sales")).toHaveTextContent(
     /Opening invoicesRhine · K1200\.00300\.00.100\.0040\.00/,
   );
   expect(screen.getByTestId("sales-chart").querySelectorAll("rect")[1]).toHaveAttribute("y", "75%");
   expect(await axeViolations()).toEqual([]);
-  await userEvent.click(screen.getByRole("radio", { name: "EUR" }));
+  await userEvent.click(screen.getByRole("button", { name: "EUR" }));
   expect(requestsOf(transport, "sales-report").at(-1)).toMatchObject({ currency: "EUR", query: { basis: "dated" } });
 });

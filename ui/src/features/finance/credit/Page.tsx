@@ -4,7 +4,7 @@
 import { useTranslation } from "react-i18next";
 import { useCall } from "../../../api/hooks";
 import { PageHead } from "../../../components/Blocks";
-import { CreateButton } from "../../../shared/actions/CreateButton";
+import { CreateButton, CreateFirstButton } from "../../../shared/actions/CreateButton";
 import { type ColumnName, SubjectList } from "../../../shared/list/List";
 import { PageTabs } from "../../../shared/navigation/PageTabs";
 import { mainPages, rolesOf } from "../../../shared/navigation/roles";
@@ -49,6 +49,7 @@ function NewButton({ list }: { list: ListName | undefined }) {
 function CreditList({ list }: { list: ListName }) {
   const { t } = useTranslation();
   const path = ["credit", list];
+  const kind = CREATE_KINDS[list];
   return (
     <SubjectList
       table={list}
@@ -56,6 +57,7 @@ function CreditList({ list }: { list: ListName }) {
       chips={STATUS_FILTERS[list]}
       columns={list === "inquiries" ? COLUMNS : MONEY_COLUMNS}
       empty={t(`credit.empty-${list}`)}
+      emptyAction={kind && <CreateFirstButton kind={kind} />}
       Detail={CreditDetail}
     />
   );

@@ -5,17 +5,19 @@ import { useState } from "react";
 import type { ConformityChange, GoodsConformity } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import * as B from "../../../components/Blocks";
-import { FilterChip } from "../../../components/Chip";
 import { base64Of } from "../../../components/FileDrop";
+import { ascending } from "../../../components/Table";
+import { CreateFirstButton } from "../../../shared/actions/CreateButton";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { saveFile } from "../../../shared/files/saving";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { ConformityChip, isExpiring, useConformityText } from "../../../shared/goods/Conformity";
+import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
+import { ListToolbar } from "../../../shared/list/Toolbar";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { CertificateDialog } from "./Certificates";
 
-const PAGE_ROWS = 100;
 const FILTERS = ["all", "not-conforming", "expiring", "conforming", "not-assessed"];
 const passes = (goods: GoodsConformity, filter: string) =>
   filter === "all" || goods.markets.some((one) => (filter === "expiring" ? isExpiring(one) : one.status === filter));
@@ -92,109 +94,95 @@ function Rules() {
   );
 }
 
-function ProductRow({ goods, ticked, tick }: { goods: GoodsConformity; ticked: boolean; tick(): void }) {
+function useColumns(): RowsColumn<GoodsConformity>[] {
   const { t, f } = useLocale();
   const text = useConformityText();
-  return (
-    <tr data-testid={`conformity-row-${goods.number}`}>
-      <td>
-        <Checkbox
-          size="xs"
-          aria-label={t("conformity.tick", { number: goods.number })}
-          checked={ticked}
-          onChange={tick}
-        />
-      </td>
-      <td>
-        <B.Link href={subjectUrl(goods.subject)}>{goods.number}</B.Link> {f.local(goods.name)}
-      </td>
-      <td>{goods.hs}</td>
-      <td>
-        {goods.markets.map((market) => (
-          <ConformityChip key={market.market} market={market} />
-        ))}
-      </td>
-      <td className="sr-soft">{goods.hs ? joinParts(...goods.markets.map(text.problems)) : t("conformity.no-hs")}</td>
-    </tr>
-  );
+  const name = (goods: GoodsConformity) => f.local(goods.name);
+  return [
+    {
+      key: "number",
+      label: t("columns.number"),
+      cell: (goods) => <B.Link href={subjectUrl(goods.subject)}>{goods.number}</B.Link>,
+      sortValue: ({ number }) => number,
+    },
+    { key: "name", label: t("columns.name"), cell: name, sortValue: name },
+    { key: "hs", label: t("fields.hs"), cell: ({ hs }) => hs },
+    {
+      key: "markets",
+      label: t("conformity.title"),
+      cell: ({ markets }) => (
+        <span className="sr-cell-chips">
+          {markets.map((market) => (
+            <ConformityChip key={market.market} market={market} />
+          ))}
+        </span>
+      ),
+    },
+    {
+      key: "open",
+      label: t("conformity.open-points"),
+      cell: ({ hs, markets }) => (
+        <B.Soft>{hs ? joinParts(...markets.map(text.problems)) : t("conformity.no-hs")}</B.Soft>
+      ),
+    },
+  ];
 }
 
 function Products({ all }: { all: GoodsConformity[] }) {
-  const { t, f } = useLocale();
+  const { t } = useLocale();
   const [filter, setFilter] = useState("all");
-  const [limit, setLimit] = useState(PAGE_ROWS);
-  const [ticked, setTicked] = useState<string[]>([]);
+  const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set());
   const [entering, setEntering] = useState(false);
+  const columns = useColumns();
   const shown = all.filter((goods) => passes(goods, filter));
-  const chosen = shown.filter((goods) => ticked.includes(goods.subject));
-  const isAll = chosen.length === shown.length;
+  const chosen = shown.filter((goods) => ticked.has(goods.subject));
+  const chips = FILTERS.map((id) => ({
+    id,
+    label: t([`conformity.filter.${id}`, `conformity.status.${id}`]),
+    count: all.filter((goods) => passes(goods, id)).length,
+    pressed: filter === id,
+    onClick: () => setFilter(id),
+  }));
+  if (all.length === 0)
+    return (
+      <B.EmptyState action={<CreateFirstButton kind="supply-chain.product-defined" />}>
+        {t("conformity.empty")}
+      </B.EmptyState>
+    );
   return (
-    <>
-      <div className="sr-line">
-        {FILTERS.map((name) => (
-          <FilterChip
-            key={name}
-            id={`chip-${name}`}
-            label={t([`conformity.filter.${name}`, `conformity.status.${name}`])}
-            count={f.number(all.filter((goods) => passes(goods, name)).length)}
-            pressed={filter === name}
-            onClick={() => setFilter(name)}
-          />
-        ))}
+    <ListFrame>
+      <ListToolbar chips={chips}>
         <WhenUnlocked>
-          <Button
-            size="xs"
-            ml="auto"
-            disabled={!chosen.length}
-            onClick={() => setEntering(true)}
-            data-testid="certificate-add"
-          >
+          <Button size="xs" disabled={!chosen.length} onClick={() => setEntering(true)} data-testid="certificate-add">
             {t("conformity.add")}
           </Button>
         </WhenUnlocked>
-      </div>
-      {shown.length === 0 && <B.EmptyState>{t("conformity.empty")}</B.EmptyState>}
-      <table className="sr-conformity-table" hidden={shown.length === 0}>
-        <thead>
-          <tr>
-            <td>
-              <Checkbox
-                size="xs"
-                aria-label={t("conformity.tick-all")}
-                checked={isAll}
-                onChange={() => setTicked(isAll ? [] : shown.map((goods) => goods.subject))}
-              />
-            </td>
-            {["conformity.product", "fields.hs", "conformity.title", "conformity.open-points"].map((key) => (
-              <th key={key}>{t(key)}</th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {shown.slice(0, limit).map((goods) => (
-            <ProductRow
-              key={goods.subject}
-              goods={goods}
-              ticked={ticked.includes(goods.subject)}
-              tick={() => setTicked(toggled(ticked, goods.subject))}
-            />
-          ))}
-        </tbody>
-      </table>
-      {shown.length > limit && (
-        <B.QuietButton onClick={() => setLimit(limit * 4)}>{t("conformity.show-more")}</B.QuietButton>
+      </ListToolbar>
+      {shown.length === 0 ? (
+        <B.EmptyState>{t("lists.nothing")}</B.EmptyState>
+      ) : (
+        <RowsTable
+          id="conformity"
+          label={t("tables.conformity")}
+          columns={columns}
+          rows={shown}
+          keyOf={({ subject }) => subject}
+          sort={ascending("number")}
+          onOpen={({ subject }) => openUrl(subjectUrl(subject))}
+          selection={{ ticked: new Set(chosen.map(({ subject }) => subject)), set: setTicked }}
+        />
       )}
       {entering && <CertificateDialog goods={chosen} close={() => setEntering(false)} />}
-    </>
+    </ListFrame>
   );
 }
 
 export function ConformityOverview() {
   const query = useCall({ call: "conformity", query: { subjects: [] } });
   return (
-    <>
+    <div className="sr-conformity-page">
       {query.data ? <Products all={query.data.goods} /> : <QueryStatus query={query} />}
       <Rules />
-    </>
+    </div>
   );
 }

@@ -3,12 +3,16 @@
 import { useState } from "react";
 import type { Detail, ServiceTicket, ServiceTicketLine, TicketStatus } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
+import { Action } from "../../../components/ActionBar";
 import { EmptyState, Link, QuietButton, SecondaryButton, Subline } from "../../../components/Blocks";
 import { OptionalSection } from "../../../components/OptionalSection";
+import { descending } from "../../../components/Table";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
 import type { Field } from "../../../shared/form/spec";
 import { joinParts, useLocale } from "../../../shared/format/format";
+import { ListFrame, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
 import { subjectUrl } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { currentTime } from "../../../shared/time/clock";
 import { firmDay } from "../../../shared/time/zones";
@@ -73,29 +77,39 @@ function TicketDialog({ goods, edited, months, close }: TicketDialogProps) {
   );
 }
 
+/** Whether the warranty covers a ticket, and how often its unit has come back. */
+function useWarrantyText(all: ServiceTicketLine[]) {
+  const { t, f } = useLocale();
+  return ({ ticket, covered, term_ends }: ServiceTicketLine) => {
+    const term = covered === null ? "undecided" : covered ? "covered" : "lapsed";
+    const count = all.filter(
+      (other) => other.ticket.goods === ticket.goods && other.ticket.serial === ticket.serial,
+    ).length;
+    return joinParts(
+      t(`tickets.${ticket.warranty_months === null ? "no-claim" : term}`),
+      term_ends && t("tickets.ends", { day: f.date(term_ends) }),
+      ticket.serial && count > 1 && t("tickets.repeated", { count }),
+    );
+  };
+}
+
+function GoodsLink({ line: { ticket, name, number } }: { line: ServiceTicketLine }) {
+  const { f } = useLocale();
+  return <Link href={subjectUrl(ticket.goods)}>{joinParts(f.local(name), number, ticket.serial)}</Link>;
+}
+
+const usualMonths = (all: ServiceTicketLine[] = []) =>
+  all.find(({ ticket }) => ticket.warranty_months)?.ticket.warranty_months ?? USUAL_MONTHS;
+
 function TicketRow({ line, all, edit }: { line: ServiceTicketLine; all: ServiceTicketLine[]; edit(): void }) {
   const { t, f } = useLocale();
-  const { ticket, covered, term_ends } = line;
-  const term = covered === null ? "undecided" : covered ? "covered" : "lapsed";
-  const count = all.filter(
-    (other) => other.ticket.goods === ticket.goods && other.ticket.serial === ticket.serial,
-  ).length;
+  const { ticket } = line;
+  const warranty = useWarrantyText(all)(line);
   return (
     <li data-testid="ticket">
       <div>
-        <strong>{t(`tickets.status.${ticket.status}`)}</strong> ·{" "}
-        <Link href={subjectUrl(ticket.goods)}>{joinParts(f.local(line.name), line.number, ticket.serial)}</Link> ·{" "}
-        {ticket.problem.join(" ")}
-        <Subline>
-          {joinParts(
-            f.date(ticket.reported),
-            ticket.customer,
-            t(`tickets.${ticket.warranty_months === null ? "no-claim" : term}`),
-            term_ends && t("tickets.ends", { day: f.date(term_ends) }),
-            ticket.serial && count > 1 && t("tickets.repeated", { count }),
-            ticket.resolution.join(" "),
-          )}
-        </Subline>
+        <strong>{t(`tickets.status.${ticket.status}`)}</strong> · <GoodsLink line={line} /> · {ticket.problem.join(" ")}
+        <Subline>{joinParts(f.date(ticket.reported), ticket.customer, warranty, ticket.resolution.join(" "))}</Subline>
       </div>
       <WhenUnlocked>
         <QuietButton size="compact-xs" onClick={edit} data-testid="ticket-edit">
@@ -106,16 +120,15 @@ function TicketRow({ line, all, edit }: { line: ServiceTicketLine; all: ServiceT
   );
 }
 
-/** The tickets of the goods on a page, or without a page all of them. A product or lot without any shows nothing. */
-export function Tickets({ detail }: { detail?: Detail }) {
+/** The tickets of the goods on a page. A product or lot without any shows nothing. */
+export function Tickets({ detail }: { detail: Detail }) {
   const { t } = useLocale();
-  const query = useCall({ call: "tickets", subject: detail?.row.subject ?? null });
+  const query = useCall({ call: "tickets", subject: detail.row.subject });
   const [dialog, setDialog] = useState<{ edited: ServiceTicket | null } | null>(null);
   const all = query.data;
-  if (!all) return detail ? null : <QueryStatus query={query} />;
-  if (detail && detail.row.type !== "item" && all.length === 0) return null;
-  const goods = detail && detail.row.type !== "product" ? detail.row.subject : null;
-  const months = all.find(({ ticket }) => ticket.warranty_months)?.ticket.warranty_months ?? USUAL_MONTHS;
+  if (!all || (detail.row.type !== "item" && all.length === 0)) return null;
+  const goods = detail.row.type !== "product" ? detail.row.subject : null;
+  const months = usualMonths(all);
   const add = (
     <WhenUnlocked>
       <SecondaryButton onClick={() => setDialog({ edited: null })} data-testid="ticket-add">
@@ -131,7 +144,6 @@ export function Tickets({ detail }: { detail?: Detail }) {
       id="tickets"
       actions={add}
     >
-      {!detail && all.length === 0 && <EmptyState>{t("tickets.empty")}</EmptyState>}
       <ul className="sr-plain sr-entries">
         {all.map((line) => (
           <TicketRow key={line.ticket.id} {...{ line, all }} edit={() => setDialog({ edited: line.ticket })} />
@@ -139,5 +151,64 @@ export function Tickets({ detail }: { detail?: Detail }) {
       </ul>
       {dialog && <TicketDialog {...{ goods, months }} edited={dialog.edited} close={() => setDialog(null)} />}
     </OptionalSection>
+  );
+}
+
+const ALL_TICKETS = { call: "tickets", subject: null } as const;
+
+export function NewTicketAction({ isMain }: { isMain?: boolean }) {
+  const { t } = useLocale();
+  const [isOpen, setOpen] = useState(false);
+  const months = usualMonths(useCall(ALL_TICKETS).data);
+  return (
+    <WhenUnlocked>
+      <Action isMain={isMain} onClick={() => setOpen(true)} data-testid={isMain ? "ticket-add" : undefined}>
+        {t("tickets.add")}
+      </Action>
+      {isOpen && <TicketDialog goods={null} edited={null} months={months} close={() => setOpen(false)} />}
+    </WhenUnlocked>
+  );
+}
+
+function useColumns(all: ServiceTicketLine[]): RowsColumn<ServiceTicketLine>[] {
+  const { t, f } = useLocale();
+  const text = (key: string, textOf: (ticket: ServiceTicket) => string | null) => {
+    const cell = ({ ticket }: ServiceTicketLine) => textOf(ticket);
+    return { key, label: t(`tickets.${key}`), cell, sortValue: cell };
+  };
+  return [
+    { ...text("reported", ({ reported }) => reported), cell: ({ ticket }) => <time>{f.date(ticket.reported)}</time> },
+    { key: "goods", label: t("tickets.goods"), cell: (line) => <GoodsLink line={line} /> },
+    text("problem", ({ problem }) => problem.join(" ")),
+    text("state", ({ status }) => t(`tickets.status.${status}`)),
+    text("customer", ({ customer }) => customer),
+    { key: "warranty", label: t("tickets.warranty"), cell: useWarrantyText(all) },
+    text("resolution", ({ resolution }) => resolution.join(" ")),
+  ];
+}
+
+/** The tickets of all goods. A row opens its dialog. */
+export function TicketList() {
+  const { t } = useLocale();
+  const { locked } = useSession();
+  const query = useCall(ALL_TICKETS);
+  const [edited, setEdited] = useState<ServiceTicket | null>(null);
+  const all = query.data;
+  const columns = useColumns(all ?? []);
+  if (!all) return <QueryStatus query={query} />;
+  if (all.length === 0) return <EmptyState action={<NewTicketAction />}>{t("tickets.empty")}</EmptyState>;
+  return (
+    <ListFrame data-testid="tickets">
+      <RowsTable
+        id="tickets"
+        label={t("tickets.title")}
+        columns={columns}
+        rows={all}
+        keyOf={({ ticket }) => ticket.id}
+        sort={descending("reported")}
+        onOpen={({ ticket }) => !locked && setEdited(ticket)}
+      />
+      {edited && <TicketDialog goods={null} edited={edited} months={usualMonths(all)} close={() => setEdited(null)} />}
+    </ListFrame>
   );
 }

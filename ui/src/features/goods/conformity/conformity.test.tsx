@@ -22,9 +22,9 @@ it("enters a certificate for the ticked products, once its fields can be read", 
     conformity: () => ({ day: "2026-11-20", edition: "2026-11-01", goods }),
     "conformity-change": () => ({ records: [] }),
   });
-  expect((await screen.findByTestId("conformity-row-L1")).textContent).toContain("No certificate: LVD");
+  expect((await screen.findByTestId(`row-product:${ME}:L1`)).textContent).toContain("No certificate: LVD");
   expect(await axeViolations()).toEqual([]);
-  await userEvent.click(screen.getByLabelText("Select all"));
+  await userEvent.click(screen.getByTestId("tick-all"));
   await userEvent.click(screen.getByTestId("certificate-add"));
   const fill = async (path: string, text: string) => {
     await userEvent.clear(await screen.findByTestId(`field-${path}`));

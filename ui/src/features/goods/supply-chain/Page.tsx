@@ -11,7 +11,7 @@ import { PageTabs } from "../../../shared/navigation/PageTabs";
 import { navigate } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { ConformityOverview } from "../conformity/Overview";
-import { Tickets } from "../conformity/Tickets";
+import { NewTicketAction, TicketList } from "../conformity/Tickets";
 import { GoodsDetail } from "./Detail";
 import { useOwnGoods } from "./OwnGoods";
 import { StockListPage } from "./StockList";
@@ -40,18 +40,16 @@ export function GoodsTabs({ tab }: { tab: string }) {
   );
 }
 
-const SECTIONS = { stock: StockListPage, conformity: ConformityOverview, service: Tickets };
+const SECTIONS = { stock: StockListPage, conformity: ConformityOverview, service: TicketList };
 
 function SectionsPage({ tab }: { tab: keyof typeof SECTIONS }) {
   const Content = SECTIONS[tab];
   const { t } = useTranslation();
   return (
     <PageFrame layout="list">
-      <PageHead title={t("goods.title")} />
+      <PageHead title={t("goods.title")}>{tab === "service" && <NewTicketAction isMain />}</PageHead>
       <GoodsTabs tab={tab} />
-      <div className="sr-conformity-page">
-        <Content />
-      </div>
+      <Content />
     </PageFrame>
   );
 }

@@ -1,166 +1,172 @@
 // The stock of all products by lot, now or at the end of a past day.
 
-import { Group, TextInput } from "@mantine/core";
 import { type ReactNode, useState } from "react";
-import type { ProductStock, Quantity, StockList } from "../../../api/generated";
-import { useCall, useCallMutation } from "../../../api/hooks";
-import { Hint, Link, SecondaryButton } from "../../../components/Blocks";
-import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
-import { saveFile } from "../../../shared/files/saving";
+import type { ListedLot, ProductStock, Quantity, StockList } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { EmptyState, Link, Subline } from "../../../components/Blocks";
+import { ascending } from "../../../components/Table";
+import { CreateFirstButton } from "../../../shared/actions/CreateButton";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { parseDate } from "../../../shared/form/dates";
-import { joinParts, useLocale } from "../../../shared/format/format";
+import { useLocale } from "../../../shared/format/format";
 import { ExpiryDate } from "../../../shared/goods/ExpiryDate";
-import { Pager } from "../../../shared/list/Pager";
+import { ExportButton } from "../../../shared/list/ListTools";
+import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
+import { ListToolbar, SearchField } from "../../../shared/list/Toolbar";
+import { usePages } from "../../../shared/list/usePages";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { StateChip } from "../../../shared/subject/State";
 import { STOCK_PAGE_SIZE } from "./Stock";
 import { isMistypedDay, StockDayField } from "./StockDayField";
 import { unknownLotsUrl } from "./UnknownLots";
-import "./stock.css";
 
 const OTHER_PLACES = ["blocked", "awaiting_delivery", "in_transit"] as const;
 type Place = "on_hand" | (typeof OTHER_PLACES)[number];
 
-/** A part of a product's stock that belongs to no row of a lot. */
-function SumRow({ label, quantity, places }: { label: ReactNode; quantity: Quantity; places: Place[] }) {
-  const { f } = useLocale();
+/** A product with its sum, or one part of its stock. A product that has only one lot is a single row. */
+interface StockRow {
+  key: string;
+  /** What the row opens. */
+  url: string;
+  product?: ProductStock;
+  lot?: ListedLot;
+  /** Goods that belong to no lot. */
+  rest?: { label: ReactNode; quantity: Quantity };
+}
+
+function useRows(products: ProductStock[]): StockRow[] {
+  const { t } = useLocale();
+  return products.flatMap((product) => {
+    const { gone, items = [] } = product;
+    const url = subjectUrl(product.product);
+    const head = { key: product.product, url, product };
+    if (product.lots.length === 1 && items.length === 0 && !gone) return [{ ...head, lot: product.lots[0] }];
+    const parts: Omit<StockRow, "key">[] = [
+      ...product.lots.map((lot) => ({ url: lot.suppliers ? url : subjectUrl(lot.lot), lot })),
+      ...items.map((quantity) => ({ url, rest: { label: t("stock.list.items"), quantity } })),
+    ];
+    if (gone) {
+      const url = unknownLotsUrl(product.product);
+      const quantity = { ...gone, value: -gone.value };
+      parts.push({ url, rest: { label: <Link href={url}>{t("stock.list.lot-unknown")}</Link>, quantity } });
+    }
+    return [head, ...parts.map((part, n) => ({ ...part, key: `${product.product}-${n}` }))];
+  });
+}
+
+function ProductName({ product: { name, shipped_by_events: byEvents } }: { product: ProductStock }) {
+  const { t, f } = useLocale();
   return (
-    <tr>
-      <td />
-      <td colSpan={2}>{label}</td>
-      {places.map((place) => (
-        <td key={place} className="sr-right">
-          {place === "on_hand" && f.quantity(quantity)}
-        </td>
-      ))}
-    </tr>
+    <>
+      {f.local(name)}
+      {byEvents && <Subline>{f.pair(t("stock.list.shipped-by-events"), f.list(byEvents.map(f.quantity)))}</Subline>}
+    </>
   );
 }
 
-function ProductRows({ product, places, day }: { product: ProductStock; places: Place[]; day: string }) {
+function LotCell({ lot }: { lot: ListedLot }) {
   const { t, f } = useLocale();
-  const { gone, shipped_by_events: byEvents } = product;
   return (
-    <tbody>
-      <tr>
-        <th colSpan={3} scope="rowgroup">
-          <Link href={subjectUrl(product.product)}>{joinParts(product.number, f.local(product.name))}</Link>
-          {byEvents && <Hint>{f.pair(t("stock.list.shipped-by-events"), f.list(byEvents.map(f.quantity)))}</Hint>}
-        </th>
-        {places.map((place) => (
-          <td key={place} className="sr-right">
-            {place === "on_hand" && <strong>{f.list(product.remaining.map(f.quantity))}</strong>}
-          </td>
-        ))}
-      </tr>
-      {product.lots.map((lot) => (
-        <tr key={lot.lot}>
-          <td />
-          <td>
-            {lot.suppliers ? lot.number : <Link href={subjectUrl(lot.lot)}>{lot.number}</Link>}{" "}
-            {lot.recalled && <StateChip state={lot.undecided ? "possibly-recalled" : "recalled"} />}
-            {lot.suppliers?.map((part) => (
-              <Hint key={part.lot}>
-                <Link href={subjectUrl(part.lot)}>{f.pair(f.local(part.name), f.quantity(part.on_hand))}</Link>
-              </Hint>
-            ))}
-            {lot.recalled && lot.recalled.value > 0 && (
-              <Hint>{f.pair(t("stock.list.recalled"), f.quantity(lot.recalled))}</Hint>
-            )}
-          </td>
-          <td>
-            <ExpiryDate expires={lot.expires} day={day} />
-          </td>
-          {places.map((place) => (
-            <td key={place} className="sr-right">
-              {lot[place].value > 0 && f.quantity(lot[place])}
-            </td>
-          ))}
-        </tr>
+    <>
+      {lot.suppliers ? lot.number : <Link href={subjectUrl(lot.lot)}>{lot.number}</Link>}{" "}
+      {lot.recalled && <StateChip state={lot.undecided ? "possibly-recalled" : "recalled"} />}
+      {lot.suppliers?.map((part) => (
+        <Subline key={part.lot}>
+          <Link href={subjectUrl(part.lot)}>{f.pair(f.local(part.name), f.quantity(part.on_hand))}</Link>
+        </Subline>
       ))}
-      {product.items?.map((items) => (
-        <SumRow key={items.unit} label={t("stock.list.items")} quantity={items} places={places} />
-      ))}
-      {gone && (
-        <SumRow
-          label={<Link href={unknownLotsUrl(product.product)}>{t("stock.list.lot-unknown")}</Link>}
-          quantity={{ ...gone, value: -gone.value }}
-          places={places}
-        />
+      {lot.recalled && lot.recalled.value > 0 && (
+        <Subline>{f.pair(t("stock.list.recalled"), f.quantity(lot.recalled))}</Subline>
       )}
-    </tbody>
+    </>
   );
 }
 
-function StockTable({ list: { day, products }, search }: { list: StockList; search: string }) {
+function useColumns(rows: StockRow[], day: string): RowsColumn<StockRow>[] {
   const { t, f } = useLocale();
-  if (products.length === 0 && search) return <Hint>{t("stock.list.no-match", { search })}</Hint>;
-  if (products.length === 0) return <Hint>{t("stock.list.empty", { date: f.date(day) })}</Hint>;
-  const lots = products.flatMap((product) => product.lots);
-  const places: Place[] = ["on_hand", ...OTHER_PLACES.filter((place) => lots.some((lot) => lot[place].value > 0))];
+  const inPlace = (lot: ListedLot | undefined, place: Place) => lot && lot[place].value > 0 && f.quantity(lot[place]);
+  const onHand = ({ product, lot, rest }: StockRow) => {
+    if (product) return <strong>{f.list(product.remaining.map(f.quantity))}</strong>;
+    return rest ? f.quantity(rest.quantity) : inPlace(lot, "on_hand");
+  };
+  const places = OTHER_PLACES.filter((place) => rows.some(({ lot }) => inPlace(lot, place)));
+  return [
+    {
+      key: "number",
+      label: t("columns.number"),
+      cell: ({ product, url }) => product && <Link href={url}>{product.number}</Link>,
+    },
+    { key: "name", label: t("columns.name"), cell: ({ product }) => product && <ProductName product={product} /> },
+    { key: "lot", label: t("stock.list.lot"), cell: ({ lot, rest }) => (lot ? <LotCell lot={lot} /> : rest?.label) },
+    {
+      key: "expires",
+      label: t("stock.list.expires"),
+      extra: !rows.some(({ lot }) => lot?.expires),
+      cell: ({ lot }) => lot && <ExpiryDate expires={lot.expires} day={day} />,
+    },
+    { key: "on_hand", label: t("stock.list.on_hand"), right: true, always: true, cell: onHand },
+    ...places.map((place) => ({
+      key: place,
+      label: t(`stock.list.${place}`),
+      right: true,
+      always: true,
+      cell: ({ lot }: StockRow) => inPlace(lot, place),
+    })),
+  ];
+}
+
+function StockTable({ products, day, loadMore }: Omit<StockList, "total"> & { loadMore?(): void }) {
+  const { t, f } = useLocale();
+  const rows = useRows(products);
   return (
-    <div className="sr-stock sr-stock-list" data-testid="stock-list">
-      <table className="sr-num">
-        <caption>{`${t("stock.list.day")} ${f.date(day)}`}</caption>
-        <thead>
-          <tr>
-            <th>{t("fields.product")}</th>
-            <th>{t("stock.list.lot")}</th>
-            <th>{t("stock.list.expires")}</th>
-            {places.map((place) => (
-              <th key={place} className="sr-right">
-                {t(`stock.list.${place}`)}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        {products.map((product) => (
-          <ProductRows key={product.product} {...{ product, places, day }} />
-        ))}
-      </table>
-    </div>
+    <RowsTable
+      id="stock"
+      label={`${t("stock.list.day")} ${f.date(day)}`}
+      columns={useColumns(rows, day)}
+      rows={rows}
+      keyOf={({ key }) => key}
+      sort={ascending("number")}
+      onOpen={({ url }) => openUrl(url)}
+      loadMore={loadMore}
+    />
   );
 }
+
+const ANY_LOT = { table: "lots", text: "", chip: "all", sort: "at", descending: true, offset: 0, limit: 1 } as const;
 
 export function StockListPage() {
   const { t, f } = useLocale();
-  const [{ text, search, offset }, setQuery] = useState({ text: "", search: "", offset: 0 });
-  const day = parseDate(text)?.day;
-  const asked = useCall({ call: "stock-list", day, search, offset }, { keepPrevious: true });
-  const file = useCallMutation<"stock-list-export">(({ name, content }) => saveFile(name, content));
+  const [dayText, setDayText] = useState("");
+  const [search, setSearch] = useState("");
+  const day = parseDate(dayText)?.day;
+  const request = { call: "stock-list", day, search } as const;
+  const { query, first, pages, loadMore } = usePages(request, STOCK_PAGE_SIZE, ({ total }) => total);
+  const products = pages.flatMap((page) => page.products);
+  const hasNoStock = first?.total === 0 && !search && !dayText && !query.isPlaceholderData;
+  // A firm that has sold everything still has the stock of earlier days.
+  const isEmpty = useCall({ call: "list", ...ANY_LOT }, { enabled: hasNoStock }).data?.total === 0 && hasNoStock;
+  const dayField = <StockDayField label={t("stock.list.day")} text={dayText} set={setDayText} />;
   return (
-    <>
-      <Group align="end" justify="space-between" mb="sm">
-        <StockDayField
-          label={t("stock.list.day")}
-          text={text}
-          set={(typed) => setQuery({ text: typed, search, offset: 0 })}
-        />
-        <TextInput
-          mr="auto"
-          label={t("stock.list.search")}
-          value={search}
-          onChange={(event) => setQuery({ text, search: event.currentTarget.value, offset: 0 })}
-          data-testid="stock-list-search"
-        />
-        <SecondaryButton
-          size="sm"
-          onClick={() => file.mutate({ call: "stock-list-export", day, language: f.language })}
-          disabled={isMistypedDay(text)}
-          loading={file.isPending}
-          data-testid="stock-list-export"
+    <ListFrame data-testid="stock-list">
+      {!isEmpty && (
+        <ListToolbar
+          search={<SearchField placeholder={t("stock.list.search")} value={search} onText={setSearch} />}
+          filters={[{ key: "day", control: dayField, isInUse: dayText !== "" }]}
         >
-          {t("lists.export.xlsx")}
-        </SecondaryButton>
-      </Group>
-      <ErrorBanner error={file.error} />
-      {asked.data ? <StockTable list={asked.data} search={search} /> : <QueryStatus query={asked} />}
-      <Pager
-        offset={offset}
-        size={STOCK_PAGE_SIZE}
-        total={asked.data?.total ?? 0}
-        onTurn={(next) => setQuery({ text, search, offset: next })}
-      />
-    </>
+          <ExportButton
+            request={(_, language) => ({ call: "stock-list-export", day, language })}
+            isWorkbookOnly
+            disabled={isMistypedDay(dayText)}
+          />
+        </ListToolbar>
+      )}
+      <QueryStatus query={query} />
+      {first?.products.length === 0 && (
+        <EmptyState action={isEmpty && <CreateFirstButton kind="supply-chain.lot-made" />}>
+          {search ? t("stock.list.no-match", { search }) : t("stock.list.empty", { date: f.date(first.day) })}
+        </EmptyState>
+      )}
+      {first && products.length > 0 && <StockTable key={search} day={first.day} {...{ products, loadMore }} />}
+    </ListFrame>
   );
 }

@@ -70,10 +70,20 @@ it.each(["yes", "no"])("asks whether a later count included dated scrap, and sen
 
 it("lists the stock of a past day with its expired lots", async () => {
   const transport = renderPage(READY_SESSION, "#/goods/stock", { "stock-list": () => STOCK_LIST });
+  await userEvent.click(await screen.findByTestId("more-filters"));
   await userEvent.type(await screen.findByTestId("stock-day"), "31.12.2025");
   await waitFor(() => expect(requestsOf(transport, "stock-list").at(-1)?.day).toBe("2025-12-31"));
   expect(screen.getByRole("row", { name: new RegExp(number) })).toHaveTextContent(/Expired.*100 pcs/);
   expect(await axeViolations()).toEqual([]);
+});
+
+it("loads the next products when the last ones come into view", async () => {
+  const [product] = STOCK_LIST.products;
+  renderPage(READY_SESSION, "#/goods/stock", {
+    "stock-list": ({ offset }) => ({ ...STOCK_LIST, total: 21, products: [{ ...product, product: `p${offset}` }] }),
+  });
+  await screen.findByTestId("row-p20");
+  expect(screen.getAllByTestId(/^row-p\d+$/)).toHaveLength(2);
 });
 
 it("warns once, above the records, of goods that have not arrived", async () => {

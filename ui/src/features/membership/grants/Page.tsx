@@ -1,14 +1,15 @@
 // The sharing page: all grants that our firm gave, and all that it received.
 
-import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { GrantLine } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { DetailPage, EmptyState, Facts, PageFrame, PageHead } from "../../../components/Blocks";
-import { type Column, Table } from "../../../components/Table";
+import { descending } from "../../../components/Table";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
+import { ListFrame, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
+import { ListToolbar, SearchField } from "../../../shared/list/Toolbar";
 import { EndGrantButton, GrantEnd, GrantStatusChip } from "../../../shared/membership/Grants";
 import { PageTabs } from "../../../shared/navigation/PageTabs";
 import { navigate, routeUrl } from "../../../shared/navigation/route";
@@ -28,9 +29,9 @@ const keyOf = ({ grant }: GrantLine) => `${grant.subject} ${grant.owner} ${grant
 const openLine = ({ grant, row }: GrantLine) =>
   navigate(["subject", row.type === "credit" ? `party:${grant.owner}:self` : grant.subject]);
 
-function useColumns(tab: Tab): Column<GrantLine>[] {
+function useColumns(tab: Tab): RowsColumn<GrantLine>[] {
   const { t, f } = useLocale();
-  const column = (key: string, cell: Column<GrantLine>["cell"]) => ({
+  const column = (key: string, cell: RowsColumn<GrantLine>["cell"]) => ({
     key,
     cell,
     label: t(`grants.columns.${key}`),
@@ -40,7 +41,7 @@ function useColumns(tab: Tab): Column<GrantLine>[] {
     column("subject", (line) => <GrantedSubject value={line.grant.subject} />),
     column(tab, (line) => f.local(line.other)),
     column("status", (line) => <GrantStatusChip line={line} />),
-    column("since", (line) => f.day(line.grant.given)),
+    { ...column("since", (line) => f.day(line.grant.given)), sortValue: (line) => Date.parse(line.grant.given) },
     column("end", (line) => <GrantEnd line={line} />),
     ...(tab === "given" ? [column("action", (line) => <EndGrantButton line={line} />)] : []),
   ];
@@ -49,37 +50,26 @@ function useColumns(tab: Tab): Column<GrantLine>[] {
 function GrantTable({ tab, lines }: { tab: Tab; lines: GrantLine[] }) {
   const { t, f } = useLocale();
   const [text, setText] = useState("");
-  const [selected, setSelected] = useState<string | null>(null);
   const columns = useColumns(tab);
   const wanted = text.trim().toLowerCase();
   const shown = lines.filter((line) => `${line.row.number} ${f.local(line.other)}`.toLowerCase().includes(wanted));
   return (
-    <div className="sr-split">
-      <div className="sr-list">
-        <div className="sr-list-tools">
-          <TextInput
-            aria-label={t("grants.filter")}
-            placeholder={t("grants.filter")}
-            value={text}
-            onChange={(event) => setText(event.currentTarget.value)}
-            size="xs"
-            w={260}
-          />
-        </div>
-        <Table
-          id={`grants-${tab}`}
-          label={t(`grants.tabs.${tab}`)}
-          columnsLabel={t("lists.columns")}
-          columns={columns}
-          count={shown.length}
-          rowAt={(index) => shown[index]}
-          keyOf={keyOf}
-          selected={selected}
-          onSelect={(line) => setSelected(keyOf(line))}
-          onOpen={openLine}
-        />
-      </div>
-    </div>
+    <ListFrame>
+      <ListToolbar
+        search={
+          <SearchField aria-label={t("grants.filter")} placeholder={t("grants.filter")} value={text} onText={setText} />
+        }
+      />
+      <RowsTable
+        id={`grants-${tab}`}
+        label={t(`grants.tabs.${tab}`)}
+        columns={columns}
+        rows={shown}
+        keyOf={keyOf}
+        sort={descending("since")}
+        onOpen={openLine}
+      />
+    </ListFrame>
   );
 }
 

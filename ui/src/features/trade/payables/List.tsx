@@ -1,37 +1,37 @@
 // The list of all suppliers' invoices, with what is left to pay.
 
-import { TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
-import type { CustomerBalance, Money } from "../../../api/generated";
-import { useCall, useCallMutation } from "../../../api/hooks";
-import {
-  ButtonRow,
-  EmptyState,
-  Facts,
-  Hint,
-  Link,
-  PageFrame,
-  PageHead,
-  SecondaryButton,
-  Warning,
-} from "../../../components/Blocks";
-import { FilterChip } from "../../../components/Chip";
+import type { CustomerBalance, Money, Payable } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { EmptyState, Facts, Hint, Link, PageFrame, PageHead, Warning } from "../../../components/Blocks";
+import { ascending, descending } from "../../../components/Table";
 import { OpenFormButton } from "../../../shared/actions/CreateButton";
 import { netBalance } from "../../../shared/billing/Money";
-import { PAYABLES_PAGE_SIZE, PayableTable, PayButton } from "../../../shared/billing/Payables";
-import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import {
+  PayableAmount,
+  PayableNumber,
+  PayableState,
+  PayButton,
+  PurchaseLinks,
+  payableUrl,
+  UnrecordedAdvice,
+} from "../../../shared/billing/Payables";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { ImportButton } from "../../../shared/files/ImportButton";
-import { saveFile } from "../../../shared/files/saving";
 import { useLocale } from "../../../shared/format/format";
-import { Pager } from "../../../shared/list/Pager";
+import { ExportButton } from "../../../shared/list/ListTools";
+import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
+import { ListToolbar, SearchField } from "../../../shared/list/Toolbar";
+import { usePages } from "../../../shared/list/usePages";
 import { useFirm } from "../../../shared/membership/partySearch";
 import { OrderTabs } from "../../../shared/navigation/PageTabs";
-import { replaceRoute, routeUrl, useRoute } from "../../../shared/navigation/route";
+import { replaceRoute, routeUrl, subjectUrl, useRoute } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { AnySupplierInvoiceButton } from "./SupplierChoice";
 
 const PATH = ["orders", "supplier-invoices"];
+const PAGE_SIZE = 100;
 
 interface Filter {
   supplier?: string;
@@ -64,41 +64,127 @@ function Sums({ supplier, text, toPay }: Filter & { toPay: Money[] }) {
   );
 }
 
-function Rows(filter: Filter) {
+function useColumns(): RowsColumn<Payable>[] {
+  const { t, f } = useLocale();
+  return [
+    { key: "number", label: t("columns.number"), cell: (invoice) => <PayableNumber invoice={invoice} /> },
+    {
+      key: "supplier",
+      label: t("account.supplier.name"),
+      cell: (invoice) => <Link href={subjectUrl(invoice.supplier)}>{f.local(invoice.supplier_name)}</Link>,
+    },
+    {
+      key: "open",
+      label: t("columns.balance"),
+      right: true,
+      cell: (invoice) => (
+        <span className="sr-cell-figure">
+          <PayableAmount invoice={invoice} of="open" />
+        </span>
+      ),
+    },
+    { key: "due", label: t("columns.invoices.due"), cell: ({ due }) => <time title={due}>{f.date(due)}</time> },
+    { key: "status", label: t("columns.status"), cell: (invoice) => <PayableState invoice={invoice} /> },
+    { key: "date", label: t("columns.date"), cell: ({ day }) => <time title={day}>{f.date(day)}</time> },
+    {
+      key: "total",
+      label: t("columns.amount"),
+      right: true,
+      cell: (one) => <PayableAmount invoice={one} of="total" />,
+    },
+    { key: "purchase", label: t("payables.purchase"), cell: (invoice) => <PurchaseLinks invoice={invoice} /> },
+    {
+      key: "pay",
+      label: t("payables.payment"),
+      cell: (invoice) => invoice.open > 0 && <PayButton invoice={invoice} />,
+    },
+  ];
+}
+
+function NoInvoices({ text, supplier }: Filter) {
   const { t } = useLocale();
-  const [offset, setOffset] = useState(0);
-  const asked = useCall({ call: "payables", ...filter, offset, limit: PAYABLES_PAGE_SIZE }, { keepPrevious: true });
-  if (!asked.isSuccess) return <QueryStatus query={asked} />;
-  const { rows, total, open } = asked.data;
-  // The list shrinks as invoices are paid.
-  if (offset > 0 && offset >= total) setOffset(0);
-  const warning = asked.data.is_incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>;
-  if (total === 0) return warning || <EmptyState>{t(filter.text ? "lists.nothing" : "payables.empty")}</EmptyState>;
+  if (text) return <EmptyState>{t("lists.nothing")}</EmptyState>;
+  const firstStep = (
+    <WhenUnlocked>
+      <AnySupplierInvoiceButton supplier={supplier} />
+    </WhenUnlocked>
+  );
+  return <EmptyState action={firstStep}>{t("payables.empty")}</EmptyState>;
+}
+
+function Rows({ filter }: { filter: Filter }) {
+  const { t } = useLocale();
+  const request = { call: "payables", ...filter, offset: 0, limit: PAGE_SIZE } as const;
+  const { query, first, pages, loadMore } = usePages(request, PAGE_SIZE, ({ total }) => total);
+  const columns = useColumns();
+  if (!first) return <QueryStatus query={query} />;
+  const rows = pages.flatMap((page) => page.rows);
+  const warning = first.is_incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>;
+  if (first.total === 0) return warning || <NoInvoices {...filter} />;
   return (
     <>
       {warning}
-      <Sums {...filter} toPay={open} />
-      <PayableTable invoices={rows} isWide actions={(invoice) => invoice.open > 0 && <PayButton invoice={invoice} />} />
-      <Pager offset={offset} size={PAYABLES_PAGE_SIZE} total={total} onTurn={setOffset} />
-      <Hint>
-        <Link href={routeUrl(["orders", "balances"], { side: "supplier" })}>{t("payables.to-balances")}</Link>
-      </Hint>
+      <QueryStatus query={query} />
+      <RowsTable
+        id="supplier-invoices"
+        label={t("tables.supplier-invoices")}
+        {...{ columns, rows, loadMore }}
+        keyOf={({ id }) => id}
+        sort={filter.unpaid ? ascending("due") : descending("date")}
+        onOpen={(invoice) => openUrl(payableUrl(invoice))}
+      />
+      <div className="sr-list-footer">
+        <Sums {...filter} toPay={first.open} />
+        <UnrecordedAdvice invoices={rows} />
+        <Hint>
+          <Link href={routeUrl(["orders", "balances"], { side: "supplier" })}>{t("payables.to-balances")}</Link>
+        </Hint>
+      </div>
     </>
   );
 }
 
-export function SupplierInvoicesPage() {
+function useCount(filter: Filter): number | undefined {
+  return useCall({ call: "payables", ...filter, offset: 0, limit: 1 }, { keepPrevious: true }).data?.total;
+}
+
+function Toolbar({ filter, typed, setTyped }: { filter: Filter; typed: string; setTyped(text: string): void }) {
   const { t, f } = useLocale();
+  const { supplier, unpaid } = filter;
+  const firm = useFirm(supplier?.replace(/^party:(.*):self$/, "$1") ?? null);
+  const unpaidCount = useCount({ ...filter, unpaid: true });
+  const allCount = useCount({ ...filter, unpaid: false });
+  if (allCount === 0 && !supplier && !typed && !filter.text) return null;
+  const show = (supplier: string | undefined, unpaid: boolean) => () =>
+    replaceRoute(PATH, { supplier, chip: unpaid ? undefined : "all" });
+  const name = f.local(firm?.name) || t("account.supplier.name");
+  const chips = [
+    {
+      id: "unpaid",
+      label: t("states.invoice.unpaid"),
+      count: unpaidCount,
+      pressed: unpaid,
+      onClick: show(supplier, true),
+    },
+    { id: "all", label: t("lists.all"), count: allCount, pressed: !unpaid, onClick: show(supplier, false) },
+    ...(supplier ? [{ id: "supplier", label: name, pressed: true, onClick: show(undefined, unpaid) }] : []),
+  ];
+  return (
+    <ListToolbar search={<SearchField value={typed} onText={setTyped} />} chips={chips}>
+      <ExportButton request={(format, language) => ({ call: "payables-export", ...filter, format, language })} />
+    </ListToolbar>
+  );
+}
+
+export function SupplierInvoicesPage() {
+  const { t } = useLocale();
   const { query } = useRoute();
   const supplier = query.get("supplier") ?? undefined;
-  const chip = query.get("chip");
-  const firm = useFirm(supplier?.replace(/^party:(.*):self$/, "$1") ?? null);
   const [typed, setTyped] = useState("");
   const [text] = useDebouncedValue(typed, 200);
-  const filter = { supplier, unpaid: chip !== "all", text };
-  const save = useCallMutation<"payables-export">((file) => saveFile(file.name, file.content));
+  const filter = { supplier, unpaid: query.get("chip") !== "all", text };
   return (
-    <PageFrame layout="wide">
+    <PageFrame layout="list">
       <PageHead title={t("nav.orders")}>
         <WhenUnlocked>
           <ImportButton as="supplier-invoices" />
@@ -107,49 +193,10 @@ export function SupplierInvoicesPage() {
         </WhenUnlocked>
       </PageHead>
       <OrderTabs tab="supplier-invoices" />
-      <div className="sr-bill-stack">
-        <ButtonRow>
-          <FilterChip
-            id="chip-unpaid"
-            label={t("states.invoice.unpaid")}
-            pressed={filter.unpaid}
-            onClick={() => replaceRoute(PATH, { supplier })}
-          />
-          <FilterChip
-            id="chip-all"
-            label={t("lists.all")}
-            pressed={!filter.unpaid}
-            onClick={() => replaceRoute(PATH, { supplier, chip: "all" })}
-          />
-          {supplier && (
-            <FilterChip
-              id="chip-supplier"
-              label={f.local(firm?.name) || t("account.supplier.name")}
-              pressed
-              onClick={() => replaceRoute(PATH, { chip })}
-            />
-          )}
-          <TextInput
-            size="xs"
-            aria-label={t("lists.filter")}
-            placeholder={t("lists.filter")}
-            value={typed}
-            onChange={(event) => setTyped(event.currentTarget.value)}
-          />
-          {(["xlsx", "csv"] as const).map((format) => (
-            <SecondaryButton
-              key={format}
-              disabled={save.isPending}
-              onClick={() => save.mutate({ call: "payables-export", ...filter, format, language: f.language })}
-              data-testid={`export-${format}`}
-            >
-              {t(`lists.export.${format}`)}
-            </SecondaryButton>
-          ))}
-        </ButtonRow>
-        <ErrorBanner error={save.error} />
-        <Rows key={JSON.stringify(filter)} {...filter} />
-      </div>
+      <ListFrame>
+        <Toolbar {...{ filter, typed, setTyped }} />
+        <Rows key={JSON.stringify(filter)} filter={filter} />
+      </ListFrame>
     </PageFrame>
   );
 }

@@ -133,8 +133,12 @@ it("does not overwrite an amount that a colleague has just changed, and removes 
 
 it("lists what is to pay and exports it", async () => {
   const transport = render("#/orders/supplier-invoices", { total: 900, open: 500, source: "file" });
-  expect(await screen.findByTestId("supplier-invoices")).toHaveTextContent(/R-1 OverdueNingboPO-1.*9\.00EUR.5\.00/);
-  fireEvent.click(screen.getByTestId("export-xlsx"));
+  expect(await screen.findByTestId("table-supplier-invoices")).toHaveTextContent(
+    /R-1NingboEUR.5\.00.*Overdue.*EUR.9\.00PO-1/,
+  );
+  expect(screen.getByRole("columnheader", { name: "Due date" })).toHaveAttribute("aria-sort", "ascending");
+  fireEvent.click(screen.getByTestId("export"));
+  fireEvent.click(await screen.findByTestId("export-xlsx"));
   await waitFor(() =>
     expect(requestsOf(transport, "payables-export")).toMatchObject([{ unpaid: true, format: "xlsx" }]),
   );

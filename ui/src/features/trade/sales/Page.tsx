@@ -15,14 +15,14 @@ import { OrdersDetail } from "./Detail";
 import { openStep } from "./OrderSteps";
 
 const INVOICE_FILTERS = ["unpaid", "late", "disputed", "reported", "all"];
-/** The work that is left. */
+/** The two sides, and the work that is left. */
 const ORDER_FILTERS = [
   "sales",
   "due-to-ship",
+  "purchases",
   "late",
   "unshipped",
   "uninvoiced",
-  "purchases",
   "unreceived",
   "enquired",
   "all",
@@ -138,7 +138,7 @@ export function OrdersPage(props: { tab: string }) {
         }
         columns={COLUMNS[tab]}
         empty={t(`orders.empty-${tab}`)}
-        emptyAction={tab === "orders" && <CreateFirstButton kind={primary} />}
+        emptyAction={<CreateFirstButton kind={tab === "orders" ? primary : "marketplace.invoiced"} />}
         selectionBar={({ subjects }) =>
           tab === "orders" && (
             <WhenUnlocked>

@@ -4,8 +4,9 @@ import { Button } from "@mantine/core";
 import { useMemo, useState } from "react";
 import type { CatalogProduct, ListPrice, PriceList, UserError } from "../../../../api/generated";
 import { useCall } from "../../../../api/hooks";
-import { EmptyState, Link, PageFrame, PageHead, Soft } from "../../../../components/Blocks";
-import { CreateButton } from "../../../../shared/actions/CreateButton";
+import { EmptyState, Link, PageFrame, PageHead } from "../../../../components/Blocks";
+import { ascending } from "../../../../components/Table";
+import { CreateButton, CreateFirstButton } from "../../../../shared/actions/CreateButton";
 import { QueryStatus } from "../../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../../shared/form/assemble";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../../../shared/form/ConcurrentEdits";
@@ -16,8 +17,9 @@ import { parseWholeNumber } from "../../../../shared/form/numbers";
 import { formPageUrl } from "../../../../shared/form/open";
 import type { Field, FormPageProps, FormValues } from "../../../../shared/form/spec";
 import { useCallForm } from "../../../../shared/form/useCallForm";
-import { joinParts, useLocale } from "../../../../shared/format/format";
+import { useLocale } from "../../../../shared/format/format";
 import { preferredCurrency } from "../../../../shared/format/money";
+import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../../../shared/list/RowsTable";
 import { OrderTabs } from "../../../../shared/navigation/PageTabs";
 import { packedQuantity, stockPrice } from "../../../../shared/sales/sellingUnits";
 import { WhenUnlocked } from "../../../../shared/session/Unlock";
@@ -53,6 +55,35 @@ interface ListValues extends FormValues {
 const savedValues = (props: FormPageProps) =>
   (props.savedDraft as StoredDraft | null)?.values as ListValues | undefined;
 
+const listUrl = ({ name }: PriceList) => formPageUrl(PRICE_LIST_KIND, name);
+
+function PriceListTable({ lists }: { lists: PriceList[] }) {
+  const { t, f } = useLocale();
+  const columns: RowsColumn<PriceList>[] = [
+    {
+      key: "name",
+      label: t("columns.name"),
+      cell: (list) => <Link href={listUrl(list)}>{list.name}</Link>,
+      sortValue: ({ name }) => name,
+    },
+    { key: "currency", label: t("columns.currency"), cell: ({ currency }) => currency },
+    { key: "prices", label: t("sales.list-size"), right: true, cell: ({ prices }) => f.number(prices.length) },
+  ];
+  return (
+    <ListFrame data-testid="price-lists">
+      <RowsTable
+        id="price-lists"
+        label={t("tables.price-lists")}
+        columns={columns}
+        rows={lists}
+        keyOf={({ name }) => name}
+        sort={ascending("name")}
+        onOpen={(list) => openUrl(listUrl(list))}
+      />
+    </ListFrame>
+  );
+}
+
 export function PriceListsPage() {
   const { t } = useLocale();
   const query = useCall({ call: "price-lists" });
@@ -66,15 +97,10 @@ export function PriceListsPage() {
       </PageHead>
       <OrderTabs tab="price-lists" />
       {!lists && <QueryStatus query={query} />}
-      {lists?.length === 0 && <EmptyState>{t("sales.no-lists")}</EmptyState>}
-      <ul className="sr-plain sr-trade-list" data-testid="price-lists">
-        {lists?.map(({ name, currency, prices }) => (
-          <li key={name}>
-            <Link href={formPageUrl(PRICE_LIST_KIND, name)}>{name}</Link>
-            <Soft>{joinParts(currency, t("sales.list-size", { prices: prices.length }))}</Soft>
-          </li>
-        ))}
-      </ul>
+      {lists?.length === 0 && (
+        <EmptyState action={<CreateFirstButton kind={PRICE_LIST_KIND} />}>{t("sales.no-lists")}</EmptyState>
+      )}
+      {lists && lists.length > 0 && <PriceListTable lists={lists} />}
     </PageFrame>
   );
 }
