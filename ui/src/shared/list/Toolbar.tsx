@@ -95,7 +95,7 @@ export function ListToolbar({ search, chips = [], filters = [], children }: Tool
   const hasMore = folded.length + further.length > 0;
   return (
     <>
-      <div className="sr-list-tools sr-list-toolbar" ref={bar}>
+      <div className="sr-list-toolbar" ref={bar}>
         {search}
         <fieldset className="sr-chips" aria-label={t("lists.chips")} ref={row}>
           <Chips chips={shown} />

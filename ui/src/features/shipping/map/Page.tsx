@@ -1,18 +1,17 @@
 // The map of all open shipments, with a list of those behind the chosen marker.
 
-import { TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMemo, useState } from "react";
 import type { MappedShipment, ShipmentMap } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Link, PageFrame, PageHead, PlainList, QuietButton, Subline } from "../../../components/Blocks";
-import { FilterChip } from "../../../components/Chip";
 import { type MapCanvas, MapFrame, MapKey, MapLabel, type MapWay } from "../../../components/map/MapFrame";
 import { useWayFinder } from "../../../components/map/ways";
 import { LoadingSkeleton, QueryError } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { Pager } from "../../../shared/list/Pager";
+import { ListToolbar, SearchField } from "../../../shared/list/Toolbar";
 import { navigate, subjectUrl } from "../../../shared/navigation/route";
 import { pointOf } from "../../../shared/shipping/stops";
 import { latenessOf, RowStates } from "../../../shared/subject/State";
@@ -198,47 +197,35 @@ function OpenShipments({ map }: { map: ShipmentMap }) {
 }
 
 export function ShipmentMapPage() {
-  const { t, f } = useLocale();
+  const { t } = useLocale();
   const [text, setText] = useState("");
   const [lateOnly, setLateOnly] = useState(false);
   const [offset, setOffset] = useState(0);
-  const query = useCall(
-    { call: "shipment-map", text: useDebouncedValue(text, 250)[0], offset, late: lateOnly },
-    { keepPrevious: true },
-  );
+  const [asked] = useDebouncedValue(text, 250);
+  const query = useCall({ call: "shipment-map", text: asked, offset, late: lateOnly }, { keepPrevious: true });
   const total = query.data?.total ?? 0;
   if (query.data && offset > 0 && offset >= total) setOffset(0);
+  const isEmpty = query.data?.open === 0 && !query.isPlaceholderData && !text && !asked;
+  const chips = [false, true].map((late) => ({
+    id: late ? "late" : "all",
+    label: t(late ? "map.late" : "lists.all"),
+    count: query.data?.[late ? "late" : "open"] ?? 0,
+    pressed: late === lateOnly,
+    onClick: () => {
+      setLateOnly(late);
+      setOffset(0);
+    },
+  }));
   return (
     <PageFrame layout="list">
       <PageHead title={t("map.title")}>
         <Action onClick={() => navigate(["shipments"])}>{t("map.back")}</Action>
       </PageHead>
-      <div className="sr-list-tools">
-        <fieldset className="sr-chips" aria-label={t("lists.chips")}>
-          {[false, true].map((late) => (
-            <FilterChip
-              key={String(late)}
-              id={late ? "chip-late" : "chip-all"}
-              pressed={late === lateOnly}
-              label={t(late ? "map.late" : "lists.all")}
-              count={f.number(query.data?.[late ? "late" : "open"] ?? 0)}
-              onClick={() => {
-                setLateOnly(late);
-                setOffset(0);
-              }}
-            />
-          ))}
-        </fieldset>
-        <Pager offset={offset} size={PAGE_SIZE} total={total} onTurn={setOffset} />
-        <TextInput
-          size="xs"
-          className="sr-list-filter"
-          placeholder={t("lists.filter")}
-          aria-label={t("lists.filter")}
-          value={text}
-          onChange={(event) => setText(event.currentTarget.value)}
-        />
-      </div>
+      {!isEmpty && (
+        <ListToolbar search={<SearchField value={text} onText={setText} />} chips={chips}>
+          <Pager offset={offset} size={PAGE_SIZE} total={total} onTurn={setOffset} />
+        </ListToolbar>
+      )}
       {query.isError && <QueryError query={query} />}
       {query.isPending && <LoadingSkeleton lines={10} />}
       {query.data && <OpenShipments map={query.data} />}
