@@ -177,14 +177,14 @@ function Inputs({ about, templates, values, problems, set }: InputsProps) {
         {t("recall.conditions")}
       </UnfoldButton>
       {showsConditions && <Fields {...shared} me={me} fields={CONDITIONS} set={set} />}
-      <Fields {...shared} me={me} fields={[CONTACT]} set={set} />
-      <ContactWarning terms={values as Partial<RecallTerms>} />
       <Risks {...{ templates, values, problems, set }} />
       {!showsWording && <Hint>{f.local(values.reason as RecallTerms["reason"] | undefined)}</Hint>}
       <UnfoldButton aria-expanded={showsWording} onClick={() => setWording(!wording)} data-testid="recall-wording">
         {t("recall.wording")}
       </UnfoldButton>
       {showsWording && <Fields {...shared} me={me} fields={WORDING} set={set} />}
+      <Fields {...shared} me={me} fields={[CONTACT]} set={set} />
+      <ContactWarning terms={values as Partial<RecallTerms>} />
       {hasFewRemedies && <Warning>{t("recall.remedies-few")}</Warning>}
     </div>
   );

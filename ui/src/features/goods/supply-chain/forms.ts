@@ -87,8 +87,8 @@ const lotForm: Form = {
     AT,
     { path: "maker", type: "who", optional: true },
     EXPIRES_FIELD,
-    MATERIALS_FIELD,
     DIFFERENCE_FIELD,
+    MATERIALS_FIELD,
   ],
   start: (from) => {
     const view = from.detail?.view;
