@@ -1,6 +1,8 @@
 // The data files of a subject or record.
 
 import { Menu } from "@mantine/core";
+import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
+import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { Action } from "../../components/ActionBar";
 import { ExportResult } from "./ExportDialog";
@@ -22,14 +24,39 @@ export function exportFormats(type: string, migrated = false): string[] {
   return ["evidence", ...(EPCIS_TYPES.includes(type) ? EPCIS_FORMATS : []), ...passport, "credential", "anchor"];
 }
 
-function ExportItems({ formats, run }: { formats: string[]; run(format: string): void }) {
+interface ItemsProps {
+  formats: string[];
+  /** Names the evidence by its purpose. */
+  isForBuyer: boolean;
+  run(format: string): void;
+}
+
+/** The first format is the usual one. If several others follow, they are folded. */
+function ExportItems({ formats, isForBuyer, run }: ItemsProps) {
   const { t } = useTranslation();
-  return formats.map((format) => (
+  const [isOpen, setOpen] = useState(false);
+  const [usual, ...others] = formats.map((format) => (
     <Menu.Item key={format} onClick={() => run(format)} data-testid={`export-${format}`}>
-      <span>{t(`exports.${format}`)}</span>
+      <span>{t(isForBuyer && format === "evidence" ? "exports.proof" : `exports.${format}`)}</span>
       <small className="sr-block sr-soft">{t(`exports.${format}-why`)}</small>
     </Menu.Item>
   ));
+  if (others.length < 2) return [usual, ...others];
+  return (
+    <>
+      {usual}
+      <Menu.Item
+        closeMenuOnClick={false}
+        aria-expanded={isOpen}
+        rightSection={isOpen ? <IconChevronUp size={14} /> : <IconChevronDown size={14} />}
+        onClick={() => setOpen(!isOpen)}
+        data-testid="export-other-formats"
+      >
+        <span>{t("exports.other-formats")}</span>
+      </Menu.Item>
+      {isOpen && others}
+    </>
+  );
 }
 
 /** The export menu: evidence, EPCIS, a W3C credential or the network's anchor. */
@@ -44,14 +71,15 @@ export function ExportMenu(props: {
   const exporter = useExport(props);
   const { run, pending } = exporter;
   const formats = exportFormats(props.type, props.migrated);
+  const isForBuyer = ORIGIN_PROOF_TYPES.includes(props.type);
   return (
     <>
-      {ORIGIN_PROOF_TYPES.includes(props.type) && (
-        <Action place="files" isMain={props.isProofMain} onClick={() => run("evidence")} data-testid="proof-of-origin">
+      {isForBuyer && props.isProofMain && (
+        <Action place="files" isMain onClick={() => run("evidence")} data-testid="proof-of-origin">
           {t("exports.proof")}
         </Action>
       )}
-      <Action place="files" loading={pending} items={<ExportItems formats={formats} run={run} />}>
+      <Action place="files" loading={pending} items={<ExportItems {...{ formats, isForBuyer, run }} />}>
         {t("common.export")}
       </Action>
       <ExportResult exporter={exporter} />

@@ -50,7 +50,7 @@ afterEach(() => vi.restoreAllMocks());
 
 it("lists the disclosures of a proof of origin and offers verify.html", async () => {
   const transport = renderPage(READY_SESSION, LOT_URL, overrides);
-  await userEvent.click(await findAction("proof-of-origin"));
+  await userEvent.click(await findAction("export-evidence"));
   const dialog = await screen.findByTestId("export-dialog");
   for (const line of [
     "Companies, with name and addressCixi Drivers",
@@ -72,9 +72,20 @@ it("lists the disclosures of a proof of origin and offers verify.html", async ()
   await waitFor(() => expect(screen.queryByTestId("export-dialog")).toBeNull());
 });
 
+it("offers a lot's evidence once, and folds the formats for other systems", async () => {
+  renderPage(READY_SESSION, LOT_URL, overrides);
+  await userEvent.click(await screen.findByTestId("export"));
+  const entries = () => screen.getAllByRole("menuitem").map((item) => item.querySelector("span")?.textContent);
+  expect(entries()).toEqual(["Traceability evidence for my buyer", "Other formats"]);
+  await userEvent.click(screen.getByTestId("export-other-formats"));
+  expect(entries()).toHaveLength(8);
+  expect(await axeViolations()).toEqual([]);
+});
+
 it.each(["epcis", "credential"])("saves nothing when %s is cancelled", async (as) => {
   renderPage(READY_SESSION, LOT_URL, overrides);
   await userEvent.click(await screen.findByTestId("export"));
+  await userEvent.click(await screen.findByTestId("export-other-formats"));
   await userEvent.click(await screen.findByTestId(`export-${as}`));
   await userEvent.click(await screen.findByTestId("export-cancel"));
   await waitFor(() => expect(screen.queryByTestId("export-dialog")).toBeNull());
@@ -120,7 +131,7 @@ it("suggests the customer, and offers another audience when that fails", async (
     return exportedFile(request.for ?? "", DISCLOSURE);
   };
   renderPage(READY_SESSION, LOT_URL, { audiences, export: exported });
-  await userEvent.click(await findAction("proof-of-origin"));
+  await userEvent.click(await findAction("export-evidence"));
   const audience = await screen.findByLabelText("For whom");
   expect(audience).toHaveDisplayValue("Rhine");
   await screen.findByText(/No validator is reachable/);

@@ -21,6 +21,7 @@ it("exports the anchor without a subject and evidence with one", async () => {
   const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, overrides);
   for (const as of ["anchor", "evidence"]) {
     await userEvent.click(await screen.findByTestId("export"));
+    if (as === "anchor") await userEvent.click(await screen.findByTestId("export-other-formats"));
     await userEvent.click(await screen.findByTestId(`export-${as}`));
     if (as === "evidence") await userEvent.click(await screen.findByTestId("export-confirm"));
     expect(await screen.findByText(new RegExp(`${as}\\.json`))).toBeVisible();
