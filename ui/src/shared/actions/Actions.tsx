@@ -194,7 +194,7 @@ function SubjectActions(props: ActionsProps) {
   const isProofMain = next === PROOF_OF_ORIGIN;
   // An unlikely action gets no button of its own, unless the page would have none.
   const isAllUnlikely = allowed.every(({ kind }) => later.includes(kind) && sortKey(kind) >= 0);
-  const first = props.hasMain && isAllUnlikely ? undefined : allowed[0];
+  const first = (props.hasMain || edit) && isAllUnlikely ? undefined : allowed[0];
   const others = allowed.filter((a) => a !== first);
   const second = others[0] && !later.includes(others[0].kind) ? others[0] : undefined;
   const hasMain = props.hasMain || isProofMain || props.mainPdf;

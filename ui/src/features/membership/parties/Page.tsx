@@ -23,6 +23,7 @@ import { AccountFigures } from "./Figures";
 import { CreditHeadline, PartyActivity } from "./PartyActivity";
 
 const COLUMNS: readonly ColumnName[] = ["name", "receivable", "overdue", "payable", "number", "country", "at", "owner"];
+const RARE_KINDS = ["parties.partner-linked", "parties.partner-merged"];
 const ADD_PARTNER_KIND = "parties.partner-named";
 
 export function PartiesPage() {
@@ -74,7 +75,7 @@ export function PartyDetail({ detail }: DetailProps) {
         subtitle={t(`types.${view.type}`)}
         status={(detail.row.pending || detail.row.status === "archived") && <RowStates row={detail.row} />}
       />
-      <Actions detail={detail} />
+      <Actions detail={detail} later={RARE_KINDS} />
       <AccountFigures subject={detail.row.subject} />
       <DetailTop>
         <Facts

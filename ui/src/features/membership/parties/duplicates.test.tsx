@@ -31,3 +31,16 @@ it("merges a partner into the one that its page warns of", async () => {
   const payloads = [{ kind: "parties.partner-merged.1", body: { partner: row.subject, into: survivor.subject } }];
   await waitFor(() => expect(requestsOf(transport, "review")).toMatchObject([{ payloads }]));
 });
+
+it("leads with Edit, and keeps linking and merging under More", async () => {
+  const row = partner("A");
+  const profile = { name: row.name, country: "DE", identifiers: [], roles: [] };
+  const view = { type: "partner", subject: row.subject, party: null, profile, mandates: [] };
+  const actions = ["linked", "merged", "amended"].map((step) => ({ kind: `parties.partner-${step}`, refused: null }));
+  const amendment = { kind: "parties.partner-amended.1", body: { partner: row.subject, profile } };
+  const open = () => ({ ...lotDetail(row.subject), row, view, timeline: [], actions, amendment });
+  renderPage(READY_SESSION, subjectUrl(row.subject), { open });
+  await screen.findByTestId("action-more");
+  const buttons = screen.getAllByTestId(/^action-/).map((button) => button.textContent);
+  expect(buttons).toEqual(["Edit partner", "More"]);
+});
