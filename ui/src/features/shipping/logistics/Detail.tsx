@@ -39,6 +39,7 @@ import { bodyOf } from "../../../shared/records/payload";
 import { PartyLink, type SubjectNames } from "../../../shared/records/RecordBody";
 import { isOurShop } from "../../../shared/sales/shops";
 import { useSession } from "../../../shared/session/session";
+import { useIsLost } from "../../../shared/shipping/cargoLoss";
 import { noteText } from "../../../shared/shipping/findings";
 import { ReceiveButton, ShipmentReceipts } from "../../../shared/shipping/Receipts";
 import { shipmentField } from "../../../shared/shipping/shipmentFields";
@@ -376,7 +377,8 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
   const delivered = view.movements.find((move) => move.event === "delivered");
   const unconfirmed = view.custody.filter((link) => link.single_sourced).map((link) => link.record);
   const awaited = view.offer ? [...unconfirmed, view.offer.record] : unconfirmed;
-  const isReceivingNext = isAwaited(view) && !isAtDestination(view);
+  const isLost = useIsLost(view.subject);
+  const isReceivingNext = !isLost && isAwaited(view) && !isAtDestination(view);
   return (
     <DetailPage subject={row.subject}>
       <ShipmentHead detail={detail} view={view} />
@@ -385,9 +387,9 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         isLoading={isLoading}
         before={<ReceiveButton view={view} timeline={detail.timeline} isMain={isReceivingNext} />}
         after={<CargoLossAction view={view} />}
-        hasMain={isReceivingNext}
-        next={needsInvoice ? INVOICE_KIND : suggestedAction(view, row)}
-        later={[...secondaryActions(view, row), INVOICE_KIND]}
+        hasMain={isReceivingNext || isLost}
+        next={isLost ? null : needsInvoice ? INVOICE_KIND : suggestedAction(view, row)}
+        later={isLost ? actions.map(({ kind }) => kind) : [...secondaryActions(view, row), INVOICE_KIND]}
         pdfs={view.packages.length > 0 ? ["packing-list"] : []}
       />
       <ShipmentFigures view={view} row={row} />
@@ -404,7 +406,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         <RouteStrip view={view} row={row} />
         <ContainerAlerts row={row} />
         <ShipmentProblems view={view} row={row} timeline={detail.timeline} />
-        <ShipmentOutlookLines view={view} />
+        {!isLost && <ShipmentOutlookLines view={view} />}
         <ShipmentFacts view={view} names={names} timeline={detail.timeline} />
       </DetailTop>
       <UnsentCertificateFiles subject={view.subject} />

@@ -5,6 +5,7 @@ import type { Mode, Row, ShipmentView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { RouteLine } from "../../../components/RouteLine";
 import { useLocale } from "../../../shared/format/format";
+import { useIsLost } from "../../../shared/shipping/cargoLoss";
 import { useTimeZone } from "../../../shared/time/LocalTime";
 import { type JourneyStop, journeyOf } from "./journey";
 
@@ -56,6 +57,7 @@ export function RouteStrip({ view, row }: { view: ShipmentView; row: Row }) {
   const { t, f } = useLocale();
   const progress = useCall({ call: "shipment-progress", shipment: view.subject }).data ?? undefined;
   const { stops, current, isUnderWay } = journeyOf(view, progress);
+  const isLost = useIsLost(view.subject);
   if (stops.length === 0) return null;
   const working = row.transport?.working;
   return (
@@ -63,13 +65,13 @@ export function RouteStrip({ view, row }: { view: ShipmentView; row: Row }) {
       label={t("shipments.route")}
       current={current}
       isUnderWay={isUnderWay}
-      hasProblem={working?.is_held || working?.is_held_by_carrier || working?.code === "rolled"}
+      hasProblem={isLost || working?.is_held || working?.is_held_by_carrier || working?.code === "rolled"}
       stops={stops.map((stop, index) => {
         const mode = stops.slice(index + 1).find((later) => later.mode)?.mode;
         return {
           name: f.town(stop.place),
           title: f.place(stop.place),
-          details: <StopDetails stop={stop} />,
+          details: !(isLost && index > current) && <StopDetails stop={stop} />,
           onward: mode ? { icon: MODE_ICONS[mode], label: t(`values.mode.${mode}`) } : undefined,
         };
       })}

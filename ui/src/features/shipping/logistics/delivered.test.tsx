@@ -2,7 +2,7 @@
 
 import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import type { Detail, MovementView, Payload, ShipmentView, TimelineEntry } from "../../../api/generated";
 import { findAction } from "../../../test/actions";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
@@ -69,13 +69,17 @@ it.each([
   expect(screen.queryAllByTestId("count-packages")).toHaveLength(buttons);
 });
 
-it("offers no goods receipt for cargo that is lost", async () => {
+it("expects no arrival and offers no goods receipt for cargo that is lost", async () => {
   const page = shipmentDetail();
   const open = () => ({ ...page, view: { ...page.view, stage: "under-way", movements: [] } });
   const loss = () => ({ day: "2026-11-14", reason: "Fire" });
-  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open, "cargo-loss": loss });
+  const progress = vi.fn(() => ({ containers: [], split_into: [], eta: EVENT_TIME }));
+  const replies = { open, "cargo-loss": loss, "shipment-progress": progress };
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, replies);
   await screen.findByTestId("cargo-loss");
   await screen.findByRole("button", { name: "Documents" });
+  expect(progress).toHaveBeenCalled();
+  expect(screen.queryByTestId("shipment-arrival")).toBeNull();
   expect(screen.queryByTestId("count-packages")).toBeNull();
 });
 

@@ -29,7 +29,7 @@ import { OrderFigures } from "./Figures";
 import { LeftoverShipments, OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
 import { GoodsIssueSection } from "./GoodsIssue";
 import { InvoiceReminder } from "./InvoiceReminder";
-import { lacksRejectedGoods, OrderLines, quantityInTransit } from "./Lines";
+import { lacksRejectedGoods, OrderLines, quantityInTransit, useLostCargo } from "./Lines";
 import { useAwaitsButtons, useSellerSteps } from "./NextStep";
 import { ChangeComparison } from "./OrderChange";
 import { OrderSteps } from "./OrderSteps";
@@ -50,15 +50,18 @@ function availablePdfs(view: OrderView, quoted: boolean): PdfKind[] {
 }
 
 /** The suggested next action and the unlikely ones: a fully packed order needs an invoice, not another shipment. */
-function suggestedActions(
+function useSuggestedActions(
   view: OrderView,
   detail: DetailProps["detail"],
   party: string | null,
 ): { next?: string; later: string[]; hasMain?: boolean } {
+  const lost = useLostCargo(detail, view);
   // What is left to do stands in the page: its shipments and its deposit.
   if (view.stage === "cancelled") return { later: detail.actions.map(({ kind }) => kind), hasMain: true };
+  const travelling = { ...view, shipments: view.shipments.filter(({ subject }) => !lost.includes(subject)) };
   const sent = (line: OrderView["lines"][number], at: number) =>
-    quantityToNumber(line.received) + quantityToNumber(quantityInTransit(view, at) ?? { ...line.received, value: 0 });
+    quantityToNumber(line.received) +
+    quantityToNumber(quantityInTransit(travelling, at) ?? { ...line.received, value: 0 });
   const packed =
     view.stage === "agreed" && view.lines.every((line, at) => sent(line, at) >= quantityToNumber(line.ordered));
   const awaitsUs = detail.owed?.some((one) => idOf(one.by) === party);
@@ -181,7 +184,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         detail={{ ...detail, actions }}
         isLoading={isLoading}
         {...sellerSteps}
-        {...suggestedActions(view, detail, party)}
+        {...useSuggestedActions(view, detail, party)}
         pdfs={availablePdfs(view, wasQuoted(props))}
         after={
           <>

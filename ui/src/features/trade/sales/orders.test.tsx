@@ -100,6 +100,21 @@ describe("order page", () => {
     expect(screen.getByTestId("sent-S-2")).toHaveTextContent("Counts as delivered in");
   });
 
+  it("offers shipping again when the cargo is lost", async () => {
+    const { lines, shipments } = M.orderDetail().view as OrderView;
+    const open = lines.slice(0, 1).map((line) => ({ ...line, received: { ...line.received, value: 0 } }));
+    const lost = { ...shipments[0], counted: false, arrived: null, holds: open.map((line) => line.ordered) };
+    const sold = { buyer: { party: M.SELLER }, seller: { party: ME }, invoices: [], lines: open, shipments: [lost] };
+    const actions = allowedActions("logistics.shipment-planned", "marketplace.invoiced");
+    const detail = M.orderDetail(sold as Partial<OrderView>, { actions });
+    const loss = () => ({ day: "2026-11-14", reason: "" });
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), { ...withDetail(detail), "cargo-loss": loss });
+    await waitFor(() =>
+      expect(screen.getByTestId("action-logistics.shipment-planned")).toHaveAttribute("data-variant", "filled"),
+    );
+    expect(screen.getByTestId("order-lines")).toHaveTextContent("Lost");
+  });
+
   it("offers invoicing instead of shipping once all is packed", async () => {
     const lines = (M.orderDetail().view as OrderView).lines.slice(0, 1);
     const sold = { buyer: { party: M.SELLER }, seller: { party: ME }, invoices: [], lines };
