@@ -151,10 +151,24 @@ function useIsUnsent(view: InvoiceView, sheet: InvoiceSheet | undefined): boolea
   return isOurs && isNew && !!options && !options.issued?.some(({ paper }) => paper === "invoice");
 }
 
+function PledgedNotice({ detail, view }: { detail: Detail; view: InvoiceView }) {
+  const { t, f } = useLocale();
+  const isBuyer = idOf(view.buyer) === useSession().party;
+  if (!view.lender || view.standing === "settled") return null;
+  const name = nameOf(view.lender, detail.names, f.language);
+  return (
+    <Banner tone="signed" id="pledged" title={t(isBuyer ? "orders.pledged" : "orders.pledged-others", { name })}>
+      {t("orders.pledged-why")}{" "}
+      {isBuyer
+        ? t("orders.pledged-account")
+        : view.pledged && <Link href={subjectUrl(view.pledged)}>{t("types.finance")}</Link>}
+    </Banner>
+  );
+}
+
 export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView }) {
   const { t, f } = useLocale();
   const { names, row } = detail;
-  const name = (id: string) => nameOf(id, names, f.language);
   const { party } = useSession();
   const isBuyer = idOf(view.buyer) === party;
   const page = useCall({ call: "billing", subject: view.subject }).data;
@@ -167,7 +181,6 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
   const isOpen = view.standing !== "settled";
   const isUnsent = useIsUnsent(view, sheet);
   const payee = view.lender ?? view.seller;
-  const pledged = isBuyer ? "orders.pledged" : "orders.pledged-others";
   return (
     <DetailPage subject={row.subject}>
       <InvoiceHead detail={detail} view={view} page={page} />
@@ -193,14 +206,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
       <DetailTop>
         <Concerns subject={view.subject} />
         <SanctionsHits subject={view.subject} />
-        {view.lender && view.standing !== "settled" && (
-          <Banner tone="signed" id="pledged" title={t(pledged, { name: name(view.lender) })}>
-            {t("orders.pledged-why")}{" "}
-            {isBuyer
-              ? t("orders.pledged-account")
-              : view.pledged && <Link href={subjectUrl(view.pledged)}>{t("types.finance")}</Link>}
-          </Banner>
-        )}
+        <PledgedNotice detail={detail} view={view} />
         <Facts
           items={[
             [t("billing.split-deposit"), money(page?.split?.deposit)],

@@ -152,6 +152,11 @@ function GoodsNotices({ detail, view }: DetailProps & { view: OrderView }) {
     <>
       <LeftoverShipments detail={detail} view={view} />
       {isSeller && isShort && <Banner tone="late" id="rejected-rest" title={t("orders.rejected-rest")} />}
+      {view.in_vain && view.shipments.every((sent) => sent.counted || !sent.arrived) && (
+        <Banner tone="late" id="in-vain" title={t("orders.in-vain")}>
+          {t("orders.in-vain-why")}
+        </Banner>
+      )}
     </>
   );
 }
@@ -206,11 +211,6 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         <OrderRejectedNotice view={view} />
         <OrderBankNotice view={view} />
         {pricesHidden && <PricesHiddenBanner by={nameOf(other, detail.names, f.language)} />}
-        {view.in_vain && view.shipments.every((sent) => sent.counted || !sent.arrived) && (
-          <Banner tone="late" id="in-vain" title={t("orders.in-vain")}>
-            {t("orders.in-vain-why")}
-          </Banner>
-        )}
         <ProposedChange {...props} />
         <OrderFacts {...props} />
       </DetailTop>
