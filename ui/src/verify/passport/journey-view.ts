@@ -55,7 +55,7 @@ export function mapView(view: View, made: readonly Stop[], routes: readonly (rea
   };
   const [centreX, spanX] = extent(0);
   const [centreY, spanY] = extent(1);
-  const scale = Math.min(DOT_PITCH, (WIDTH - 80) / spanX, (HEIGHT - 70) / (spanY * STRETCH));
+  const scale = Math.min(DOT_PITCH, (WIDTH - 100) / spanX, (HEIGHT - 70) / (spanY * STRETCH));
   const at = (locode: string): Point[] => {
     const point = places.get(locode);
     return point
