@@ -38,9 +38,13 @@ const ENGLISH_COUNTRIES = new Intl.DisplayNames("en", { type: "region" });
 export const isWholeCountry = ({ name, country, locode }: Place): boolean =>
   !locode && /^[A-Z]{2}$/.test(country ?? "") && name === ENGLISH_COUNTRIES.of(country ?? "");
 
-/** The zone in which an event is shown. With only a country for its place, it keeps the zone in which it was entered. */
-export const useEventZone = (place: Place | undefined): string | undefined =>
-  useTimeZone(place && isWholeCountry(place) ? undefined : place);
+/** The zones in which events are shown. With only a country for its place, an event keeps the zone of its entry. */
+export function useEventZones(places: ReadonlyArray<Place | undefined>) {
+  const locate = useLocate(places.filter((place) => place && !isWholeCountry(place)));
+  return (place: Place | undefined): string | undefined => locate(place).zone ?? undefined;
+}
+
+export const useEventZone = (place: Place | undefined): string | undefined => useEventZones([place])(place);
 
 /** The place whose time zone applies to a time member of a record or form, chosen by the member's name. */
 export function placeOfTime(name: string, siblings: object | undefined): Place | undefined {

@@ -29,6 +29,7 @@ import { encodeNumber, subjectUrl } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { useStatusText } from "../../../shared/shipping/statusText";
 import { useSlipText } from "../../../shared/shipping/WorkingStatus";
+import { useEventZone, useEventZones } from "../../../shared/time/LocalTime";
 import { ReviewDialog } from "./ReviewDialog";
 import { SplitDialog } from "./SplitDialog";
 import { StatusDialog } from "./StatusDialog";
@@ -38,12 +39,15 @@ const COLUMNS = ["container", "status", "conveyance", "eta"];
 
 function LegLine({ leg }: { leg: ContainerLeg }) {
   const { t, f } = useLocale();
-  const time = (kind: string, at: EventTime | null) => at && `${t(`tracking.kinds.${kind}`)} ${f.when(at)}`;
-  const start = time("departed", leg.departed) ?? time("loaded", leg.loaded) ?? time("etd", leg.etd);
+  const timeIn = (zone: string | undefined) => (kind: string, at: EventTime | null) =>
+    at && `${t(`tracking.kinds.${kind}`)} ${f.when(at, zone)}`;
+  const atStart = timeIn(useEventZone(leg.from ?? undefined));
+  const atEnd = timeIn(useEventZone(leg.to ?? undefined));
+  const start = atStart("departed", leg.departed) ?? atStart("loaded", leg.loaded) ?? atStart("etd", leg.etd);
   return (
     <li>
       <strong>{[leg.from, leg.to].map((place) => (place ? f.town(place) : "…")).join(" → ")}</strong>{" "}
-      {joinParts(leg.conveyance, start, time("arrived", leg.arrived) ?? time("eta", leg.eta))}
+      {joinParts(leg.conveyance, start, atEnd("arrived", leg.arrived) ?? atEnd("eta", leg.eta))}
     </li>
   );
 }
@@ -51,6 +55,7 @@ function LegLine({ leg }: { leg: ContainerLeg }) {
 function History({ row, onEdit }: { row: ContainerProgress; onEdit?(edit: Edit): void }) {
   const { t, f } = useLocale();
   const describe = useStatusText();
+  const zoneOf = useEventZones(row.history.map(({ place }) => place ?? undefined));
   return (
     <td colSpan={COLUMNS.length + 1} data-testid="container-history">
       <PlainList>
@@ -62,7 +67,7 @@ function History({ row, onEdit }: { row: ContainerProgress; onEdit?(edit: Edit):
             {describe(event)}{" "}
             <Soft>
               {joinParts(
-                f.when(event.at),
+                f.when(event.at, zoneOf(event.place ?? undefined)),
                 event.conveyance,
                 event.source && t("records.reported-by", { source: event.source }),
               )}
@@ -105,6 +110,7 @@ function ContainerRows({
   // The core calls all cargo booked that has not moved.
   const isUnreported =
     row.status === "booked" && !row.container && !row.conveyance && row.history.every(({ kind }) => kind === "packed");
+  const zone = useEventZone(row.place ?? undefined);
   return (
     <>
       <tr
@@ -120,7 +126,7 @@ function ContainerRows({
               ...new Set(row.holds.map((hold) => t(`tracking.kinds.${hold.kind}`))),
             )}
           </strong>
-          <Subline>{joinParts(row.place && f.town(row.place), row.at && f.when(row.at))}</Subline>
+          <Subline>{joinParts(row.place && f.town(row.place), row.at && f.when(row.at, zone))}</Subline>
           {!unfolded && last?.kind === "other" && <Subline>{describe(last)}</Subline>}
         </td>
         <td>{row.conveyance ?? "—"}</td>

@@ -117,3 +117,15 @@ it("heads the page with the working status and the slip of the ETA", async () =>
   await userEvent.click(await screen.findByText("Undo"));
   expect(requestsOf(core, "eta-slip-reopen")).toMatchObject([{ shipment: SUBJECT, day: "2027-01-02" }]);
 });
+
+it("shows each event of a container in the time of its place", async () => {
+  const at = { time: "2025-03-06T00:05:00.000Z", zone: "+00:00" };
+  const event = { kind: "departed", at, place: { name: "Ningbo" }, container: "A" };
+  const container = row({ container: "A", status: "in-transit", history: [event as never] });
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: shipmentDetail,
+    "shipment-progress": () => ({ containers: [container], split_into: [] }),
+    locate: ({ places }) => places.map(() => ({ point: null, zone: "Asia/Shanghai" })),
+  });
+  await waitFor(() => expect(screen.getByTestId("container-history")).toHaveTextContent("08:05 (+08:00)"));
+});
