@@ -11,7 +11,6 @@ import { idOf, joinParts, useLocale } from "../format/format";
 import { ProofLink } from "../inputs/controls";
 import { routeUrl } from "../navigation/route";
 import { useSession } from "../session/session";
-import { useIsLost } from "./cargoLoss";
 
 /** Marks listed in one place; the rest are only counted. */
 const MAX_MARKS_SHOWN = 24;
@@ -90,12 +89,11 @@ export function ReceiveButton({
     payload.kind === "logistics.shipment-planned.1" && !voided_by ? (payload.body.orders ?? []) : [],
   );
   const order = useSubject(isEmptyInbound ? orders[0] : null).data?.view;
-  const isLost = useIsLost(view.subject);
   const isDone = view.stage === "delivered" && !page?.is_counting && page?.receipts.some((one) => one.party === party);
   const mayBeReturn = "partner" in view.consignor && idOf(view.consignee) === party;
   const isOfferedToUs = view.offer !== null && idOf(view.offer.to) === party;
   const isOurOutbound = idOf(view.consignor) === party && idOf(view.consignee) !== party && !isOfferedToUs;
-  if ((isOurOutbound || isLost) && !page?.is_counting) return null;
+  if (isOurOutbound && !page?.is_counting) return null;
   if (isDone || view.stage === "cancelled" || (view.stage === "planned" && !mayBeReturn)) return null;
   // An empty shipment of a purchase has no packages to count, but the order's lines.
   const isPurchase = order?.type === "order" && idOf(order.buyer) === party;

@@ -39,7 +39,6 @@ import { bodyOf } from "../../../shared/records/payload";
 import { PartyLink, type SubjectNames } from "../../../shared/records/RecordBody";
 import { isOurShop } from "../../../shared/sales/shops";
 import { useSession } from "../../../shared/session/session";
-import { useIsLost } from "../../../shared/shipping/cargoLoss";
 import { noteText } from "../../../shared/shipping/findings";
 import { ReceiveButton, ShipmentReceipts } from "../../../shared/shipping/Receipts";
 import { shipmentField } from "../../../shared/shipping/shipmentFields";
@@ -377,7 +376,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
   const delivered = view.movements.find((move) => move.event === "delivered");
   const unconfirmed = view.custody.filter((link) => link.single_sourced).map((link) => link.record);
   const awaited = view.offer ? [...unconfirmed, view.offer.record] : unconfirmed;
-  const isLost = useIsLost(view.subject);
+  const isLost = row.transport?.working?.code === "lost";
   const isReceivingNext = !isLost && isAwaited(view) && !isAtDestination(view);
   return (
     <DetailPage subject={row.subject}>
@@ -385,7 +384,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
       <Actions
         detail={{ ...detail, actions }}
         isLoading={isLoading}
-        before={<ReceiveButton view={view} timeline={detail.timeline} isMain={isReceivingNext} />}
+        before={!isLost && <ReceiveButton view={view} timeline={detail.timeline} isMain={isReceivingNext} />}
         after={<CargoLossAction view={view} />}
         hasMain={isReceivingNext || isLost}
         next={isLost ? null : needsInvoice ? INVOICE_KIND : suggestedAction(view, row)}

@@ -4,7 +4,6 @@ import type { Row, ShipmentProgress, ShipmentView } from "../../../api/generated
 import { useCall } from "../../../api/hooks";
 import { type KeyFigure, KeyFigures } from "../../../components/Blocks";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { useIsLost } from "../../../shared/shipping/cargoLoss";
 import { DaysOver, runningPeriods } from "../../../shared/shipping/FreightCells";
 import { isSamePlace } from "../../../shared/shipping/stops";
 import { type Journey, journeyOf } from "./journey";
@@ -87,8 +86,7 @@ export function ShipmentFigures({ view, row }: { view: ShipmentView; row: Row })
   const arrival = useArrival(journey, row, progress);
   const holds = useHolds(progress);
   const freeTime = useFreeTime(view.subject);
-  const isLost = useIsLost(view.subject);
   if (!progress || row.status === "cancelled") return null;
-  const isOpen = !isLost && !["delivered", "returned", "lost"].includes(row.transport?.working?.code ?? view.stage);
+  const isOpen = !["delivered", "returned", "lost"].includes(row.transport?.working?.code ?? view.stage);
   return <KeyFigures figures={[isOpen && location, isOpen && arrival, holds, ...freeTime]} />;
 }

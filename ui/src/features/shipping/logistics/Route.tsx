@@ -5,7 +5,6 @@ import type { Mode, Row, ShipmentView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { RouteLine } from "../../../components/RouteLine";
 import { useLocale } from "../../../shared/format/format";
-import { useIsLost } from "../../../shared/shipping/cargoLoss";
 import { useTimeZone } from "../../../shared/time/LocalTime";
 import { type JourneyStop, journeyOf } from "./journey";
 
@@ -57,9 +56,9 @@ export function RouteStrip({ view, row }: { view: ShipmentView; row: Row }) {
   const { t, f } = useLocale();
   const progress = useCall({ call: "shipment-progress", shipment: view.subject }).data ?? undefined;
   const { stops, current, isUnderWay } = journeyOf(view, progress);
-  const isLost = useIsLost(view.subject);
   if (stops.length === 0) return null;
   const working = row.transport?.working;
+  const isLost = working?.code === "lost";
   return (
     <RouteLine
       label={t("shipments.route")}

@@ -2,7 +2,7 @@
 
 import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import type { Detail, MovementView, Payload, ShipmentView, TimelineEntry } from "../../../api/generated";
 import { findAction } from "../../../test/actions";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
@@ -71,15 +71,13 @@ it.each([
 
 it("expects no arrival and offers no goods receipt for cargo that is lost", async () => {
   const page = shipmentDetail();
-  const open = () => ({ ...page, view: { ...page.view, stage: "under-way", movements: [] } });
-  const loss = () => ({ day: "2026-11-14", reason: "Fire" });
-  const progress = vi.fn(() => ({ containers: [], split_into: [], eta: EVENT_TIME }));
-  const replies = { open, "cargo-loss": loss, "shipment-progress": progress };
-  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, replies);
-  await screen.findByTestId("cargo-loss");
+  const view = page.view as ShipmentView;
+  const legs = view.legs.map((leg) => ({ ...leg, arrives: EVENT_TIME.time }));
+  Object.assign(page.row, { transport: { working: { code: "lost", label: "containers.status.lost" } } });
+  const open = () => ({ ...page, view: { ...view, stage: "packed", movements: [], legs } });
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open });
   await screen.findByRole("button", { name: "Documents" });
-  expect(progress).toHaveBeenCalled();
-  expect(screen.queryByTestId("shipment-arrival")).toBeNull();
+  expect(screen.getByTestId("route-strip")).not.toHaveTextContent("15 Nov");
   expect(screen.queryByTestId("count-packages")).toBeNull();
 });
 

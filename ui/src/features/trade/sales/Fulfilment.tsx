@@ -19,7 +19,7 @@ import { useTimeZone } from "../../../shared/time/LocalTime";
 import { useReturns } from "../billing/OrderBilling";
 import { SupplierReturns } from "../returns/SupplierReturns";
 import { AfterRefund, BookReturn } from "./AfterRefund";
-import { isMoving, useViewWithReceipts } from "./Lines";
+import { isLost, isMoving, useViewWithReceipts } from "./Lines";
 
 const RECEIPT_KIND = "marketplace.received";
 const DEPARTURE_KIND = "logistics.departed";
@@ -49,7 +49,8 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
   const eta = row?.expected ?? row?.due;
   // The place of delivery may be where the goods depart, so its time is no arrival.
   const place = detail.view.type === "order" ? detail.view.delivery?.place : undefined;
-  const isExpected = !shipment.arrived || isMoving(detail, shipment);
+  const isGone = !shipment.counted && isLost(detail, shipment);
+  const isExpected = !isGone && (!shipment.arrived || isMoving(detail, shipment));
   const sent = useSubject(isExpected && eta ? shipment.subject : null).data?.view;
   const etaZone = useTimeZone(sent?.type === "shipment" ? sent.legs.at(-1)?.to : undefined);
   const placeZone = useTimeZone(place);
@@ -76,8 +77,8 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
           !isReceivedEarly && isExpected && eta && t("orders.expected", { time: f.zoned(eta, etaZone) }),
         )}
       </Soft>
-      {awaitsDeparture && <DepartureButton shipment={shipment.subject} />}
-      {mayCount && !(isPurchase && shipment.counted) && (
+      {awaitsDeparture && !isGone && <DepartureButton shipment={shipment.subject} />}
+      {mayCount && !isGone && !(isPurchase && shipment.counted) && (
         <WhenUnlocked>
           <Button
             size="compact-sm"
@@ -112,7 +113,7 @@ export function OrderShipments({ detail, view }: { detail: Detail; view: OrderVi
   if (!shipments.length) return null;
   return (
     <Section title={t("shipments.title")} id="order-shipments">
-      {detail.row.status === "delivered" && shipments.some((one) => isMoving(detail, one)) && (
+      {detail.row.status === "delivered" && shipments.some((one) => isMoving(detail, one) && !isLost(detail, one)) && (
         <Hint>{t("orders.delivered-by-terms")}</Hint>
       )}
       <ul className="sr-plain sr-trade-list">

@@ -10,7 +10,6 @@ import { SubjectLink } from "../../../shared/records/RecordBody";
 import { CalculationTable, useCalculation } from "../../../shared/sales/CalculationTable";
 import { shownPrice } from "../../../shared/sales/terms";
 import { useSession } from "../../../shared/session/session";
-import { useLostShipments } from "../../../shared/shipping/cargoLoss";
 import { useReturns } from "../billing/OrderBilling";
 import { pricesOf, quantityToNumber, termsOf } from "./prefill";
 
@@ -29,12 +28,8 @@ export function quantityInTransit(view: OrderView, index: number): Quantity | nu
   return sumOf(view.shipments.filter((one) => !one.counted).flatMap((one) => one.holds[index] ?? []));
 }
 
-/** The shipments of an order whose cargo is lost, by a party's statement or a carrier's status. */
-export function useLostCargo({ names }: Detail, view: OrderView): string[] {
-  const uncounted = view.shipments.filter((sent) => !sent.counted).map((sent) => sent.subject);
-  const stated = useLostShipments(uncounted);
-  return uncounted.filter((subject) => stated.includes(subject) || names[subject]?.transport?.working?.code === "lost");
-}
+export const isLost = (detail: Detail, sent: OrderView["shipments"][number]): boolean =>
+  detail.names[sent.subject]?.transport?.working?.code === "lost";
 
 /** For display: a purchase with our receipts that its order cannot count before the arrival is reported. */
 export function useViewWithReceipts(view: OrderView): OrderView {
@@ -80,15 +75,9 @@ interface QuantityColumn {
   always?: boolean;
 }
 
-function quantityColumns(
-  detail: Detail,
-  view: OrderView,
-  lost: string[],
-  before: Quantity[],
-  back: Quantity[] = [],
-): QuantityColumn[] {
+function quantityColumns(detail: Detail, view: OrderView, before: Quantity[], back: Quantity[] = []): QuantityColumn[] {
   const stageOf = (sent: OrderView["shipments"][number]) => {
-    if (lost.includes(sent.subject)) return "lost";
+    if (isLost(detail, sent)) return "lost";
     // A buyer without a key counts nothing, so the arrival ends the transit.
     return "partner" in view.buyer && sent.arrived && !isMoving(detail, sent) ? "delivered" : "on-the-way";
   };
@@ -159,8 +148,7 @@ function ProductTable({ detail, view, prices }: { detail: Detail; view: OrderVie
   const nameOf = useProductName(detail, view);
   const isQuotation = view.stage === "enquired" || view.stage === "quoted";
   const shown = useViewWithReceipts(view);
-  const lost = useLostCargo(detail, view);
-  const columns = quantityColumns(detail, shown, lost, useDeliveredBefore(view), useReturns(view)?.quantities);
+  const columns = quantityColumns(detail, shown, useDeliveredBefore(view), useReturns(view)?.quantities);
   const money = (amount: number) => prices && f.money({ amount, currency: prices.currency });
   const terms = termsOf(detail, view);
   const unitPrice = (line: LineView, index: number) => {

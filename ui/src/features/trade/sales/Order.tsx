@@ -29,7 +29,7 @@ import { OrderFigures } from "./Figures";
 import { LeftoverShipments, OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
 import { GoodsIssueSection } from "./GoodsIssue";
 import { InvoiceReminder } from "./InvoiceReminder";
-import { lacksRejectedGoods, OrderLines, quantityInTransit, useLostCargo } from "./Lines";
+import { isLost, lacksRejectedGoods, OrderLines, quantityInTransit } from "./Lines";
 import { useAwaitsButtons, useSellerSteps } from "./NextStep";
 import { ChangeComparison } from "./OrderChange";
 import { OrderSteps } from "./OrderSteps";
@@ -50,15 +50,14 @@ function availablePdfs(view: OrderView, quoted: boolean): PdfKind[] {
 }
 
 /** The suggested next action and the unlikely ones: a fully packed order needs an invoice, not another shipment. */
-function useSuggestedActions(
+function suggestedActions(
   view: OrderView,
   detail: DetailProps["detail"],
   party: string | null,
 ): { next?: string; later: string[]; hasMain?: boolean } {
-  const lost = useLostCargo(detail, view);
   // What is left to do stands in the page: its shipments and its deposit.
   if (view.stage === "cancelled") return { later: detail.actions.map(({ kind }) => kind), hasMain: true };
-  const travelling = { ...view, shipments: view.shipments.filter(({ subject }) => !lost.includes(subject)) };
+  const travelling = { ...view, shipments: view.shipments.filter((one) => !isLost(detail, one)) };
   const sent = (line: OrderView["lines"][number], at: number) =>
     quantityToNumber(line.received) +
     quantityToNumber(quantityInTransit(travelling, at) ?? { ...line.received, value: 0 });
@@ -189,7 +188,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         detail={{ ...detail, actions }}
         isLoading={isLoading}
         {...sellerSteps}
-        {...useSuggestedActions(view, detail, party)}
+        {...suggestedActions(view, detail, party)}
         pdfs={availablePdfs(view, wasQuoted(props))}
         after={
           <>

@@ -100,19 +100,26 @@ describe("order page", () => {
     expect(screen.getByTestId("sent-S-2")).toHaveTextContent("Counts as delivered in");
   });
 
-  it("offers shipping again when the cargo is lost", async () => {
+  it("offers shipping again, and expects nothing, when the cargo is lost", async () => {
     const { lines, shipments } = M.orderDetail().view as OrderView;
     const open = lines.slice(0, 1).map((line) => ({ ...line, received: { ...line.received, value: 0 } }));
     const lost = { ...shipments[0], counted: false, arrived: null, holds: open.map((line) => line.ordered) };
     const sold = { buyer: { party: M.SELLER }, seller: { party: ME }, invoices: [], lines: open, shipments: [lost] };
-    const actions = allowedActions("logistics.shipment-planned", "marketplace.invoiced");
+    const actions = allowedActions("logistics.shipment-planned", "marketplace.invoiced", "marketplace.received");
     const detail = M.orderDetail(sold as Partial<OrderView>, { actions });
-    const loss = () => ({ day: "2026-11-14", reason: "" });
-    renderPage(READY_SESSION, subjectUrl(M.ORDER), { ...withDetail(detail), "cargo-loss": loss });
+    const working = { code: "lost", label: "containers.status.lost" };
+    Object.assign(detail, {
+      names: {
+        ...detail.names,
+        [lost.subject ?? ""]: { ...detail.row, expected: READY_SESSION.time, transport: { working } },
+      },
+    });
+    renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail(detail));
     await waitFor(() =>
       expect(screen.getByTestId("action-logistics.shipment-planned")).toHaveAttribute("data-variant", "filled"),
     );
     expect(screen.getByTestId("order-lines")).toHaveTextContent("Lost");
+    expect(screen.getByTestId("order-shipments")).not.toHaveTextContent(/Expected|Record goods receipt/);
   });
 
   it("offers invoicing instead of shipping once all is packed", async () => {
