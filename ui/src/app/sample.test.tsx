@@ -53,6 +53,7 @@ it("lists as a company's lots what it holds, with the owner of others' goods", a
     list: ({ by }) => ({ rows: [own, bought], total: by ? 2 : 3, chips: {} }),
   });
   expect(await screen.findByTestId(`row-${bought.subject}`)).toHaveTextContent("Yongkang Flask");
+  await userEvent.click(await screen.findByTestId("more-filters"));
   await screen.findByTestId("other-goods");
   expect(requestsOf(transport, "list").at(-1)).toMatchObject({ our_stock: true, by: OWN_PARTY });
 });

@@ -109,7 +109,13 @@ it("warns of a material with only a Chinese name before it leads on to publishin
     "label-preview": () => ({ size: [70, 37], bars: [], lines: [], content: "https://example.com" }),
     "serials-issue": () => ({ record: RECORD, count: 500, first: "SN000001", last: "SN000500", can_withdraw: true }),
     labels: () => ({ file: { name: "labels.pdf", path: null, content: "e30=", size: 2 }, count: 500, next: null }),
-    passport: () => ({ base_url: null, folder: null, published: null, shipments: [] }),
+    passport: () => ({
+      base_url: null,
+      folder: null,
+      published: null,
+      shipments: [],
+      content: { maker: {}, responsible: {} },
+    }),
   });
   for (const id of ["labels", "labels-save"]) await userEvent.click(await screen.findByTestId(id));
   expect(await screen.findByTestId("chinese-names")).toHaveTextContent("铝灯体");
