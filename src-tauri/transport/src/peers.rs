@@ -190,6 +190,11 @@ impl PeerEntry {
         self.points.saturating_sub(u32::try_from(forgiven).unwrap_or(u32::MAX))
     }
 
+    /// Whether it only holds the back-off of a request that failed after its peer was forgotten.
+    fn is_leftover(&self) -> bool {
+        self.source == PeerSource::Inbound && self.addresses.is_empty() && self.refused_by_us.is_empty()
+    }
+
     fn ban_status(&self, now: Instant) -> BanStatus {
         let slowed = time_until(self.throttled_until, now);
         let dropped = time_until(self.banned_until, now);
@@ -437,7 +442,9 @@ impl PeerBook {
             refused_by_us: entry.refused_by_us.clone(),
             refused_by_peer: entry.refused_by_peer.clone(),
         };
-        self.entries().iter().map(view).collect()
+        let entries = self.entries();
+        let known = entries.iter().filter(|(_, entry)| !entry.is_leftover());
+        known.map(view).collect()
     }
 }
 

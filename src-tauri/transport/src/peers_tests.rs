@@ -46,6 +46,16 @@ fn responding_address_is_tried_first() {
 }
 
 #[test]
+fn late_failure_does_not_list_a_forgotten_peer_again() {
+    let now = Instant::now();
+    let book = sample_book(now);
+    book.forget(&key(1));
+    let wait = book.on_failure(key(1), &failure("net.unreachable"), now);
+    assert_eq!(book.view(now), []);
+    assert_eq!(book.backoff_remaining(&key(1), now), wait);
+}
+
+#[test]
 fn backoff_doubles_with_jitter_and_resets_on_success_or_wake() {
     assert_eq!(back_off(0, 0), Duration::from_millis(125));
     assert_eq!(back_off(0, 125), Duration::from_millis(250));
