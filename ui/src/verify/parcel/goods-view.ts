@@ -51,7 +51,7 @@ function factsView({ text, local, country, day }: Texts, lot: Lot, goods: Verifi
 }
 
 export function lotView(texts: Texts, lot: Lot): HTMLElement {
-  const { text, local, day } = texts;
+  const { text, local, time } = texts;
   const { goods, domain } = lot;
   if (goods === null || goods.isVoid) return element("section", { class: "card" }, paragraph(text("unchecked"), "bad"));
   const picture = goods.pictureUrl(lot.passport?.picture);
@@ -68,7 +68,7 @@ export function lotView(texts: Texts, lot: Lot): HTMLElement {
     element("h2", {}, picture ? element("img", { src: picture, alt: "" }) : icon("materials"), local(goods.name)),
     lot.isRecalled
       ? paragraph(text("recall.stop"), "tag bad")
-      : paragraph(text("recall.none", { day: day(goods.evidence.head.time) }), "tag good"),
+      : paragraph(text("recall.none", { time: time(goods.evidence.head.time) }), "tag good"),
     factsView(texts, lot, goods),
     element(
       "p",

@@ -1,18 +1,10 @@
 // The messages and formats of a parcel's page in the reader's language.
 
 import messages from "../../../../assets/consumers/page.json";
+import { formatTime } from "../day";
 import type { LocalText } from "../page/values";
 
 export const MESSAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = messages;
-
-const TIME_FORMAT = {
-  year: "numeric",
-  month: "short",
-  day: "numeric",
-  hour: "2-digit",
-  minute: "2-digit",
-  timeZoneName: "short",
-} as const;
 
 /** The first of these language tags that the page speaks. */
 export const chooseLanguage = (tags: readonly string[]) =>
@@ -35,7 +27,7 @@ export function textsIn(language: string) {
         timeZone: offset === undefined ? undefined : "UTC",
       }),
     /** In the reader's zone. */
-    time: (time: string) => new Date(time).toLocaleString(tag, TIME_FORMAT),
+    time: (time: string) => formatTime(time, tag),
   };
 }
 

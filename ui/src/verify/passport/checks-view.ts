@@ -32,7 +32,7 @@ export function checksView(view: View, trust: Trust, pin: (file: File) => Promis
     line("intact", "intact-text"),
     line("source", `source-${ground}`, trust),
     line("witness", isAlone ? "witness-alone" : "witness-network"),
-    line("age", data.server ? "age-served" : "age-copy", { day: translator.day(goods.evidence.head.time) }),
+    line("age", data.server ? "age-served" : "age-copy", { time: translator.time(goods.evidence.head.time) }),
   ];
   const online = location.protocol !== "http:" && location.protocol !== "https:" && data.url;
   return foldedCard(

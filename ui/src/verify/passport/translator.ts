@@ -3,7 +3,7 @@
 import de from "../../../../locales/de/goods/passport-page.json";
 import en from "../../../../locales/en/goods/passport-page.json";
 import zh from "../../../../locales/zh/goods/passport-page.json";
-import { DAY_MS } from "../day";
+import { DAY_MS, formatTime } from "../day";
 import type { Language } from "../page/i18n";
 import type { LocalText } from "../page/values";
 
@@ -40,6 +40,10 @@ export class Translator {
     const date = new Date(Date.parse(time ?? "") + offset * 60_000);
     const style = { day: "numeric", month: "short", year: "numeric", timeZone: "UTC" } as const;
     return Number.isNaN(date.getTime()) ? "" : date.toLocaleDateString(this.tag, style);
+  }
+
+  time(time: string): string {
+    return formatTime(time, this.tag);
   }
 
   /** How long ago a time was, by the reader's clock. */

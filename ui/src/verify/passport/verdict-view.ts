@@ -8,10 +8,10 @@ import { type IconName, icon, paragraph } from "./parts";
 import type { Translator } from "./translator";
 import { isConfirmed, type Trust } from "./trust";
 
-/** A copy older than this is no longer shown in green, since it cannot know of a later recall. */
+/** Older evidence is not shown in green, since it cannot know of a later recall. `published.rs` renews pages sooner. */
 const OLD_AFTER_DAYS = 180;
 
-/** The answers that rule out a recall up to the day of the evidence, with the key of the text that says so. */
+/** The answers that rule out a recall up to the time of the evidence, with the key of the text that says so. */
 const NO_RECALL: Readonly<Record<string, string>> = {
   unit: "no-recall",
   lot: "no-recall",
@@ -69,7 +69,7 @@ function groundView(translator: Translator, { goods, why }: Answer, trust: Trust
   return element(
     "ul",
     { class: "ground" },
-    element("li", { id: "as-of" }, translator.text(NO_RECALL[why] ?? "as-of", { day: translator.day(time), age })),
+    element("li", { id: "as-of" }, translator.text(NO_RECALL[why] ?? "as-of", { time: translator.time(time), age })),
     element("li", { id: "trust", class: isConfirmed(trust) ? "" : "unconfirmed" }, trustText(translator, trust)),
     goods.report.not_proved.includes("simulated-clock") ? element("li", {}, translator.text("simulated")) : null,
   );

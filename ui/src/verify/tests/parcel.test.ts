@@ -2,9 +2,11 @@
 
 // @vitest-environment jsdom
 import { expect, test, vi } from "vitest";
-import { type ParcelData, verifyLots } from "../parcel/data";
-import { chooseLanguage, MESSAGES } from "../parcel/texts";
+import { type Lot, type ParcelData, verifyLots } from "../parcel/data";
+import { lotView } from "../parcel/goods-view";
+import { chooseLanguage, MESSAGES, textsIn } from "../parcel/texts";
 import { showParcel } from "../parcel/view";
+import { VerifiedGoods } from "../passport/goods";
 import { readSample } from "./samples";
 
 const time = "2027-03-01T12:00:00.000Z";
@@ -52,6 +54,11 @@ test("a recall in the evidence comes first, and altered evidence proves nothing"
     expect(textContent).toContain(text);
   expect(textContent).not.toContain("UTC+01:00");
   expect(textContent).not.toContain("No recall");
+});
+
+test("the absence of a recall is stated with the time of day, since one may follow on the same day", () => {
+  const root = lotView(textsIn("en"), { name: "l", goods: VerifiedGoods.verify(recalled), isRecalled: false } as Lot);
+  expect(root.querySelector(".tag.good")?.textContent).toMatch(/^No recall known as of .* 2026, \d\d:\d\d UTC$/);
 });
 
 test("a request has a receipt only once the shop has stored it", async () => {

@@ -16,9 +16,9 @@ import { readSample } from "./samples";
 const LOT = readSample("lot.json");
 const headOf = (root: HTMLElement) => [root.dataset.look, ...textsOf(root, "#verdict, #as-of")];
 
-test("a genuine lot has a short verdict and the day up to which no recall is known, and its checks are folded", () => {
+test("a genuine lot has a short verdict and the time up to which no recall is known, and its checks are folded", () => {
   const root = renderFile(LOT, { isTrusted: true });
-  expect(headOf(root)).toEqual(["genuine", "Genuine", expect.stringMatching(/^No recall known as of 26 Dec 2026 /)]);
+  expect(headOf(root)).toEqual(["genuine", "Genuine", "No recall known as of 26 Dec 2026, 01:01 UTC (9 days ago)"]);
   expect(root.querySelector("header")?.textContent).not.toMatch(/block|not recalled/);
   expect(textsOf(root, "#checks:not([open]) [data-state=passed]").length).toBeGreaterThan(8);
 });
@@ -43,9 +43,9 @@ test("a year-old file is told apart, unless its records were read just now", () 
   );
   vi.unstubAllGlobals();
   expect(heads).toEqual([
-    ["old", "Genuine, as of 12 months ago", "No recall known as of 26 Dec 2026 (12 months ago)"],
-    ["old", "Unconfirmed, as of 12 months ago", "No recall known as of 26 Dec 2026 (12 months ago)"],
-    ["genuine", "Genuine", "No recall known as of 26 Dec 2026 (read just now)"],
+    ["old", "Genuine, as of 12 months ago", "No recall known as of 26 Dec 2026, 01:01 UTC (12 months ago)"],
+    ["old", "Unconfirmed, as of 12 months ago", "No recall known as of 26 Dec 2026, 01:01 UTC (12 months ago)"],
+    ["genuine", "Genuine", "No recall known as of 26 Dec 2026, 01:01 UTC (read just now)"],
   ]);
 });
 
