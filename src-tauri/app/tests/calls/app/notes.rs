@@ -139,4 +139,8 @@ fn suppliers_of_one_name_are_told_apart_by_country() {
     });
     assert_ne!(makers[0][0], makers[0][1]);
     assert_eq!(makers[0], makers[1]);
+    let numbers = makers[0]
+        .each_ref()
+        .map(|maker| call_ok(&app, json!({ "call": "open", "subject": maker["partner"] }))["row"]["number"].take());
+    assert_eq!(numbers, ["P-0001", "P-0002"]);
 }

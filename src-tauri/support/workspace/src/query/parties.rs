@@ -10,7 +10,7 @@ use base::convert::parse_subject;
 use base::error::Result;
 use formats::spelling::spelling_key;
 use ledger::{Party, Subject};
-use node::{NodeError, RowQuery, Tables};
+use node::RowQuery;
 use std::collections::BTreeSet;
 use systems::State;
 use systems::parties::sealed::neutral_name;
@@ -72,7 +72,6 @@ pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Resu
         rows.push(names::row(workspace, &Subject::party(&member))?);
     }
     let key = spelling_key(text);
-    let us = workspace.party();
     rows.sort_by_cached_key(|row| !spellings(row).any(|name| spelling_key(name) == key));
     let mut choices: Vec<PartyChoice> = Vec::new();
     for row in rows {
@@ -93,11 +92,10 @@ pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Resu
     for choice in &mut choices {
         choice.mark = namesakes.mark(&choice.name, named_subject(&choice.id).as_slice())?;
     }
-    let stem = own_stem(workspace, "P-")?;
     Ok(PartyChoices {
         choices,
         more,
-        next_number: workspace.node.with_outbox(|tables| next_number(tables, &us, &stem))?,
+        next_number: next_partner_number(workspace, 0)?,
     })
 }
 
@@ -222,12 +220,17 @@ pub fn with_duplicates(workspace: &Workspace, mut firms: Vec<Subject>) -> Result
     Ok(firms)
 }
 
-fn next_number(tables: &Tables<'_>, us: &Party, stem: &str) -> Result<String, NodeError> {
-    let highest = tables.highest_numbers("partner", us, stem)?;
+/// The number of a new partner, if `ahead` others are created before it in the same signature.
+pub fn next_partner_number(workspace: &Workspace, ahead: usize) -> Result<String> {
+    let stem = own_stem(workspace, "P-")?;
+    let us = workspace.party();
+    let highest = workspace
+        .node
+        .with_outbox(|tables| tables.highest_numbers("partner", &us, &stem))?;
     let counters = highest
         .iter()
-        .filter_map(|number| split_counter(number).1.parse::<u64>().ok());
-    Ok(format!("{stem}{:04}", counters.max().unwrap_or_default() + 1))
+        .filter_map(|number| split_counter(number).1.parse::<usize>().ok());
+    Ok(format!("{stem}{:04}", counters.max().unwrap_or_default() + ahead + 1))
 }
 
 /// Widens a filter for a firm's shipments to those that name a partner that is linked to it or merged into it.

@@ -24,7 +24,7 @@ use systems::{Payload, State};
 use ts_rs::TS;
 use workspace::notes;
 use workspace::open_ledger::Workspace;
-use workspace::query::numbering;
+use workspace::query::{numbering, parties};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::signing::correction::replacing;
@@ -49,9 +49,6 @@ pub struct LotMaterial {
     /// Its country of origin.
     pub origin: Option<String>,
 }
-
-/// Maximum code points of a number.
-const MAX_NUMBER_CHARS: usize = 60;
 
 /// The records that precede the lot.
 struct Batch<'a> {
@@ -306,26 +303,11 @@ impl Batch<'_> {
         let id = systems::parties::sealed::partner_id(node::random()?);
         let profile = json!({ "name": LocalText::in_all_languages(name), "country": country, "identifiers": [],
             "roles": ["manufacturer"], "visibility": "unlisted" });
-        let key = spelling_key(name);
-        let has_namesake = match self.find("partner", name, None) {
-            Err(error) if error.code == ErrorCode::MaterialAmbiguous => true,
-            found => {
-                found?.is_some()
-                    || self
-                        .created
-                        .keys()
-                        .any(|(kind, known, _)| *kind == "partner" && *known == key)
-            }
-        };
-        let number = if has_namesake {
-            format!("{country} {name}")
-        } else {
-            name.to_owned()
-        };
-        let number: String = number.chars().take(MAX_NUMBER_CHARS).collect();
+        let ahead = self.created.keys().filter(|(kind, ..)| *kind == "partner").count();
+        let number = parties::next_partner_number(self.workspace, ahead)?;
         self.add(
             "parties.partner-named.1",
-            json!({ "number": number.trim(), "id": id, "profile": profile }),
+            json!({ "number": number, "id": id, "profile": profile }),
         )?;
         let partner = self.own("partner", &id)?;
         self.created.insert(
