@@ -177,7 +177,7 @@ function ListField(props: FieldsProps & { field: Field; path: string; label: str
         <div key={n} className="sr-list-entry">
           <Fields
             {...props}
-            foldsAll={false}
+            foldsAll={field.foldsAll}
             collapsible={field.collapsible}
             fields={field.fields ?? []}
             values={entry}

@@ -16,7 +16,6 @@ import { type Field, FieldHintsContext, type FormValues } from "./spec";
 
 /** Whether an input parses without an error to nothing. */
 function holdsNothing(field: Field, values: FormValues): boolean {
-  if (field.isBlank) return field.isBlank(values[field.path]);
   const { body, problems } = assembleBody([field], values);
   const value = body[field.path];
   return problems.length === 0 && (value === undefined || (Array.isArray(value) && value.length === 0));

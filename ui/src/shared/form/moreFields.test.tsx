@@ -51,8 +51,9 @@ it("asks for the reason of a weight gain only once the core has found one", asyn
   };
   const problems = [{ code: "supply-chain.mass", field: "difference", values: {}, retry: false }];
   await openForm("supply-chain.lot-made", lot, { "review-lot": () => ({ review: "r", records: [], problems }) });
-  expect(field("materials.0.material")).not.toBeVisible();
-  await userEvent.click(screen.getByTestId("more-fields"));
+  await userEvent.click(screen.getByRole("button", { name: "Add a material" }));
+  for (const path of ["number", "quantity", "supplier", "origin"]) expect(field(`materials.0.${path}`)).toBeVisible();
+  expect(field("materials.0.received")).not.toBeVisible();
   await userEvent.type(field("materials.0.material"), "Steel");
   expect(screen.queryByTestId("field-difference")).toBeNull();
   await userEvent.click(screen.getByTestId("save"));

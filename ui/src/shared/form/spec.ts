@@ -86,8 +86,6 @@ export interface Field {
    * `until-error`: it only answers an error, and is not offered before.
    */
   folds?: "never" | "if-empty" | "until-error";
-  /** Whether the input holds nothing of the user's, where it starts with more than blanks. */
-  isBlank?(value: unknown): boolean;
   /** The field is shown only if this returns true; otherwise `fixed` may supply its member. */
   when?(from: FormContext): boolean;
   /** `select`, `many`: the values, in the order the record requires. `yes-no`: the two option names, yes first. */
@@ -132,6 +130,8 @@ export interface Field {
   priced?(body: Body): JsonValue | undefined;
   /** `list`, `group`: show valid, prefilled nested fields as text until the user edits them. */
   collapsible?: boolean;
+  /** `list`: an entry's empty, optional fields are folded even if none of its fields is required. */
+  foldsAll?: boolean;
   /** `list`: the minimum number of entries. */
   minEntries?: number;
   /** Span the form's full width. The default depends on the type. */

@@ -192,6 +192,7 @@ it("saves a lot with its materials in one step", async () => {
   const url = `#/form/supply-chain.lot-made?said=${encodeURIComponent(JSON.stringify(lot))}`;
   const prepared = { review: "r1", records: [], fingerprint: "", problems: [] };
   const transport = renderPage(READY_SESSION, url, { "review-lot": () => prepared });
+  await userEvent.click(await screen.findByTestId("add-materials"));
   await retype("field-materials.0.number", "Yarn");
   const number = screen.getByTestId<HTMLInputElement>("field-materials.0.number");
   const offered = () => document.getElementById(number.getAttribute("aria-controls") ?? "") as HTMLElement;

@@ -10,7 +10,7 @@ import { lazyComponent } from "../../../shared/navigation/feature";
 import { kindOf, viewOf } from "../../../shared/records/payload";
 import { EXPIRES_FIELD, processingReviewCall } from "./expiry";
 import { LotWarnings } from "./LotWarnings";
-import { DIFFERENCE_FIELD, lotReviewCall, MATERIALS_FIELD, withBlankRow } from "./materials";
+import { DIFFERENCE_FIELD, lotReviewCall, MATERIALS_FIELD, withRowDefaults } from "./materials";
 import { ProcessingNotes } from "./ProcessingNotes";
 import { storedText, withPackingFacts } from "./packingFacts";
 import { serialNumberField } from "./SerialField";
@@ -95,9 +95,9 @@ const lotForm: Form = {
     const about = view?.type === "product" ? view : null;
     const quantity = { text: "", unit: about?.unit ?? "KGM" };
     const origin = about ? storedText(from, "origin") : undefined;
-    return withBlankRow({ product: about?.subject, quantity, origin, at: nowInput() });
+    return { product: about?.subject, quantity, origin, at: nowInput() };
   },
-  deriveValues: (_from, _before, next) => withBlankRow(next),
+  deriveValues: (_from, _before, next) => withRowDefaults(next),
   // They belong to other records of the same signature.
   fixed: () => ({ materials: undefined, expires: undefined, difference: undefined }),
   reviewCall: lotReviewCall,

@@ -1,14 +1,14 @@
 // Tests the rows of a lot's materials.
 
 import { expect, it } from "vitest";
-import { lotReviewCall, withBlankRow } from "./materials";
+import { lotReviewCall, withRowDefaults } from "./materials";
 
 const BLANK = { quantity: { text: "", unit: "H87" }, origin: "CN", received: { text: "", unit: "H87" } };
 const DRIVER = { ...BLANK, material: "Driver", number: "B9", quantity: { text: "500", unit: "H87" } };
 
-it("begins an added row like an automatic one", () => {
-  expect(withBlankRow({ origin: "CN", materials: [DRIVER] }).materials).toEqual([DRIVER, BLANK]);
-  expect(withBlankRow({ origin: "CN", materials: [DRIVER, {}] }).materials).toEqual([DRIVER, BLANK]);
+it("adds no row by itself, and begins an added one with the origin of the lot", () => {
+  expect(withRowDefaults({ origin: "CN", materials: [DRIVER] }).materials).toEqual([DRIVER]);
+  expect(withRowDefaults({ origin: "CN", materials: [DRIVER, {}] }).materials).toEqual([DRIVER, BLANK]);
 });
 
 it("reviews only the rows that are filled in", () => {

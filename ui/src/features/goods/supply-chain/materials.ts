@@ -1,4 +1,4 @@
-// The materials of a new lot, in rows that add themselves, and the call that reviews the lot with them.
+// The materials of a new lot, and the call that reviews the lot with them.
 
 import type { Call, LotMade, LotMaterial } from "../../../api/generated";
 import { assembleBody } from "../../../shared/form/assemble";
@@ -6,19 +6,22 @@ import type { Field, FormValues } from "../../../shared/form/spec";
 import type { Body } from "../../../shared/records/payload";
 import { typedExpiry } from "./expiry";
 
+const USUAL = { optional: true, folds: "never" } as const;
+
 /** The core says which fields a row lacks, since that depends on whether its lot exists. */
 export const MATERIALS_FIELD: Field = {
   path: "materials",
   label: "materials.title",
   type: "list",
   optional: true,
-  isBlank: (rows) => !((rows ?? []) as FormValues[]).some(isFilled),
+  folds: "never",
+  foldsAll: true,
   fields: [
-    { path: "material", type: "text", optional: true, label: "materials.material", from: ["products"] },
-    { path: "number", type: "text", optional: true, label: "materials.number", from: ["lots"] },
-    { path: "quantity", type: "quantity", optional: true, label: "materials.quantity" },
-    { path: "supplier", type: "text", optional: true, label: "materials.supplier" },
-    { path: "origin", type: "country", optional: true, label: "materials.origin" },
+    { path: "material", type: "text", ...USUAL, label: "materials.material", from: ["products"] },
+    { path: "number", type: "text", ...USUAL, label: "materials.number", from: ["lots"] },
+    { path: "quantity", type: "quantity", ...USUAL, label: "materials.quantity" },
+    { path: "supplier", type: "text", ...USUAL, label: "materials.supplier" },
+    { path: "origin", type: "country", ...USUAL, label: "materials.origin" },
     { path: "received", type: "quantity", optional: true, label: "materials.received" },
   ],
 };
@@ -40,11 +43,11 @@ function withReceivedUnit(row: FormValues): FormValues {
   return received?.text ? row : { ...row, received: { text: "", unit: used?.unit } };
 }
 
-/** Keeps one blank row below those that are filled in. A row that the user adds begins like it. */
-export function withBlankRow(values: FormValues): FormValues {
+/** A row that the user adds begins with a unit and the origin of the lot. */
+export function withRowDefaults(values: FormValues): FormValues {
   const blank = { quantity: { text: "", unit: "H87" }, origin: values.origin };
   const rows = rowsOf(values).map((row) => (Object.keys(row).length === 0 ? blank : row));
-  return { ...values, materials: (rows.every(isFilled) ? [...rows, blank] : rows).map(withReceivedUnit) };
+  return { ...values, materials: rows.map(withReceivedUnit) };
 }
 
 export function lotReviewCall(lot: Body, values: FormValues, attached: string[]): Call | undefined {
