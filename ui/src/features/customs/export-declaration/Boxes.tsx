@@ -4,6 +4,7 @@ import { TextInput } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
 import type { BoxNeed, DeclarationBox, DeclarationDraft, UserError } from "../../../api/generated";
+import { Foldable } from "../../../shared/form/MoreFields";
 import { useLocale } from "../../../shared/format/format";
 import { SearchSelect } from "../../../shared/inputs/SearchSelect";
 import { formatDecimalInput } from "../cases/amounts";
@@ -24,6 +25,8 @@ const CHOICES: Partial<Record<DeclarationBox, string[]>> = {
 };
 export const isAboutGoods = (box: DeclarationBox): boolean => box === "brand-type" || box === "preference";
 
+export const isNeeded = (need: BoxNeed): boolean => need === "required" || need === "messages";
+
 /** The error and test id of the field at a path. */
 function useField(problems: UserError[]) {
   const { t } = useTranslation();
@@ -43,9 +46,8 @@ export function BoxFields(props: FieldsProps & { which(box: DeclarationBox, need
     const put = (text: string) => set({ boxes: { ...typed.boxes, [box]: text } });
     const common = { ...field(`boxes.${box}`), label: t(`declaration.boxes.${box}`), value: typed.boxes[box] ?? known };
     const codes = CHOICES[box];
-    return codes ? (
+    const input = codes ? (
       <SearchSelect
-        key={box}
         {...common}
         value={common.value || null}
         withAsterisk={need === "required"}
@@ -57,12 +59,17 @@ export function BoxFields(props: FieldsProps & { which(box: DeclarationBox, need
       />
     ) : (
       <TextInput
-        key={box}
         {...common}
-        withAsterisk={need === "required" || need === "messages"}
+        withAsterisk={isNeeded(need)}
         placeholder={known || t(`declaration.hints.${box}`, "")}
         onChange={(e) => put(e.currentTarget.value)}
       />
+    );
+    const isOptional = !isNeeded(need) && !isAboutGoods(box);
+    return (
+      <Foldable key={box} name={common.label} isEmpty={isOptional && !common.value && !common.error}>
+        {input}
+      </Foldable>
     );
   });
 }

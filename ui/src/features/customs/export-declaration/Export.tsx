@@ -9,6 +9,7 @@ import { useCall, useCallMutation } from "../../../api/hooks";
 import { Banner, Hint, QuietButton, Section, Soft } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { useDraft } from "../../../shared/form/draft";
+import { MoreFields } from "../../../shared/form/MoreFields";
 import { openPrefilled } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format/format";
 import { Concerns } from "../../../shared/goods/Concerns";
@@ -19,7 +20,7 @@ import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import { AssumedGoodsInputs, statedGoods, type TypedQuantities } from "../cases/AssumedGoods";
 import { translateCitation } from "../cases/names";
-import { BoxFields, CostFields, type FieldsProps, FilingFields, isAboutGoods } from "./Boxes";
+import { BoxFields, CostFields, type FieldsProps, FilingFields, isAboutGoods, isNeeded } from "./Boxes";
 import { Checks } from "./Checks";
 import { FormFiles } from "./FormFiles";
 import { GoodsGrid } from "./Goods";
@@ -67,10 +68,8 @@ function PartQuantities({ draft: { assumed }, typed, set }: FieldsProps) {
 function Inputs(props: FieldsProps) {
   const { t } = useLocale();
   const { draft, typed, problems, set } = props;
-  const isRare = ({ field }: UserError) =>
-    draft.asked.some(([box, need]) => need === "rare" && field === `boxes.${box}`);
   return (
-    <>
+    <MoreFields>
       <RegimeChoice {...props} />
       <PartQuantities {...props} />
       {draft.amends && <Hint data-testid="amends">{t("declaration.amends", { number: draft.form.number })}</Hint>}
@@ -81,22 +80,19 @@ function Inputs(props: FieldsProps) {
         ))}
       <div className="sr-export-fields">
         <FilingFields {...props} />
-        <BoxFields {...props} which={(box, need) => need !== "rare" && !isAboutGoods(box)} />
+        <BoxFields {...props} which={(box, need) => isNeeded(need) && !isAboutGoods(box)} />
         <CostFields {...props} />
       </div>
-      <details className="sr-landed-more" open={problems.some(isRare) || undefined}>
-        <summary data-testid="more-boxes">{t("declaration.more")}</summary>
-        <div className="sr-export-fields">
-          <BoxFields {...props} which={(_, need) => need === "rare"} />
-        </div>
-      </details>
       <Section title={t("declaration.goods")} id="export-goods">
         <div className="sr-export-fields">
           <BoxFields {...props} which={isAboutGoods} />
         </div>
         <GoodsGrid draft={draft} goods={typed.goods} problems={problems} set={(goods) => set({ goods })} />
       </Section>
-    </>
+      <div className="sr-export-fields">
+        <BoxFields {...props} which={(box, need) => !isNeeded(need) && !isAboutGoods(box)} />
+      </div>
+    </MoreFields>
   );
 }
 

@@ -138,7 +138,6 @@ export function GoodsGrid({ draft, goods, problems, set }: GoodsProps) {
   };
   return (
     <>
-      <Hint>{t("declaration.goods-why")}</Hint>
       <Grid
         path="goods"
         label={t("declaration.goods")}
@@ -152,6 +151,7 @@ export function GoodsGrid({ draft, goods, problems, set }: GoodsProps) {
           <option key={code} value={name.zh} label={`${code} ${f.local(name)}`} />
         ))}
       </datalist>
+      <Hint>{t("declaration.goods-why")}</Hint>
       <div className="sr-line sr-export-tools">
         {rows.length > 1 && (
           <SecondaryButton onClick={copyDown} data-testid="fill-down">

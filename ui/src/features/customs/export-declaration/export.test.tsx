@@ -107,6 +107,17 @@ describe("the export declaration", () => {
     });
   });
 
+  it("folds the optional boxes, except those with a value", async () => {
+    const form = { about: SHIPMENT, values: { boxes: { remarks: "样品" } } };
+    const asked: DeclarationDraft["asked"] = [...DRAFT.asked, ["bill", "useful"], ["remarks", "rare"]];
+    open([{ id: "d1", kind: "customs.export", form, changed: "2026-11-20T03:01:00.000Z" }], { asked });
+    expect(await screen.findByTestId("field-boxes.remarks")).toBeVisible();
+    expect(screen.getByTestId("field-boxes.exit-office")).toBeVisible();
+    expect(screen.getByTestId("field-boxes.bill")).not.toBeVisible();
+    fireEvent.click(screen.getByRole("button", { name: /More fields.*B\/L or waybill number/ }));
+    expect(screen.getByTestId("field-boxes.bill")).toBeVisible();
+  });
+
   it("continues the shipment's draft", async () => {
     const form = { about: SHIPMENT, values: { boxes: { "exit-office": "北仑海关" } } };
     open([{ id: "d1", kind: "customs.export", form, changed: "2026-11-20T03:01:00.000Z" }]);

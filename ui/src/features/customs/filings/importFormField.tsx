@@ -5,9 +5,10 @@ import { TextInput } from "@mantine/core";
 import { createContext, useContext, useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { DataElement, FilingData } from "../../../api/generated";
-import { Facts, Fieldset, Hint, UnfoldButton } from "../../../components/Blocks";
+import { Facts, Fieldset, Hint, Section, UnfoldButton } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { CountryField } from "../../../shared/form/Fields";
+import { Foldable, MoreFields } from "../../../shared/form/MoreFields";
 import type { CustomField, CustomFieldProps } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format/format";
 import { Gaps, isFaulty, useElementTexts } from "./elements";
@@ -113,11 +114,14 @@ function ImportForm({ data, label, path, value, set }: CustomFieldProps & { data
         )}
         <EntryInputs elements={entered.filter(isOpen)} entries={entries} set={change} />
         <Gaps elements={data.elements.filter((one) => !one.entered)} id="form-gaps" />
-        <details className="sr-landed-more">
-          <summary>{t("filings.summary")}</summary>
-          <EntryInputs elements={summaryOnly} entries={entries} set={set} />
-          <Gaps elements={data.summary.filter((one) => !one.entered)} id="summary-gaps" />
-        </details>
+        <MoreFields>
+          <Foldable name={t("filings.summary")} isEmpty={summaryOnly.every(({ name }) => !entries[name])}>
+            <Section title={t("filings.summary")}>
+              <EntryInputs elements={summaryOnly} entries={entries} set={set} />
+              <Gaps elements={data.summary.filter((one) => !one.entered)} id="summary-gaps" />
+            </Section>
+          </Foldable>
+        </MoreFields>
       </div>
     </Fieldset>
   );
