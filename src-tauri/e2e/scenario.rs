@@ -434,7 +434,9 @@ impl Company {
         }
         desktop.activate(&testid_selector("sign")).await?;
         desktop.wait_for_count("[data-testid=review-screen]", 0).await?;
-        desktop.wait_for("signing-signed").await?;
+        // The notice of a recall's letters takes the place of the confirmation.
+        let notice = "[data-testid=signing-signed], [data-testid=exported]";
+        desktop.find(notice).await?;
         if state.is_empty() {
             return Ok(());
         }

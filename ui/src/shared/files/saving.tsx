@@ -49,6 +49,16 @@ const dismiss = (isDone: (outcome: Outcome) => boolean) =>
 /** Failures stay until the user deals with them. */
 export const dismissSavedFiles = () => dismiss(({ error }) => !error);
 
+/** Calls the listener whenever a file gets its notice, until the returned function is called. */
+export function onSaveNotice(listener: () => void): () => void {
+  let known = state.outcomes;
+  return subscribe(() => {
+    const hasNew = state.outcomes.some((outcome) => !known.includes(outcome));
+    known = state.outcomes;
+    if (hasNew) listener();
+  });
+}
+
 function download({ name, content }: MadeFile): void {
   const address = URL.createObjectURL(new Blob([fromBase64(content)]));
   const link = document.createElement("a");

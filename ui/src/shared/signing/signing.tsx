@@ -1,4 +1,4 @@
-// Signs a review, and confirms it in a bar that outlasts the page.
+// Signs a review, and confirms it in a bar on the page that opens next.
 
 import { Button } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
@@ -7,9 +7,10 @@ import { useTranslation } from "react-i18next";
 import type { Review, SignResult } from "../../api/generated";
 import { call } from "../../api/host";
 import { Link } from "../../components/Blocks";
+import { dismissSavedFiles, onSaveNotice } from "../files/saving";
 import { isRecall, reviewConcerns } from "../goods/concernWarnings";
 import { FIRST_PAGES } from "../membership/exchangePages";
-import { recordUrl } from "../navigation/route";
+import { parseRoute, recordUrl } from "../navigation/route";
 import { voidedPayload } from "../records/payload";
 
 /** Milliseconds without input required after a signing key, so that a slow scanner cannot trigger it. */
@@ -133,13 +134,36 @@ export function onDraftSigned(listener: (draft: string) => void): () => void {
 
 const SigningContext = createContext<SigningControls | null>(null);
 
+const currentPage = () => parseRoute(window.location.hash).parts.join("/");
+
+/** Calls the listener when the user opens another page. The page that signing opens by itself does not count. */
+function onUserLeaves(listener: () => void): () => void {
+  let page: string | undefined;
+  const notePage = () => {
+    page ??= currentPage();
+  };
+  const check = () => page !== undefined && page !== currentPage() && listener();
+  const inputs = ["pointerdown", "keydown"];
+  for (const type of inputs) window.addEventListener(type, notePage, true);
+  window.addEventListener("hashchange", check);
+  return () => {
+    for (const type of inputs) window.removeEventListener(type, notePage, true);
+    window.removeEventListener("hashchange", check);
+  };
+}
+
 export function SigningProvider(props: { children: ReactNode }) {
   const client = useQueryClient();
   const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
   useEffect(() => {
     if (!confirmation) return;
-    const timer = setTimeout(() => setConfirmation(null), CONFIRMATION_MS);
-    return () => clearTimeout(timer);
+    const dismiss = () => setConfirmation(null);
+    const timer = setTimeout(dismiss, CONFIRMATION_MS);
+    const stops = [onUserLeaves(dismiss), onSaveNotice(dismiss)];
+    return () => {
+      clearTimeout(timer);
+      for (const stop of stops) stop();
+    };
   }, [confirmation]);
   const signing = useMemo<SigningControls>(
     () => ({
@@ -151,12 +175,16 @@ export function SigningProvider(props: { children: ReactNode }) {
         // Signing succeeded, so ignore a failure here: the user can dismiss the rejected record by hand.
         if (plan.resubmits)
           await call({ call: "aside-done", pages: FIRST_PAGES, id: plan.resubmits }).catch(() => undefined);
+        dismissSavedFiles();
         setConfirmation({ about: { kind: plan.kind }, signed });
         // The page that opens next must not show what was just changed.
         client.removeQueries({ predicate: (query) => query.getObserversCount() === 0 });
         client.invalidateQueries();
       },
-      announce: (text, signed) => setConfirmation({ about: { text }, signed }),
+      announce(text, signed) {
+        dismissSavedFiles();
+        setConfirmation({ about: { text }, signed });
+      },
       dismiss: () => setConfirmation(null),
     }),
     [confirmation, client],

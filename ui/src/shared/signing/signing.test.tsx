@@ -1,0 +1,44 @@
+// Tests that the confirmation of a signature gives way to the next page and to a later notice.
+
+import { act, screen, waitFor } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import { lotRow, READY_SESSION } from "../../test/mock-core";
+import { renderPage } from "../../test/render";
+import { saveFile } from "../files/saving";
+import { navigate } from "../navigation/route";
+
+const save = async (name: string) => ({ path: `/downloads/${name}`, can_open: false });
+
+async function openReview() {
+  const url = `#/form/supply-chain.inspected?about=${encodeURIComponent(lotRow(0).subject)}`;
+  Object.assign(renderPage(READY_SESSION, url), { save });
+  await userEvent.type(await screen.findByTestId("field-note"), "all good");
+  await userEvent.click(screen.getByTestId("field-outcome"));
+  await userEvent.click(await screen.findByRole("option", { name: "Passed" }));
+  await userEvent.click(screen.getByTestId("review"));
+  await screen.findByTestId("review-screen");
+}
+
+async function sign() {
+  await userEvent.click(screen.getByTestId("sign"));
+  await screen.findByTestId("timeline");
+  expect(screen.getByTestId("signing-signed")).toBeVisible();
+}
+
+it("stays on the page that signing opens, and goes when the user leaves that", async () => {
+  await openReview();
+  await sign();
+  await userEvent.click(document.body);
+  expect(screen.getByTestId("signing-signed")).toBeVisible();
+  navigate(["goods", "lots"]);
+  await waitFor(() => expect(screen.queryByTestId("signing-signed")).toBeNull(), { timeout: 2000 });
+});
+
+it("shows only the later of a signature and a saved file", async () => {
+  await openReview();
+  await sign();
+  await act(async () => saveFile("a.pdf", "e30="));
+  await screen.findByTestId("exported");
+  expect(screen.queryByTestId("signing-signed")).toBeNull();
+});
