@@ -44,6 +44,8 @@ interface Props {
   shipment: string;
   container: string | null;
   kind?: StatusKind;
+  /** Only the ETA is asked for. */
+  isEtaOnly?: boolean;
   /** The line to correct or remove. */
   wrong?: ContainerEvent;
   onClose(): void;
@@ -80,7 +82,7 @@ export function ContainerChoice(props: { all: string[]; chosen: string[]; onChan
   );
 }
 
-function StatusFields({ texts, set }: { texts: Texts; set(texts: Texts): void }) {
+function StatusFields({ texts, isEtaOnly, set }: { texts: Texts; isEtaOnly?: boolean; set(texts: Texts): void }) {
   const { t } = useLocale();
   const kinds = [...new Set(["", ...KINDS, texts.kind])];
   const example = t("forms.day-hint");
@@ -103,11 +105,13 @@ function StatusFields({ texts, set }: { texts: Texts; set(texts: Texts): void })
       maxLength: 60,
       value: texts[name],
       "data-testid": `status-${name}`,
+      "data-autofocus": isEtaOnly,
     };
     const enter = (text: string) => set({ ...texts, [name]: text });
     if (name === "time" || name === "eta") return <DateField key={name} {...props} onChange={enter} />;
     return <TextInput key={name} {...props} onChange={(event) => enter(event.currentTarget.value)} />;
   };
+  if (isEtaOnly) return input("eta");
   return (
     <>
       <NativeSelect
@@ -124,7 +128,7 @@ function StatusFields({ texts, set }: { texts: Texts; set(texts: Texts): void })
 }
 
 export function StatusDialog(props: Props) {
-  const { shipment, container, wrong, onClose } = props;
+  const { shipment, container, wrong, isEtaOnly, onClose } = props;
   const { t, f } = useLocale();
   const describe = useStatusText();
   const signing = useSigning();
@@ -133,7 +137,7 @@ export function StatusDialog(props: Props) {
   const all = useCall({ call: "shipment-progress", shipment }).data?.containers.flatMap((row) => row.container ?? []);
   const review = useCallMutation<"review-status">();
   const sign = useRefreshingMutation<"sign">();
-  const title = t(wrong ? "containers.correct" : "containers.enter");
+  const title = t(wrong ? "containers.correct" : isEtaOnly ? "containers.enter-eta" : "containers.enter");
   const removes = wrong?.id ?? undefined;
   const signAtOnce = (id: string) =>
     sign.mutate(
@@ -162,7 +166,7 @@ export function StatusDialog(props: Props) {
     <Dialog opened onClose={onClose} title={title} closeOnClickOutside={false}>
       <SubmitForm className="sr-container-form" onSubmit={submit}>
         <ContainerChoice all={all ?? []} chosen={chosen} onChange={setChosen} />
-        <StatusFields texts={texts} set={setTexts} />
+        <StatusFields texts={texts} isEtaOnly={isEtaOnly} set={setTexts} />
         {texts.kind === "delivered" && <Concerns subject={shipment} />}
         <ErrorBanner error={review.error ?? sign.error} />
         <ButtonRow>

@@ -38,6 +38,36 @@ function shipmentDetail(): Detail {
   };
 }
 
+it("takes the first ETA where the page says that there is none", async () => {
+  const core = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: shipmentDetail,
+    "shipment-progress": () => ({ containers: containers.slice(0, 1), split_into: [] }),
+    "review-status": () => ({ review: "r", records: [], fingerprint: "f", problems: [] }),
+    sign: () => ({ records: [] }),
+  });
+  await userEvent.click(await screen.findByTestId("eta-enter", {}, { timeout: 9000 }));
+  await userEvent.type(await screen.findByTestId("status-eta"), "2027-02-10{Enter}");
+  await waitFor(() => expect(requestsOf(core, "sign")).toHaveLength(1));
+  expect(requestsOf(core, "review-status")[0]?.entry).toMatchObject({ containers: [], kind: null, eta: "2027-02-10" });
+});
+
+it("signs a departure with the first ETA", async () => {
+  const detail = shipmentDetail();
+  const body = { shipment: SUBJECT, revision: 1, details: { carrier: "ONE" } };
+  Object.assign(detail, {
+    amendment: { kind: "logistics.shipment-amended.1", body },
+    actions: [{ kind: "logistics.shipment-amended", refused: null }],
+  });
+  const url = `#/form/logistics.departed?about=${encodeURIComponent(SUBJECT)}`;
+  const core = renderPage(READY_SESSION, url, { open: () => detail });
+  await userEvent.type(await screen.findByTestId("field-eta", {}, { timeout: 9000 }), "2027-02-10");
+  await userEvent.click(screen.getByTestId("review"));
+  await waitFor(() => expect(requestsOf(core, "review")).toHaveLength(1));
+  const [departure, amendment] = requestsOf(core, "review")[0]?.payloads ?? [];
+  expect(JSON.stringify(departure)).not.toContain('"eta"');
+  expect(amendment?.body).toEqual({ ...body, details: { carrier: "ONE", eta: expect.stringMatching(/^2027-02-10/) } });
+});
+
 it("enters a discharge in three actions, and offers the rolled container for a split", async () => {
   const review = () => ({ review: "r", records: [], fingerprint: "f", problems: [] });
   const core = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {

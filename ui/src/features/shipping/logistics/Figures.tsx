@@ -1,11 +1,14 @@
 // What a shipment's page says first: where it is, when it comes, what holds it and when its free time ends.
 
+import { useState } from "react";
 import type { Row, ShipmentProgress, ShipmentView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { type KeyFigure, KeyFigures } from "../../../components/Blocks";
+import { type KeyFigure, KeyFigures, UnfoldButton } from "../../../components/Blocks";
 import { joinParts, useLocale } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
 import { DaysOver, runningPeriods } from "../../../shared/shipping/FreightCells";
 import { isSamePlace } from "../../../shared/shipping/stops";
+import { StatusDialog } from "../containers/StatusDialog";
 import { type Journey, journeyOf } from "./journey";
 
 function useLocation(
@@ -24,6 +27,20 @@ function useLocation(
   };
 }
 
+function EnterEta({ shipment }: { shipment: string }) {
+  const { t } = useLocale();
+  const [isOpen, setOpen] = useState(false);
+  if (useSession().locked) return null;
+  return (
+    <>
+      <UnfoldButton onClick={() => setOpen(true)} data-testid="eta-enter">
+        {t("containers.enter-eta")}
+      </UnfoldButton>
+      {isOpen && <StatusDialog shipment={shipment} container={null} isEtaOnly onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
 function useArrival({ stops, cargo }: Journey, row: Row, progress: ShipmentProgress | undefined): KeyFigure {
   const { t, f } = useLocale();
   const id = "shipment-arrival";
@@ -39,10 +56,11 @@ function useArrival({ stops, cargo }: Journey, row: Row, progress: ShipmentProgr
     const place = port && destination && !isSamePlace(port, destination.place) && port;
     return { id, tone, label: t("fields.eta"), value: f.eventDay(eta), note: place && f.town(place) };
   }
+  const note = <EnterEta shipment={row.subject} />;
   // A rollover outdates the plan.
   const planned = cargo?.status !== "rolled" && destination?.arrives;
-  if (planned) return { id, tone, label: t("shipments.planned-arrival"), value: f.day(planned) };
-  return { id, label: t("fields.eta"), value: t("shipments.no-eta") };
+  if (planned) return { id, tone, label: t("shipments.planned-arrival"), value: f.day(planned), note };
+  return { id, label: t("fields.eta"), value: t("shipments.no-eta"), note };
 }
 
 function useHolds(progress: ShipmentProgress | undefined): KeyFigure | undefined {

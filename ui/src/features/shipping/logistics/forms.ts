@@ -1,8 +1,8 @@
 // Form definitions for logistics records. The fields mirror the record bodies of the logistics system.
 
-import { type Detail, INCOTERM_GROUPS, type Place, type ShipmentView } from "../../../api/generated";
+import { type Detail, INCOTERM_GROUPS, type Payload, type Place, type ShipmentView } from "../../../api/generated";
 import { amendmentForm, asTexts, withPrivateTexts } from "../../../shared/form/amendment";
-import { formatTimeInput, nowInput, toTimeInput } from "../../../shared/form/assemble";
+import { assembleBody, formatTimeInput, nowInput, toTimeInput } from "../../../shared/form/assemble";
 import { AT, NUMBER, QUANTITY, REASON } from "../../../shared/form/commonFields";
 import { decimalToInput, subtractQuantity } from "../../../shared/form/numbers";
 import { asStandalone, type Field, type Form, type FormContext, type FormValues } from "../../../shared/form/spec";
@@ -10,7 +10,7 @@ import { idOf } from "../../../shared/format/format";
 import { lazyComponent } from "../../../shared/navigation/feature";
 import type { RouteTarget } from "../../../shared/navigation/route";
 import { countPackages } from "../../../shared/packing/packageRanges";
-import { bodyOf, kindOf, viewOf } from "../../../shared/records/payload";
+import { type Body, bodyOf, buildPayload, kindOf, viewOf } from "../../../shared/records/payload";
 import { EDITABLE_FIELDS, PLAN_FIELDS, shipmentField } from "../../../shared/shipping/shipmentFields";
 import { isSamePlace } from "../../../shared/shipping/stops";
 
@@ -209,6 +209,27 @@ const packForm: Form = {
   fixed: shipmentRef,
 };
 
+/** Asked for while the shipment has no ETA. A prefilled form repeats a departure, and leaves the plan as it is. */
+const FIRST_ETA_FIELD: Field = {
+  path: "eta",
+  type: "time",
+  optional: true,
+  endOfDay: true,
+  folds: "never",
+  when: (from) =>
+    !from.prefill &&
+    !shipmentOf(from)?.expected &&
+    Boolean(from.detail?.actions.some(({ kind, refused }) => kind === editForm.kind && !refused)),
+};
+
+/** A departure's record has no ETA, so an amendment of the plan carries it. */
+function etaAmendment(from: FormContext, values: FormValues): Payload[] {
+  const { eta } = assembleBody([FIRST_ETA_FIELD], values).body;
+  if (!eta || !from.detail?.amendment || !FIRST_ETA_FIELD.when?.(from)) return [];
+  const unchanged = bodyOf(from.detail.amendment);
+  return [buildPayload(editForm.kind, { ...unchanged, details: { ...(unchanged.details as Body), eta } })];
+}
+
 const departureForm: Form = {
   kind: "logistics.departed",
   home: LIST_PATH,
@@ -217,6 +238,7 @@ const departureForm: Form = {
     PLACE_FIELD,
     AT,
     MODE_FIELD,
+    FIRST_ETA_FIELD,
     { path: "conveyance", type: "text", optional: true },
     { path: "seals", type: "texts", optional: true },
   ],
@@ -225,13 +247,16 @@ const departureForm: Form = {
     at: nowInput(),
     mode: nextLeg(shipmentOf(from))?.mode ?? "rail",
     conveyance: nextConveyance(shipmentOf(from)),
+    // No field shows it; it gives the ETA its zone.
+    legs: [{ to: shipmentOf(from)?.legs.at(-1)?.to }],
     seals: shipmentField(from.detail?.timeline ?? [], "seal")
       ?.split(", ")
       .filter((seal) => seal !== "-")
       .join(", "),
   }),
   // No arrival precedes a departure from where the carrier has only reported a status.
-  fixed: (from) => ({ ...shipmentRef(from), ...(from.detail?.reported_place && { reported: true }) }),
+  fixed: (from) => ({ ...shipmentRef(from), eta: undefined, ...(from.detail?.reported_place && { reported: true }) }),
+  companions: etaAmendment,
 };
 
 const arrivalForm: Form = {
