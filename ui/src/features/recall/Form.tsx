@@ -16,6 +16,7 @@ import type { StoredDraft } from "../../shared/form/draft";
 import { Fields } from "../../shared/form/Fields";
 import { FormFooter } from "../../shared/form/Footer";
 import { DeclaredFormPage } from "../../shared/form/FormPage";
+import { Foldable, MoreFields } from "../../shared/form/MoreFields";
 import type { Field, FormPageProps, FormValues } from "../../shared/form/spec";
 import { useCallForm } from "../../shared/form/useCallForm";
 import { useLocale } from "../../shared/format/format";
@@ -162,21 +163,22 @@ function Inputs({ about, templates, values, problems, set }: InputsProps) {
   const { t, f } = useLocale();
   const shared = { kind: RECALL_KIND, values, problems, detail: useSubject(about).data ?? null };
   const me = useSession().party ?? "";
-  const [conditions, setConditions] = useState(() => CONDITIONS.some(({ path }) => values[path]));
   const [wording, setWording] = useState(() => Boolean(values.reason && !values.risk));
   const hasProblem = (fields: Field[]) =>
     problems.some((one) => fields.some(({ path }) => one.field?.startsWith(path)));
-  const showsConditions = conditions || hasProblem(CONDITIONS);
+  const hasConditions = CONDITIONS.some(({ path }) => values[path]) || hasProblem(CONDITIONS);
   const showsWording = wording || hasProblem(WORDING);
+  const isOpenedLot = about?.startsWith("lot:") && String(values.subjects) === about;
   const hasFewRemedies = values.hazard !== "quality" && ((values.remedies as string[] | undefined)?.length ?? 0) < 2;
   return (
     <div className="sr-stack">
       <Fields {...shared} me={me} fields={[GOODS]} set={set} />
-      <Hint>{t("recall.whole-lot")}</Hint>
-      <UnfoldButton aria-expanded={showsConditions} onClick={() => setConditions(!conditions)} data-testid="recall-by">
-        {t("recall.conditions")}
-      </UnfoldButton>
-      {showsConditions && <Fields {...shared} me={me} fields={CONDITIONS} set={set} />}
+      {!isOpenedLot && <Hint>{t("recall.whole-lot")}</Hint>}
+      <MoreFields>
+        <Foldable name={t("recall.conditions")} isEmpty={!hasConditions}>
+          <Fields {...shared} me={me} fields={CONDITIONS} set={set} />
+        </Foldable>
+      </MoreFields>
       <Risks {...{ templates, values, problems, set }} />
       {!showsWording && <Hint>{f.local(values.reason as RecallTerms["reason"] | undefined)}</Hint>}
       <UnfoldButton aria-expanded={showsWording} onClick={() => setWording(!wording)} data-testid="recall-wording">

@@ -101,9 +101,11 @@ function Route({ isNew, ...part }: PartProps & { isNew: boolean }) {
     <>
       <ShipFields {...part} fields={[...(isNew ? [V.NUMBER_FIELD] : []), V.ORDERS_FIELD, ...route]} />
       {!values.legs && (
-        <UnfoldButton onClick={addStops} data-testid="add-stops">
-          {t("packing.add-stops")}
-        </UnfoldButton>
+        <Foldable name={t("packing.add-stops")} isEmpty>
+          <UnfoldButton onClick={addStops} data-testid="add-stops">
+            {t("packing.add-stops")}
+          </UnfoldButton>
+        </Foldable>
       )}
     </>
   );
@@ -120,9 +122,10 @@ function Loading(part: PartProps) {
   const hasPallets = Object.values(values.pallets).some(Boolean) || hasError("pallets");
   const hasContainers = values.containers.length > 0 || hasError("containers");
   const isFoldable = useIsFoldable({ ...part, kind: PLAN_KIND, detail: null, me: "" });
-  const fields = [...V.TRANSPORT_FIELDS, V.MARKS_FIELD, ...V.OTHER_FIELDS];
+  const fields = [...V.TRANSPORT_FIELDS, ...V.OTHER_FIELDS];
   return (
     <>
+      <ShipFields {...part} fields={[V.MARKS_FIELD]} />
       <Foldable name={t("packing.pallets")} isEmpty={!hasPallets}>
         <Section title={t("packing.pallets")}>
           <Fields
