@@ -409,6 +409,10 @@ export function RecordBody(props: {
     // A publication is named by its topic, and its content is shown on the page of its goods.
     ...(kind === "supply-chain.published" ? ["topic", "travels", "value"] : []),
     ...(kind === "credit.guarantee-payment" ? ["payment", "already_met"] : []),
+    // A minimum of no days restricts nothing.
+    ...(props.payload.kind === "marketplace.invoiced.1" && !props.payload.body.payment_period?.days
+      ? ["payment_period"]
+      : []),
     ...(kind === "credit.loan-updated" ? ["step"] : []),
   ];
   const fullBody = {

@@ -161,3 +161,18 @@ it("shows a short delivery as delivered first, and a recalled one as recalled", 
   };
   expect([false, true].map(first)).toEqual(["state-delivered", "state-recalled"]);
 });
+
+it.each([
+  [0, false],
+  [14, true],
+])("shows an invoice's payment period of %i days only as the minimum that it is", (days, isShown) => {
+  const payment_period = { days, start: "2027-01-04T09:57:00.000Z" };
+  const payload = buildPayload("marketplace.invoiced", {
+    number: "R-1",
+    due: "2027-01-29T23:59:59.999Z",
+    payment_period,
+  });
+  const { textContent } = renderWithProviders(<RecordBody payload={payload} names={{}} />);
+  expect(textContent).toContain("Due date");
+  expect([textContent?.includes("Minimum payment period"), textContent?.includes("Days")]).toEqual([isShown, isShown]);
+});
