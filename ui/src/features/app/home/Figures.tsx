@@ -1,7 +1,7 @@
 // The figures beside the tasks of Home, by the firm's roles. Each comes from the call behind the list to which it leads.
 
 import { useQueries } from "@tanstack/react-query";
-import type { AccountSide, Money, SalesReport } from "../../../api/generated";
+import type { AccountSide, CustomerBalance, Money, SalesReport } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { netBalance } from "../../../shared/billing/Money";
@@ -109,32 +109,50 @@ function Sales() {
   );
 }
 
+const amountsOf = (sums: CustomerBalance[], amount: (sum: CustomerBalance) => number | undefined): Money[] =>
+  sums.map((sum) => ({ amount: amount(sum) ?? 0, currency: sum.currency }));
+
+/** A currency in which more is paid than is owed stands in a card of its own, as a credit. */
 function Balances({ side }: { side: AccountSide }) {
   const { t } = useLocale();
   const href = routeUrl(["orders", "balances"], { side });
   const { texts, line } = useAmounts(href);
   const { data, error } = useCall({ call: "account-balances", side, limit: 1 });
-  const sums = data?.totals ?? [];
-  const overdue = sums.map(({ ageing, currency }) => ({ amount: overdueOf(ageing), currency }));
+  const debts = data?.totals.filter((sum) => netBalance(sum) >= 0) ?? [];
+  const credits = data?.totals.filter((sum) => netBalance(sum) < 0) ?? [];
+  const overdue = ({ ageing }: CustomerBalance) => overdueOf(ageing);
   // The balance is net of these, and would otherwise look too low beside what is overdue.
-  const prepaid = sums.map((sum) => ({ amount: sum.deposits, currency: sum.currency }));
-  const unallocated = sums.map((sum) => ({ amount: sum.on_account ?? 0, currency: sum.currency }));
-  const inCredit = sums.map((sum) => ({ amount: sum.in_credit ?? 0, currency: sum.currency }));
+  const prepaid = amountsOf(debts, (sum) => sum.deposits);
+  const unallocated = amountsOf(debts, (sum) => sum.on_account);
+  const inCredit = amountsOf(debts, (sum) => sum.in_credit);
+  const invoices = amountsOf(credits, (sum) => sum.open + (sum.in_credit ?? 0));
   return (
-    <FigureCard
-      id={`${side}-balance`}
-      title={t(`account.balances.${side}`)}
-      href={href}
-      totals={texts(sums.map((sum) => ({ amount: netBalance(sum), currency: sum.currency })))}
-      lines={[
-        ...line("overdue", overdue, "late"),
-        ...line("prepaid", prepaid),
-        ...line("unallocated", unallocated),
-        ...line("in-credit", inCredit),
-      ]}
-      error={error}
-      isIncomplete={data?.is_incomplete}
-    />
+    <>
+      <FigureCard
+        id={`${side}-balance`}
+        title={t(`account.balances.${side}`)}
+        href={href}
+        totals={texts(amountsOf(debts, netBalance))}
+        lines={[
+          ...line("overdue", amountsOf(debts, overdue), "late"),
+          ...line("prepaid", prepaid),
+          ...line("unallocated", unallocated),
+          ...line("in-credit", inCredit),
+        ]}
+        error={error}
+        isIncomplete={data?.is_incomplete}
+      />
+      {!error && (
+        <FigureCard
+          id={`${side}-credit`}
+          title={t(`home.figures.${side}-credit`)}
+          href={href}
+          totals={texts(amountsOf(credits, (sum) => -netBalance(sum)))}
+          lines={[...line("invoices", invoices), ...line("overdue", amountsOf(credits, overdue), "late")]}
+          error={null}
+        />
+      )}
+    </>
   );
 }
 

@@ -235,3 +235,19 @@ it("shows each currency apart, drops what is zero, and takes no failed read for 
   expect(screen.queryByTestId("home-orders-uninvoiced")).toBeNull();
   expect(await screen.findByTestId("home-supplier-balance")).not.toHaveTextContent("0.00");
 });
+
+it("shows what is paid in advance as a credit, and never as a negative debt", async () => {
+  const totals = [
+    { currency: "EUR", open: 20_000, ageing: [0, 20_000], deposits: 156_303 },
+    { currency: "USD", open: 70_000, ageing: [70_000], deposits: 0 },
+  ];
+  renderPage(READY_SESSION, "#/", {
+    list: () => ({ rows: [], total: 4, chips: { all: 9, unshipped: 4 } }),
+    "account-balances": ({ side }) => ({ totals: side === "supplier" ? totals : [] }),
+  });
+  expect(await screen.findByTestId("home-supplier-balance")).toHaveTextContent(/^We owe USD.700\.00$/);
+  expect(screen.getByTestId("home-supplier-credit")).toHaveTextContent(
+    /^Our credit with suppliers EUR.1,363\.03Less open invoices EUR.200\.00Overdue EUR.200\.00$/,
+  );
+  expect(screen.queryByTestId("home-customer-credit")).toBeNull();
+});

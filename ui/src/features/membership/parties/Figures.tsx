@@ -19,19 +19,26 @@ export function AccountFigures({ subject }: { subject: string }) {
   } as const;
   const customer = useCall({ ...request, invoices_offset: 0 }).data;
   const supplier = useCall({ ...request, side: "supplier" }).data;
-  const figure = (side: "customer" | "supplier", account: CustomerAccount | undefined): KeyFigure | undefined => {
-    if (!account?.balances.length || account.incomplete) return undefined;
-    const overdue = account.balances
+  const figure = (
+    side: "customer" | "supplier",
+    account: CustomerAccount | undefined,
+    isInCredit: boolean,
+  ): KeyFigure | undefined => {
+    const balances = account?.balances.filter((one) => netBalance(one) < 0 === isInCredit);
+    if (!balances?.length || account?.incomplete) return undefined;
+    const overdue = balances
       .map(({ ageing, currency }) => ({ amount: ageing.slice(1).reduce((sum, part) => sum + part, 0), currency }))
       .filter(({ amount }) => amount > 0);
     const late = f.pair(t("states.invoice.late"), f.list(overdue.map((money) => f.money(money))));
-    const isInCredit = account.balances.every((one) => netBalance(one) < 0);
-    const sign = isInCredit ? -1 : 1;
     return {
       label: t(isInCredit ? `account.in-credit.${side}` : `account.balances.${side}`),
-      value: f.list(account.balances.map((one) => f.money({ amount: sign * netBalance(one), currency: one.currency }))),
+      value: f.list(balances.map((one) => f.money({ amount: Math.abs(netBalance(one)), currency: one.currency }))),
       note: overdue.length > 0 && <span className="sr-late-text">{late}</span>,
     };
   };
-  return <KeyFigures figures={[figure("customer", customer), figure("supplier", supplier)]} />;
+  const figures = [false, true].flatMap((isInCredit) => [
+    figure("customer", customer, isInCredit),
+    figure("supplier", supplier, isInCredit),
+  ]);
+  return <KeyFigures figures={figures} />;
 }
