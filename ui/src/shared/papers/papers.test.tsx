@@ -12,6 +12,7 @@ import { subjectUrl } from "../navigation/route";
 
 const FILE = { name: "documents-S-1.zip", content: btoa("%PDF"), path: null, size: 4 };
 const OURS = { language: "en", ours: true, shipment: null };
+const daysAgo = (days: number) => new Date(Date.now() - days * 86_400_000).toISOString();
 URL.createObjectURL = () => "blob:x";
 URL.revokeObjectURL = () => undefined;
 
@@ -145,7 +146,7 @@ it("leads from a new invoice to its PDF, and names what that lacks beforehand", 
   const issued: object[] = [];
   const gaps = [{ code: "product-name", subject: M.TOWEL }];
   const transport = renderPage({ ...READY_SESSION, party: M.INVOICE_VIEW.seller }, subjectUrl(M.INVOICE), {
-    open: () => M.invoiceDetail({ standing: "open" }),
+    open: () => M.invoiceDetail({ standing: "open", made: daysAgo(0) }),
     "paper-options": () => ({ ...OURS, papers: [{ paper: "invoice" }], gaps, issued: [...issued] }),
     paper: ({ dry_run }) => {
       if (dry_run) return { ...FILE, unissued: true, disclosure: { prices: true } };
@@ -159,5 +160,23 @@ it("leads from a new invoice to its PDF, and names what that lacks beforehand", 
   await userEvent.click(save);
   expect(await screen.findByTestId("exported")).toHaveTextContent(FILE.name);
   expect(requestsOf(transport, "paper").map(({ dry_run }) => dry_run)).toEqual([true, false]);
-  await waitFor(() => expect(screen.queryByTestId("save-pdf")).toBeNull());
+  // No other action slips under the pointer once the core reports the PDF as issued.
+  await waitFor(() => expect(requestsOf(transport, "paper-options").length).toBeGreaterThan(1));
+  await userEvent.click(screen.getByTestId("export"));
+  expect(await screen.findByRole("menu")).toBeInTheDocument();
+  expect(screen.getByTestId("save-pdf")).toBe(save);
+});
+
+it.each([
+  ["is a month old", 30, []],
+  ["has an issued PDF", 0, [{ paper: "invoice", subject: M.INVOICE, number: "R-1", revisions: [], next: 2 }]],
+])("does not lead with the PDF of an invoice that %s", async (_, age, issued) => {
+  const gaps = [{ code: "product-name", subject: M.TOWEL }];
+  renderPage({ ...READY_SESSION, party: M.INVOICE_VIEW.seller }, subjectUrl(M.INVOICE), {
+    open: () => M.invoiceDetail({ standing: "open", made: daysAgo(age) }),
+    "paper-options": () => ({ ...OURS, papers: [{ paper: "invoice" }], gaps, issued }),
+  });
+  await screen.findByTestId("paper-gaps");
+  await screen.findByTestId("export");
+  expect(screen.queryByTestId("save-pdf")).toBeNull();
 });

@@ -1,5 +1,6 @@
 // The detail view of an invoice: amount, debtor, payee, due date and the payments that each side reports.
 
+import { useState } from "react";
 import type { BillingPage, Detail, InvoiceSheet, InvoiceView, Money, PaymentView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import {
@@ -143,12 +144,22 @@ function SellerKeptHint({ view }: { view: InvoiceView }) {
   return "partner" in view.buyer && !isOurs ? <Hint>{t("billing.seller-kept")}</Hint> : null;
 }
 
-/** Whether it is our unpaid invoice and its PDF has never been saved. An opening invoice was sent before it came here. */
+/** After so many days, an invoice without a PDF has reached its customer in another way. */
+const DAYS_TO_SEND = 7;
+
+/**
+ * Whether it is our new, unpaid invoice, and had no PDF when its page was opened: saving must not put another button
+ * under the pointer. An opening invoice was sent before it came here.
+ */
 function useIsUnsent(view: InvoiceView, sheet: InvoiceSheet | undefined): boolean {
   const isOurs = useSession().party === view.seller;
   const options = useCall({ call: "paper-options", subject: view.subject }).data;
-  const isNew = ["open", "owed"].includes(view.standing) && !view.void && !sheet?.cancelled && !sheet?.billed?.opening;
-  return isOurs && isNew && !!options && !options.issued?.some(({ paper }) => paper === "invoice");
+  const [withoutPdf, setWithoutPdf] = useState<string>();
+  const lacksPdf = options && !options.issued?.some(({ paper }) => paper === "invoice");
+  if (lacksPdf && withoutPdf !== view.subject) setWithoutPdf(view.subject);
+  const isUnpaid = ["open", "owed"].includes(view.standing) && !view.void && !sheet?.cancelled;
+  const isNew = -daysFromToday(view.made) <= DAYS_TO_SEND && !sheet?.billed?.opening;
+  return isOurs && isUnpaid && isNew && withoutPdf === view.subject;
 }
 
 function PledgedNotice({ detail, view }: { detail: Detail; view: InvoiceView }) {
