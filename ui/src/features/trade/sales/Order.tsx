@@ -135,10 +135,12 @@ function ProposedChange({ detail, view }: DetailProps & { view: OrderView }) {
   );
 }
 
-/** The seller is not asked to ship before the agreed deposit has come. */
+/** The seller is not asked to ship before the agreed deposit has come. The delivery date stands among the figures. */
 function OrderTurn({ detail, view }: DetailProps & { view: OrderView }) {
   const awaitsDeposit = useAwaitsDeposit(view) && !view.shipments.length;
-  const owed = detail.owed?.filter(({ kind }) => !awaitsDeposit || kind !== "logistics.shipment-planned");
+  const owed = detail.owed
+    ?.filter(({ kind }) => !awaitsDeposit || kind !== "logistics.shipment-planned")
+    .map((one) => (one.until === view.by ? { ...one, until: null } : one));
   return <AwaitingAction detail={{ ...detail, owed }} />;
 }
 

@@ -515,3 +515,14 @@ describe("lists", () => {
     expect(await axeViolations()).toEqual([]);
   });
 });
+
+it("names an order's delivery date once, and any other deadline beside its step", async () => {
+  const detail = M.orderDetail();
+  const owed = [
+    { by: { party: ME }, kind: "logistics.shipment-planned", until: (detail.view as OrderView).by },
+    { by: { party: ME }, kind: "marketplace.accepted", until: "2026-03-02T10:00:00.000Z" },
+  ].map((one) => ({ ...one, to: SALE.buyer }));
+  renderPage(READY_SESSION, subjectUrl(M.ORDER), withDetail({ ...detail, owed }));
+  expect(await screen.findByTestId("turn-logistics.shipment-planned")).not.toHaveTextContent("· by");
+  expect(screen.getByTestId("turn-marketplace.accepted")).toHaveTextContent("· by");
+});
