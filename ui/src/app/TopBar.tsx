@@ -2,9 +2,9 @@
 
 import { Button, Menu, Tooltip, useComputedColorScheme } from "@mantine/core";
 import {
+  IconArrowLeft,
   IconBarcode,
   IconCheck,
-  IconChevronLeft,
   IconKeyboard,
   IconLanguage,
   IconLock,
@@ -24,6 +24,7 @@ import { HelpButton } from "../shared/navigation/help";
 import { routeUrl } from "../shared/navigation/route";
 import { useSession } from "../shared/session/session";
 import { useWhereabouts } from "./breadcrumbs";
+import { usePreviousPage } from "./trail";
 
 export interface Preferences {
   language: string;
@@ -35,17 +36,21 @@ export interface Preferences {
 function Breadcrumbs() {
   const { t } = useTranslation();
   const { crumbs } = useWhereabouts();
+  const previous = usePreviousPage();
   if (crumbs.length === 0) return null;
   return (
     <nav className="sr-crumbs" aria-label={t("nav.breadcrumbs")} data-testid="breadcrumbs">
+      <a
+        href={previous ?? crumbs.at(-1)?.href}
+        aria-label={t("keys.back")}
+        title={t("keys.back")}
+        data-testid="way-back"
+      >
+        <IconArrowLeft size={18} aria-hidden="true" />
+      </a>
       <ol>
-        {crumbs.map(({ labelKey, href }, n) => (
-          <li key={labelKey}>
-            <a href={href}>
-              {n === 0 && <IconChevronLeft size={16} aria-hidden="true" />}
-              {t(labelKey)}
-            </a>
-          </li>
+        {crumbs.map(({ labelKey, href }) => (
+          <li key={labelKey}>{href ? <a href={href}>{t(labelKey)}</a> : <span>{t(labelKey)}</span>}</li>
         ))}
       </ol>
     </nav>
@@ -123,9 +128,11 @@ function LockButton() {
 
 export function TopBar(props: Preferences & { onSearch(): void; onShowShortcuts(): void }) {
   const { t } = useTranslation();
+  const { party } = useSession();
   return (
     <header className="sr-top">
-      <Breadcrumbs />
+      {/* Another company of the sample may not read the pages of the last one. */}
+      <Breadcrumbs key={party} />
       <button type="button" className="sr-search-open" onClick={props.onSearch} data-testid="search-field">
         <IconSearch size={16} aria-hidden="true" />
         <span>{t("search.hint")}</span>

@@ -25,14 +25,16 @@ it("gives a way back to every page that is no entry and no tab", () => {
 
 it("leads only to pages that exist, under a translated name", () => {
   const crumbs = ADDRESSES.flatMap((address) => at(address).crumbs);
-  expect(crumbs.filter(({ href }) => !PAGES.has(parseRoute(href).parts[0] ?? ""))).toEqual([]);
+  expect(crumbs.filter(({ href }) => href && !PAGES.has(parseRoute(href).parts[0] ?? ""))).toEqual([]);
   expect(crumbs.filter(({ labelKey }) => !i18next.exists(labelKey))).toEqual([]);
 });
 
 it.each([
-  ["subject/invoice:firm:1", ["#/orders", "#/orders/invoices"]],
+  ["subject/invoice:firm:1", [undefined, "#/orders/invoices"]],
   ["subject/shipment:firm:1", ["#/shipments"]],
-  ["recall/1", ["#/goods/lots", "#/goods/recalls"]],
+  ["subject/product:firm:1", [undefined, "#/goods/products"]],
+  ["recall/1", [undefined, "#/goods/recalls"]],
+  ["form/supply-chain.recalled", [undefined, "#/goods/recalls"]],
   ["record/1", ["#/settings", "#/ledger"]],
   ["scan?shipment=shipment:firm:1", ["#/shipments"]],
   ["subject/nonsense", []],

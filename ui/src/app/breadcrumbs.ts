@@ -9,7 +9,8 @@ import { FORMS, NAV_ENTRIES } from "./features";
 
 export interface Crumb {
   labelKey: string;
-  href: string;
+  /** None for the heading of several tabs, whose own page would be another list. */
+  href?: string;
 }
 
 export interface Whereabouts {
@@ -108,15 +109,16 @@ function lineage(page: string): string[] {
   return parent ? [...lineage(parent), page] : [page];
 }
 
-function crumbOf(page: string): Crumb {
+function crumbOf(page: string, next: string | undefined): Crumb {
   const parts = page.split("/");
   const labelKey = LABEL_KEYS[page] ?? (parts[1] ? `tables.${parts[1]}` : `nav.${page}`);
+  if (next?.startsWith(`${page}/`)) return { labelKey };
   return { labelKey, href: routeUrl(entryNamed(page)?.path ?? parts) };
 }
 
 function below(list: string): Whereabouts {
   const pages = lineage(list);
-  return { entry: pages[0], crumbs: pages.map(crumbOf) };
+  return { entry: pages[0], crumbs: pages.map((page, n) => crumbOf(page, pages[n + 1])) };
 }
 
 const listOfSubject = (subject: string): string | undefined => SUBJECT_LISTS[subject.split(":")[0] as View["type"]];

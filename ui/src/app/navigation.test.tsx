@@ -1,10 +1,10 @@
 // Tests the navigation: it follows the firm's roles, and shows where a page belongs.
 
-import { screen, waitFor, within } from "@testing-library/react";
+import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
 import type { Session } from "../api/generated";
-import { subjectUrl } from "../shared/navigation/route";
+import { navigate, replaceRoute, subjectUrl } from "../shared/navigation/route";
 import { lotRow, READY_SESSION } from "../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../test/render";
 
@@ -57,8 +57,8 @@ it.each([
 
 const crumbTexts = async () =>
   within(await screen.findByTestId("breadcrumbs"))
-    .getAllByRole("link")
-    .map((link) => link.textContent);
+    .getAllByRole("listitem")
+    .map((crumb) => crumb.textContent);
 
 it("shows where a subject belongs, and leads back to its list", async () => {
   renderApp(READY_SESSION, subjectUrl(lotRow(0).subject));
@@ -67,6 +67,30 @@ it("shows where a subject belongs, and leads back to its list", async () => {
   await userEvent.click(screen.getByRole("link", { name: "Lots" }));
   expect(await screen.findByTestId("tab-lots")).toHaveAttribute("aria-selected", "true");
   expect(screen.queryByTestId("breadcrumbs")).toBeNull();
+});
+
+const expectWayBack = (href: string) =>
+  waitFor(() => expect(screen.getByTestId("way-back")).toHaveAttribute("href", href));
+
+it("leads back to the pages that the user came from, with their filters", async () => {
+  const [first, second] = [lotRow(0).subject, lotRow(1).subject];
+  renderApp(READY_SESSION, "#/goods/stock", { "stock-list": () => new Promise(() => {}) });
+  fireEvent.change(await screen.findByTestId("list-filter"), { target: { value: "kettle" } });
+  navigate(["subject", first]);
+  await expectWayBack("#/goods/stock?text=kettle");
+  navigate(["subject", second]);
+  await expectWayBack(subjectUrl(first));
+  await userEvent.click(screen.getByTestId("way-back"));
+  await expectWayBack("#/goods/stock?text=kettle");
+  await userEvent.click(screen.getByTestId("way-back"));
+  expect(await screen.findByTestId("list-filter")).toHaveValue("kettle");
+});
+
+it("does not lead back to a finished form, and leads to the list where no page came before", async () => {
+  renderApp(READY_SESSION, "#/form/parties.partner-named");
+  await expectWayBack("#/parties");
+  replaceRoute(["subject", lotRow(0).subject]);
+  await expectWayBack("#/goods/lots");
 });
 
 it("puts a draft where its form belongs", async () => {

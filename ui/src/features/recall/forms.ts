@@ -18,7 +18,7 @@ function activeRecalls(detail: Detail) {
 const recallForm: Form = {
   kind: "supply-chain.recalled",
   Page: lazyComponent(async () => (await import("./Form")).RecallFormPage),
-  home: ["goods", "lots"],
+  home: ["goods", "recalls"],
   fields: [
     { path: "about", type: "subjects", from: ["lots", "items", "products"] },
     { path: "hazard", type: "select", options: ["serious", "other", "quality"] },
@@ -30,7 +30,7 @@ const recallForm: Form = {
 
 const endRecallForm: Form = {
   kind: "supply-chain.recall-ended",
-  home: ["goods", "lots"],
+  home: ["goods", "recalls"],
   fields: [
     { path: "recall", type: "record", candidates: activeRecalls },
     { path: "about", type: "subjects", from: ["lots", "items", "products"] },

@@ -1,6 +1,6 @@
 // Hash-based routing. The route lives in the URL fragment, so back, forward and reload work as expected.
 
-import { useSyncExternalStore } from "react";
+import { useState, useSyncExternalStore } from "react";
 
 export interface Route {
   /** Path parts, decoded: `["goods", "lots"]`. */
@@ -49,14 +49,29 @@ export function navigate(parts: string[], query: Record<string, string | null | 
 
 /** Changes the URL without adding a history entry. */
 export function replaceRoute(parts: string[], query: Record<string, string | null | undefined> = {}): void {
+  const replaced = window.location.hash;
   history.replaceState(null, "", routeUrl(parts, query));
-  window.dispatchEvent(new HashChangeEvent("hashchange"));
+  window.dispatchEvent(new CustomEvent("hashchange", { detail: replaced }));
 }
+
+/** The URL that `replaceRoute` has taken out of the history, if that caused this `hashchange`. */
+export const replacedUrl = (event: Event): string | undefined =>
+  event instanceof CustomEvent ? event.detail : undefined;
 
 /** Sets one parameter of the current URL; an empty value removes it. */
 export function setQueryParameter(name: string, value: string): void {
   const { parts, query } = parseRoute(window.location.hash);
   if ((query.get(name) ?? "") !== value) replaceRoute(parts, { ...Object.fromEntries(query), [name]: value });
+}
+
+/** A list's filter that is also kept in the URL, so that it is still there on the way back. */
+export function useFilterParameter(name: string, unset = ""): [string, (value: string) => void] {
+  const [value, setValue] = useState(() => parseRoute(window.location.hash).query.get(name) ?? unset);
+  const set = (next: string) => {
+    setValue(next);
+    setQueryParameter(name, next === unset ? "" : next);
+  };
+  return [value, set];
 }
 
 export const epcUrl = (id: string): string => routeUrl(["epc", id]);

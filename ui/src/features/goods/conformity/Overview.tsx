@@ -14,7 +14,7 @@ import { joinParts, useLocale } from "../../../shared/format/format";
 import { ConformityChip, isExpiring, useConformityText } from "../../../shared/goods/Conformity";
 import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
 import { ListToolbar } from "../../../shared/list/Toolbar";
-import { subjectUrl } from "../../../shared/navigation/route";
+import { subjectUrl, useFilterParameter } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { CertificateDialog } from "./Certificates";
 
@@ -130,7 +130,7 @@ function useColumns(): RowsColumn<GoodsConformity>[] {
 
 function Products({ all }: { all: GoodsConformity[] }) {
   const { t } = useLocale();
-  const [filter, setFilter] = useState("all");
+  const [filter, setFilter] = useFilterParameter("chip", "all");
   const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set());
   const [entering, setEntering] = useState(false);
   const columns = useColumns();

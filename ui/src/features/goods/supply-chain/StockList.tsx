@@ -1,6 +1,6 @@
 // The stock of all products by lot, now or at the end of a past day.
 
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import type { ListedLot, ProductStock, Quantity, StockList } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { EmptyState, Link, Subline } from "../../../components/Blocks";
@@ -14,7 +14,7 @@ import { ExportButton } from "../../../shared/list/ListTools";
 import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
 import { ListToolbar, SearchField } from "../../../shared/list/Toolbar";
 import { usePages } from "../../../shared/list/usePages";
-import { subjectUrl } from "../../../shared/navigation/route";
+import { subjectUrl, useFilterParameter } from "../../../shared/navigation/route";
 import { StateChip } from "../../../shared/subject/State";
 import { STOCK_PAGE_SIZE } from "./Stock";
 import { isMistypedDay, StockDayField } from "./StockDayField";
@@ -136,8 +136,8 @@ const ANY_LOT = { table: "lots", text: "", chip: "all", sort: "at", descending: 
 
 export function StockListPage() {
   const { t, f } = useLocale();
-  const [dayText, setDayText] = useState("");
-  const [search, setSearch] = useState("");
+  const [dayText, setDayText] = useFilterParameter("day");
+  const [search, setSearch] = useFilterParameter("text");
   const day = parseDate(dayText)?.day;
   const request = { call: "stock-list", day, search } as const;
   const { query, first, pages, loadMore } = usePages(request, STOCK_PAGE_SIZE, ({ total }) => total);

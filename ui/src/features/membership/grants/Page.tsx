@@ -1,6 +1,5 @@
 // The sharing page: all grants that our firm gave, and all that it received.
 
-import { useState } from "react";
 import type { GrantLine } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
@@ -12,7 +11,7 @@ import { ListFrame, type RowsColumn, RowsTable } from "../../../shared/list/Rows
 import { ListToolbar, SearchField } from "../../../shared/list/Toolbar";
 import { EndGrantButton, GrantEnd, GrantStatusChip } from "../../../shared/membership/Grants";
 import { PageTabs } from "../../../shared/navigation/PageTabs";
-import { navigate, routeUrl } from "../../../shared/navigation/route";
+import { navigate, routeUrl, useFilterParameter } from "../../../shared/navigation/route";
 import { viewOf } from "../../../shared/records/payload";
 import { SubjectLink } from "../../../shared/records/RecordBody";
 import { useSession } from "../../../shared/session/session";
@@ -49,7 +48,7 @@ function useColumns(tab: Tab): RowsColumn<GrantLine>[] {
 
 function GrantTable({ tab, lines }: { tab: Tab; lines: GrantLine[] }) {
   const { t, f } = useLocale();
-  const [text, setText] = useState("");
+  const [text, setText] = useFilterParameter("text");
   const columns = useColumns(tab);
   const wanted = text.trim().toLowerCase();
   const shown = lines.filter((line) => `${line.row.number} ${f.local(line.other)}`.toLowerCase().includes(wanted));

@@ -1,7 +1,6 @@
 // The list of all suppliers' invoices, with what is left to pay.
 
 import { useDebouncedValue } from "@mantine/hooks";
-import { useState } from "react";
 import type { CustomerBalance, Money, Payable } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { EmptyState, Facts, Hint, Link, PageFrame, PageHead, Warning } from "../../../components/Blocks";
@@ -26,7 +25,7 @@ import { ListToolbar, SearchField } from "../../../shared/list/Toolbar";
 import { usePages } from "../../../shared/list/usePages";
 import { useFirm } from "../../../shared/membership/partySearch";
 import { OrderTabs } from "../../../shared/navigation/PageTabs";
-import { replaceRoute, routeUrl, subjectUrl, useRoute } from "../../../shared/navigation/route";
+import { replaceRoute, routeUrl, subjectUrl, useFilterParameter, useRoute } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { AnySupplierInvoiceButton } from "./SupplierChoice";
 
@@ -156,7 +155,7 @@ function Toolbar({ filter, typed, setTyped }: { filter: Filter; typed: string; s
   const allCount = useCount({ ...filter, unpaid: false });
   if (allCount === 0 && !supplier && !typed && !filter.text) return null;
   const show = (supplier: string | undefined, unpaid: boolean) => () =>
-    replaceRoute(PATH, { supplier, chip: unpaid ? undefined : "all" });
+    replaceRoute(PATH, { supplier, text: typed, chip: unpaid ? undefined : "all" });
   const name = f.local(firm?.name) || t("account.supplier.name");
   const chips = [
     {
@@ -180,7 +179,7 @@ export function SupplierInvoicesPage() {
   const { t } = useLocale();
   const { query } = useRoute();
   const supplier = query.get("supplier") ?? undefined;
-  const [typed, setTyped] = useState("");
+  const [typed, setTyped] = useFilterParameter("text");
   const [text] = useDebouncedValue(typed, 200);
   const filter = { supplier, unpaid: query.get("chip") !== "all", text };
   return (
