@@ -4,7 +4,8 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { PartyView, Session } from "../api/generated";
-import { lotRow, READY_SESSION } from "../test/mock-core";
+import { subjectUrl } from "../shared/navigation/route";
+import { lotDetail, lotRow, READY_SESSION } from "../test/mock-core";
 import { axeViolations, renderApp, renderPage, requestsOf } from "../test/render";
 
 const OWN_PARTY = READY_SESSION.party ?? "";
@@ -39,6 +40,25 @@ it("offers the companies of the tour and the bank, with their roles", async () =
   await userEvent.click(screen.getByTestId("shoes-6"));
   await waitFor(() => expect(screen.getByTestId("shoes")).toHaveAttribute("data-at", "6"));
   expect(requestsOf(transport, "step-into")).toEqual([{ call: "step-into", party: partyAt(6) }]);
+});
+
+const LOT = lotRow(0).subject;
+
+it.each([
+  [subjectUrl(LOT), false, "#/"],
+  [subjectUrl(LOT), true, subjectUrl(LOT)],
+  [`#/goods/lots?open=${LOT}`, false, "#/goods/lots"],
+])("from %s, a company that may read the lot (%s) arrives at %s", async (hash, mayRead, arrival) => {
+  const transport = renderApp(SAMPLE_SESSION, hash);
+  transport.overrides["step-into"] = ({ party }) => {
+    transport.session = { ...SAMPLE_SESSION, party };
+    transport.overrides.open = () => (mayRead ? lotDetail(LOT) : Promise.reject({ code: "unknown-subject" }));
+    return transport.session;
+  };
+  await userEvent.click(await screen.findByTestId("shoes"));
+  await userEvent.click(await screen.findByTestId("shoes-6"));
+  await waitFor(() => expect(screen.getByTestId("shoes")).toHaveAttribute("data-at", "6"));
+  expect(window.location.hash).toBe(arrival);
 });
 
 it("names another company that a call has chosen", async () => {

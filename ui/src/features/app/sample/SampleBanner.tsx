@@ -1,14 +1,16 @@
 // The row above every page of the sample: the tour, or else the choice of company and the way out.
 
 import { Button } from "@mantine/core";
-import { useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { resetQueriesForParty, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
+import { resetQueriesForParty, useRefreshingMutation } from "../../../api/hooks";
+import { call } from "../../../api/host";
 import { Soft } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { ErrorBanner, PagePlaceholder } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { useSession } from "../../../shared/session/session";
+import { leaveUnreadable } from "./leaveUnreadable";
 import { FIRMS, SCENES } from "./scenes";
 import { TourBar } from "./TourBar";
 import { useTour } from "./useTour";
@@ -55,7 +57,14 @@ function IdentitySwitcher(props: { busy: boolean; onSwitch(party: string): void 
 export function SampleBanner() {
   const { t } = useLocale();
   const client = useQueryClient();
-  const switchParty = useCallMutation<"step-into">((now) => resetQueriesForParty(client, now));
+  const switchParty = useMutation({
+    async mutationFn(party: string) {
+      const url = window.location.hash;
+      const session = await call({ call: "step-into", party });
+      await leaveUnreadable(url);
+      resetQueriesForParty(client, session);
+    },
+  });
   const leave = useRefreshingMutation<"leave-sample">();
   const [confirming, setConfirming] = useState(false);
   const tour = useTour();
@@ -71,10 +80,7 @@ export function SampleBanner() {
     <section className="sr-sample" aria-label={t("sample.banner")} data-testid="sample-banner">
       <span className="sr-sample-text">{t("sample.banner")}</span>
       <Soft>{t("sample.act-as")}</Soft>
-      <IdentitySwitcher
-        busy={switchParty.isPending || tour.isBusy}
-        onSwitch={(party) => switchParty.mutate({ call: "step-into", party })}
-      />
+      <IdentitySwitcher busy={switchParty.isPending || tour.isBusy} onSwitch={switchParty.mutate} />
       <Button
         size="compact-sm"
         variant="subtle"
