@@ -7,6 +7,7 @@ import { FilterChip } from "../../components/Chip";
 import { useShortcuts } from "../../components/shortcuts";
 import { useOneRow } from "../../components/useOneRow";
 import { useLocale } from "../format/format";
+import { FREIGHT_CHIPS } from "../shipping/FreightCells";
 import "./list.css";
 
 export interface ListChip {
@@ -17,6 +18,8 @@ export interface ListChip {
   pressed: boolean;
   /** Folded even if the row has room. */
   isRare?: boolean;
+  /** It folds last. The chips of `WARNINGS` need not say so. */
+  warns?: boolean;
   onClick(): void;
 }
 
@@ -36,8 +39,16 @@ interface ToolbarProps {
   children?: ReactNode;
 }
 
-/** It leads to every row, so it folds last. */
-const ALL_ROWS_CHIP = "all";
+const WARNINGS = [
+  ...["late", "held", "recalled", "refused", "disputed", "claimed", "not-conforming"],
+  ...["exception", "working-exception", "discrepancy", ...FREIGHT_CHIPS],
+];
+
+/** Warnings fold last, and before them the chip that leads to every row. */
+function foldRank({ id, warns = WARNINGS.includes(id) }: ListChip): number {
+  if (warns) return 0;
+  return id === "all" ? 1 : 2;
+}
 
 export function SearchField({ onText, ...input }: TextInputProps & { onText(text: string): void }) {
   const { t } = useLocale();
@@ -78,7 +89,7 @@ function useFoldedChips(all: ListChip[], isUnfolded: boolean) {
   // While all are in view, a chip stays where it was pressed, and keeps the focus.
   const foldable = chips.filter((chip) => isUnfolded || !chip.pressed);
   const usual = foldable.filter((chip) => !chip.isRare);
-  usual.sort((a, b) => Number(b.id === ALL_ROWS_CHIP) - Number(a.id === ALL_ROWS_CHIP));
+  usual.sort((a, b) => foldRank(a) - foldRank(b));
   const content = JSON.stringify([chips.map(({ label, count }) => [label, count]), usual.map(({ id }) => id)]);
   const { bar, row, hidden } = useOneRow(content, usual.length);
   const fitting = usual.slice(0, usual.length - hidden);

@@ -1,7 +1,7 @@
 // Tests what every list shows of its filters and export, and the order in which it opens.
 
 import { fireEvent, screen, waitFor } from "@testing-library/react";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { lotRow, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderPage, requestsOf } from "../../test/render";
 
@@ -30,6 +30,17 @@ it("leaves out filters without rows, and folds the rare ones", async () => {
   expect(shownChips()).toEqual(["open", "eta-slipped", "all", "cancelled"]);
   for (const id of ["period", "filter-party", "numbers"]) expect(screen.getByTestId(id)).toBeVisible();
   expect(await axeViolations()).toEqual([]);
+});
+
+it("folds the chips that warn last", async () => {
+  // A row with room for two chips.
+  const layout = vi.spyOn(Element.prototype, "getBoundingClientRect").mockImplementation(function (this: Element) {
+    const isWrapped = [...(this.parentElement?.children ?? [])].indexOf(this) >= 2;
+    return new DOMRect(0, isWrapped ? 40 : 0, 800, 30);
+  });
+  onTestFinished(() => layout.mockRestore());
+  await openList("#/orders?chip=sales", { all: 9, sales: 5, "due-to-ship": 2, purchases: 4, late: 1 });
+  expect(shownChips()).toEqual(["sales", "late"]);
 });
 
 it("never folds a filter that is in use, even one without rows", async () => {

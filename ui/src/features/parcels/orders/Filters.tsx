@@ -24,6 +24,7 @@ const STATUSES = [
   "unreported",
 ];
 const UNDECLARED = ["9610", "h7", "rejected", "held", "changed"];
+const WARNINGS = ["on-hold", "recalled", "stuck", "exception", "held-by-customs", "rejected", "held"];
 const NO_CHIP = { stage: undefined, status: undefined, undeclared: undefined, day: undefined };
 
 interface ToolbarProps {
@@ -51,6 +52,7 @@ function useChips({ choices: { filter, show }, counts }: ToolbarProps): ListChip
       count: counted?.[name] && isNarrowed ? undefined : (counted?.[name] ?? 0),
       pressed: name === chosen[group],
       isRare: group === "stage" && RARE_STAGES.includes(name),
+      warns: WARNINGS.includes(name),
       onClick: () => show({ ...NO_CHIP, [group]: name }),
     }));
   const withChosen = (names: string[], name?: string) => [...new Set(names.concat(name ?? []))];
