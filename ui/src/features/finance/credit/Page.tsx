@@ -80,7 +80,7 @@ export function CreditPage(props: { tab: string }) {
   const list = LIST_TABS.find((name) => name === tab);
   const open = (next: string) => navigate(next === first ? ["credit"] : ["credit", next]);
   return (
-    <div className={list ? "sr-page sr-page-list" : "sr-page"}>
+    <div className={list || tab === "book" ? "sr-page sr-page-list" : "sr-page"}>
       <PageHead title={t("nav.credit")}>
         <NewButton list={list} />
       </PageHead>

@@ -220,8 +220,11 @@ describe("the book", () => {
     expect(await screen.findByTestId("positions")).toHaveTextContent(
       /one position is not known.*In arrears.*40 days late.*Not paid out/,
     );
+    expect(screen.getAllByRole("grid")).toHaveLength(1);
+    await user.click(screen.getByTestId("chip-offers"));
     expect(screen.getByTestId("offers")).toHaveTextContent(/L-2.*EUR.700\.00/);
     expect(screen.getByTestId("ageing")).toHaveTextContent(/Not paid outNot overdue.*EUR.500\.00––EUR.9,000\.00/);
+    await user.click(screen.getByTestId("chip-exposures"));
     expect(screen.getByTestId("exposures")).toHaveTextContent(/EUR.9,000\.00EUR.10,000\.00EUR.1,000\.00/);
     expect(await axeViolations()).toEqual([]);
     await user.click(screen.getByTestId("limit"));
