@@ -167,6 +167,7 @@ async fn exporter_ships_lot_and_phone_shows_origin() -> TestResult {
     user.open("L2612", "L2612").await?;
     let evidence = folder.path().join("lot.json");
     std::fs::write(&evidence, export_evidence(&user.desktop).await?)?;
+    user.click("passport-more").await?;
     user.click("passport-file").await?;
     let passport = user.desktop.download_path(".html").await?;
     user.desktop.close().await?;

@@ -112,6 +112,16 @@ function MenuButton({ isOfBar, ...action }: ActionProps & { isOfBar?: boolean })
   );
 }
 
+/** The rare actions of a section, as `Menu.Item`s behind one small button. */
+export function SectionMenu({ id, loading, children }: { id: string; loading?: boolean; children: ReactNode }) {
+  const { t } = useTranslation();
+  return (
+    <MenuButton isOfBar size="compact-sm" loading={loading} items={children} data-testid={`${id}-more`}>
+      {t("common.more")}
+    </MenuButton>
+  );
+}
+
 function MenuEntry(action: DeclaredAction) {
   const { id, children, items, href, title } = action;
   if (items) {

@@ -27,7 +27,7 @@ export function CorrectButton(props: {
   );
 }
 
-/** The button on an entry of a history, if the record is ours and still counts. */
+/** The button in an open entry of a history, if the record is ours and still counts. */
 export function CorrectEntry({ entry }: { entry: TimelineEntry }) {
   const isOurs = useSession().party === entry.party;
   const counts = !entry.voided_by && entry.status !== "refused" && !voidedPayload(entry.payload);

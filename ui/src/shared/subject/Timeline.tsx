@@ -1,9 +1,9 @@
-// A subject's history, newest first. Each entry expands to the record's details and links to its proof.
+// A subject's history, newest first. Each entry expands to the record's details, its correction and its proof.
 
 import type { TFunction } from "i18next";
 import { useState } from "react";
 import type { Detail, EventTime, Money, Payload, Place, Prices, TimelineEntry } from "../../api/generated";
-import { Link, Section, UnfoldButton } from "../../components/Blocks";
+import { ButtonRow, Link, Section, UnfoldButton } from "../../components/Blocks";
 import { CorrectEntry } from "../correction/CorrectButton";
 import { joinParts, shortId, type useFormats, useLocale } from "../format/format";
 import { recordUrl } from "../navigation/route";
@@ -129,7 +129,6 @@ function TimelineItem({
             {t(entry.voided_by ? "correct.is-void" : "records.corrected")}
           </a>
         )}
-        <CorrectEntry entry={entry} />
       </div>
       <div className="sr-soft sr-entry-under">
         <EntryTime entry={entry} />
@@ -143,9 +142,12 @@ function TimelineItem({
         <div className="sr-entry-more">
           <RecordBody payload={entry.payload} names={names} />
           <PrivateFields entry={entry} names={names} />
-          <Link href={recordUrl(entry.id)} data-testid={`proof-${entry.id}`}>
-            {t("records.see-proof")}
-          </Link>
+          <ButtonRow>
+            <CorrectEntry entry={entry} />
+            <Link href={recordUrl(entry.id)} data-testid={`proof-${entry.id}`}>
+              {t("records.see-proof")}
+            </Link>
+          </ButtonRow>
         </div>
       )}
     </li>

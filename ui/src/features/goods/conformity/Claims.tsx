@@ -4,7 +4,8 @@ import { Menu } from "@mantine/core";
 import { useState } from "react";
 import type * as G from "../../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
-import { ButtonRow, Hint, Link, QuietButton, SecondaryButton, Section, Subline } from "../../../components/Blocks";
+import { ButtonRow, Hint, Link, QuietButton, SecondaryButton, Subline } from "../../../components/Blocks";
+import { OptionalSection } from "../../../components/OptionalSection";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { saveFile } from "../../../shared/files/saving";
 import { idOf, joinParts, nameOf, useLocale } from "../../../shared/format/format";
@@ -167,10 +168,15 @@ export function ClaimsSection({ detail }: { detail: G.Detail }) {
     </Menu>
   );
   return (
-    <Section title={t("supplier-claims.title")} id="supplier-claims" actions={add}>
+    <OptionalSection
+      isEmpty={claims.lines.length + claims.gaps.length === 0}
+      title={t("supplier-claims.title")}
+      id="supplier-claims"
+      actions={add}
+    >
       <Entries {...{ subject, claims, edit }} />
       {claims.lines.length > 0 && <ToBuyer {...{ subject, claims }} />}
       {kind && <ClaimDialog {...{ subject, kind, stored, supplier }} close={() => setKind(null)} />}
-    </Section>
+    </OptionalSection>
   );
 }

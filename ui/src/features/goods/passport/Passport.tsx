@@ -1,9 +1,10 @@
 // The passport section of our products, lots and items: edit it, save it as a file, publish it, and see if it is current.
 
-import { Checkbox } from "@mantine/core";
+import { Checkbox, Menu } from "@mantine/core";
 import { useState } from "react";
 import type { PassportShipment, PublishedPassport } from "../../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
+import { SectionMenu } from "../../../components/ActionBar";
 import { ButtonRow, Hint, Paragraph, SecondaryButton, Section, Soft, Warning } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { saveFiles, useIsSaved } from "../../../shared/files/saving";
@@ -90,34 +91,35 @@ export function PassportSection({ subject, owner }: PassportProps) {
   const { maker, responsible } = status.content;
   const hasMail = status.is_saved && [maker.online, responsible.online].some(isMailAddress);
   const close = () => setDialog(null);
+  const save = () => file.mutate({ call: "passport-file", subject, serial: null });
+  const actions = (
+    <ButtonRow>
+      <SecondaryButton
+        variant={published?.outdated ? "filled" : "default"}
+        onClick={() => setDialog("publish")}
+        data-testid="passport-publish-open"
+      >
+        {t(published ? "passport.update-open" : "passport.publish-open")}
+      </SecondaryButton>
+      <SectionMenu id="passport" loading={file.isPending}>
+        <Menu.Item disabled={file.isPending} onClick={save} data-testid="passport-file">
+          {t("passport.save-file")}
+        </Menu.Item>
+        {product && (
+          <Menu.Item onClick={() => setDialog("edit")} data-testid="passport-edit">
+            {t("passport.edit")}
+          </Menu.Item>
+        )}
+      </SectionMenu>
+    </ButtonRow>
+  );
   return (
-    <Section title={t("passport.title")} id="passport">
+    <Section title={t("passport.title")} id="passport" actions={<WhenUnlocked>{actions}</WhenUnlocked>}>
       <div className="sr-stack">
         <Publication subject={subject} published={published} />
         {product && !hasMail && <Hint>{t("passport.no-mail")}</Hint>}
         <WhenUnlocked>
           {subject.startsWith("lot:") && shipments.length > 0 && <JourneyChoice lot={subject} shipments={shipments} />}
-          <ButtonRow>
-            <SecondaryButton
-              variant={published?.outdated ? "filled" : "default"}
-              onClick={() => setDialog("publish")}
-              data-testid="passport-publish-open"
-            >
-              {t(published ? "passport.update-open" : "passport.publish-open")}
-            </SecondaryButton>
-            <SecondaryButton
-              loading={file.isPending}
-              onClick={() => file.mutate({ call: "passport-file", subject, serial: null })}
-              data-testid="passport-file"
-            >
-              {t("passport.save-file")}
-            </SecondaryButton>
-            {product && (
-              <SecondaryButton onClick={() => setDialog("edit")} data-testid="passport-edit">
-                {t("passport.edit")}
-              </SecondaryButton>
-            )}
-          </ButtonRow>
         </WhenUnlocked>
         {isSaved && <Hint role="status">{t("passport.file-use")}</Hint>}
         {file.data && <ChinesePassportNames subject={subject} />}

@@ -5,6 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
 import type { PassportStatus, Payload } from "../../../api/generated";
 import { kindKeys } from "../../../shared/records/payload";
+import { findAction } from "../../../test/actions";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { renderPage, requestsOf } from "../../../test/render";
 
@@ -30,7 +31,7 @@ it("saves texts by language, and renews a site that lacks a recall", async () =>
   });
   expect(await screen.findByTestId("passport")).toHaveTextContent("does not show the current recall status");
   expect(screen.getByTestId("passport")).toHaveTextContent("Customers cannot report a problem");
-  await userEvent.click(screen.getByTestId("passport-edit"));
+  await userEvent.click(await findAction("passport-edit"));
   await userEvent.click(await screen.findByLabelText("Deutsch"));
   await userEvent.type(screen.getByTestId("passport-warnings"), "Heiß{Enter}Innen");
   await userEvent.click(screen.getByTestId("passport-save"));
@@ -53,7 +54,7 @@ it.each([
     "passport-publish": () => ({ urls: [], files: 3, needs_error_page: false, archive: file }),
   });
   Object.assign(transport, { save: vi.fn().mockResolvedValue("/passport").mockRejectedValueOnce({ code: "node.io" }) });
-  for (const button of buttons) await userEvent.click(await screen.findByTestId(button));
+  for (const button of buttons) await userEvent.click(await findAction(button));
   await screen.findByTestId("not-saved");
   expect(screen.queryByText(advice)).toBeNull();
   await userEvent.click(screen.getByText("Try again"));

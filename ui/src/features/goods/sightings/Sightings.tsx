@@ -11,10 +11,10 @@ import {
   Hint,
   Paragraph,
   SecondaryButton,
-  Section,
   Subline,
   SubmitForm,
 } from "../../../components/Blocks";
+import { OptionalSection } from "../../../components/OptionalSection";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { hasWarnings, SerialWarnings } from "../../../shared/goods/SerialWarnings";
@@ -154,10 +154,16 @@ export function SightingsSection({ subject }: { subject: string }) {
     </SecondaryButton>
   );
   return (
-    <Section title={t(hasScans ? "sightings.title" : "sightings.warnings")} id="sightings" actions={mark}>
+    <OptionalSection
+      key={subject}
+      isEmpty={page.countries.length === 0 && !hasWarnings(page.warnings)}
+      title={t(hasScans ? "sightings.title" : "sightings.warnings")}
+      id="sightings"
+      actions={mark}
+    >
       {hasScans && <ScanCounts countries={page.countries} />}
       {hasWarnings(page.warnings) && <SerialWarnings warnings={page.warnings} />}
       {isMarking && <MarkDialog subject={subject} onClose={() => setMarking(false)} />}
-    </Section>
+    </OptionalSection>
   );
 }

@@ -1,8 +1,10 @@
 // What is on hand of a product or lot, and every movement with the balance after it.
 
+import { Menu } from "@mantine/core";
 import { useState } from "react";
 import type { StockMovement, StockOnHandRow } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
+import { SectionMenu } from "../../../components/ActionBar";
 import { ButtonRow, Hint, Link, Paragraph, SecondaryButton, Section } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { ErrorBanner, QueryError } from "../../../shared/errors/CallStatus";
@@ -113,20 +115,29 @@ export function StockSection({ subject }: { subject: string }) {
   const enter = (reason: string) =>
     navigate(["form", "supply-chain.adjusted"], { about: subject, said: JSON.stringify({ reason }) });
   const save = () => file.mutate({ call: "stock-export", subject, language: f.language });
+  const actions = (
+    <ButtonRow>
+      {!locked && (
+        <SecondaryButton onClick={() => enter("count")} data-testid="stock-count">
+          {t("stock.count")}
+        </SecondaryButton>
+      )}
+      <SectionMenu id="stock" loading={file.isPending}>
+        {!locked && !isEmpty && (
+          <Menu.Item onClick={() => enter("scrap")} data-testid="stock-scrap">
+            {t("stock.scrap")}
+          </Menu.Item>
+        )}
+        <Menu.Item onClick={save} disabled={file.isPending} data-testid="stock-export">
+          {t("stock.export")}
+        </Menu.Item>
+      </SectionMenu>
+    </ButtonRow>
+  );
   return (
-    <Section title={t("stock.title")} id="stock">
+    <Section title={t("stock.title")} id="stock" actions={actions}>
       <OnHand subject={subject} />
       {withLot && stock?.gone && <UnknownLots product={subject} gone={stock.gone} />}
-      <ButtonRow>
-        {(locked ? [] : isEmpty ? ["count"] : ["count", "scrap"]).map((reason) => (
-          <SecondaryButton key={reason} onClick={() => enter(reason)} data-testid={`stock-${reason}`}>
-            {t(`stock.${reason}`)}
-          </SecondaryButton>
-        ))}
-        <SecondaryButton onClick={save} loading={file.isPending} data-testid="stock-export">
-          {t("stock.export")}
-        </SecondaryButton>
-      </ButtonRow>
       <ErrorBanner error={file.error} />
       <div className="sr-stock">
         <table className="sr-num">

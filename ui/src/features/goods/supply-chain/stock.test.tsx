@@ -3,6 +3,7 @@
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
+import { findAction } from "../../../test/actions";
 import { ENTRY, lotDetail, lotRow, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
@@ -44,7 +45,7 @@ it.each([
   expect((await screen.findByText("Stock", { selector: "dt" })).nextSibling).toHaveTextContent("100 pcs");
   await screen.findByTestId("stock");
   if (reason === "count") expect(await axeViolations()).toEqual([]);
-  await userEvent.click(screen.getByTestId(`stock-${reason}`));
+  await userEvent.click(await findAction(`stock-${reason}`));
   await userEvent.type(await screen.findByLabelText(`${number}: 100 pcs in the books`), String(count));
   await reviewAndSign(transport);
   expect(requestsOf(transport, "review-stock-entry")).toMatchObject([
@@ -55,7 +56,7 @@ it.each([
 it.each(["yes", "no"])("asks whether a later count included dated scrap, and sends %s", async (answer) => {
   const later_counts = [{ lot: number, day: "2025-12-31", counted: pieces(70), booked: pieces(100) }];
   const transport = openLot([], { later_counts });
-  await userEvent.click(await screen.findByTestId("stock-scrap"));
+  await userEvent.click(await findAction("stock-scrap"));
   await userEvent.type(await screen.findByLabelText(`${number}: 100 pcs in the books`), "30");
   await userEvent.type(screen.getByTestId("stock-day"), "29.12.2025");
   await userEvent.click(screen.getByTestId("review"));
@@ -89,7 +90,7 @@ it("loads the next products when the last ones come into view", async () => {
 it("warns once, above the records, of goods that have not arrived", async () => {
   const consequences = [{ code: "consequence.stock-under-way", values: { number: "SH-2" }, names: {} }];
   openLot(["a", "b"].map((text) => ({ text, payload: ENTRY.payload, consequences, subjects: [], documents: [] })));
-  await userEvent.click(await screen.findByTestId("stock-scrap"));
+  await userEvent.click(await findAction("stock-scrap"));
   await userEvent.type(await screen.findByLabelText(`${number}: 100 pcs in the books`), "1");
   await userEvent.click(screen.getByTestId("review"));
   expect(await screen.findByTestId("review-under-way")).toHaveTextContent("SH-2, which you have not received");

@@ -1,11 +1,11 @@
-// The temperature section of a shipment's page; only a button while it has no temperature data.
+// The temperature section of a shipment's page; folded while it has no temperature data.
 
 import { Button } from "@mantine/core";
-import { IconTemperature } from "@tabler/icons-react";
 import { useState } from "react";
 import type { Detail, TemperaturePage } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { ButtonRow, Hint, QuietButton, SecondaryButton, Section, Warning } from "../../../components/Blocks";
+import { ButtonRow, Hint, SecondaryButton, Warning } from "../../../components/Blocks";
+import { OptionalSection } from "../../../components/OptionalSection";
 import { openPrefilled } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format/format";
 import { useSession } from "../../../shared/session/session";
@@ -47,29 +47,30 @@ function Content({ detail, page, onEdit }: { detail: Detail; page: TemperaturePa
   const locale = useLocale();
   const { t } = locale;
   const { locked } = useSession();
-  const edit = { onClick: onEdit, "data-testid": "temperature-edit" };
-  if (page.series.length === 0 && !page.limits && !page.incomplete)
-    return locked ? null : (
-      <div>
-        <QuietButton size="compact-sm" leftSection={<IconTemperature size={16} />} {...edit}>
-          {t("temperature.add")}
-        </QuietButton>
-      </div>
-    );
+  const isEmpty = page.series.length === 0 && !page.limits && !page.incomplete;
+  if (isEmpty && locked) return null;
   const buttons = !locked && (
     <ButtonRow>
       <RaiseButton detail={detail} page={page} />
-      <SecondaryButton {...edit}>{t("temperature.edit")}</SecondaryButton>
+      <SecondaryButton onClick={onEdit} data-testid="temperature-edit">
+        {t(isEmpty ? "temperature.add" : "temperature.edit")}
+      </SecondaryButton>
     </ButtonRow>
   );
   return (
-    <Section title={t("temperature.title")} id="temperature" actions={buttons}>
-      <Hint>{limitsText(locale, page.limits)}</Hint>
+    <OptionalSection
+      key={detail.row.subject}
+      isEmpty={isEmpty}
+      title={t("temperature.title")}
+      id="temperature"
+      actions={buttons}
+    >
+      {!isEmpty && <Hint>{limitsText(locale, page.limits)}</Hint>}
       {page.incomplete && <Warning>{t("temperature.incomplete")}</Warning>}
       {page.series.map((series, n) => (
         <SeriesView key={n} series={series} limits={page.limits} />
       ))}
-    </Section>
+    </OptionalSection>
   );
 }
 

@@ -65,7 +65,8 @@ it("saves a file with its limit, closes the dialog and prefills the exception", 
       return null;
     },
   });
-  await userEvent.click(await screen.findByTestId("temperature-edit", {}, { timeout: 9000 }));
+  await userEvent.click(await screen.findByTestId("unfold-temperature"));
+  await userEvent.click(screen.getByTestId("temperature-edit"));
   await userEvent.upload(await screen.findByTestId("temperature-drop-file"), new File(["x"], "log.csv"));
   await userEvent.type(screen.getByTestId("temperature-max"), "8,5");
   await userEvent.click(screen.getByTestId("temperature-save"));
