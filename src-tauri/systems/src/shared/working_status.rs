@@ -23,6 +23,19 @@ pub struct WorkingStatus {
     pub lateness: Option<Lateness>,
     /// The largest slip of an ETA; one that alerts comes first.
     pub eta_slip: Option<EtaSlip>,
+    /// Set for a whole shipment, if events have overtaken any of its exceptions.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub exceptions: Option<WorkingExceptions>,
+}
+
+/// What events have made of the exceptions that nobody has resolved.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct WorkingExceptions {
+    /// The row's `exceptions`, without the delays that are over. A hold counts until its release or the delivery.
+    pub open: u32,
+    /// The records of those that need no attention any more.
+    pub overtaken: Vec<String>,
 }
 
 /// A deadline that is missed, or will be.

@@ -2225,7 +2225,7 @@ offers?: OfferFilter,
  * `expired` for certificates, `unpaid` for invoices, `business` / `consumer` / `unpaid` / `to-ship` / `shipped` for orders,
  * `sales` / `purchases` / `unshipped` / `due-to-ship` (within 7 days) / `unreceived` / `uninvoiced` for business orders,
  * else a status. `working-departing`, `working-in-transit`, `working-arriving` and `working-in-house` go by a
- * shipment's containers, as the board does.
+ * shipment's containers, as the board does. `working-exception` leaves out the delays that are over.
  */
 chip: string, 
 /**
@@ -27927,6 +27927,16 @@ error: UserError | null,
  */
 error_subject: string | null, };
 
+export type WorkingExceptions = { 
+/**
+ * The row's `exceptions`, without the delays that are over. A hold counts until its release or the delivery.
+ */
+open: number, 
+/**
+ * The records of those that need no attention any more.
+ */
+overtaken: Array<string>, };
+
 export type WorkingStatus = { 
 /**
  * That of the container furthest behind: a `CargoStatus`, `planned`, `packed`, `at-place` (a train or truck at a
@@ -27960,7 +27970,11 @@ lateness: Lateness | null,
 /**
  * The largest slip of an ETA; one that alerts comes first.
  */
-eta_slip: EtaSlip | null, };
+eta_slip: EtaSlip | null, 
+/**
+ * Set for a whole shipment, if events have overtaken any of its exceptions.
+ */
+exceptions?: WorkingExceptions, };
 
 export type WorklistPage = { 
 /**

@@ -320,6 +320,7 @@ export function RowStates({ row, brief, problemsFirst, status }: RowStatesProps)
   // Reported damage or shortage has its own chip.
   const reported = Number(!!row.discrepancy?.damage) + Number(!!row.discrepancy?.shortage && !row.discrepancy.missing);
   const working = row.transport?.working;
+  const exceptions = working?.exceptions?.open ?? row.exceptions;
   const held = Number(!!(working?.is_held ?? row.transport?.held));
   const holds = [held > 0 && "held", working?.is_held_by_carrier && "carrier-held"].filter(
     (state): state is string => !!state,
@@ -327,7 +328,7 @@ export function RowStates({ row, brief, problemsFirst, status }: RowStatesProps)
   const more = [
     row.single_sourced && row.status !== "single-sourced" && "single-sourced",
     latenessOf(row),
-    row.exceptions > reported + held && "exception",
+    exceptions > reported + held && "exception",
   ].filter((state): state is string => !!state && isShown(state));
   const extraChips = [
     ...holds.map((state) => <StateChip key={state} state={state} />),
@@ -341,7 +342,7 @@ export function RowStates({ row, brief, problemsFirst, status }: RowStatesProps)
   const stage = isShown(row.status) ? currentStatus(row) : "ok";
   const state = isCompany ? (row.type === "party" ? "own-key" : "no-key") : stage;
   // Green would suggest that nothing is wrong.
-  const hasProblem = findings.length > 0 || row.exceptions > 0;
+  const hasProblem = findings.length > 0 || exceptions > 0;
   // Whether goods have arrived matters more than a shortage, but less than a recall.
   const statusLeads = working ? isLeading(working.code) : state === "delivered";
   const leads = problemsFirst && (!statusLeads || holds.length > 0 || row.recalled);

@@ -147,6 +147,38 @@ fn a_delay_leaves_home_with_the_next_movement_and_a_hold_when_the_goods_leave_it
 }
 
 #[test]
+fn a_delay_that_a_movement_has_overtaken_is_not_open_on_the_page_or_the_board() {
+    let folder = TestFolder::new();
+    let app = forwarder_app(&folder);
+    let border = place("Alashankou", "CNAKL");
+    for (number, code, day) in [("DAMAGED", "damage", 3), ("MOVED", "delay", 3), ("STUCK", "delay", 5)] {
+        sign_record(&app, "logistics.shipment-planned", shipment_plan(&app, number));
+        let shipment = own_subject(&app, "shipment", number);
+        let raised = json!({ "shipment": shipment, "code": code, "packages": [], "place": border,
+            "at": january_time(day), "note": "At the border" });
+        sign_record(&app, "logistics.exception-raised", raised);
+        let left = json!({ "shipment": shipment, "place": place("Xi'an", "CNXIA"), "at": january_time(4),
+            "mode": "rail" });
+        sign_record(&app, "logistics.departed", left);
+    }
+    assert_eq!(
+        numbers_under_chip(&app, "shipments", "working-exception"),
+        "DAMAGED STUCK"
+    );
+    let page = open(&app, "shipment", "MOVED");
+    assert_eq!(
+        page["row"]["transport"]["working"]["exceptions"],
+        json!({ "open": 0, "overtaken": [page["view"]["exceptions"][0]["record"]] })
+    );
+    // What scripts read still goes by the ledger.
+    assert_eq!(page["row"]["exceptions"], 1);
+    assert_eq!(
+        numbers_under_chip(&app, "shipments", "exception"),
+        "DAMAGED MOVED STUCK"
+    );
+}
+
+#[test]
 fn shortage_and_damage_show_on_page_list_and_home_after_delivery() {
     let folder = TestFolder::new();
     let app = forwarder_app(&folder);
@@ -168,6 +200,7 @@ fn shortage_and_damage_show_on_page_list_and_home_after_delivery() {
     assert_eq!(found("FINE"), Value::Null);
     assert_eq!(numbers_under_chip(&app, "shipments", "discrepancy"), "DAMAGED SHORT");
     assert_eq!(numbers_under_chip(&app, "shipments", "exception"), "DAMAGED");
+    assert_eq!(numbers_under_chip(&app, "shipments", "working-exception"), "DAMAGED");
     assert_eq!(home_watch_entries(&app), ["exception DAMAGED", "shortage SHORT"]);
     let home = call_ok(&app, json!({ "call": "home" }));
     let mut lines = home["watch"].as_array().unwrap().iter();

@@ -14,7 +14,7 @@ use ledger::Subject;
 use systems::State;
 use systems::logistics::plan::plan_of;
 use systems::shared::goods::Mode;
-use systems::shared::working_status::{Lateness, WorkingStatus};
+use systems::shared::working_status::{Lateness, WorkingExceptions, WorkingStatus};
 use systems::view::{Row, Stage};
 use workspace::query::freight_types::{CargoLine, FreightFacts};
 use workspace::query::pending::{PendingSubject, PendingView};
@@ -176,8 +176,10 @@ impl Freight {
         if let Some((line, parcel)) = facts.lines.first_mut().zip(returned) {
             line.working.clone_from(parcel);
         }
+        let mut working = parcel.unwrap_or_else(|| consignment.status_of(&progress.containers));
+        working.exceptions = working_status::exceptions::read(pending, shipment, found)?;
         let freight = Self {
-            working: parcel.or_else(|| Some(consignment.status_of(&progress.containers))),
+            working: Some(working),
             is_log_missing: journey.as_ref().is_some_and(|journey| journey.is_log_missing),
             facts,
             progress,
@@ -187,6 +189,10 @@ impl Freight {
 
     pub fn lateness(&self) -> Option<&Lateness> {
         self.working.as_ref()?.lateness.as_ref()
+    }
+
+    pub(crate) fn exceptions(&self) -> Option<&WorkingExceptions> {
+        self.working.as_ref()?.exceptions.as_ref()
     }
 
     /// Whether nothing is awaited any more, because some or all of the cargo was returned or lost.

@@ -1,12 +1,10 @@
 //! Home page entries for shipments: custody offers, delays, shortages and exceptions.
 
+use crate::working_status::exceptions::{exception_place, is_overtaken};
 use base::error::Result;
-use formats::gazetteer::is_same_place;
 use ledger::{DAY_MILLIS, Time};
-use systems::Payload;
 use systems::logistics::records::ExceptionCode;
-use systems::logistics::view::ExceptionView;
-use systems::shared::goods::{PartyRef, Place};
+use systems::shared::goods::PartyRef;
 use systems::shared::working_status::Lateness;
 use systems::view::{ShipmentView, Stage};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
@@ -55,34 +53,6 @@ fn delay_entry(lateness: &Lateness) -> HomeEntry {
         home_entry("late", None, Some(deadline), &[])
     } else {
         home_entry("will-be-late", None, lateness.eta.clone(), &[("due", deadline)])
-    }
-}
-
-/// The place of the exception that a record has raised.
-fn exception_place<'a>(found: &'a PendingSubject, record: &str) -> Option<&'a Place> {
-    found.records.iter().find_map(|decoded| match &decoded.payload {
-        Payload::ExceptionRaised(raised) if decoded.stored.record.id().to_string() == record => Some(&raised.place),
-        _ => None,
-    })
-}
-
-/// Whether events have ended an exception that nobody has resolved. A delay ends with the next movement. A hold may be
-/// announced for a place ahead, or keep a part of the goods, so it ends only when all of them have left its place.
-fn is_overtaken(view: &ShipmentView, exception: &ExceptionView, place: Option<&Place>) -> bool {
-    let mut later = view.movements.iter().filter(|one| one.at.time > exception.at.time);
-    let is_whole = exception.packages.is_empty()
-        && view
-            .plan
-            .iter()
-            .all(|plan| plan.more_containers.as_ref().is_none_or(Vec::is_empty));
-    match exception.code {
-        code if code.outlasts_delivery() => false,
-        _ if view.stage == Stage::Delivered => true,
-        ExceptionCode::Delay => later.any(|one| one.event != "packed"),
-        _ => {
-            is_whole
-                && later.any(|one| one.event == "departed" && place.is_some_and(|at| is_same_place(at, &one.place)))
-        }
     }
 }
 

@@ -1,10 +1,10 @@
-//! Lists a shipment under the chips of the board: where its cargo is, and whether it is late or recalled.
+//! Lists a shipment under the chips of the board: where its cargo is, and whether it is late, recalled or has an exception.
 
 use crate::containers::types::CargoStatus;
 use crate::freight::facts::Freight;
 use systems::shared::goods::{Mode, PartyRef};
 use systems::view::{RowTransport, ShipmentView};
-use workspace::query::shipments::{ARRIVING, DEPARTING, FLAGGED, IN_HOUSE, IN_TRANSIT, LATE, RECALLED};
+use workspace::query::shipments::{ARRIVING, DEPARTING, EXCEPTION, FLAGGED, IN_HOUSE, IN_TRANSIT, LATE, RECALLED};
 use workspace::read_model::Derivation;
 
 fn list_if(derivation: &Derivation<'_>, chip: &str, belongs: bool) {
@@ -67,6 +67,12 @@ pub(crate) fn derive_recalled(derivation: &Derivation<'_>) {
 pub(crate) fn derive(derivation: &Derivation<'_>, known: Option<(&ShipmentView, &Freight)>) {
     let row = derivation.row;
     let Some(transport) = &row.transport else { return };
+    let exceptions = known.and_then(|(_, freight)| freight.exceptions());
+    list_if(
+        derivation,
+        EXCEPTION,
+        exceptions.map_or(row.exceptions, |one| one.open) > 0,
+    );
     if matches!(row.status.as_str(), "delivered" | "cancelled") {
         return;
     }

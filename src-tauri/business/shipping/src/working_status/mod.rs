@@ -2,6 +2,7 @@
 
 pub(crate) mod chips;
 pub(crate) mod delivery;
+pub(crate) mod exceptions;
 pub mod rows;
 
 use crate::containers::eta_slips;

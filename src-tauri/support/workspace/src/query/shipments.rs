@@ -34,10 +34,11 @@ pub const DEPARTING: &str = "working-departing";
 pub const IN_TRANSIT: &str = "working-in-transit";
 pub const ARRIVING: &str = "working-arriving";
 pub const IN_HOUSE: &str = "working-in-house";
+pub const EXCEPTION: &str = "working-exception";
 const SEALED: SealedIndex = SealedIndex {
     numbers: NUMBERED.name,
     chips: FLAGGED.name,
-    fixed_chips: &[RECALLED, LATE, DEPARTING, IN_TRANSIT, ARRIVING, IN_HOUSE],
+    fixed_chips: &[RECALLED, LATE, DEPARTING, IN_TRANSIT, ARRIVING, IN_HOUSE, EXCEPTION],
     sort_keys: &[
         "working_status",
         "master_bill",

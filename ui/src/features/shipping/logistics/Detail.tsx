@@ -117,29 +117,15 @@ function DeliverySummary({ move, due }: { move: MovementView; due: string | null
   );
 }
 
-/** Unresolved exceptions that events have overtaken, shown as notes rather than warnings. */
-function UnresolvedExceptions(props: { exceptions: ExceptionView[] }) {
+/** Delays and holds that events have overtaken, shown as notes rather than warnings. */
+function OvertakenExceptions(props: { exceptions: ExceptionView[] }) {
   const { t, f } = useLocale();
   return props.exceptions.map((one) => (
-    <p key={one.record} className="sr-soft sr-tight" data-testid="exception-unresolved">
-      {joinParts(
-        t("shipments.unresolved", { what: t(`values.code.${one.code}`) }),
-        noteText(t, one.note),
-        f.when(one.at),
-      )}{" "}
+    <p key={one.record} className="sr-soft sr-tight" data-testid="exception-overtaken">
+      {joinParts(t(`shipments.overtaken.${one.code}`), noteText(t, one.note), f.when(one.at))}{" "}
       <ProofLink record={one.record} />
     </p>
   ));
-}
-
-/** As on Home, a delay ends with the next movement, and a hold once all the goods have left its place. */
-function isOvertaken(view: ShipmentView, { code, at, packages }: ExceptionView, place: Place | undefined): boolean {
-  if (code !== "delay" && code !== "held") return false;
-  if (view.stage === "delivered") return true;
-  const later = view.movements.filter((move) => move.event !== "packed" && move.at.time > at.time);
-  if (code === "delay") return later.length > 0;
-  const isWhole = packages.length === 0 && !view.plan?.more_containers?.length;
-  return isWhole && later.some((move) => move.event === "departed" && place && isSamePlace(place, move.place));
 }
 
 /** Shows shortages and exceptions. Problems with the goods remain until they are resolved. */
@@ -149,7 +135,7 @@ function ShipmentProblems({ view, row, timeline }: { view: ShipmentView; row: Ro
     const entry = timeline.find(({ id }) => id === one.record);
     return entry && (bodyOf(entry.payload).place as Place | undefined);
   };
-  const hasEnded = (one: ExceptionView) => isOvertaken(view, one, placeOf(one));
+  const hasEnded = (one: ExceptionView) => row.transport?.working?.exceptions?.overtaken.includes(one.record);
   const missing = row.discrepancy?.missing ?? 0;
   const sent = row.quantity?.value ?? 0;
   const departed = view.stage !== "delivered" && view.movements.find(({ event }) => event === "departed");
@@ -166,7 +152,7 @@ function ShipmentProblems({ view, row, timeline }: { view: ShipmentView; row: Ro
       {view.exceptions.map(
         (one) => !hasEnded(one) && <ExceptionBanner key={one.record} exception={one} place={placeOf(one)} />,
       )}
-      <UnresolvedExceptions exceptions={view.exceptions.filter(hasEnded)} />
+      <OvertakenExceptions exceptions={view.exceptions.filter(hasEnded)} />
     </>
   );
 }

@@ -19,7 +19,7 @@ import { MapLink } from "../map/Link";
 import { ShipmentDetail } from "./Detail";
 
 /** Warnings come before positions, so that they are the last to fold. */
-const CHIPS = ["open", ...FREIGHT_CHIPS, "late", "held", "exception", "discrepancy", ...POSITION_CHIPS, "all"];
+const CHIPS = ["open", ...FREIGHT_CHIPS, "late", "held", "working-exception", "discrepancy", ...POSITION_CHIPS, "all"];
 const RARE_CHIPS = ["delivered", "cancelled"];
 const SHARED_COLUMNS: readonly ColumnName[] = [
   "conveyance",

@@ -98,19 +98,27 @@ it("does not call a statement of loss final, since the next one replaces it", as
   expect(screen.getByTestId("consequences")).not.toHaveTextContent("cannot be corrected");
 });
 
+/** The page as the core gives it once events have overtaken the delay. */
+function withOvertakenDelay(page = shipmentDetail(), open = 0) {
+  const exceptions = { open, overtaken: ["cd".repeat(32)] };
+  const working = { code: page.row.status, label: `states.${page.row.status}`, count: 1, total: 1, exceptions };
+  Object.assign(page.row, { transport: { working } });
+  return page;
+}
+
 it.each([
-  ["2026-11-14T11:00:00.000Z", "exception-unresolved"],
-  ["2026-11-16T11:00:00.000Z", "exception-banner"],
-])("warns of a delay only until the next movement: %s", async (time, id) => {
+  [true, "exception-overtaken", 0],
+  [false, "exception-banner", 1],
+])("warns of a delay only until the core says that it is over: %s", async (isOver, id, chips) => {
   const page = shipmentDetail();
-  const view = page.view as ShipmentView;
-  const movements = view.movements.map((move) => ({ ...move, event: "arrived" }));
-  const exceptions = view.exceptions.map((one) => ({ ...one, at: { ...one.at, time } }));
-  const open = () => ({ ...page, view: { ...view, stage: "at-place", movements, exceptions } });
+  Object.assign(page.row, { status: "under-way", exceptions: 1 });
+  Object.assign(page.view, { stage: "under-way", movements: [] });
+  const open = () => (isOver ? withOvertakenDelay(page) : page);
   renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open });
   const shown = await screen.findAllByTestId(/^exception-/);
   expect(shown.map((one) => one.dataset.testid)).toEqual([id]);
   expect(shown[0]).toHaveTextContent("snow");
+  expect(screen.queryAllByTestId("state-exception")).toHaveLength(chips);
 });
 
 describe("a shipment for a consignee without the app", () => {
@@ -158,7 +166,7 @@ describe("a shipment for a consignee without the app", () => {
 
 describe("a delivered shipment", () => {
   it("shows the delivery in local time without warnings", async () => {
-    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
+    renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => withOvertakenDelay() });
     const line = await screen.findByTestId("delivered-line");
     expect(line).toHaveTextContent(/Delivered 15 Nov.*12:00 \(\+01:00\) in Duisburg · 3 days early/);
     expect(screen.getByTestId("route-strip")).toHaveTextContent(DESTINATION_TIME);
@@ -167,7 +175,7 @@ describe("a delivered shipment", () => {
     expect(entry).toHaveTextContent(/\(\+01:00\) · your time: /);
     // The firm's own record on its own shipment needs no second source.
     expect(within(entry).queryByTestId("state-single-sourced")).toBeNull();
-    expect(screen.getByTestId("exception-unresolved")).toHaveTextContent("unresolved");
+    expect(screen.getByTestId("exception-overtaken")).toHaveTextContent("Earlier delay");
     expect(screen.queryByTestId("exception-banner")).toBeNull();
     expect(screen.queryByTestId("state-exception")).toBeNull();
     expect(screen.getByTestId("state-recalled")).toBeVisible();
@@ -192,7 +200,8 @@ describe("a delivered shipment", () => {
   });
 
   it("is not green when packages are missing or damage is reported", async () => {
-    open(({ row }, view) => {
+    open((page, view) => {
+      const { row } = withOvertakenDelay(page, 1);
       row.quantity = { value: 40, scale: 0, unit: "H87" };
       row.discrepancy = { missing: 2, shortage: true, damage: true };
       row.exceptions = 1;

@@ -148,11 +148,15 @@ impl Issuer {
         described.collect()
     }
 
-    /// The kinds of the open exceptions. A delay or a hold ends with the delivery. Those in `stated` are left out.
+    /// The kinds of the exceptions that events have not overtaken. Those in `stated` are left out.
     pub(super) fn problems(&self, waybill: &Waybill, stated: &[ExceptionCode]) -> Vec<String> {
         let is_open = waybill.delivery().is_none();
-        let exceptions = waybill.view.exceptions.iter().map(|one| one.code);
-        let exceptions = exceptions.filter(|code| !stated.contains(code) && (is_open || code.outlasts_delivery()));
+        let overtaken = waybill.freight.exceptions().map_or(&[][..], |one| &one.overtaken[..]);
+        let unresolved = waybill.view.exceptions.iter();
+        let current = unresolved.filter(|one| !overtaken.contains(&one.record));
+        // Without its sealed details a shipment has no working status, but its delivery is known.
+        let codes = current.map(|one| one.code);
+        let exceptions = codes.filter(|code| !stated.contains(code) && (is_open || code.outlasts_delivery()));
         let keys = exceptions.map(|code| match code {
             ExceptionCode::Other => "paper.status.other".to_owned(),
             _ => format!("values.code.{}", serde_json::json!(code).as_str().unwrap_or_default()),
