@@ -10,6 +10,7 @@ import type {
   ShipmentView,
 } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
+import { Action } from "../../../components/ActionBar";
 import {
   Link,
   Paragraph,
@@ -198,26 +199,34 @@ function Splits({ view, progress }: { view: ShipmentView; progress: ShipmentProg
   );
 }
 
+/** For the action bar of the shipment's page. */
+export function SplitAction({ view }: { view: ShipmentView }) {
+  const { t } = useLocale();
+  const { locked, party } = useSession();
+  const progress = useCall({ call: "shipment-progress", shipment: view.subject }).data;
+  const [isOpen, setOpen] = useState(false);
+  if (!progress || locked || party !== view.owner || view.stage === "delivered") return null;
+  return (
+    <>
+      <Action place="more" onClick={() => setOpen(true)} data-testid="split">
+        {t("containers.split.title")}
+      </Action>
+      {isOpen && <SplitDialog {...{ view, progress }} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
 export function ContainersSection({ view }: { view: ShipmentView }) {
   const { t } = useLocale();
   const session = useSession();
   const shipment = view.subject;
   const { data: progress, error } = useCall({ call: "shipment-progress", shipment });
-  const [open, setOpen] = useState<Edit | "split" | null>(null);
+  const [open, setOpen] = useState<Edit | null>(null);
   if (!progress) return <ErrorBanner error={error} />;
   const rows = progress.containers;
   const onClose = () => setOpen(null);
-  const split = !session.locked && session.party === view.owner && view.stage !== "delivered" && (
-    <SecondaryButton size="compact-sm" onClick={() => setOpen("split")} data-testid="split">
-      {t("containers.split.title")}
-    </SecondaryButton>
-  );
   return (
-    <Section
-      title={t(rows[0]?.container ? "containers.title" : "containers.head.status")}
-      id="containers"
-      actions={split}
-    >
+    <Section title={t(rows[0]?.container ? "containers.title" : "containers.head.status")} id="containers">
       {view.stage === "planned" && rows.some((row) => row.departed ?? row.arrived ?? row.delivered) && (
         <Warning>{t("errors.status.no-cargo")}</Warning>
       )}
@@ -236,11 +245,7 @@ export function ContainersSection({ view }: { view: ShipmentView }) {
         </tbody>
       </table>
       <Splits view={view} progress={progress} />
-      {open === "split" ? (
-        <SplitDialog {...{ view, progress, onClose }} />
-      ) : (
-        open && <StatusDialog {...{ shipment, onClose, ...open }} />
-      )}
+      {open && <StatusDialog {...{ shipment, onClose, ...open }} />}
     </Section>
   );
 }

@@ -83,7 +83,8 @@ it("enters a discharge in three actions, and offers the rolled container for a s
   await userEvent.click(screen.getByTestId("status-save"));
   await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
   expect(requestsOf(core, "review-status")[0]?.entry).toMatchObject({ containers: ["A"], kind: "discharged" });
-  for (const id of ["split", "split-review", "sign"]) await userEvent.click(await screen.findByTestId(id));
+  await userEvent.click(await findAction("split"));
+  for (const id of ["split-review", "sign"]) await userEvent.click(await screen.findByTestId(id));
   await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
   expect(requestsOf(core, "review-split")[0]?.input.containers).toEqual(["B"]);
   expect(requestsOf(core, "sign")).toHaveLength(2);

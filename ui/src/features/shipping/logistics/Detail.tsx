@@ -51,7 +51,7 @@ import { DAY_MS } from "../../../shared/time/day";
 import { useTimeZone } from "../../../shared/time/LocalTime";
 import { asDateOnly } from "../../../shared/time/zones";
 import { ContainerAlerts } from "../containers/Alerts";
-import { ContainersSection } from "../containers/Section";
+import { ContainersSection, SplitAction } from "../containers/Section";
 import { ShipmentOutlookLines } from "../eta/Outlook";
 import { FreeTime } from "../freight/FreeTime";
 import { RouteMap } from "../map/RouteMap";
@@ -371,7 +371,12 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         detail={{ ...detail, actions }}
         isLoading={isLoading}
         before={!isLost && <ReceiveButton view={view} timeline={detail.timeline} isMain={isReceivingNext} />}
-        after={<CargoLossAction view={view} />}
+        after={
+          <>
+            <SplitAction view={view} />
+            <CargoLossAction view={view} />
+          </>
+        }
         hasMain={isReceivingNext || isLost}
         next={isLost ? null : needsInvoice ? INVOICE_KIND : suggestedAction(view, row)}
         later={isLost ? actions.map(({ kind }) => kind) : [...secondaryActions(view, row), INVOICE_KIND]}
