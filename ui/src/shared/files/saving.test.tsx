@@ -43,7 +43,7 @@ it("reports a failed save, and saves the same file at the next attempt", async (
   const save = vi.fn().mockResolvedValue(savedAs("anchor.json"));
   save.mockRejectedValueOnce({ code: "file-forbidden", values: { path: "/downloads/anchor.json" } });
   const { transport } = await exportAnchor(save);
-  expect(await screen.findByText(/anchor\.json/)).toHaveTextContent("anchor.json was not saved. No permission");
+  expect(await screen.findByTestId("not-saved")).toHaveTextContent("anchor.json was not saved. No permission");
   expect(screen.queryByTestId("exported")).toBeNull();
   await userEvent.click(screen.getByText("Try again"));
   expect(await screen.findByTestId("exported")).toHaveTextContent("Saved as /downloads/anchor.json");
