@@ -8,7 +8,7 @@ import { type IconName, icon, paragraph } from "./parts";
 import type { Translator } from "./translator";
 import { isConfirmed, type Trust } from "./trust";
 
-/** Older evidence is not shown in green, since it cannot know of a later recall. `published.rs` renews pages sooner. */
+/** Older evidence is not shown in green, since it cannot know of a later recall. */
 const OLD_AFTER_DAYS = 180;
 
 /** The answers that rule out a recall up to the time of the evidence, with the key of the text that says so. */

@@ -6,7 +6,6 @@ use super::page::{parcel, set_numbers};
 use super::two_desks::desks;
 use crate::testing::call_error_code;
 use crate::testing::network::Machine;
-use crate::testing::read_model::assert_equals_rebuilt;
 use base::convert::decode_base64;
 use ledger::Subject;
 use serde_json::{Value, json};
@@ -124,77 +123,6 @@ fn page_outlasts_the_retention_period_but_not_an_erasure_on_request() {
     firm.call(json!({ "call": "parcels-erase", "orders": [order] }));
     firm.call(json!({ "call": "website-sync" }));
     assert_eq!(store.file(&path), None);
-}
-
-/// Makes a block that changes no page.
-fn work_on_day(firm: &mut Machine, day: u16) {
-    firm.start_on_day(day);
-    firm.app().workspace().unwrap().node.confirm_clock().unwrap();
-    let product = json!({ "number": format!("P{day}"), "name": { "en": "Shade" }, "unit": "H87" });
-    firm.sign("supply-chain.product-defined.1", product, json!({}));
-    firm.wait_until_sent();
-}
-
-#[test]
-fn unchanged_pages_are_renewed_after_90_days_if_the_ledger_has_a_later_date() {
-    let shop = ShopFixture::new();
-    let store = MockStore::start();
-    parcel(&shop, "#1");
-    shop.call(store.connect_call());
-    shop.call(json!({ "call": "website-publish", "subjects": ["LAMP-1"] }));
-    sync(&shop);
-    let part = format!("t/{}.js", &shop.subject("lot", "LAMP-1").index_key().to_string()[..20]);
-    let writes = page_writes(&store);
-    let page = writes.iter().find(|write| write.ends_with("LAMP-1/index.html"));
-    let files = || [page.unwrap().trim_start_matches("PUT "), &part].map(|path| store.file(path).unwrap());
-    let mut shown = files();
-    let mut firm = Machine::new(shop.app, shop.folder);
-    // From day 89 on the ledger is idle, until day 202.
-    for (day, works, is_renewed) in [
-        (89, true, false),
-        (91, false, true),
-        (200, false, false),
-        (202, true, true),
-    ] {
-        store.take_writes();
-        if works {
-            work_on_day(&mut firm, day);
-        } else {
-            firm.start_on_day(day);
-        }
-        // An idle ledger's pages are looked at once a day.
-        if day == 202 {
-            firm.start_on_day(day + 2);
-        }
-        assert_eq!(firm.call(json!({ "call": "website-sync" }))["waiting"], 0, "day {day}");
-        let before = std::mem::replace(&mut shown, files());
-        assert_eq!([0, 1].map(|at| before[at] != shown[at]), [is_renewed; 2], "day {day}");
-        assert_eq!(page_writes(&store).concat().contains(&part), is_renewed, "day {day}");
-    }
-}
-
-#[test]
-fn home_asks_to_renew_old_pages_that_were_uploaded_by_hand() {
-    let shop = ShopFixture::new();
-    parcel(&shop, "#1");
-    shop.call(json!({ "call": "parcels-pages", "base_url": "luma.example" }));
-    shop.call(json!({ "call": "passport-publish", "subject": "LAMP-1" }));
-    let mut firm = Machine::new(shop.app, shop.folder);
-    let asked = |firm: &Machine| {
-        let watched = firm.call(json!({ "call": "home" }))["watch"].to_string();
-        assert_equals_rebuilt(firm.app());
-        ["passport-outdated", "parcel-pages-outdated"].map(|code| watched.contains(code))
-    };
-    work_on_day(&mut firm, 89);
-    assert_eq!(asked(&firm), [false; 2]);
-    firm.start_on_day(91);
-    assert_eq!(asked(&firm), [true; 2]);
-    firm.call(json!({ "call": "parcels-pages" }));
-    firm.call(json!({ "call": "passport-publish", "subject": null, "outdated": true }));
-    assert_eq!(asked(&firm), [false; 2]);
-    // Writing them again would not change their date.
-    firm.start_on_day(200);
-    assert_eq!(asked(&firm), [false; 2]);
 }
 
 fn upload_by_hand(store: &MockStore, sites: &[Value]) {

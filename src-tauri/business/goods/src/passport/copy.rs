@@ -11,7 +11,6 @@ use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use workspace::open_ledger::Workspace;
-use workspace::read_model::Derivation;
 
 /// The data of a lot's passport.
 #[derive(Serialize)]
@@ -50,11 +49,6 @@ impl CopyVersion {
     /// That of a copy which was read from the web; `None` if it is not one of this lot.
     pub fn shown_by(workspace: &Workspace, lot: &Subject, copy: &serde_json::Value) -> Result<Option<Self>> {
         Ok(Entry::shown_by(workspace, lot, copy)?.map(Self))
-    }
-
-    /// Derives the lot again when the copy may be due for renewal.
-    pub fn watch_age(&self, derivation: &Derivation<'_>) {
-        self.0.watch_age(derivation);
     }
 
     /// What has changed since.

@@ -8,7 +8,7 @@ use crate::labels::address::Address;
 use crate::supply_chain::lot_identity::{is_void, void_predecessors};
 use base::error::Result;
 use ledger::disclosure::Disclosure;
-use ledger::{DAY_MILLIS, Subject, Time};
+use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -19,18 +19,13 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::query::{days, names, recalls};
+use workspace::query::{names, recalls};
 use workspace::read_model::{Derivation, Role};
 
 /// The local store's namespace for the entries, by subject.
 pub(super) const ENTRIES: &str = "passport-pages";
 /// That for the folder that was written last.
 const FOLDER: &str = "passport-folder";
-
-/// The age at which an unchanged page is renewed: half of `OLD_AFTER_DAYS` in `verdict-view.ts`.
-const RENEWAL_AGE_MILLIS: i64 = 90 * DAY_MILLIS;
-/// How much later its date must become. That is the time of the newest block, and an idle solo ledger makes none.
-const MIN_RENEWAL_GAIN_MILLIS: i64 = 30 * DAY_MILLIS;
 
 /// The goods whose pages are out of date, by the code of their entry on Home.
 const OUTDATED: Role = Role::new("outdated-passport", &["product", "lot"]);
@@ -55,9 +50,6 @@ pub(super) struct Entry {
     /// Every directory that it has had, since labels with those addresses may exist.
     pub(super) directories: BTreeSet<String>,
     time: Time,
-    /// The time of the block that its evidence is of. Earlier releases stored none.
-    #[serde(default)]
-    as_of: Option<Time>,
     /// 0 if the page holds evidence of an old ledger, or of blocks that a restore has lost.
     pub(super) height: u64,
     /// Of the goods, their inputs and their items.
@@ -100,7 +92,6 @@ impl Entry {
             base_url: base_url.to_owned(),
             directories,
             time: workspace.clock.now(),
-            as_of: workspace.node.head().map(|head| head.time),
             height: workspace.height(),
             recalls: open_recalls(workspace, goods, &items)?,
             items: items.len(),
@@ -120,7 +111,6 @@ impl Entry {
         let is_of_this_chain =
             file.head.network == workspace.node.network() && !lost_recalls::is_lost(workspace, &file.head)?;
         entry.height = if is_of_this_chain { file.head.height } else { 0 };
-        entry.as_of = Some(file.head.time);
         // The recalls of withheld inputs have no records here, and can only be counted.
         let stated = facts.notices.iter().filter(|notice| notice.kind == NoticeKind::Recall);
         if stated.count() < recalls::collect_recalls(workspace, std::slice::from_ref(goods))?.len() {
@@ -139,25 +129,6 @@ impl Entry {
         Ok(Some(entry))
     }
 
-    fn date(&self) -> Time {
-        self.as_of.unwrap_or(self.time)
-    }
-
-    fn is_due_for_renewal(&self, workspace: &Workspace) -> bool {
-        let worthwhile = self.date().plus_millis(MIN_RENEWAL_GAIN_MILLIS);
-        workspace.node.head().is_some_and(|head| head.time > worthwhile)
-            && workspace.clock.now() > self.date().plus_millis(RENEWAL_AGE_MILLIS)
-    }
-
-    /// Derives the subject again when its page may be due for renewal.
-    pub(super) fn watch_age(&self, derivation: &Derivation<'_>) {
-        let workspace = derivation.workspace;
-        if derivation.is_past(self.date().plus_millis(RENEWAL_AGE_MILLIS)) && !self.is_due_for_renewal(workspace) {
-            // The read model does not follow the newest block.
-            derivation.is_day_past(days::today(workspace));
-        }
-    }
-
     pub(super) fn change(&self, workspace: &Workspace, goods: &Subject) -> Result<Option<PassportChange>> {
         let items = items(workspace, goods)?;
         if open_recalls(workspace, goods, &items)? != self.recalls {
@@ -165,7 +136,6 @@ impl Entry {
         }
         let mut has_changed = items.len() != self.items
             || self.height == 0
-            || self.is_due_for_renewal(workspace)
             || journey::is_corrected_since(workspace, goods, self.height)?;
         for subject in [Some(goods.clone()), own_product(workspace, goods)?].iter().flatten() {
             if workspace
@@ -300,9 +270,6 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     }
     passports::derive(derivation)?;
     search::derive(derivation)?;
-    if let Some(page) = manual_entry(workspace, subject)? {
-        page.watch_age(derivation);
-    }
     if let Some(change) = change_of(derivation.pending, subject)?
         && moved::answering_alliance(workspace, subject)?.is_none()
         && !lost_recalls::is_kept(workspace, subject)?

@@ -67,12 +67,11 @@ fn derive_order(derivation: &Derivation<'_>) -> Result<()> {
 
 fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { workspace, subject, .. } = *derivation;
-    let store = &workspace.local_store;
-    let Some(written) = store.get_as::<site::LotVersion>(site::WRITTEN, subject.as_str())? else {
-        return Ok(());
-    };
-    written.passport.watch_age(derivation);
-    if let Some(change) = written.change(workspace, subject)? {
+    if let Some(written) = workspace
+        .local_store
+        .get_as::<site::LotVersion>(site::WRITTEN, subject.as_str())?
+        && let Some(change) = written.change(workspace, subject)?
+    {
         derivation.relate(OUTDATED_LOT, "any");
         if change == PassportChange::Recall && !goods::passport::lost_recalls::is_kept(workspace, subject)? {
             derivation.relate(OUTDATED_LOT, "recall");

@@ -87,7 +87,7 @@ pub(super) fn current_version(pending: &PendingView<'_>, order: &ConsumerOrder) 
 #[derive(Serialize, Deserialize)]
 pub(super) struct LotVersion {
     #[serde(flatten)]
-    pub(super) passport: CopyVersion,
+    passport: CopyVersion,
     /// A hash of its notices, since our recall of a supplier's lot is not on the ledger. Earlier releases stored none.
     #[serde(default)]
     notices: Option<Hash>,

@@ -4,9 +4,8 @@ use super::search::Search;
 use super::types::{PageState, WebsiteStatus};
 use super::uploads::PageKind;
 use super::website;
-use crate::passport::published::Entry;
 use crate::passport::{lost_recalls, page_goods};
-use base::error::{Result, UserError};
+use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -55,13 +54,6 @@ impl PageKind {
 
     /// Lists the page of the derived subject in a queue, or else as online. A page with a lost recall is neither.
     pub fn enqueue(self, derivation: &Derivation<'_>, queue: Option<Queue>) -> Result<()> {
-        if self != Self::Parcel
-            && let Some(upload) = self.upload(derivation.workspace, derivation.subject)?
-            && let Some(version) = upload.version
-        {
-            let page: Entry = base::json::from_value(version).map_err(UserError::bad_reply)?;
-            page.watch_age(derivation);
-        }
         let is_kept = self != Self::Parcel && lost_recalls::is_kept(derivation.workspace, derivation.subject)?;
         let target = if is_kept {
             KEPT
