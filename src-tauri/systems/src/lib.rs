@@ -24,6 +24,7 @@ mod limit_tests;
 pub mod logistics;
 pub mod losers;
 pub mod marketplace;
+pub mod member_path;
 pub mod parties;
 pub mod parts;
 mod payload;

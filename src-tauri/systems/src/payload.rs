@@ -11,7 +11,7 @@ use crate::shared::provenance::Provenance;
 use crate::shared::record_body::RecordBody;
 use crate::shared::reservation::{Release, Reservation};
 use crate::shared::void::{Remedy, Void};
-use crate::{alliance, contracts, credit, customs, grants, logistics, marketplace, parties, supply_chain};
+use crate::{alliance, contracts, credit, customs, grants, logistics, marketplace, member_path, parties, supply_chain};
 use ledger::{Kind, Party, Subject};
 use serde::{Deserialize, Deserializer, Serialize, de};
 use std::collections::BTreeSet;
@@ -91,12 +91,7 @@ impl<'de> Deserialize<'de> for Payload {
             body: serde_json::Value,
         }
         let Tagged { kind, body } = Tagged::deserialize(from)?;
-        let read = Self::read(&kind, &body.to_string()).ok_or_else(|| de::Error::unknown_variant(&kind, KINDS))?;
-        read.map_err(|error| {
-            // The caller never saw this text.
-            let position = format!(" at line {} column {}", error.line(), error.column());
-            de::Error::custom(error.to_string().trim_end_matches(&position))
-        })
+        Self::from_members(&kind, &body).map_err(de::Error::custom)
     }
 }
 
@@ -265,6 +260,15 @@ impl KindId {
 }
 
 impl Payload {
+    fn from_members(kind: &str, body: &serde_json::Value) -> Result<Self, serde_json::Error> {
+        let text = body.to_string();
+        let unknown = || member_path::within(&"kind", &<serde_json::Error as de::Error>::unknown_variant(kind, KINDS));
+        Self::read(kind, &text).ok_or_else(unknown)?.map_err(|error| {
+            let located = member_path::locate(&error, &text, &|start| Self::read(kind, start)?.err());
+            member_path::within(&"body", &located)
+        })
+    }
+
     /// Parses and validates the body of a record of this kind.
     ///
     /// # Errors

@@ -3,18 +3,27 @@
 //! `serde_json::from_value` compiles each struct's reader twice, for objects and for arrays, along with its own code
 //! around them. Here that code exists once for all of the thousand structs; everything else is left to `serde_json`.
 
-use serde::de::value::{SeqDeserializer, StrDeserializer};
-use serde::de::{self, DeserializeOwned, DeserializeSeed, Error as _, Expected, IntoDeserializer, Unexpected, Visitor};
+use crate::error::{ErrorCode, UserError};
+use serde::de::value::StrDeserializer;
+use serde::de::{self, DeserializeOwned, DeserializeSeed, Error as _, Expected, Unexpected, Visitor};
 use serde_json::{Error, Map, Result, Value, map};
+use systems::member_path;
 
-/// Like `serde_json::from_value`.
+/// Like `serde_json::from_value`, but an error begins with the path of its member.
 pub fn from_value<T: DeserializeOwned>(value: Value) -> Result<T> {
     T::deserialize(Reader(value))
 }
 
-struct Reader(Value);
+/// The error for a request that [`from_value`] could not read.
+#[must_use]
+pub fn bad_call(error: Error) -> UserError {
+    UserError {
+        field: member_path::of(&error),
+        ..ErrorCode::BadCall.with("what", error)
+    }
+}
 
-type Items = SeqDeserializer<std::vec::IntoIter<Reader>, Error>;
+struct Reader(Value);
 
 impl Reader {
     fn into_members(self, fields: &[&str], expected: &dyn Expected) -> Result<Members> {
@@ -36,8 +45,7 @@ impl Reader {
         let Value::Array(items) = self.0 else {
             return Err(wrong_type(&self.0, expected));
         };
-        let readers: Vec<Self> = items.into_iter().map(Self).collect();
-        Ok(SeqDeserializer::new(readers.into_iter()))
+        Ok(Items(items.into_iter().enumerate()))
     }
 }
 
@@ -105,11 +113,23 @@ impl<'de> de::Deserializer<'de> for Reader {
     }
 }
 
-impl IntoDeserializer<'_, Error> for Reader {
-    type Deserializer = Self;
+struct Items(std::iter::Enumerate<std::vec::IntoIter<Value>>);
 
-    fn into_deserializer(self) -> Self {
-        self
+impl<'de> de::SeqAccess<'de> for Items {
+    type Error = Error;
+
+    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>> {
+        let Some((index, item)) = self.0.next() else {
+            return Ok(None);
+        };
+        match seed.deserialize(Reader(item)) {
+            Ok(value) => Ok(Some(value)),
+            Err(error) => Err(member_path::within(&index, &error)),
+        }
+    }
+
+    fn size_hint(&self) -> Option<usize> {
+        Some(self.0.len())
     }
 }
 
@@ -136,7 +156,11 @@ impl<'de> de::MapAccess<'de> for Members {
     }
 
     fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value> {
-        seed.deserialize(Reader(self.current.1.take()))
+        // `map_err` would be compiled again for each type.
+        match seed.deserialize(Reader(self.current.1.take())) {
+            Err(error) => Err(member_path::within(&self.current.0, &error)),
+            read => read,
+        }
     }
 }
 
@@ -162,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn values_and_errors_equal_those_of_serde_json() {
+    fn values_and_causes_of_errors_equal_those_of_serde_json() {
         let line = json!({ "sku": "A", "count": 2, "ignored": [] });
         let values = json!([
             null, true, -3, 1.5, "text", {}, line, [line, line], { "7": line }, ["A", 2], [1, 2],
@@ -179,7 +203,8 @@ mod tests {
                     // Of several faults in a struct that is written as an array, either may be named.
                     assert_eq!(ours.ok(), theirs.ok(), "{order}");
                 } else {
-                    assert_eq!(format!("{ours:?}"), format!("{theirs:?}"), "{order}");
+                    let cause = |error: serde_json::Error| error.to_string().rsplit("`: ").next().map(str::to_owned);
+                    assert_eq!(ours.map_err(cause), theirs.map_err(cause), "{order}");
                 }
             }
         }

@@ -2,7 +2,7 @@
 
 use crate::local::trusted_networks::TrustStore;
 use crate::open_ledger::Workspace;
-use base::error::{ErrorCode, Result, UserError};
+use base::error::{Result, UserError};
 use node::LocalStore;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -58,7 +58,7 @@ pub fn answer<C: Context + ?Sized, Request: DeserializeOwned, Reply: Serialize>(
     members: Value,
     handler: fn(&C, Request) -> Result<Reply>,
 ) -> Result<Value> {
-    let request = base::json::from_value(members).map_err(|error| ErrorCode::BadCall.with("what", error))?;
+    let request = base::json::from_value(members).map_err(base::json::bad_call)?;
     C::with(host, |context| {
         serde_json::to_value(handler(context, request)?).map_err(UserError::bad_reply)
     })

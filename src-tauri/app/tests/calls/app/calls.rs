@@ -60,6 +60,59 @@ fn unknown_calls_and_unknown_members_are_refused() {
 }
 
 #[test]
+fn a_malformed_request_names_the_path_of_its_member() {
+    let folder = TestFolder::new();
+    let app = folder.open();
+    let lot = json!({ "kind": "supply-chain.lot-made.1", "body": {
+        "number": "批-1", "origin": "CN", "place": { "name": "宁波" },
+        "product": "product:did:key:z6MkhaXgBZDvotDkL5257faiztiGiC2QtKLGpbnnEGta2doK:P",
+        "quantity": { "value": 5, "scale": 0, "unit": "H87" },
+        "at": { "time": "2026-03-02T01:00:00.000Z", "zone": "+08:00" },
+    } });
+    let request = json!({ "call": "review", "payloads": [product_payload("P"), lot], "attached": ["a", "b"] });
+    let error_with = |path: &str, value: Option<Value>| {
+        let mut request = request.clone();
+        let pointer = format!("/{}", path.replace('.', "/"));
+        let (parent, name) = pointer.rsplit_once('/').unwrap();
+        match (request.pointer_mut(parent).unwrap(), value) {
+            (Value::Array(items), Some(value)) => items[name.parse::<usize>().unwrap()] = value,
+            (object, Some(value)) => object[name] = value,
+            (object, None) => drop(object.as_object_mut().unwrap().remove(name)),
+        }
+        app.call(request).unwrap_err()
+    };
+    assert_ne!(app.call(request.clone()).unwrap_err()["code"], "bad-call");
+    let faults = [
+        ("more", Some(json!(1))),
+        ("payloads", None),
+        ("attached.1", Some(json!(7))),
+        ("payloads.1.kind", Some(json!("nothing"))),
+        ("payloads.1.body", None),
+        ("payloads.1.body", Some(json!("text"))),
+        ("payloads.1.body.more", Some(json!(1))),
+        ("payloads.1.body.number", Some(json!({ "en": "L" }))),
+        ("payloads.1.body.number", Some(json!(["L"]))),
+        ("payloads.1.body.origin", Some(json!(true))),
+        ("payloads.1.body.origin", None),
+        ("payloads.1.body.product", Some(json!("灯"))),
+        ("payloads.1.body.place", Some(json!(1))),
+        ("payloads.1.body.at.time", Some(json!("yesterday"))),
+        ("payloads.1.body.at.zone", None),
+        ("payloads.1.body.at.zone", Some(json!(8))),
+        ("payloads.1.body.quantity.value", Some(json!(12.5))),
+        ("payloads.1.body.quantity.scale", Some(json!(-300))),
+        ("payloads.1.body.quantity.unit", Some(json!("pieces"))),
+    ];
+    for (path, value) in faults {
+        let error = error_with(path, value);
+        assert_eq!(error["code"], "bad-call", "{path}: {error}");
+        assert_eq!(error["field"], path, "{error}");
+    }
+    let error = error_with("payloads.1.body.at.zone", None);
+    assert_eq!(error["values"]["what"], "`payloads.1.body.at`: missing field `zone`");
+}
+
+#[test]
 fn draft_is_saved_reviewed_signed_and_removed() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
