@@ -106,6 +106,8 @@ export function call<C extends G.Call>(request: C, flags?: CallFlags): Promise<R
       return counts ? repeatWithAnswer(request, counts) : reply;
     },
     (error: Partial<G.UserError> | null) => {
+      // Its `field` is a path in the request. A form would look for an input of that name, and might show nothing.
+      if (error?.code === "bad-call") throw { ...error, field: null };
       const counts = error?.values?.later_counts;
       if (!counts) throw error;
       return repeatWithAnswer(request, JSON.parse(counts));
