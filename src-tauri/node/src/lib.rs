@@ -93,6 +93,7 @@ pub use runtime::light::client::LightStatus;
 pub use runtime::metrics::NodeMetrics;
 pub use runtime::node::{Node, Options};
 pub use runtime::profiles::RecordCursor;
+pub use runtime::readers::PinnedReader;
 pub use runtime::receipt::{BatchTicket, Receipt, Ticket};
 pub use snapshot::{BACKUP_FOLDER, Snapshot, hash_file};
 pub use stamp::{Stamp, StampSearch, StampTerms, stamping_time};

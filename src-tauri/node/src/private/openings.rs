@@ -53,7 +53,10 @@ pub fn is_erased(store: &LocalStore, opening: &Opening) -> Result<bool> {
 
 /// Finds a confirmed or pending record.
 pub fn find_record(node: &Node, id: &Hash) -> Result<Option<Record>> {
-    node.read_with_archive(|store| store.known_record(id))
+    node.read_pinned(|store| match store.cached_record(id)? {
+        None => store.known_record(id),
+        cached => Ok(cached),
+    })
 }
 
 /// Whether a record commits to an opening.

@@ -16,6 +16,7 @@ pub mod offline_evidence;
 mod prepare;
 pub mod profiles;
 mod queries;
+pub mod readers;
 pub mod reading;
 pub mod receipt;
 mod retry;

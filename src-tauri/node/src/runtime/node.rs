@@ -89,8 +89,8 @@ pub struct Node {
     submissions: Mutex<Option<Sender<Submission>>>,
     work: SyncSender<WorkItem>,
     pub(crate) shared: Arc<SharedState>,
-    readers: Mutex<Vec<Store>>,
-    reader_hashes: SharedHashes,
+    pub(super) readers: Mutex<Vec<Store>>,
+    pub(super) reader_hashes: SharedHashes,
     pub(crate) views: Arc<Views>,
     pub(super) credit: CreditCache,
     has_views: bool,
@@ -332,33 +332,6 @@ impl Node {
         });
         self.work.send(WorkItem::Call(ask)).map_err(|_| NodeError::Stopped)?;
         receiver.recv().map_err(|_| NodeError::Stopped)?
-    }
-
-    /// Runs a closure on a pooled read connection.
-    pub(crate) fn read<T>(&self, operation: impl FnOnce(&Store) -> Result<T>) -> Result<T> {
-        let store = self.take_reader()?;
-        let answer = operation(&store);
-        self.return_reader(store);
-        answer
-    }
-
-    /// Like [`Node::read_with_archive`], in one transaction. It delays checkpoints, so it is for short operations.
-    pub(crate) fn read_pinned<T>(&self, operation: impl FnOnce(&Store) -> Result<T>) -> Result<T> {
-        self.read_with_archive(|store| store.pinned(|| operation(store)))
-    }
-
-    pub(super) fn take_reader(&self) -> Result<Store> {
-        let store = self.readers.lock().pop();
-        store.map_or_else(|| Store::open_pooled(&self.folder, self.reader_hashes.clone()), Ok)
-    }
-
-    pub(super) fn return_reader(&self, store: Store) {
-        /// Each holds a page cache, so those that only a burst needed are closed.
-        const MAX_IDLE_READERS: usize = 4;
-        let mut idle = self.readers.lock();
-        if idle.len() < MAX_IDLE_READERS {
-            idle.push(store);
-        }
     }
 
     /// The newest block with a certificate; none before the first.

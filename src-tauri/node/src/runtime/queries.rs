@@ -268,15 +268,7 @@ impl Node {
         kinds: &[systems::KindId],
         start: u64,
     ) -> Result<Vec<StoredRecord>> {
-        self.read_with_archive(|store| {
-            let Some(row) = store.subject(subject)? else {
-                return Ok(Vec::new());
-            };
-            let numbers = store.record_numbers(row.number, start, u32::MAX)?;
-            let mut found = store.stored_records(&store.numbers_naming_kinds(&numbers, kinds)?)?;
-            found.retain(|stored| kinds.iter().any(|kind| kind.text() == stored.record.kind().as_str()));
-            Ok(found)
-        })
+        self.read_pinned(|store| store.history_of_kinds(subject, kinds, start))
     }
 
     /// The confirmed entries of several subjects, each with its records, oldest first. Records that were signed together

@@ -347,21 +347,21 @@ impl Store {
             "SELECT first, body FROM bodies WHERE first >= (SELECT max(first) FROM bodies WHERE first <= ?1) AND first < ?2 ORDER BY first",
         )?;
         let mut rows = statement.query(params![to_sql_int(first), to_sql_int(first.saturating_add(count))])?;
-        let mut last_chunk = self.last_chunk.take();
+        let mut chunks = self.recent_chunks.take();
         while let Some(row) = rows.next()? {
             let chunk_first = from_sql_int(row.get(0)?);
             let body = row
                 .get_ref(1)?
                 .as_blob()
                 .map_err(|error| NodeError::damaged(LEDGER_FILE, error))?;
-            let body = last_chunk.decode(body).ok_or_else(|| missing_record(chunk_first))?;
+            let body = chunks.decode(body).ok_or_else(|| missing_record(chunk_first))?;
             for (number, line) in (chunk_first..first.saturating_add(count)).zip(split_records(body)) {
                 if number >= first {
                     each(number, line);
                 }
             }
         }
-        self.last_chunk.replace(last_chunk);
+        self.recent_chunks.replace(chunks);
         Ok(())
     }
 

@@ -12,6 +12,8 @@ pub const MAX_CHUNK_BYTES: usize = CHUNK_BYTES + ledger::limits::RECORD_BYTES;
 const MIN_COMPRESSED_BYTES: usize = CHUNK_BYTES / 2;
 /// No record starts with it.
 const COMPRESSED: u8 = 0;
+/// About two for each step of a trade, from its order to its payment.
+const RECENT_CHUNKS: usize = 16;
 
 /// The stored form of these lines.
 pub fn encode(lines: &[u8]) -> Cow<'_, [u8]> {
@@ -34,24 +36,26 @@ pub fn decode(stored: &[u8]) -> Option<Cow<'_, [u8]>> {
     (lines.len() == length).then_some(Cow::Owned(lines))
 }
 
-/// The chunk that was decompressed last, since its records are often read one by one. It is recognised by its bytes,
-/// so it cannot be stale.
+/// The chunks that were decompressed last, the most recently used at the end. A subject's records lie in several, and
+/// those of the next subject mostly in the same. A chunk is recognised by its bytes, so none can be stale.
 #[derive(Debug, Default)]
-pub struct LastChunk {
-    stored: Vec<u8>,
-    lines: Vec<u8>,
-}
+pub struct RecentChunks(Vec<(Vec<u8>, Vec<u8>)>);
 
-impl LastChunk {
+impl RecentChunks {
     /// Like [`decode`].
     pub fn decode<'a>(&'a mut self, stored: &'a [u8]) -> Option<&'a [u8]> {
-        if self.stored != stored {
-            match decode(stored)? {
+        let chunk = match self.0.iter().rposition(|(known, _)| known == stored) {
+            Some(position) => self.0.remove(position),
+            None => match decode(stored)? {
                 Cow::Borrowed(lines) => return Some(lines),
-                Cow::Owned(lines) => (self.stored, self.lines) = (stored.to_vec(), lines),
-            }
+                Cow::Owned(lines) => (stored.to_vec(), lines),
+            },
+        };
+        if self.0.len() == RECENT_CHUNKS {
+            self.0.remove(0);
         }
-        Some(&self.lines)
+        self.0.push(chunk);
+        self.0.last().map(|(_, lines)| lines.as_slice())
     }
 }
 
@@ -66,14 +70,16 @@ mod tests {
 
     #[test]
     fn only_large_chunks_are_compressed_and_all_read_back() {
-        let mut last = LastChunk::default();
-        for numbers in [0..1000, 0..3, 0..1000, 1..1001] {
+        let mut recent = RecentChunks::default();
+        let many = (0..20).map(|first| first..first + 1000);
+        for numbers in [0..1000, 0..3].into_iter().chain(many.clone()).chain(many.rev()) {
             let is_large = numbers.len() > 3;
             let lines = lines(numbers);
             let stored = encode(&lines);
             assert_eq!(stored.len() < lines.len() / 2, is_large);
-            assert_eq!(last.decode(&stored), Some(&lines[..]));
+            assert_eq!(recent.decode(&stored), Some(&lines[..]));
         }
+        assert_eq!(recent.0.len(), RECENT_CHUNKS);
     }
 
     #[test]

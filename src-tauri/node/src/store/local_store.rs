@@ -91,6 +91,12 @@ impl LocalStore {
         self.connection()
     }
 
+    /// The number of rows that were written since the store was opened.
+    #[must_use]
+    pub fn write_count(&self) -> u64 {
+        self.connection().total_changes()
+    }
+
     /// The end of the journal, and what was written since `known`; `None` if that cannot be told.
     ///
     /// # Errors

@@ -250,7 +250,7 @@ pub struct Store {
     archive: Option<Box<Archive>>,
     shows_archive: Cell<bool>,
     has_scattered_writes: Cell<bool>,
-    last_chunk: RefCell<chunks::LastChunk>,
+    recent_chunks: RefCell<chunks::RecentChunks>,
     parsed_blocks: RefCell<Vec<ParsedBlock>>,
     read_cache: RefCell<read_cache::ReadCache>,
 }
@@ -282,7 +282,7 @@ impl Store {
             archive: None,
             shows_archive: Cell::new(false),
             has_scattered_writes: Cell::new(false),
-            last_chunk: RefCell::default(),
+            recent_chunks: RefCell::default(),
             parsed_blocks: RefCell::default(),
             read_cache: RefCell::default(),
         };
@@ -370,16 +370,28 @@ impl Store {
         if self.in_transaction() {
             return read();
         }
-        let pin = |is_pinned| [&self.ids, &self.keys].map(|index| index.set_pinned(is_pinned));
-        self.connection.execute_cached("BEGIN", [])?;
-        pin(true);
+        self.pin()?;
         let result = read();
-        pin(false);
+        self.unpin()?;
+        result
+    }
+
+    /// Begins the transaction of [`Self::pinned`].
+    pub(crate) fn pin(&self) -> Result<()> {
+        self.connection.execute_cached("BEGIN", [])?;
+        self.ids.set_pinned(true);
+        self.keys.set_pinned(true);
+        Ok(())
+    }
+
+    pub(crate) fn unpin(&self) -> Result<()> {
+        self.ids.set_pinned(false);
+        self.keys.set_pinned(false);
         // Some failures end the transaction.
         if self.in_transaction() {
             self.connection.execute_cached("ROLLBACK", [])?;
         }
-        result
+        Ok(())
     }
 
     /// Whether a transaction is open.

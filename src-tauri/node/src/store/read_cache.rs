@@ -3,14 +3,16 @@
 use super::{Sql, Store, StoredRecord};
 use crate::error::Result;
 use crate::inputs::{self, Input};
-use ledger::Subject;
+use ledger::{Hash, Record, Subject};
 use lru::LruCache;
-use systems::Entry;
+use systems::{Entry, KindId};
 
 /// The stored size of the states that one reader keeps, and again of its histories. Parsed, they take a few times more.
 const MAX_BYTES: usize = 512 * 1024;
 /// What is counted for any value, such as the absence of a subject.
 const MIN_VALUE_BYTES: usize = 256;
+/// Among how many of the histories that were used last a record is looked for.
+const SEARCHED_HISTORIES: usize = 4;
 
 /// The values that were used last, each with its size.
 #[derive(Debug)]
@@ -89,7 +91,8 @@ impl Store {
             let start = usize::try_from(from).unwrap_or(usize::MAX);
             return Ok(all.iter().skip(start).take(limit as usize).cloned().collect());
         }
-        let records = self.with_archive(|| self.pinned(|| self.read_history(subject, from, limit)))?;
+        let read = || self.stored_records(&self.history_numbers(subject, from, limit)?);
+        let records = self.with_archive(|| self.pinned(read))?;
         if from == 0 && records.len() < limit as usize {
             let bytes = records.iter().map(|stored| stored.record.bytes().len()).sum();
             let mut cache = self.read_cache.borrow_mut();
@@ -98,11 +101,36 @@ impl Store {
         Ok(records)
     }
 
-    fn read_history(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<StoredRecord>> {
+    /// A confirmed record of a history that was just used. Its private fields are read next, and checked against it.
+    pub(crate) fn cached_record(&self, id: &Hash) -> Result<Option<Record>> {
+        self.empty_outdated_cache()?;
+        let cache = self.read_cache.borrow();
+        let histories = cache.histories.values.iter().take(SEARCHED_HISTORIES);
+        let mut records = histories
+            .flat_map(|(_, (history, _))| history)
+            .map(|stored| &stored.record);
+        Ok(records.find(|record| record.id() == *id).cloned())
+    }
+
+    /// A subject's records of these kinds from position `from`. Unless its history is kept, the others are not parsed.
+    pub(crate) fn history_of_kinds(&self, subject: &Subject, kinds: &[KindId], from: u64) -> Result<Vec<StoredRecord>> {
+        let is_wanted = |stored: &StoredRecord| kinds.iter().any(|kind| kind.text() == stored.record.kind().as_str());
+        self.empty_outdated_cache()?;
+        if let Some(all) = self.read_cache.borrow_mut().histories.get(subject) {
+            let later = all.iter().skip(usize::try_from(from).unwrap_or(usize::MAX));
+            return Ok(later.filter(|stored| is_wanted(stored)).cloned().collect());
+        }
+        let numbers = self.history_numbers(subject, from, u32::MAX)?;
+        let mut found = self.stored_records(&self.numbers_naming_kinds(&numbers, kinds)?)?;
+        found.retain(is_wanted);
+        Ok(found)
+    }
+
+    fn history_numbers(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<u64>> {
         // Without the state, so that the records can be read if that is damaged.
         let archived = self.archived_number(subject)?;
         match archived.or(self.subject_number(&subject.index_key())?) {
-            Some(number) => self.stored_records(&self.record_numbers(number, from, limit)?),
+            Some(number) => self.record_numbers(number, from, limit),
             None => Ok(Vec::new()),
         }
     }
