@@ -21,7 +21,9 @@ const EXPORT_SIZE: usize = 10_000;
 /// Quiet phases, and as many with exports.
 const PAIRS: usize = 5;
 const SHIPMENTS_PER_PHASE: usize = 20;
-const INTERVAL: Duration = Duration::from_millis(10);
+const MIN_INTERVAL: Duration = Duration::from_millis(10);
+/// The interval between two records, as a multiple of what one takes alone. Any closer, and they queue behind each other.
+const PACE: f64 = 3.0;
 
 /// `bench exports`.
 pub fn run() -> Result<Value, UserError> {
@@ -31,13 +33,25 @@ pub fn run() -> Result<Value, UserError> {
     outcome
 }
 
+/// The interval for this disk, from records that are confirmed one after the other.
+fn find_interval(node: &Node, records: Vec<Record>) -> Result<Duration, UserError> {
+    let mut latencies = Vec::new();
+    for record in records {
+        let start = Instant::now();
+        ensure_confirmed(node.submit(vec![record])?)?;
+        latencies.push(elapsed_ms(start));
+    }
+    let [median_ms, ..] = percentiles(latencies.into_iter());
+    Ok(Duration::from_secs_f64(PACE * median_ms / 1000.0).max(MIN_INTERVAL))
+}
+
 /// The milliseconds from when each record was due until it was confirmed, so that a stall counts for every record that
 /// it delays.
-fn confirm_on_schedule(node: &Node, records: Vec<Record>) -> Result<Vec<f64>, UserError> {
+fn confirm_on_schedule(node: &Node, records: Vec<Record>, interval: Duration) -> Result<Vec<f64>, UserError> {
     let mut due = Instant::now();
     let mut latencies = Vec::new();
     for record in records {
-        due += INTERVAL;
+        due += interval;
         std::thread::sleep(due.saturating_duration_since(Instant::now()));
         ensure_confirmed(node.submit(vec![record])?)?;
         latencies.push(elapsed_ms(due));
@@ -84,16 +98,17 @@ fn measure(path: &Path) -> Result<Value, UserError> {
         }
         Ok(records)
     };
+    let interval = find_interval(node, phase()?)?;
     let mut quiet = Vec::new();
     let mut busy = Vec::new();
     let mut exports = Vec::new();
     for _ in 0..PAIRS {
-        quiet.extend(confirm_on_schedule(node, phase()?)?);
+        quiet.extend(confirm_on_schedule(node, phase()?, interval)?);
         let records = phase()?;
         let stop = AtomicBool::new(false);
         let (latencies, times) = std::thread::scope(|scope| {
             let exporter = scope.spawn(|| export_until(&app, &lot, &stop));
-            let latencies = confirm_on_schedule(node, records);
+            let latencies = confirm_on_schedule(node, records, interval);
             stop.store(true, Ordering::Relaxed);
             (latencies, exporter.join())
         });
@@ -105,6 +120,7 @@ fn measure(path: &Path) -> Result<Value, UserError> {
     let report = |[p50, p90, p99]: [f64; 3]| json!({ "p50_ms": p50, "p90_ms": p90, "p99_ms": p99 });
     let [evidence_ms, list_ms] = [0, 1].map(|kind| percentiles(exports.iter().map(|times| times[kind]))[0]);
     Ok(json!({
+        "interval_ms": round_to_thousandths(interval.as_secs_f64() * 1000.0),
         "quiet": report(quiet),
         "exporting": report(busy),
         "ratio": round_to_thousandths(busy[1] / quiet[1]),
