@@ -8,6 +8,7 @@ pub mod travel;
 
 use super::BenchArgs;
 use super::app_calls::{PASSPHRASE, call, open, timed};
+use super::large_ledger::elapsed_ms;
 use super::measure::{quantile, round_to_thousandths};
 use super::network::bench_error;
 use super::solo::scratch_path;
@@ -71,7 +72,7 @@ fn pages(app: &App, has_purchases: bool) -> Result<Vec<(String, Vec<Value>)>, Us
     let customer = fill::subject(&app.workspace()?.party(), "partner", 0)?;
     let mut pages = Vec::new();
     let mut add = |name: &str, calls: &[Value]| pages.push((name.to_owned(), calls.to_vec()));
-    add("home", &[json!({ "call": "home", "limit": 10 })]);
+    add("home", &[json!({ "call": "home", "limit": 10, "by_subject": true })]);
     add(
         "customer",
         &[
@@ -127,8 +128,10 @@ fn prepare(folder: &Path, orders: usize, purchases: usize) -> Result<(App, Value
     };
     let app = App::open_with(Options { data: Some(path) }, later)?;
     call(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }))?;
-    app.workspace()?.node.wait_for_views();
-    let (home, catch_up_ms) = timed(&app, json!({ "call": "home" }))?;
+    // From here, since a long backlog is derived in the background as soon as the ledger is open.
+    let opened = Instant::now();
+    let home = call(&app, json!({ "call": "home" }))?;
+    let catch_up_ms = round_to_thousandths(elapsed_ms(opened));
     let invoices = call(&app, list("invoices", "at", true))?;
     if invoices["total"] != orders || call(&app, purchases::list(false, ""))?["total"] != purchases {
         return Err(bench_error("the kept ledger is incomplete"));
