@@ -302,7 +302,7 @@ impl Sale<'_> {
         let (Some(found), Some(View::Order(view))) = (derivation.found()?, derivation.view()?) else {
             return Ok(false);
         };
-        let book = OrderBook::build(derivation.pending, derivation.subject, view.clone(), &found.records)?;
+        let book = OrderBook::derived(derivation, view, &found.records)?;
         derivation.or_mark(unpacked::derive_order(derivation, &book))?;
         let balance = order_balance(derivation.pending, &book)?;
         let left = Outstanding::of_sale(derivation.workspace, derivation.row, view, balance.as_ref());

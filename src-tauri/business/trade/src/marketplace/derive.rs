@@ -103,7 +103,7 @@ fn remind_of_invoice(derivation: &Derivation<'_>, view: &OrderView) -> Result<()
     let Some(found) = derivation.found()? else {
         return Ok(());
     };
-    let book = || OrderBook::build(derivation.pending, derivation.subject, view.clone(), &found.records);
+    let book = || OrderBook::derived(derivation, view, &found.records);
     if awaits_invoice(derivation.pending, view, book, || derivation.is_dormant())? {
         if view.seller == us {
             derivation.relate(UNBILLED_TO, &id_of(&view.buyer));

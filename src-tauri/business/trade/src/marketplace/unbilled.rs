@@ -12,6 +12,7 @@ use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 use systems::Payload;
 use systems::marketplace::view::{OrderLineView, OrderShipmentView};
 use systems::shared::annotation::Annotation;
@@ -88,14 +89,14 @@ fn has_goods(view: &OrderView) -> bool {
 pub(super) fn awaits_invoice(
     pending: &PendingView<'_>,
     view: &OrderView,
-    book: impl FnOnce() -> Result<OrderBook>,
+    book: impl FnOnce() -> Result<Rc<OrderBook>>,
     is_dormant: impl FnOnce() -> bool,
 ) -> Result<bool> {
     match view.seller {
         PartyRef::Partner(_) => Ok(false),
         _ if !has_goods(view) => Ok(false),
         PartyRef::Party(seller) if seller != pending.workspace.party() => Ok(view.invoices.is_empty()),
-        _ if !has_unbilled_goods(pending, &book()?, is_dormant)? => Ok(false),
+        _ if !has_unbilled_goods(pending, &*book()?, is_dormant)? => Ok(false),
         PartyRef::Party(_) => {
             let dismissal =
                 if_here(DetailsReader::sharing(pending)?.read::<Dismissal>(&parse_subject(&view.subject)?))?;
@@ -108,7 +109,12 @@ pub(super) fn awaits_invoice(
 pub(super) fn mark(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
     let pending = PendingView::new(workspace);
     let order = parse_subject(&view.subject)?;
-    match awaits_invoice(&pending, view, || OrderBook::read(&pending, &order), || false) {
+    match awaits_invoice(
+        &pending,
+        view,
+        || OrderBook::read(&pending, &order).map(Rc::new),
+        || false,
+    ) {
         // Its billing section says so.
         Err(error) if is_unreadable(&error) => {}
         found => view.unbilled = found?,

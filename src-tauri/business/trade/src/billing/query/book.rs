@@ -11,6 +11,7 @@ use crate::sales::query::order_calculation;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
+use std::rc::Rc;
 use systems::marketplace::view::OrderLineView;
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
@@ -19,6 +20,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
+use workspace::read_model::Derivation;
 use workspace::reads::is_unreadable;
 use workspace::records::subjects::{creating_record, parse_payload};
 
@@ -62,6 +64,15 @@ impl OrderBook {
         found
             .map(|(view, records)| Self::build(pending, order, view, &records))
             .transpose()
+    }
+
+    /// That of the order which is being derived; built once for all systems.
+    pub(crate) fn derived(
+        derivation: &Derivation<'_>,
+        view: &OrderView,
+        records: &[DecodedRecord],
+    ) -> Result<Rc<Self>> {
+        derivation.read_once(|| Self::build(derivation.pending, derivation.subject, view.clone(), records).map(Rc::new))
     }
 
     pub(crate) fn build(
