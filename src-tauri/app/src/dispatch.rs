@@ -14,6 +14,7 @@ use workspace::context::{Strictness, with_strictness};
 use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::without_waiting;
+use workspace::records::checked_openings;
 use workspace::records::submit::reporting_stored_records;
 use workspace::signing::late_entry;
 
@@ -150,6 +151,7 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
         return Ok(reply);
     }
     let started = Instant::now();
+    let _kept = checked_openings::keep();
     let in_count = take_flag(&mut request, "in_count")?;
     let strictness = match (take_flag(&mut request, "strict")?, take_flag(&mut request, "guarded")?) {
         (Some(true), _) => Strictness::Strict,

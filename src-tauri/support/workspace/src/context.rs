@@ -5,6 +5,7 @@
 
 use crate::local::import_history::Recording;
 use crate::query::outbox::OutboxSnapshot;
+use crate::records::checked_openings::{self, CheckedOpenings};
 use crate::signing::consent::MissingConsents;
 use crate::signing::correction::Correction;
 use crate::signing::late_entry::Question;
@@ -29,6 +30,8 @@ pub(crate) struct CallContext {
     pub assumed_consents: RefCell<Option<MissingConsents>>,
     /// `outbox`: the snapshot that all parts of a derivation read.
     pub pinned_outbox: RefCell<Option<Arc<OutboxSnapshot>>>,
+    /// `checked_openings`: the private fields that this call has read since the local store was last written.
+    pub checked_openings: RefCell<Option<CheckedOpenings>>,
     /// `refresh`: whether the read model was just made current for this page.
     pub is_model_collected: Cell<bool>,
     /// `updating`: whether the caller would rather ask again than wait for the read model.
@@ -93,7 +96,10 @@ pub fn is_opted_in(member: Option<bool>) -> bool {
 /// since they collect the results of one thread's work.
 pub fn hand_over<T>(work: impl FnOnce() -> T + Send) -> impl FnOnce() -> T + Send {
     let strictness = strictness();
-    move || with_strictness(strictness, work)
+    move || {
+        let _kept = checked_openings::keep();
+        with_strictness(strictness, work)
+    }
 }
 
 /// Whether another thread would read differently: a derivation records only the reads of its own thread, and only that

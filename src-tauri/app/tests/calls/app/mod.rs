@@ -23,6 +23,7 @@ mod notes;
 mod offline;
 mod parties;
 mod parts;
+mod pinned_reader;
 pub(crate) mod protection;
 mod read_model;
 mod reading;

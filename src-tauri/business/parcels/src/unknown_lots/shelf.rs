@@ -44,7 +44,7 @@ impl Held {
 
 /// All stocks of a product, spent ones included.
 pub(super) fn stocks_of(pending: &PendingView<'_>, product: &Subject) -> Result<Vec<Held>> {
-    let model = read_model::current(pending.workspace, &["lot", "shipment", "reservation"])?;
+    let model = read_model::current(pending.workspace, read_model::STOCK_TYPES)?;
     let mut all = Vec::new();
     for balance in model.stock_balances(&our_product(pending, product)?, true)? {
         let stock = Stock::new(&balance.lot, balance.received_in.as_ref());

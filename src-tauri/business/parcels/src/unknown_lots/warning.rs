@@ -96,7 +96,7 @@ fn warnings(pending: &PendingView<'_>, payload: &Payload) -> Result<Vec<SigningE
     if products.is_empty() {
         return Ok(Vec::new());
     }
-    let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
+    let model = read_model::current(workspace, read_model::STOCK_TYPES)?;
     let mut articles = BTreeSet::new();
     for stock in taken.keys() {
         let balances = model.stock_balances(&stock.lot, false)?;

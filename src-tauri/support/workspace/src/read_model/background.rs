@@ -1,8 +1,8 @@
 //! Derives a long backlog on a thread of its own, whenever no query is using the read model.
 
-use super::derived_types;
 use super::refresh::Refresher;
 use super::updating::MAX_AWAITED;
+use super::{STOCK_TYPES, derived_types};
 use crate::open_ledger::Workspace;
 use base::background::BackgroundTask;
 use base::error::{Result, UserError};
@@ -81,6 +81,7 @@ impl Worker {
             return Ok(QUERY_PAUSE);
         }
         self.is_deriving = collected.derive_batch(workspace, &first, BATCH_SUBJECTS)?
+            || collected.derive_batch(workspace, STOCK_TYPES, BATCH_SUBJECTS)?
             || collected.derive_batch(workspace, &derived_types(workspace), BATCH_SUBJECTS)?;
         drop(collected);
         if !self.is_deriving {

@@ -25,7 +25,7 @@ const RETRY_MILLIS: i64 = 60_000;
 
 /// One subject on its way into the read model, with its unconfirmed records applied.
 ///
-/// Read only through the workspace, on this thread and past no cache. A query of the tables makes the subject stale
+/// Read only through the workspace, on this thread and past no cache of your own. A query of the tables makes the subject stale
 /// with every record, and one of the read model is refused. Whatever depends on the time, in a view too, must be
 /// declared with [`Self::is_past`] or [`Self::expire_after`].
 pub struct Derivation<'a> {

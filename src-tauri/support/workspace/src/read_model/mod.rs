@@ -28,6 +28,9 @@ use node::model::{DerivedRows, RelatedPage};
 use node::{Participation, RowPage, RowQuery};
 use std::rc::Rc;
 
+/// The types of the subjects that move stock. A backlog begins with them, since no goods can be picked meanwhile.
+pub const STOCK_TYPES: &[&str] = &["lot", "shipment", "reservation"];
+
 /// What a target is to the subjects that are listed under it. Declare it beside the code that derives it.
 #[derive(Clone, Copy, Debug)]
 pub struct Role {

@@ -6,6 +6,7 @@ use crate::open_ledger::Workspace;
 use crate::query::outbox::OutboxSnapshot;
 use crate::query::parallel::read_each_with;
 use crate::query::pending::PendingView;
+use crate::records::checked_openings;
 use base::error::{Result, UserError};
 use ledger::{Party, Record, Subject};
 use node::model::{ModelScope, ReadModel};
@@ -122,11 +123,17 @@ impl Collected {
             let mut rows = self.pending_rows.iter().chain([&confirmed]);
             rows.find_map(|rows| rows.get(subject))
         };
+        if !self.outbox.records(node)?.is_empty() {
+            // Before a thread pins the ledger, or a record that is confirmed in between would be in neither. A failure
+            // comes again to the derivation that needs these states.
+            let _read = self.outbox.entries(node);
+        }
         let start = || {
-            let pinned = self.outbox.pin();
-            (PendingView::new(workspace), Rc::new(SharedReads::default()), pinned)
+            // A thread that gets no connection of its own fails at its first read.
+            let guards = (self.outbox.pin(), node.pin_reader().ok(), checked_openings::keep());
+            (PendingView::new(workspace), Rc::new(SharedReads::default()), guards)
         };
-        let rows = read_each_with(&batch, start, |(pending, reads, _pinned), stale| {
+        let rows = read_each_with(&batch, start, |(pending, reads, _guards), stale| {
             let Some((row, participation)) = row_of(&stale.subject) else {
                 return Ok(None);
             };

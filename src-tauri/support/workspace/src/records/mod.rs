@@ -2,6 +2,7 @@
 
 pub mod captured;
 pub mod checked;
+pub mod checked_openings;
 pub mod compose;
 pub mod details;
 pub mod documents;

@@ -3,7 +3,7 @@
 
 use super::compose::{self, PrivateValues, SaltedFields};
 use super::subjects::{created_subjects, parse_payload};
-use super::{pieces, profiles, transport_numbers};
+use super::{checked_openings, pieces, profiles, transport_numbers};
 use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Opening, Party, Record, RecordDraft};
@@ -12,6 +12,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 use systems::Payload;
 use systems::parties::sealed::PROFILE_FIELD;
 
@@ -124,22 +125,28 @@ pub fn discard_refused(workspace: &Workspace, receipts: &[Receipt]) -> Result<()
 /// The openings of a record's private fields that we may read. Filtered by reader, since all sample parties share one
 /// local store. A value that is not what was signed is an error.
 pub fn readable_openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
-    let us = workspace.party();
-    let mut openings = workspace.private.checked_openings(&workspace.node, record)?;
-    openings.retain(|opening| {
-        PrivateValue::from_opening(opening).is_some_and(|private_value| private_value.readers.contains(&us))
-    });
-    Ok(openings)
+    shared_openings(workspace, record).map(Rc::unwrap_or_clone)
+}
+
+fn shared_openings(workspace: &Workspace, record: &Hash) -> Result<Rc<Vec<Opening>>> {
+    checked_openings::once(workspace, record, || {
+        let us = workspace.party();
+        let mut openings = workspace.private.checked_openings(&workspace.node, record)?;
+        openings.retain(|opening| {
+            PrivateValue::from_opening(opening).is_some_and(|private_value| private_value.readers.contains(&us))
+        });
+        Ok(openings)
+    })
 }
 
 /// The private fields of a record that we may read: name → value.
 pub fn readable_fields(workspace: &Workspace, record: &Hash) -> Result<PrivateValues> {
     let failure = OnceCell::new();
-    let mut openings = readable_openings(workspace, record)?;
+    let mut openings = shared_openings(workspace, record)?;
     if openings.is_empty() && workspace.is_alliance() {
-        openings = transport_numbers::verified(workspace, record)?;
+        openings = Rc::new(transport_numbers::verified(workspace, record)?);
     }
-    let values = values_of(&openings, |id| {
+    let values = values_of(openings.iter(), |id| {
         workspace.node.known_record(id).unwrap_or_else(|error| {
             failure.get_or_init(|| error);
             None

@@ -123,6 +123,22 @@ fn import_seals_partners_and_streets_and_finds_them_again() {
 }
 
 #[test]
+fn a_call_that_has_read_a_private_field_does_not_keep_it_past_its_erasure() {
+    let firm = solo_firm();
+    let partner = add_partner(&firm);
+    let workspace = firm.app().workspace().unwrap();
+    let first = workspace.node.creation(&partner.parse().unwrap()).unwrap().unwrap();
+    let is_readable = || {
+        let fields = ::workspace::records::private::readable_fields(&workspace, &first.record.id());
+        json!(fields.unwrap()).to_string().contains(EMAIL)
+    };
+    let _kept = ::workspace::records::checked_openings::keep();
+    assert!(is_readable() && is_readable());
+    std::thread::scope(|scope| drop(scope.spawn(|| erase(&firm, &partner, None))));
+    assert!(!is_readable());
+}
+
+#[test]
 fn erasure_leaves_no_trace_in_the_folder_and_every_proof_intact() {
     let mut firm = solo_firm();
     let partner = add_partner(&firm);

@@ -137,7 +137,7 @@ fn stock_changes(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<Vec<
     if stocks.is_empty() {
         return Ok(Vec::new());
     }
-    let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
+    let model = read_model::current(workspace, read_model::STOCK_TYPES)?;
     let pending = PendingView::new(workspace);
     let mut apart = BTreeSet::<Stock>::new();
     let mut by_product = BTreeMap::<Subject, BTreeMap<(String, Unit), BTreeSet<Stock>>>::new();

@@ -71,7 +71,7 @@ impl Count {
 
 /// The read model with current stocks. It does not see the steps of a planned correction.
 pub fn stock_model(workspace: &Workspace) -> Result<ReadModel<'_>> {
-    read_model::current(workspace, &["lot", "shipment", "reservation"])
+    read_model::current(workspace, read_model::STOCK_TYPES)
 }
 
 /// Like [`stock_model`], with the moves that name no lot. It waits for all orders and invoices to be derived.

@@ -37,7 +37,7 @@ fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
 }
 
 fn current_stocks(workspace: &Workspace) -> Result<ReadModel<'_>> {
-    read_model::current(workspace, &["lot", "shipment", "reservation"])
+    read_model::current(workspace, read_model::STOCK_TYPES)
 }
 
 /// Gives a row the sum of our stocks of its lot, if there are any.

@@ -185,7 +185,7 @@ impl Totals {
 }
 
 fn model(workspace: &Workspace) -> Result<ReadModel<'_>> {
-    read_model::current(workspace, &["lot", "shipment", "reservation"])
+    read_model::current(workspace, read_model::STOCK_TYPES)
 }
 
 /// The purchase whose receipt has rejected goods of a stock.

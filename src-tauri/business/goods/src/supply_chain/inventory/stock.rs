@@ -40,7 +40,7 @@ fn stocks_with<'a>(
     products: impl IntoIterator<Item = &'a Subject>,
     amount: fn(&StockBalance) -> i64,
 ) -> Result<Vec<LotStock>> {
-    let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
+    let model = read_model::current(workspace, read_model::STOCK_TYPES)?;
     let mut found = Vec::new();
     // A member's lot is found under its product and under our article.
     let mut seen = BTreeSet::new();
@@ -77,7 +77,7 @@ pub(super) fn packable_amount(stock: &StockBalance) -> i64 {
 
 /// Other firms' lots that are or were stock of these products.
 pub fn bought_lots(workspace: &Workspace, products: &BTreeSet<Subject>) -> Result<BTreeSet<Subject>> {
-    let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
+    let model = read_model::current(workspace, read_model::STOCK_TYPES)?;
     let mut lots = BTreeSet::new();
     for product in products {
         lots.extend(model.stock_balances(product, true)?.into_iter().map(|stock| stock.lot));

@@ -56,7 +56,7 @@ impl<'a> Counts<'a> {
         if !matches!(sheet, SheetKind::Lots | SheetKind::Packing) {
             return Ok(None);
         }
-        let model = read_model::current(workspace, &["lot", "shipment", "reservation"])?;
+        let model = read_model::current(workspace, read_model::STOCK_TYPES)?;
         let has_counts = !model.counted_since(None, NaiveDate::MIN)?.is_empty();
         Ok(has_counts.then_some(Self { model, sheet }))
     }

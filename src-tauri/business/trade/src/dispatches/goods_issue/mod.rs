@@ -46,7 +46,7 @@ fn read_sale(workspace: &Workspace, subject: &Subject, is_closing: bool) -> Resu
 }
 
 fn is_kept_in_stock(pending: &PendingView<'_>, product: &Subject) -> Result<bool> {
-    let model = read_model::current(pending.workspace, &["lot", "shipment", "reservation"])?;
+    let model = read_model::current(pending.workspace, workspace::read_model::STOCK_TYPES)?;
     Ok(!model.stock_balances(&our_product(pending, product)?, true)?.is_empty())
 }
 
