@@ -8,6 +8,7 @@ use krilla::text::{Font, GlyphId, KrillaGlyph};
 use rustybuzz::ttf_parser::OutlineBuilder;
 use rustybuzz::{Direction, Script, ShapePlan, UnicodeBuffer, script};
 use std::borrow::Cow;
+use std::collections::HashMap;
 use std::sync::LazyLock;
 use unicode_linebreak::{BreakOpportunity, linebreaks};
 use unicode_normalization::UnicodeNormalization as _;
@@ -19,12 +20,20 @@ static FONTS: LazyLock<Option<FontSet>> = LazyLock::new(|| {
     Some(FontSet([latin, han]))
 });
 
+/// The characters up to the end of Latin Extended-B, whose widths are looked up in advance.
+const LATIN_END: char = '\u{250}';
+
+/// The glyphs of the texts that one file has drawn. A batch of sheets repeats most of its lines.
+pub(crate) type ShapedRuns<'t> = HashMap<&'t str, Vec<KrillaGlyph>>;
+
 struct LoadedFont {
     font: Font,
     shaper: rustybuzz::Face<'static>,
     /// Cached, since building it takes longer than shaping a line.
     plan: ShapePlan,
     script: Script,
+    /// By code point.
+    latin_advances: Vec<Option<f32>>,
 }
 
 impl LoadedFont {
@@ -35,16 +44,22 @@ impl LoadedFont {
         };
         let shaper = rustybuzz::Face::from_slice(file, 0)?;
         let plan = ShapePlan::new(&shaper, Direction::LeftToRight, Some(script), None, &[]);
-        Some(Self {
+        let mut font = Self {
             font: Font::new(file.into(), 0)?,
             shaper,
             plan,
             script,
-        })
+            latin_advances: Vec::new(),
+        };
+        font.latin_advances = ('\0'..LATIN_END).map(|letter| font.advance_width(letter)).collect();
+        Some(font)
     }
 
     /// A character's advance width, in ems.
     fn advance_width(&self, character: char) -> Option<f32> {
+        if let Some(known) = self.latin_advances.get(character as usize) {
+            return *known;
+        }
         let glyph = self.shaper.glyph_index(character)?;
         let units = self.shaper.glyph_hor_advance(glyph).unwrap_or_default();
         Some(f32::from(units) / self.units_per_em())
@@ -166,10 +181,18 @@ impl FontSet {
     }
 
     /// Draws a line at the given position.
-    pub(crate) fn draw(&self, surface: &mut Surface<'_>, [mut x, y]: [f32; 2], size: f32, text: &str) {
+    pub(crate) fn draw<'t>(
+        &self,
+        surface: &mut Surface<'_>,
+        [mut x, y]: [f32; 2],
+        size: f32,
+        text: &'t str,
+        shaped: &mut ShapedRuns<'t>,
+    ) {
         for (font, run) in self.split_runs(text) {
-            let glyphs = font.shape(run);
-            surface.draw_glyphs(Point::from_xy(x, y), &glyphs, font.font.clone(), run, size, false);
+            // A run's first character decides its font.
+            let glyphs = shaped.entry(run).or_insert_with(|| font.shape(run)).as_slice();
+            surface.draw_glyphs(Point::from_xy(x, y), glyphs, font.font.clone(), run, size, false);
             x += glyphs.iter().map(|glyph| glyph.x_advance * size).sum::<f32>();
         }
     }

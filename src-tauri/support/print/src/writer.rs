@@ -2,7 +2,7 @@
 //! screen readers. The output is deterministic.
 
 use crate::columns::{Margins, first_columns};
-use crate::fonts::FontSet;
+use crate::fonts::{FontSet, ShapedRuns};
 use crate::layout::{CellPosition, Page, QR_BOX, TextLine, paginate_to_fit};
 use crate::page::{Cell, Section, SectionKind, Sheet, Style};
 use base::error::{ErrorCode, Result, UserError};
@@ -83,6 +83,7 @@ pub fn write_all(parts: &[Paginated<'_>], meta: &PdfMetadata<'_>) -> Result<Vec<
     let mut tree = TagTree::new();
     let mut outline = Outline::new();
     let mut written = 0;
+    let mut shaped = ShapedRuns::new();
     for part in parts {
         let mut tagged: BTreeMap<CellPosition, Vec<Identifier>> = BTreeMap::new();
         let mut figure = None;
@@ -104,7 +105,7 @@ pub fn write_all(parts: &[Paginated<'_>], meta: &PdfMetadata<'_>) -> Result<Vec<
             fill_rectangles(&mut surface, 0, page.bars.iter().copied());
             draw_pictures(&mut surface, page);
             surface.end_tagged();
-            draw_text(&mut surface, page, fonts, &mut tagged);
+            draw_text(&mut surface, page, fonts, &mut shaped, &mut tagged);
             surface.pop();
             surface.finish();
             pdf_page.finish();
@@ -238,10 +239,11 @@ fn draw_pictures(surface: &mut Surface<'_>, page: &Page) {
     }
 }
 
-fn draw_text(
+fn draw_text<'t>(
     surface: &mut Surface<'_>,
-    page: &Page,
+    page: &'t Page,
     fonts: &FontSet,
+    shaped: &mut ShapedRuns<'t>,
     tagged: &mut BTreeMap<CellPosition, Vec<Identifier>>,
 ) {
     for line in &page.lines {
@@ -264,7 +266,7 @@ fn draw_text(
             ..Stroke::default()
         }));
         surface.set_fill(Some(fill));
-        fonts.draw(surface, line.at, line.style.size(), &line.text);
+        fonts.draw(surface, line.at, line.style.size(), &line.text, shaped);
         surface.set_stroke(None);
         surface.end_tagged();
     }
