@@ -1,6 +1,7 @@
 //! Parses free-form numbers and codes from spreadsheet cells.
 
 use crate::table::Cell;
+use std::borrow::Cow;
 
 /// A decimal number: `digits × 10^(−scale)`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -127,7 +128,8 @@ pub fn parse_decimal(text: &str, decimal_mark: DecimalMark) -> Option<Decimal> {
     if whole.is_empty() || !good(&whole) || !good(part) || part.len() > 6 {
         return None;
     }
-    let digits: i64 = format!("{whole}{part}").parse().ok()?;
+    let append = |sum: i64, digit: u8| sum.checked_mul(10)?.checked_add(i64::from(digit - b'0'));
+    let digits = whole.bytes().chain(part.bytes()).try_fold(0, append)?;
     (digits <= MAX_INTEGER).then(|| Decimal {
         digits,
         scale: u8::try_from(part.len()).unwrap_or(6),
@@ -135,14 +137,17 @@ pub fn parse_decimal(text: &str, decimal_mark: DecimalMark) -> Option<Decimal> {
 }
 
 /// Removes thousands separators if they are correctly placed.
-fn ungroup(whole: &str, group: char) -> Option<String> {
+fn ungroup(whole: &str, group: char) -> Option<Cow<'_, str>> {
+    if whole.bytes().all(|byte| byte.is_ascii_digit()) {
+        return Some(whole.into());
+    }
     let is_mark = |c: char| c == group || matches!(c, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’');
     let mut parts = whole.split(is_mark);
     let first = parts.next()?;
     let rest: Vec<&str> = parts.collect();
     let leads = (1..=3).contains(&first.len()) && !first.starts_with('0');
     let placed = rest.is_empty() || (leads && rest.iter().all(|part| part.len() == 3));
-    placed.then(|| format!("{first}{}", rest.concat()))
+    placed.then(|| format!("{first}{}", rest.concat()).into())
 }
 
 /// Parses a number as a spreadsheet stores it, rounding to six decimals.
