@@ -24,7 +24,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Details, DetailsReader};
 use workspace::signing::correction::{self, Correction};
 use workspace::signing::types::Review;
 use workspace::signing::versions;
@@ -346,14 +346,14 @@ fn return_reports(
 }
 
 /// Takes out of a job sheet's row what was split off its shipment, if the row still lists it.
-pub fn without_split_off(workspace: &Workspace, shipment: &Subject, plan: &mut ShipmentPlanned) -> Result<()> {
-    if if_here(details::read::<StatusLog>(workspace, shipment))?
+pub fn without_split_off(pending: &PendingView<'_>, shipment: &Subject, plan: &mut ShipmentPlanned) -> Result<()> {
+    if if_here(DetailsReader::sharing(pending)?.read::<StatusLog>(shipment))?
         .flatten()
         .is_none_or(|log| log.split_into.is_empty())
     {
         return Ok(());
     }
-    let Some(journey) = if_here(load(workspace, shipment))? else {
+    let Some(journey) = if_here(load(pending.workspace, shipment))? else {
         return Ok(());
     };
     let splits = &journey.log.split_into;

@@ -31,6 +31,7 @@ use shipping::logistics::former_readers;
 use shipping::tracking::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::plan::plan_of;
+use systems::logistics::records::ShipmentPlanned;
 use systems::logistics::state::Stage;
 use systems::shared::amendment::{Amendable as _, Lifecycle};
 use systems::shared::goods::{Mode, PartyRef};
@@ -96,7 +97,7 @@ pub(in crate::files) fn reconcile(
     let subjects: Vec<Option<Subject>> = rows.iter().map(subject_of).collect();
     let distinct: BTreeSet<Subject> = subjects.iter().flatten().cloned().collect();
     let mut shipments = pending.find_shipments(&Vec::from_iter(distinct))?;
-    compare_with_tracking(workspace, &mut rows, &subjects, &shipments)?;
+    compare_with_tracking(&pending, &mut rows, &subjects, &shipments)?;
     for (mut row, subject) in rows.into_iter().zip(subjects) {
         let found = match subject.filter(|subject| seen.insert(subject.clone())) {
             Some(subject) if plan_of(&row.payload).is_some() => shipments.remove(&subject),
@@ -123,6 +124,7 @@ pub(in crate::files) fn reconcile(
         if is_new && jobs_above.leaves_out(workspace, &file.answers, &mut row)? {
             continue;
         }
+        let has_new_container = adds_container(&row, stored);
         let is_signed = match found.zip(current) {
             Some((found, _)) if found.entry.state.is_vacant() => {
                 if let Some(error) = former_readers::find_conflict(workspace, &row.payload)? {
@@ -136,7 +138,7 @@ pub(in crate::files) fn reconcile(
             Some((found, current)) => reconciler.convert_to_amendment(&found, current, &mut row)?,
             None => true,
         };
-        if !is_new && let Some(numbers) = replaced::find(&pending, &row.payload)? {
+        if has_new_container && let Some(numbers) = replaced::find(&pending, &row.payload)? {
             let remark = Remark::new("container", &numbers.new, "import.container-replaced");
             row.warnings.push(remark.with_stored(numbers.old));
         }
@@ -152,6 +154,14 @@ pub(in crate::files) fn reconcile(
     Ok((remaining, reconciler.existing, reconciler.summary))
 }
 
+/// Whether a row names a container that its stored shipment lacks.
+fn adds_container(row: &ValidRow, stored: Option<&ShipmentPlanned>) -> bool {
+    plan_of(&row.payload).zip(stored).is_some_and(|(plan, stored)| {
+        plan.containers()
+            .any(|number| stored.containers().all(|known| known != number))
+    })
+}
+
 /// The values of a row as the sheet has them.
 fn cells_of(row: &ValidRow) -> FieldValues {
     let mut values = field_values::private_values(&row.private);
@@ -163,7 +173,7 @@ fn cells_of(row: &ValidRow) -> FieldValues {
 /// Takes out of the rows of stored shipments what was split off them, the dates that are signed already, and what
 /// holds for only some of their containers.
 fn compare_with_tracking(
-    workspace: &Workspace,
+    pending: &PendingView<'_>,
     rows: &mut [ValidRow],
     subjects: &[Option<Subject>],
     shipments: &BTreeMap<Subject, PendingSubject>,
@@ -171,15 +181,11 @@ fn compare_with_tracking(
     let is_stored = |subject: &&Subject| shipments.get(*subject).is_some_and(|found| !is_removed(found));
     let mut stored = Vec::new();
     for (row, subject) in rows.iter_mut().zip(subjects) {
-        let in_file = subject
-            .as_ref()
-            .filter(is_stored)
-            .map(|_| cells_of(row))
-            .unwrap_or_default();
-        let (Some(subject), Payload::ShipmentPlanned(plan)) = (subject.as_ref().filter(is_stored), &mut row.payload)
+        let (Some(subject), Payload::ShipmentPlanned(in_file)) = (subject.as_ref().filter(is_stored), &row.payload)
         else {
             continue;
         };
+        let mut plan = in_file.clone();
         if row.progress.lines_differ {
             (plan.conveyance, plan.eta) = (None, None);
             plan.legs.iter_mut().for_each(|leg| leg.departs = None);
@@ -187,28 +193,42 @@ fn compare_with_tracking(
         let listed = plan.clone();
         if row.progress.lacks_line {
             (plan.container, plan.more_containers, plan.cargo) = (None, None, None);
-            row.private.remove("goods");
         }
-        without_split_off(workspace, subject, plan)?;
-        let is_of_all = |field: &str| LISTED_FIELDS.contains(&field) || SUMMED_FIELDS.contains(&field);
-        row.private.retain(|field, _| !is_of_all(field) || *plan == listed);
+        without_split_off(pending, subject, &mut plan)?;
         let is_kept = |number: &String| plan.containers().any(|kept| kept == number);
         row.progress
             .events
             .retain(|event| event.container.as_ref().is_none_or(is_kept));
-        let kept = cells_of(row);
-        row.progress.set_aside = in_file
-            .keys()
-            .filter(|field| !kept.contains_key(*field))
-            .map(ToString::to_string)
-            .collect();
-        let reduced = in_file
-            .into_iter()
-            .filter(|(field, value)| kept.get(field).is_some_and(|kept| kept != value));
-        row.progress.before_split = reduced.collect();
+        if plan != *in_file || row.progress.lacks_line {
+            let is_whole = plan == listed;
+            reduce_to(row, plan, is_whole);
+        }
         stored.push(row);
     }
-    actual_dates::drop_known(workspace, stored)
+    actual_dates::drop_known(pending.workspace, stored)
+}
+
+/// Gives a row a plan with less in it, and notes the cells that no longer count as they are written.
+fn reduce_to(row: &mut ValidRow, plan: ShipmentPlanned, has_all_containers: bool) {
+    let in_file = cells_of(row);
+    row.payload = Payload::ShipmentPlanned(plan);
+    if row.progress.lacks_line {
+        row.private.remove("goods");
+    }
+    let is_of_all = |field: &str| LISTED_FIELDS.contains(&field) || SUMMED_FIELDS.contains(&field);
+    row.private.retain(|field, _| has_all_containers || !is_of_all(field));
+    let kept = cells_of(row);
+    let dropped = in_file.keys().filter(|field| !kept.contains_key(*field));
+    row.progress.set_aside = dropped.cloned().collect();
+    let reduced = in_file
+        .into_iter()
+        .filter(|(field, value)| kept.get(field).is_some_and(|kept| kept != value));
+    row.progress.before_split = reduced.collect();
+}
+
+/// Whether a row has the stored plan of its shipment, as most rows of a repeated sheet do.
+fn repeats_plan(row: &ValidRow, stored: &Payload) -> bool {
+    plan_of(&row.payload).is_some_and(|plan| Some(plan) == plan_of(stored))
 }
 
 /// Lists the new actual dates among the changes of a row, and cancels its shipment if the status says so.
@@ -307,10 +327,14 @@ impl<'a> Reconciler<'a> {
             row.private.remove("job_status");
         }
         let mut incoming = field_values::private_values(&row.private);
-        incoming.extend(field_values::public_values(&row.payload));
         let mut stored = field_values::private_values(&history.current_private);
-        stored.extend(field_values::public_values(&amendment));
-        self.note_emptied_columns(row, &incoming, &stored);
+        let has_all_fields = repeats_plan(row, &amendment) && stored.keys().all(|field| incoming.contains_key(field));
+        // The public values serve only to tell which cells are emptied or unusable.
+        if !has_all_fields || !row.warnings.is_empty() {
+            incoming.extend(field_values::public_values(&row.payload));
+            stored.extend(field_values::public_values(&amendment));
+            self.note_emptied_columns(row, &incoming, &stored);
+        }
         product::keep_stored(self.workspace, &self.file.mapping, row, &amendment, &mut incoming)?;
         existing.changes = self.compare(found, &mut history, &mut amendment, row)?;
         apply_progress(row, found, &mut amendment, &mut existing.changes);
@@ -352,7 +376,8 @@ impl<'a> Reconciler<'a> {
         row: &mut ValidRow,
     ) -> Result<Vec<ImportChange>> {
         let is_stored = |(field, value): (&String, &Value)| history.current_private.get(field) == Some(value);
-        let differs = !row.private.iter().all(is_stored) || !amend::apply(row, &mut amendment.clone(), &[]).is_empty();
+        let differs = !row.private.iter().all(is_stored)
+            || !(repeats_plan(row, amendment) || amend::apply(row, &mut amendment.clone(), &[]).is_empty());
         let mut changes = Vec::new();
         if !differs && found.records.len() == 1 {
             return Ok(changes);
