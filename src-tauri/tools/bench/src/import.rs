@@ -108,6 +108,7 @@ fn import(folder: &Path) -> Result<Value, UserError> {
     }
     app.workspace()?.node.wait_for_views();
     let stored_seconds = elapsed();
+    let stored_cpu_seconds = (cpu_ms() - cpu_before) / 1e3;
     let list = call(
         json!({"call": "list", "table": "shipments", "text": "", "chip": "all", "sort": "at",
         "descending": true, "offset": 0, "limit": 100}),
@@ -120,6 +121,7 @@ fn import(folder: &Path) -> Result<Value, UserError> {
         "state": progress["state"],
         "seconds": elapsed(),
         "stored_seconds": stored_seconds,
+        "stored_cpu_seconds": stored_cpu_seconds,
         "cpu_seconds": (cpu_ms() - cpu_before) / 1e3,
         "peak_mb": (peak_resident_bytes() / 1e6).round(),
         // With the write-ahead logs, which closing empties.
