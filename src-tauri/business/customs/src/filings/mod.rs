@@ -77,24 +77,46 @@ pub(crate) fn file(workspace: &Workspace, filing: &str, format: FilingFormat, la
     Ok(GeneratedFile::inline(format!("{}{ending}", view.number), &content))
 }
 
-/// The XML in Denmark's profile, or else in the British layout. A malformed value blocks both. Gaps block only where
-/// Denmark's schemas would refuse the file, since a broker may fill the others.
-pub fn xml_file(declaration: &Declaration, format: FilingFormat, packs: &Packs, language: Language) -> Result<Vec<u8>> {
-    let is_danish = format == FilingFormat::Dms;
-    let found = if is_danish {
-        danish_problems(declaration, packs)
-    } else {
-        review(declaration, declaration.data_set.into(), packs)
-    };
-    if let Some(wrong) = found.iter().find(|one| one.problem.is_some() && !one.value.is_empty()) {
-        return Err(ErrorCode::FilingsMalformed.with("element", element_label(wrong, language)));
+/// The XML in Denmark's profile, or else in the British layout.
+fn xml_file(declaration: &Declaration, format: FilingFormat, packs: &Packs, language: Language) -> Result<Vec<u8>> {
+    Ok(CheckedXml::new(declaration, format, packs, language)?.write())
+}
+
+/// A declaration that can be written as XML. A preview needs to know no more.
+pub struct CheckedXml<'a> {
+    declaration: &'a Declaration,
+    format: FilingFormat,
+}
+
+impl<'a> CheckedXml<'a> {
+    /// A malformed value blocks both layouts. Gaps block only where Denmark's schemas would refuse the file, since a
+    /// broker may fill the others.
+    pub fn new(declaration: &'a Declaration, format: FilingFormat, packs: &Packs, language: Language) -> Result<Self> {
+        let is_danish = format == FilingFormat::Dms;
+        let found = if is_danish {
+            danish_problems(declaration, packs)
+        } else {
+            review(declaration, declaration.data_set.into(), packs)
+        };
+        if let Some(wrong) = found.iter().find(|one| one.problem.is_some() && !one.value.is_empty()) {
+            return Err(ErrorCode::FilingsMalformed.with("element", element_label(wrong, language)));
+        }
+        if is_danish && !found.is_empty() {
+            let names: Vec<String> = found.iter().map(|gap| element_label(gap, language)).collect();
+            return Err(ErrorCode::FilingsDanishGaps.with("what", names.join("; ")));
+        }
+        Ok(Self { declaration, format })
     }
-    if is_danish && !found.is_empty() {
-        let names: Vec<String> = found.iter().map(|gap| element_label(gap, language)).collect();
-        return Err(ErrorCode::FilingsDanishGaps.with("what", names.join("; ")));
+
+    #[must_use]
+    pub fn write(&self) -> Vec<u8> {
+        let write = if self.format == FilingFormat::Dms {
+            danish::write
+        } else {
+            british::write
+        };
+        write(&data_sets::elements::numbered(self.declaration)).into_bytes()
     }
-    let write = if is_danish { danish::write } else { british::write };
-    Ok(write(&data_sets::elements::numbered(declaration)).into_bytes())
 }
 
 fn pretty(value: &impl serde::Serialize) -> Result<Vec<u8>> {

@@ -20,6 +20,7 @@ pub use types::{ParcelContent, ShippedParcels};
 use base::error::Result;
 use goods::supply_chain::products::articles::shipped_product;
 use systems::Payload;
+use systems::logistics::records::Packed;
 use trade::consumers::types::{Consumer, ConsumerOrder};
 use workspace::query::pending::PendingView;
 
@@ -44,18 +45,31 @@ pub(crate) fn instructions(order: &ConsumerOrder) -> Option<String> {
     (!parts.is_empty()).then(|| parts.join(" · "))
 }
 
-/// What was packed for an order; nothing before it is shipped.
-pub fn contents(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelContent>> {
+/// The packings of an order's parcel, oldest first.
+pub(crate) fn packings(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<Packed>> {
     let Some(shipment) = &order.shipment else {
         return Ok(Vec::new());
     };
-    let found = pending.find_with_outbox(shipment)?;
+    let records = pending
+        .find_with_outbox(shipment)?
+        .into_iter()
+        .flat_map(|found| found.records);
+    let packings = records.filter_map(|decoded| match decoded.payload {
+        Payload::Packed(packed) if packed.shipment == *shipment => Some(packed),
+        _ => None,
+    });
+    Ok(packings.collect())
+}
+
+/// What was packed for an order; nothing before it is shipped.
+pub fn contents(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelContent>> {
+    contents_of(pending, &packings(pending, order)?)
+}
+
+pub(crate) fn contents_of(pending: &PendingView<'_>, packings: &[Packed]) -> Result<Vec<ParcelContent>> {
     let mut contents = Vec::new();
-    for decoded in found.iter().flat_map(|found| &found.records) {
-        let Payload::Packed(packed) = &decoded.payload else {
-            continue;
-        };
-        for content in packed.total_contents().filter(|_| packed.shipment == *shipment) {
+    for packed in packings {
+        for content in packed.total_contents() {
             let state = pending.confirmed_or_new_state(&content.subject)?;
             let product = state
                 .iter()
@@ -63,7 +77,7 @@ pub fn contents(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<
                 .find(|link| link.type_name() == "product");
             let product = product.unwrap_or_else(|| content.subject.clone());
             contents.push(ParcelContent {
-                product: shipped_product(pending, shipment, &content, &product)?,
+                product: shipped_product(pending, &packed.shipment, &content, &product)?,
                 lot: content.subject,
                 quantity: content.quantity,
                 received_in: content.received_in,

@@ -14,6 +14,7 @@ use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelNumbers, ParcelStage, Shop};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
 use workspace::read_model;
 use workspace::records::compose::Composer;
@@ -226,16 +227,20 @@ impl Numbering<'_> {
     }
 
     /// Leaves out all entries that contradict each other, since any of them may be the wrong one.
-    fn assign(&mut self, entries: &[(ParcelNumberEntry, Option<&str>)]) -> Result<Assigned> {
+    fn assign(
+        &mut self,
+        entries: &[(ParcelNumberEntry, Option<&str>)],
+        orders: Vec<Result<ConsumerOrder>>,
+    ) -> Result<Assigned> {
         let mut assigned = Assigned::new();
         let mut holders = BTreeMap::new();
         let mut doubtful = BTreeMap::new();
-        for (entry, defect) in entries {
+        for ((entry, defect), order) in entries.iter().zip(orders) {
             if let Some(key) = defect.or(lists_several(&entry.tracking).then_some("parcel-batch.order-twice")) {
                 self.refuse(entry, self.run.text(key, &[]));
                 continue;
             }
-            let found = self.find_order(&entry.order).and_then(|order| {
+            let found = order.and_then(|order| {
                 Ok((
                     new_numbers(&order.numbers, entry, self.options.carrier.as_ref())?,
                     order,
@@ -366,12 +371,16 @@ pub(super) fn save(
         report: NumberedParcels::default(),
     };
     read_model::current(workspace, &["order"])?;
+    for entry in typed {
+        let slips = || read_model::without_collecting(|| numbering.candidates(&entry.tracking));
+        let is_slip = !entry.tracking.is_empty() && !slips()?.is_empty();
+        entries.push((entry, is_slip.then_some("parcel-batch.slip-twice")));
+    }
+    let orders = read_each(&entries, |(entry, _)| {
+        Ok(read_model::without_collecting(|| numbering.find_order(&entry.order)))
+    })?;
     let (losers, assigned) = read_model::without_collecting(|| -> Result<_> {
-        for entry in typed {
-            let is_slip = !entry.tracking.is_empty() && !numbering.candidates(&entry.tracking)?.is_empty();
-            entries.push((entry, is_slip.then_some("parcel-batch.slip-twice")));
-        }
-        let mut assigned = numbering.assign(&entries)?;
+        let mut assigned = numbering.assign(&entries, orders)?;
         Ok((numbering.settle_conflicts(&mut assigned)?, assigned))
     })?;
     numbering.store(&losers)?;

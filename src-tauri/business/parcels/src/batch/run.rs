@@ -10,6 +10,7 @@ use trade::consumers::types::{ConsumerOrder, ParcelProblem};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::{Composer, SaltedFields};
 use workspace::records::details::Change;
@@ -83,8 +84,10 @@ impl<'a> Run<'a> {
     /// The orders, each once and oldest first.
     pub(crate) fn read(&mut self, pending: &PendingView<'_>, orders: &[Subject]) -> Result<Vec<ConsumerOrder>> {
         let mut found = Vec::new();
-        for order in BTreeSet::from_iter(orders) {
-            let reason = match consumers::read(pending, order) {
+        let orders = Vec::from_iter(BTreeSet::from_iter(orders));
+        let outcomes = read_each(&orders, |order| Ok(consumers::read(pending, order)))?;
+        for (order, outcome) in orders.into_iter().zip(outcomes) {
+            let reason = match outcome {
                 Ok(Some(order)) => {
                     found.push(order);
                     continue;

@@ -4,7 +4,7 @@ use super::address::Address;
 use super::rows::BookedParcel;
 use super::types::{BookingColumn, BookingField, BookingTemplate, ParcelBooking};
 use crate::batch::run::{Run, problem};
-use crate::declare::boxes::{BoxFinder, ParcelBox};
+use crate::declare::boxes::{self, ParcelBox};
 use crate::declare::postal::PostalReader;
 use crate::declare::route::Route;
 use crate::declare::types::{ParcelBorder, ParcelCustomsEntry};
@@ -216,10 +216,10 @@ pub(super) fn write(
     let mut all_rows = template.head_rows();
     let mut finder = Finder::new(workspace);
     let mut first_country = None;
-    let mut boxes = BoxFinder::default();
     let mut leads = BTreeSet::new();
-    for order in &run.read(&reader.pending, orders)? {
-        let packed = boxes.find(&reader.pending, order.clone())?;
+    let orders = run.read(&reader.pending, orders)?;
+    for (order, packed) in orders.iter().zip(boxes::of_orders(&reader.pending, orders.clone())?) {
+        let packed = packed?;
         let person = match recipient(order, &packed) {
             Ok(person) => person,
             Err(key) => {
@@ -279,7 +279,7 @@ pub(super) fn sample(workspace: &Workspace, order: &Subject, template: &BookingT
     let packs = customs::cases::packs(workspace)?;
     let mut reader = Reader::new(workspace, &packs)?;
     let order = consumers::require(&reader.pending, order)?;
-    let packed = BoxFinder::default().find(&reader.pending, order)?;
+    let packed = boxes::of_orders(&reader.pending, vec![order])?.remove(0)?;
     let Ok(person) = recipient(&packed.lead, &packed) else {
         return Ok(Vec::new());
     };

@@ -1,22 +1,63 @@
 //! Finds the orders that travel in one box. Customs take the box as one consignment, and their limits apply to its sum.
 
+use super::route::Route;
 use super::types::ParcelDeclared;
+use crate::batch::{self, ParcelContent};
 use base::error::Result;
 use ledger::Subject;
+use std::sync::OnceLock;
+use systems::logistics::records::Packed;
 use trade::consumers;
 use trade::consumers::roles::PARCEL_TRACKING;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
+use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
 use workspace::read_model;
 
 /// The orders of one box.
+#[derive(Clone)]
 pub(crate) struct ParcelBox {
     /// The order whose number and reference the papers bear.
     pub(crate) lead: ConsumerOrder,
     pub(crate) others: Vec<ConsumerOrder>,
+    /// Those of the lead, from which both its route and its contents follow.
+    packings: OnceLock<Vec<Packed>>,
 }
 
 impl ParcelBox {
+    pub(crate) const fn new(lead: ConsumerOrder, others: Vec<ConsumerOrder>) -> Self {
+        Self {
+            lead,
+            others,
+            packings: OnceLock::new(),
+        }
+    }
+
+    fn packings(&self, pending: &PendingView<'_>) -> Result<&[Packed]> {
+        if let Some(known) = self.packings.get() {
+            return Ok(known);
+        }
+        let packings = batch::packings(pending, &self.lead)?;
+        Ok(self.packings.get_or_init(|| packings))
+    }
+
+    /// What was packed for one of its orders.
+    pub(crate) fn contents(&self, pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelContent>> {
+        if order.order == self.lead.order {
+            batch::contents_of(pending, self.packings(pending)?)
+        } else {
+            batch::contents(pending, order)
+        }
+    }
+
+    pub(crate) fn route(&self, pending: &PendingView<'_>) -> Result<Route> {
+        self.route_with(pending, &ParcelDeclared::read(pending, &self.lead.order)?)
+    }
+
+    pub(super) fn route_with(&self, pending: &PendingView<'_>, declared: &ParcelDeclared) -> Result<Route> {
+        Route::of_packed(pending, &self.lead, self.packings(pending)?, declared)
+    }
+
     pub(crate) fn orders(&self) -> impl Iterator<Item = &ConsumerOrder> {
         std::iter::once(&self.lead).chain(&self.others)
     }
@@ -40,37 +81,46 @@ impl ParcelBox {
     }
 }
 
-/// Finds the boxes of a selection, with their orders outside it.
-#[derive(Default)]
-pub(crate) struct BoxFinder {
-    /// The read model is brought up to date only once, since that reads the whole outbox.
-    is_model_current: bool,
+fn may_share_box(order: &ConsumerOrder) -> bool {
+    order.numbers.tracking.is_some() && order.stage != ParcelStage::Cancelled
 }
 
-impl BoxFinder {
-    pub(crate) fn find(&mut self, pending: &PendingView<'_>, order: ConsumerOrder) -> Result<ParcelBox> {
-        let mut lead = order;
-        let mut others = Vec::new();
-        if lead.numbers.tracking.is_none() || lead.stage == ParcelStage::Cancelled {
-            return Ok(ParcelBox { lead, others });
-        }
-        if !self.is_model_current {
-            read_model::current(pending.workspace, PARCEL_TRACKING.types)?;
-            self.is_model_current = true;
-        }
-        for subject in read_model::without_collecting(|| consumers::in_same_box(pending, &lead))? {
-            let mut other = consumers::require(pending, &subject)?;
-            if other.stage == ParcelStage::Cancelled {
-                continue;
-            }
-            if rank(pending, &other)? < rank(pending, &lead)? {
-                std::mem::swap(&mut lead, &mut other);
-            }
-            others.push(other);
-        }
-        others.sort_unstable_by(|one, other| one.order.cmp(&other.order));
-        Ok(ParcelBox { lead, others })
+/// For each box of one order, that box with all of its orders, also those outside the selection. Each may fail alone.
+pub(crate) fn complete<'a>(
+    pending: &PendingView<'_>,
+    singles: impl IntoIterator<Item = &'a ParcelBox>,
+) -> Result<Vec<Result<ParcelBox>>> {
+    let singles = Vec::from_iter(singles);
+    // Only once, since that reads the whole outbox.
+    if singles.iter().any(|single| may_share_box(&single.lead)) {
+        read_model::current(pending.workspace, PARCEL_TRACKING.types)?;
     }
+    read_each(&singles, |single| Ok(with_others(pending, ParcelBox::clone(single))))
+}
+
+/// The box of each order.
+pub(crate) fn of_orders(pending: &PendingView<'_>, orders: Vec<ConsumerOrder>) -> Result<Vec<Result<ParcelBox>>> {
+    let singles = Vec::from_iter(orders.into_iter().map(|order| ParcelBox::new(order, Vec::new())));
+    complete(pending, &singles)
+}
+
+fn with_others(pending: &PendingView<'_>, mut packed: ParcelBox) -> Result<ParcelBox> {
+    if !may_share_box(&packed.lead) {
+        return Ok(packed);
+    }
+    for subject in read_model::without_collecting(|| consumers::in_same_box(pending, &packed.lead))? {
+        let mut other = consumers::require(pending, &subject)?;
+        if other.stage == ParcelStage::Cancelled {
+            continue;
+        }
+        if rank(pending, &other)? < rank(pending, &packed.lead)? {
+            std::mem::swap(&mut packed.lead, &mut other);
+            packed.packings.take();
+        }
+        packed.others.push(other);
+    }
+    packed.others.sort_unstable_by(|one, other| one.order.cmp(&other.order));
+    Ok(packed)
 }
 
 /// An order that customs know already stays the lead, so that a change has its reference.

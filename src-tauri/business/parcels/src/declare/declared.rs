@@ -1,6 +1,6 @@
 //! Notes with each order what was declared, and puts undeclared parcels into the read model.
 
-use super::boxes::{BoxFinder, ParcelBox};
+use super::boxes::{self, ParcelBox};
 use super::entries::stored_entries;
 use super::route::Route;
 use super::types::{ParcelBorder, ParcelDeclaration, ParcelDeclared, ParcelStated, ParcelWritten};
@@ -24,6 +24,7 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
+use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
 use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
@@ -93,8 +94,7 @@ fn has_changed(pending: &PendingView<'_>, order: &ConsumerOrder, declared: &Parc
         for subject in &stated.further {
             others.extend(consumers::read(pending, subject)?.filter(|other| is_still_with(order, other)));
         }
-        let lead = order.clone();
-        if stated.checksum != checksum(pending.workspace, &ParcelBox { lead, others }, border)? {
+        if stated.checksum != checksum(pending.workspace, &ParcelBox::new(order.clone(), others), border)? {
             return Ok(true);
         }
     }
@@ -192,8 +192,10 @@ fn change_all<T>(
     let _turn = exclusive.0.lock();
     let pending = PendingView::new(workspace);
     let mut changes = Vec::new();
-    for (order, input) in orders {
-        let before = ParcelDeclared::standing(&pending, &consumers::require(&pending, &order)?)?;
+    let standing = read_each(&Vec::from_iter(orders.keys()), |order| {
+        ParcelDeclared::standing(&pending, &consumers::require(&pending, order)?)
+    })?;
+    for ((order, input), before) in orders.into_iter().zip(standing) {
         let mut declared = before.clone();
         edit(&mut declared, input);
         if declared != before {
@@ -225,11 +227,10 @@ pub(super) fn note_saved(workspace: &Workspace, written: &[ParcelWritten]) -> Re
 /// These orders and the others in their boxes.
 fn with_their_boxes(workspace: &Workspace, orders: &[String]) -> Result<Vec<Subject>> {
     let pending = PendingView::new(workspace);
-    let mut finder = BoxFinder::default();
+    let orders = read_each(orders, |order| consumers::require(&pending, &parse_subject(order)?))?;
     let mut all = Vec::new();
-    for order in orders {
-        let packed = finder.find(&pending, consumers::require(&pending, &parse_subject(order)?)?)?;
-        all.extend(packed.orders().map(|own| own.order.clone()));
+    for packed in boxes::of_orders(&pending, orders)? {
+        all.extend(packed?.orders().map(|own| own.order.clone()));
     }
     Ok(all)
 }

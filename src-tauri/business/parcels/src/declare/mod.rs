@@ -7,6 +7,7 @@
 pub(crate) mod boxes;
 pub mod calls;
 mod declared;
+mod draft;
 mod entries;
 mod export;
 mod exporter_address;
@@ -29,6 +30,7 @@ use crate::batch::run::CHUNK;
 use base::error::{Result, UserError};
 use base::replies::GeneratedFile;
 use customs::messages::ceb;
+use draft::Purpose;
 use trade::papers::set::zip_files;
 use types::{ParcelDeclarations, ParcelDeclareMode};
 use workspace::local::settings;
@@ -45,7 +47,7 @@ pub const DETAILS: &[Declaration] = &[
 ];
 
 fn preview(workspace: &Workspace, orders: Option<&[String]>, mode: ParcelDeclareMode) -> Result<ParcelDeclarations> {
-    let output = run::run(workspace, orders, mode)?;
+    let output = run::run(workspace, orders, mode, Purpose::Preview)?;
     Ok(ParcelDeclarations {
         concerns: goods::concerns::review::of_shipments(workspace, &output.shipments),
         ..output.summary
@@ -58,7 +60,7 @@ fn declare(
     mode: ParcelDeclareMode,
     is_archive: bool,
 ) -> Result<ParcelDeclarations> {
-    let output = run::run(workspace, orders, mode)?;
+    let output = run::run(workspace, orders, mode, Purpose::Files)?;
     let language = settings::language(&workspace.local_store)?;
     let time = file_time(workspace);
     let mut files = output.files;

@@ -5,7 +5,6 @@ use super::declared::reference;
 use super::entries::{Form, Owner, Rule, number};
 use super::route::eu_warehouse;
 use super::types::ParcelEntryGroup;
-use crate::batch;
 use base::error::{ErrorCode, Result};
 use customs::export_declaration::retail::RetailProduct;
 use customs::trade_documents::{DeclarationDocument, DeclaredLine};
@@ -76,7 +75,7 @@ impl ParcelReader {
         let mut contents = Contents::new();
         let mut has_eu_stock = false;
         for order in packed.orders() {
-            for content in batch::contents(pending, order)? {
+            for content in packed.contents(pending, order)? {
                 has_eu_stock |= self.lies_in_eu(pending, &content.lot)?;
                 let origin = cached(&mut self.origins, &content.lot, || origin_of(pending, &content.lot))?;
                 let quantity = Decimal::from_minor(content.quantity.value, content.quantity.scale.into());

@@ -5,7 +5,7 @@ use super::entries::{Form, not_latin};
 use super::exporter_address::locality;
 use super::import::{describe_goods, h7_obstacle, join_items, vat_scheme};
 use super::parcel::ParcelReader;
-use super::route::{Route, usual_dispatch_country};
+use super::route::usual_dispatch_country;
 use super::types::{ParcelBorder, ParcelCustomsEntry, ParcelEntryGroup};
 use base::error::{ErrorCode, Result};
 use customs::packs::Packs;
@@ -58,7 +58,7 @@ impl<'a> PostalReader<'a> {
     /// Like [`Self::read`], with alike goods joined as in H7, which a carrier may lodge from these lines.
     pub(crate) fn read_items(&mut self, packed: &ParcelBox) -> Result<DeclarationDocument> {
         let mut document = self.read(packed)?;
-        let route = Route::of(&self.form.pending, &packed.lead)?;
+        let route = packed.route(&self.form.pending)?;
         // A sum would hide that a part of it is unknown.
         let is_complete = document.lines.iter().all(|line| {
             let has_code = line.tariff.as_ref().is_some_and(|code| !code.is_empty());
@@ -72,7 +72,7 @@ impl<'a> PostalReader<'a> {
 
     /// The IOSS number that its H7 states. There is none while the rate of its currency is among the gaps.
     pub(crate) fn ioss(&mut self, packed: &ParcelBox) -> Result<Option<String>> {
-        let route = Route::of(&self.form.pending, &packed.lead)?;
+        let route = packed.route(&self.form.pending)?;
         if !route.crosses(ParcelBorder::Import) || !packed.has_one_seller() {
             return Ok(None);
         }

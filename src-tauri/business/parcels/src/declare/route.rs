@@ -4,15 +4,16 @@
 
 use super::entries::stored_entries;
 use super::types::{ParcelBorder, ParcelDeclared};
+use crate::batch;
 use base::error::Result;
 use formats::gazetteer::{country_of, known_country};
 use formats::tax_numbers::{is_eu_member, vat_state};
 use goods::concerns::read_lot_details;
 use ledger::Subject;
+use systems::State;
 use systems::logistics::records::{Content, Packed};
 use systems::shared::goods::Place;
 use systems::shared::places::country_name;
-use systems::{Payload, State};
 use trade::consumers::types::ConsumerOrder;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -37,15 +38,17 @@ pub struct Route {
 
 impl Route {
     pub fn of(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Self> {
-        Self::with_declared(pending, order, &ParcelDeclared::read(pending, &order.order)?)
+        let declared = ParcelDeclared::read(pending, &order.order)?;
+        Self::of_packed(pending, order, &batch::packings(pending, order)?, &declared)
     }
 
-    pub(super) fn with_declared(
+    pub(super) fn of_packed(
         pending: &PendingView<'_>,
         order: &ConsumerOrder,
+        packings: &[Packed],
         declared: &ParcelDeclared,
     ) -> Result<Self> {
-        Self::read(pending, order, declared, &|lot| eu_warehouse(pending, lot))
+        Self::read(pending, order, packings, declared, &|lot| eu_warehouse(pending, lot))
     }
 
     /// For the read model, where one parcel's packing must not outdate all others of its lot.
@@ -56,7 +59,7 @@ impl Route {
     ) -> Result<Self> {
         struct Warehouse(Option<String>);
         let pending = derivation.pending;
-        Self::read(pending, order, declared, &|lot| {
+        Self::read(pending, order, &batch::packings(pending, order)?, declared, &|lot| {
             let read = || read_lot_details(pending, lot, || eu_warehouse(pending, lot)).map(Warehouse);
             let warehouse = derivation.batch.get(lot.as_str(), read)?;
             Ok(warehouse.0.clone())
@@ -66,12 +69,13 @@ impl Route {
     fn read(
         pending: &PendingView<'_>,
         order: &ConsumerOrder,
+        packings: &[Packed],
         declared: &ParcelDeclared,
         warehouse_of: WarehouseOf<'_>,
     ) -> Result<Self> {
         let from = match &declared.sent_from {
             Some(corrected) => corrected.clone(),
-            None => dispatch_country(pending, order, warehouse_of)?,
+            None => dispatch_country(pending, packings, warehouse_of)?,
         };
         let postcode = order.consumer.as_ref().map_or("", |person| person.postcode.as_str());
         Ok(Self::new(&from, &order.sale.country, postcode))
@@ -133,8 +137,8 @@ pub(super) fn usual_dispatch_country(pending: &PendingView<'_>) -> Result<String
     })
 }
 
-fn dispatch_country(pending: &PendingView<'_>, order: &ConsumerOrder, warehouse_of: WarehouseOf<'_>) -> Result<String> {
-    let Some(packed) = packing(pending, order)? else {
+fn dispatch_country(pending: &PendingView<'_>, packings: &[Packed], warehouse_of: WarehouseOf<'_>) -> Result<String> {
+    let Some(packed) = packings.last() else {
         return usual_dispatch_country(pending);
     };
     let lots: Vec<Subject> = packed.total_contents().map(|content| content.subject).collect();
@@ -147,19 +151,6 @@ fn dispatch_country(pending: &PendingView<'_>, order: &ConsumerOrder, warehouse_
         Some(country) if !is_in_eu(country) => Ok(country.to_owned()),
         _ => usual_dispatch_country(pending),
     }
-}
-
-fn packing(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Option<Packed>> {
-    let Some(shipment) = &order.shipment else {
-        return Ok(None);
-    };
-    let Some(found) = pending.find_with_outbox(shipment)? else {
-        return Ok(None);
-    };
-    Ok(found.records.iter().rev().find_map(|decoded| match &decoded.payload {
-        Payload::Packed(packed) if packed.shipment == *shipment => Some(packed.clone()),
-        _ => None,
-    }))
 }
 
 /// The member state in which we have entered a lot. Where a supplier has made it says nothing about where it lies.

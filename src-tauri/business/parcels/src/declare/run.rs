@@ -1,7 +1,8 @@
-//! Goes through a selection, and collects its files and exceptions. A preview does the same and keeps nothing.
+//! Goes through a selection, and collects its files and exceptions. A preview makes the same checks.
 
-use super::boxes::{BoxFinder, ParcelBox};
+use super::boxes::{self, ParcelBox};
 use super::declared::{self, UNDECLARED_UNDER_WAY, checksum};
+use super::draft::{ALL_MESSAGES, Content, Draft, Export, Import, Purpose};
 use super::entries::{Form, Owner, Rule};
 use super::import::{self, Header, Joined};
 use super::parcel::{Parcel, ParcelReader};
@@ -12,32 +13,29 @@ use super::types::{
     ParcelEntryGroup, ParcelException, ParcelStated, ParcelWritten,
 };
 use super::{export, full, sheet};
+use crate::batch::run::CHUNK;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::translate;
 use customs::cases::receipts::parcels as receipts;
 use customs::export_declaration::retail::{our_firm, review_header};
 use customs::export_declaration::types::DeclarationBox;
+use customs::filings::element_label;
 use customs::filings::types::{AnsweredMessage, CustomsOutcome};
-use customs::filings::{element_label, xml_file};
-use customs::messages::ceb::{self, Message, Part};
+use customs::messages::ceb::{self, Part};
 use customs::packs::Packs;
-use customs::trade_documents::{DeclarationDocument, NamedParty};
+use customs::trade_documents::NamedParty;
 use formats::decimal::Decimal;
 use formats::list_file::Cell;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use systems::customs::records::Regime;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-
-const ALL_MESSAGES: [AnsweredMessage; 3] = [
-    AnsweredMessage::Order,
-    AnsweredMessage::Waybill,
-    AnsweredMessage::Declaration,
-];
+use workspace::query::parallel::read_each;
 
 /// What a run leaves to be written.
 #[derive(Default)]
@@ -62,7 +60,7 @@ struct Run<'a> {
     borders: &'a [Border],
     boxes: BTreeMap<DeclarationBox, String>,
     us: NamedParty,
-    header: Option<Header>,
+    header: Option<Arc<Header>>,
     parcels: ParcelReader,
     /// By order.
     routes: BTreeMap<Subject, Route>,
@@ -90,7 +88,7 @@ impl Exceptions {
     }
 }
 
-pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) -> Result<Output> {
+pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode, purpose: Purpose) -> Result<Output> {
     let mut form = Form::new(workspace)?;
     let packs = customs::cases::packs(workspace)?;
     let scopes = Rule::Choice(&["both", "export", "import"]);
@@ -125,8 +123,24 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) 
         exceptions,
         output: Output::default(),
     };
-    for packed in &consignments {
-        run.add(packed, uses.get(&packed.lead.numbers.tracking) > Some(&1))?;
+    let pending = run.form.pending.clone();
+    let is_sent = |packed: &&ParcelBox| {
+        !matches!(
+            packed.lead.stage,
+            ParcelStage::Cancelled | ParcelStage::ShippedElsewhere
+        )
+    };
+    for chunk in Vec::from_iter(consignments.iter().filter(is_sent)).chunks(CHUNK) {
+        let known = read_each(chunk, |packed| {
+            let declared = ParcelDeclared::standing(&pending, &packed.lead)?;
+            Ok((packed.route_with(&pending, &declared)?, declared))
+        })?;
+        let mut drafts = Vec::new();
+        for (packed, (route, declared)) in chunk.iter().zip(known) {
+            run.routes.insert(packed.lead.order.clone(), route);
+            drafts.extend(run.add(packed, declared, uses.get(&packed.lead.numbers.tracking) > Some(&1))?);
+        }
+        run.write(drafts, purpose)?;
     }
     run.add_postal_entries(&consignments)?;
     run.add_dispatch_entry()?;
@@ -135,18 +149,29 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) 
 
 /// The boxes of these orders, each once.
 fn read_boxes(form: &Form<'_>, selected: BTreeSet<Subject>, exceptions: &mut Exceptions) -> Result<Vec<ParcelBox>> {
-    let mut finder = BoxFinder::default();
+    let pending = &form.pending;
+    let mut add_unread = |order: &Subject, error: UserError| {
+        if error.code != ErrorCode::DetailsNotHere {
+            return Err(error);
+        }
+        let key = (Cause::Format, None, error.message(form.language));
+        exceptions.0.entry(key).or_default().insert(order.clone());
+        Ok(())
+    };
+    let selected = Vec::from_iter(selected);
+    let mut singles = Vec::new();
+    let orders = read_each(&selected, |order| Ok(consumers::require(pending, order)))?;
+    for (subject, order) in selected.iter().zip(orders) {
+        match order {
+            Ok(order) => singles.push(ParcelBox::new(order, Vec::new())),
+            Err(error) => add_unread(subject, error)?,
+        }
+    }
     let mut by_lead = BTreeMap::new();
-    for order in selected {
-        match consumers::require(&form.pending, &order).and_then(|read| finder.find(&form.pending, read)) {
-            Err(error) if error.code == ErrorCode::DetailsNotHere => {
-                let key = (Cause::Format, None, error.message(form.language));
-                exceptions.0.entry(key).or_default().insert(order);
-            }
-            read => {
-                let packed = read?;
-                by_lead.insert(packed.lead.order.clone(), packed);
-            }
+    for (single, packed) in singles.iter().zip(boxes::complete(pending, &singles)?) {
+        match packed {
+            Ok(packed) => by_lead.extend([(packed.lead.order.clone(), packed)]),
+            Err(error) => add_unread(&single.lead.order, error)?,
         }
     }
     Ok(by_lead.into_values().collect())
@@ -171,28 +196,29 @@ fn obstacle(order: &ConsumerOrder, shares_number: bool) -> Option<Cause> {
 }
 
 impl Run<'_> {
-    fn add(&mut self, packed: &ParcelBox, shares_number: bool) -> Result<()> {
+    /// Asks for the details of a box's declarations that are due, and returns those that lack none.
+    fn add<'b>(
+        &mut self,
+        packed: &'b ParcelBox,
+        mut declared: ParcelDeclared,
+        shares_number: bool,
+    ) -> Result<Vec<Draft<'b>>> {
         let order = &packed.lead;
-        if matches!(order.stage, ParcelStage::Cancelled | ParcelStage::ShippedElsewhere) {
-            return Ok(());
-        }
-        let mut declared = ParcelDeclared::standing(&self.form.pending, order)?;
+        let mut drafts = Vec::new();
         self.output.summary.declared_before += u32::from(declared.export.is_some() || declared.import.is_some());
-        let route = Route::with_declared(&self.form.pending, order, &declared)?;
-        self.routes.insert(order.order.clone(), route);
         let mut rejected = Vec::new();
         for own in packed.orders() {
             rejected.extend(self.add_receipts(own, &declared)?);
         }
         let due = self.due_borders(packed, &mut declared, !rejected.is_empty())?;
         if due.is_empty() {
-            return Ok(());
+            return Ok(drafts);
         }
         if self.mode == Mode::New && declared::has_arrived(order) {
             self.exceptions.add(order, Cause::Arrived, None, "");
         }
         if self.add_obstacle(packed, shares_number) {
-            return Ok(());
+            return Ok(drafts);
         }
         self.output
             .shipments
@@ -215,8 +241,8 @@ impl Run<'_> {
                 Some(one) if one.checksum == checksum => &rejected,
                 _ => &ALL_MESSAGES,
             };
-            let document = match border {
-                Border::Export => self.export(&parcel, before, messages, is_change)?,
+            let content = match border {
+                Border::Export => self.export(&parcel, before, messages)?,
                 Border::Import => self.import(
                     &parcel,
                     self.mode == Mode::Broker || known.as_ref().is_some_and(|known| known.stated.is_none()),
@@ -225,8 +251,55 @@ impl Run<'_> {
             if self.form.is_faulty {
                 self.exceptions.add(order, Cause::Details, Some(border), "");
             }
+            drafts.extend(content.map(|content| Draft {
+                packed,
+                border,
+                checksum,
+                is_change,
+                content,
+            }));
+        }
+        Ok(drafts)
+    }
+
+    fn write(&mut self, drafts: Vec<Draft<'_>>, purpose: Purpose) -> Result<()> {
+        let packs = self.packs;
+        let language = self.form.language;
+        let outcomes = read_each(&drafts, |draft| draft.write(packs, language, purpose))?;
+        for (draft, written) in drafts.into_iter().zip(outcomes) {
+            let mut list = |cause, detail: &str| {
+                self.exceptions
+                    .add(&draft.packed.lead, cause, Some(draft.border), detail)
+            };
+            for fault in &written.faults {
+                list(Cause::Format, fault);
+            }
+            let document = match draft.content {
+                _ if !written.faults.is_empty() => None,
+                Content::Export(export) => {
+                    for (all, part) in self.output.messages.iter_mut().zip(written.parts) {
+                        all.extend(part);
+                    }
+                    self.output.summary.exports += 1;
+                    export.documents.declaration
+                }
+                Content::Import(import) => {
+                    for cause in import::notices(&draft.packed.lead, &import.document, &import.joined) {
+                        list(cause, "");
+                    }
+                    if import.document.regime == Some(Regime::EuH1) {
+                        self.output.full_rows.extend(written.rows);
+                    } else {
+                        self.output.declared_rows.extend(written.rows);
+                    }
+                    self.output.files.extend(written.file);
+                    self.output.summary.imports += 1;
+                    Some(import.document)
+                }
+            };
             if let Some(document) = document {
-                self.add_written(packed, border, &declared::stated(document, checksum, is_change))?;
+                let stated = declared::stated(document, draft.checksum, draft.is_change);
+                self.add_written(draft.packed, draft.border, &stated)?;
             }
         }
         Ok(())
@@ -399,8 +472,7 @@ impl Run<'_> {
         parcel: &Parcel<'_>,
         before: Option<&ParcelStated>,
         messages: &[AnsweredMessage],
-        is_change: bool,
-    ) -> Result<Option<DeclarationDocument>> {
+    ) -> Result<Option<Content>> {
         let particulars = export::particulars(&mut self.form, &self.boxes, parcel)?;
         // Customs know a declared order by the number that it had then.
         let number = match before.and_then(|stated| stated.order.clone()) {
@@ -411,38 +483,25 @@ impl Run<'_> {
         if self.form.is_faulty {
             return Ok(None);
         }
-        let parts = [Message::Order, Message::Waybill, Message::Declaration]
-            .map(|message| ceb::write_part(message, &documents, &particulars, is_change));
-        match parts.into_iter().collect::<Result<Vec<_>, _>>() {
-            Ok(parts) => {
-                for ((all, part), kind) in self.output.messages.iter_mut().zip(parts).zip(ALL_MESSAGES) {
-                    all.extend(messages.contains(&kind).then_some(part));
-                }
-                self.output.summary.exports += 1;
-                Ok(documents.declaration)
-            }
-            Err(errors) => {
-                for error in errors {
-                    let detail = format!(
-                        "{}: {}",
-                        error.field,
-                        UserError::from(error.clone()).message(self.form.language)
-                    );
-                    self.exceptions
-                        .add(parcel.order, Cause::Format, Some(Border::Export), &detail);
-                }
-                Ok(None)
-            }
-        }
+        Ok(Some(Content::Export(Box::new(Export {
+            documents,
+            particulars,
+            messages: messages.to_vec(),
+        }))))
     }
 
-    fn import(&mut self, parcel: &Parcel<'_>, is_elsewhere: bool) -> Result<Option<DeclarationDocument>> {
+    fn import(&mut self, parcel: &Parcel<'_>, is_elsewhere: bool) -> Result<Option<Content>> {
         let order = parcel.order;
         let language = self.form.language;
         let route = &self.routes[&order.order];
         let header = match &mut self.header {
             Some(header) => header,
-            none => none.insert(Header::ask(&mut self.form, &self.us, &route.from, self.packs)?),
+            none => none.insert(Arc::new(Header::ask(
+                &mut self.form,
+                &self.us,
+                &route.from,
+                self.packs,
+            )?)),
         };
         let mut list = |cause, detail: &str| self.exceptions.add(order, cause, Some(Border::Import), detail);
         let (mut document, obstacle) = import::document(&mut self.form, parcel, route, header, self.packs)?;
@@ -470,35 +529,23 @@ impl Run<'_> {
             list(Cause::Address, &element_label(&wrong, language));
             return Ok(None);
         }
-        let is_full = document.regime == Some(Regime::EuH1);
-        let (name, rows) = if is_full {
+        let name = if document.regime == Some(Regime::EuH1) {
             own.extend(full::header(&mut self.form, parcel, &header.dispatch_country)?);
-            ("H1", &mut self.output.full_rows)
+            "H1"
         } else {
-            ("H7", &mut self.output.declared_rows)
+            "H7"
         };
         if self.form.is_faulty {
             return Ok(None);
         }
         let reference = declared::reference(self.form.pending.workspace, &order.order)?;
-        match xml_file(
-            &header.complete(&document, &joined, own)?,
-            header.format,
-            self.packs,
-            language,
-        ) {
-            Ok(content) => self.output.files.push((format!("{name}-{reference}.xml"), content)),
-            Err(error) => {
-                list(Cause::Format, &error.message(language));
-                return Ok(None);
-            }
-        }
-        for cause in import::notices(order, &document, &joined) {
-            list(cause, "");
-        }
-        rows.extend(sheet::rows(order, &document));
-        self.output.summary.imports += 1;
-        Ok(Some(document))
+        Ok(Some(Content::Import(Box::new(Import {
+            header: Arc::clone(header),
+            document,
+            joined,
+            own,
+            file_name: format!("{name}-{reference}.xml"),
+        }))))
     }
 
     fn finish(mut self) -> Output {

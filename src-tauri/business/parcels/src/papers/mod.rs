@@ -9,6 +9,8 @@ pub mod types;
 pub(crate) mod unprinted;
 
 use crate::batch;
+use crate::batch::run::problem;
+use crate::declare::boxes::ParcelBox;
 use base::error::Result;
 use base::i18n::Language;
 use goods::supply_chain::lot_identity::carton_number;
@@ -21,9 +23,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;
 use systems::supply_chain::view::ProductView;
 use trade::consumers;
-use trade::consumers::types::{ConsumerOrder, ParcelProblem, ParcelStage};
+use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use types::{ParcelPaper, ParcelPapers};
 use workspace::open_ledger::Workspace;
+use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
@@ -37,7 +40,10 @@ struct PickedLot {
 }
 
 struct Parcel {
+    /// With the lines of this parcel alone.
     order: ConsumerOrder,
+    /// The whole order, as if no other shared its box.
+    single: ParcelBox,
     /// Product, lot and quantity. Lots are chosen by shipping.
     goods: Vec<(Subject, Option<PickedLot>, Quantity)>,
     is_replacement: bool,
@@ -49,12 +55,12 @@ impl Parcel {
     fn read(pending: &PendingView<'_>, mut order: ConsumerOrder) -> Result<Self> {
         let is_replacement = batch::related::is_replacement(&order);
         let apart = batch::related::goods_text(&batch::related::other_parts(pending, &order)?);
-        // The papers know only this parcel.
+        let single = ParcelBox::new(order.clone(), Vec::new());
         (order.sale.lines, order.further) = (order.parcel_lines(), Vec::new());
         order.histories.clear();
         let goods = if order.shipment.is_some() {
             let mut goods = Vec::new();
-            for packed in batch::contents(pending, &order)? {
+            for packed in single.contents(pending, &order)? {
                 let lot = PickedLot {
                     number: carton_number(pending, &packed.lot)?,
                     expires: expiry::of(pending, &packed.lot)?.map(|day| day.to_string()),
@@ -68,6 +74,7 @@ impl Parcel {
         };
         Ok(Self {
             order,
+            single,
             goods,
             is_replacement,
             apart,
@@ -128,15 +135,18 @@ fn print(
     let mut printer = Printer::new(workspace, language)?;
     let mut parcels = Vec::new();
     let mut seen = BTreeSet::new();
-    for subject in orders.iter().filter(|subject| seen.insert(*subject)) {
+    let distinct = Vec::from_iter(orders.iter().filter(|subject| seen.insert(*subject)));
+    let outcomes = read_each(&distinct, |subject| {
         let order = consumers::require(&pending, subject)?;
-        match obstacle(&order).map(|code| printer.text(code, &[])) {
-            Some(reason) => printer.reply.problems.push(ParcelProblem {
-                order: order.order,
-                number: order.sale.number,
-                reason,
-            }),
-            None => parcels.push(Parcel::read(&pending, order)?),
+        Ok(match obstacle(&order) {
+            Some(code) => Err(problem(&order, printer.text(code, &[]))),
+            None => Ok(Parcel::read(&pending, order)?),
+        })
+    })?;
+    for outcome in outcomes {
+        match outcome {
+            Ok(parcel) => parcels.push(parcel),
+            Err(problem) => printer.reply.problems.push(problem),
         }
     }
     if parcels.is_empty() {

@@ -5,8 +5,7 @@
 use super::Parcel;
 use super::printer::{CodedSheet, Printer, barcode_room};
 use crate::batch::run::problem;
-use crate::declare::Route;
-use crate::declare::boxes::{BoxFinder, ParcelBox};
+use crate::declare::boxes::{self, ParcelBox};
 use crate::declare::postal::PostalReader;
 use base::error::Result;
 use base::i18n::Language;
@@ -17,9 +16,9 @@ use print::page::{Cell, Paper, Section, SectionKind, Sheet, Style, fitted_column
 use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::minor_digits;
-use trade::consumers;
 use trade::papers::consignment::letterhead;
 use workspace::query::names::number_of;
+use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
 
 /// CN22 covers letter post up to 300 SDR. These amounts are rounded well down, since rates move and CN23 is never wrong.
@@ -43,15 +42,18 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
     let pending = PendingView::new(workspace);
     let mut reader = PostalReader::new(workspace, &packs)?;
     let mut forms = Vec::new();
-    let mut inland = 0;
-    let mut finder = BoxFinder::default();
+    let shipped = Vec::from_iter(parcels.iter().filter(|parcel| parcel.order.shipment.is_some()));
+    let needs_form = read_each(&shipped, |parcel| {
+        Ok(is_parcel_post || parcel.single.route(&pending)?.needs_postal_form())
+    })?;
+    let abroad = shipped.iter().zip(needs_form);
+    let abroad: Vec<&Parcel> = abroad
+        .filter_map(|(parcel, needs_form)| needs_form.then_some(*parcel))
+        .collect();
+    let boxes = boxes::complete(&pending, abroad.iter().map(|parcel| &parcel.single))?;
     let mut leads = BTreeSet::new();
-    for parcel in parcels.iter().filter(|parcel| parcel.order.shipment.is_some()) {
-        if !is_parcel_post && !Route::of(&pending, &parcel.order)?.needs_postal_form() {
-            inland += 1;
-            continue;
-        }
-        let packed = finder.find(&pending, consumers::require(&pending, &parcel.order.order)?)?;
+    for (&parcel, packed) in abroad.iter().zip(boxes) {
+        let packed = packed?;
         if !packed.has_total() {
             let reason = printer.text("mixed-box", &[]);
             printer.reply.problems.push(problem(&parcel.order, reason));
@@ -59,7 +61,7 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
             forms.push((parcel, reader.read(&packed)?, packed));
         }
     }
-    printer.note("no-border", inland);
+    printer.note("no-border", shipped.len() - abroad.len());
     if forms.is_empty() {
         return Ok(());
     }

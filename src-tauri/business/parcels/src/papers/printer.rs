@@ -14,6 +14,7 @@ use print::writer::{self, Paginated, PdfMetadata};
 use std::panic::resume_unwind;
 use std::thread::ScopedJoinHandle;
 use workspace::open_ledger::Workspace;
+use workspace::query::parallel::read_each;
 
 /// Bounds the memory that writing takes, and the print job that a paper jam spoils.
 const SHEETS_IN_A_FILE: usize = 500;
@@ -145,15 +146,13 @@ impl<'a> Printer<'a> {
         Ok(())
     }
 
-    /// Each file has a thread of its own.
+    /// The sheets are laid out on all cores, and each file has a thread of its own.
     fn write_files(&self, sheets: &[CodedSheet], meta: &PdfMetadata<'_>) -> Result<Vec<Vec<u8>>> {
+        let parts = read_each(&Vec::from_iter(sheets), |&sheet| self.paginate(sheet))?;
         std::thread::scope(|scope| {
             let mut threads = Vec::new();
-            for sheets in sheets.chunks(SHEETS_IN_A_FILE) {
-                threads.push(scope.spawn(move || {
-                    let parts = sheets.iter().map(|one| self.paginate(one));
-                    writer::write_all(&parts.collect::<Result<Vec<_>>>()?, meta)
-                }));
+            for parts in parts.chunks(SHEETS_IN_A_FILE) {
+                threads.push(scope.spawn(move || writer::write_all(parts, meta)));
             }
             let outcomes = threads.into_iter().map(ScopedJoinHandle::join);
             outcomes

@@ -79,12 +79,8 @@ pub(super) fn print(
 
 /// Notes the slips whose page is not online, and counts them.
 fn note_missing_pages(pending: &PendingView<'_>, parcels: &[Parcel]) -> Result<u32> {
-    let pages = parcels.iter().map(|parcel| {
-        let subject = &parcel.order.order;
-        // The page shows more of the order than the papers keep.
-        let order = consumers::require(pending, subject);
-        (subject, order.and_then(|order| page::online::state(pending, &order)))
-    });
+    let orders = parcels.iter().map(|parcel| &parcel.single.lead);
+    let pages = orders.map(|order| (&order.order, page::online::state(pending, order)));
     Ok(saturating_u32(Printed::Slips.note(pending.workspace, pages)? as u64))
 }
 
