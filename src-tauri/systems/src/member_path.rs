@@ -1,6 +1,6 @@
 //! Names the member of a JSON value that could not be read.
 //!
-//! A serde error is only text, so the path travels at its start: `` `payloads.0.body.at`: missing field `zone` ``.
+//! A serde error is only text, so the path travels at its start: `` `payloads.0.body.at.zone`: invalid type … ``.
 //! It is worked out after a failure, which costs sound input no time and compiles no type's reader a second time.
 
 use serde::de::Error as _;
@@ -18,17 +18,24 @@ pub fn within(member: &dyn Display, error: &Error) -> Error {
     }
 }
 
-/// The path of the member that is malformed, missing or unknown, such as `payloads.0.body.at.zone`.
+/// The error of a struct's reader, with the path of a member that the struct itself misses or does not know.
+#[must_use]
+pub fn of_struct(error: Error) -> Error {
+    let message = error.to_string();
+    let name = ["missing field `", "unknown field `"]
+        .into_iter()
+        .find_map(|start| message.strip_prefix(start)?.split('`').next());
+    match name {
+        Some(name) => within(&name, &error),
+        None => error,
+    }
+}
+
+/// The path at the start of an error, such as `payloads.0.body.at.zone`.
 #[must_use]
 pub fn of(error: &Error) -> Option<String> {
     let message = error.to_string();
-    let located = message.strip_prefix('`').and_then(|rest| rest.split_once("`: "));
-    let cause = located.map_or(message.as_str(), |(_, cause)| cause);
-    let named = ["missing field `", "unknown field `"]
-        .into_iter()
-        .find_map(|start| cause.strip_prefix(start)?.split('`').next());
-    let parts = Vec::from_iter(located.map(|(path, _)| path).into_iter().chain(named));
-    (!parts.is_empty()).then(|| parts.join("."))
+    Some(message.strip_prefix('`')?.split_once("`: ")?.0.to_owned())
 }
 
 /// Replaces the position in an error by the member's path. `read` failed with it on `text`, which is on one line.
@@ -51,7 +58,7 @@ pub(crate) fn locate(error: &Error, text: &str, read: &dyn Fn(&str) -> Option<Er
     };
     let cut = serde_path_to_error::deserialize::<_, Value>(&mut serde_json::Deserializer::from_str(&unfinished)).err();
     let segments = cut.iter().flat_map(|cut| cut.path().iter().rev());
-    segments.fold(Error::custom(&message), |error, segment| match segment {
+    segments.fold(of_struct(Error::custom(&message)), |error, segment| match segment {
         Segment::Seq { index } => within(index, &error),
         Segment::Map { key } => within(key, &error),
         _ => error,

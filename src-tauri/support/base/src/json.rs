@@ -9,7 +9,8 @@ use serde::de::{self, DeserializeOwned, DeserializeSeed, Error as _, Expected, U
 use serde_json::{Error, Map, Result, Value, map};
 use systems::member_path;
 
-/// Like `serde_json::from_value`, but an error begins with the path of its member.
+/// Like `serde_json::from_value`, but an error begins with the path of its member. Of a map or an enum, that is the
+/// path of the whole.
 pub fn from_value<T: DeserializeOwned>(value: Value) -> Result<T> {
     T::deserialize(Reader(value))
 }
@@ -82,7 +83,10 @@ impl<'de> de::Deserializer<'de> for Reader {
         visitor: V,
     ) -> Result<V::Value> {
         let members = self.into_members(fields, &visitor)?;
-        visitor.visit_map(members)
+        match visitor.visit_map(members) {
+            Err(error) => Err(member_path::of_struct(error)),
+            read => read,
+        }
     }
 
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {

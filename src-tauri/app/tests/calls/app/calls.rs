@@ -109,7 +109,14 @@ fn a_malformed_request_names_the_path_of_its_member() {
         assert_eq!(error["field"], path, "{error}");
     }
     let error = error_with("payloads.1.body.at.zone", None);
-    assert_eq!(error["values"]["what"], "`payloads.1.body.at`: missing field `zone`");
+    assert_eq!(
+        error["values"]["what"],
+        "`payloads.1.body.at.zone`: missing field `zone`"
+    );
+    // The path ends at an enum; `product.name` would name a member that no request has.
+    let line = json!({ "product": { "new": { "number": "P" } } });
+    let order = json!({ "call": "order-review", "input": { "lines": [line] } });
+    assert_eq!(app.call(order).unwrap_err()["field"], "input.lines.0.product");
 }
 
 #[test]
