@@ -172,6 +172,9 @@ fn open_window(data: Option<PathBuf>) -> tauri::Result<()> {
         .build(tauri::generate_context!())?
         .run(|handle, event| {
             if matches!(event, tauri::RunEvent::Exit) {
+                if let Some(app) = opened_app(handle) {
+                    app.stop_scripts();
+                }
                 back_up_on_closing(handle);
             }
         });
@@ -242,6 +245,7 @@ fn open_app(data: Option<&Path>, handle: &AppHandle) -> AppState {
             }));
             let program = handle.clone();
             app.set_installer_opener(Box::new(move |installer| open_installer(&program, installer)));
+            app.serve_scripts();
             Ok(Arc::new(app))
         }
         Err(error) => Err(serde_json::to_value(error).unwrap_or_else(|fault| internal_error(&fault))),

@@ -316,7 +316,7 @@ fn call_remote(url: &str, token: &str, request: &Value, timeout: Option<Duration
         let address = format!("{}/call", url.trim_end_matches('/'));
         let answer = client
             .post(address)
-            .header(super::servers::serve::TOKEN_HEADER, token)
+            .header(app::lifecycle::endpoint::TOKEN_HEADER, token)
             .json(request)
             .send()
             .await

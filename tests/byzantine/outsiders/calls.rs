@@ -61,7 +61,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     credit-reworded \
     found-network apply decide erase proxy set-proxy test-connection mailbox-quota message-send messages-read \
     parcel-return parcel-return-correct parcels-erase parcels-retention parcels-retention-set \
-    updates set-automatic-updates check-update download-update install-update \
+    updates set-automatic-updates check-update download-update install-update script-access set-script-access \
     daily-backup set-daily-backup note-add note-share note-remove review-lot";
 
 /// The names that the application lists when it is given an unknown one.

@@ -1,6 +1,7 @@
 //! The running application: its data folder and its ledger's lifecycle state.
 
 use super::lock::LockState;
+use super::script_access::ScriptEndpoint;
 use super::updates::{self, UpdateState};
 use super::{passport_link, promotion, startup};
 use base::background::BackgroundTask;
@@ -47,6 +48,10 @@ pub struct App {
     /// Node options for an alliance ledger.
     pub(crate) node_options: NodeOptions,
     pub(crate) updates: Arc<UpdateState>,
+    /// The endpoint of a window; none in a handle.
+    pub(super) scripts: Mutex<ScriptEndpoint>,
+    /// Whether this is the handle through which that endpoint's scripts call.
+    pub(super) is_beside_window: bool,
     /// The threads that outlast a reopening of the ledger; none in the handles that they hold.
     tasks: Vec<BackgroundTask>,
 }
@@ -56,6 +61,7 @@ impl Drop for App {
         if self.tasks.is_empty() {
             return;
         }
+        self.stop_scripts();
         self.tasks.drain(..).for_each(BackgroundTask::stop);
         // Close the ledger before the folder's lock is released, even if others still hold a reference.
         if let Stage::Ready(workspace) = &*self.stage.read() {
@@ -116,25 +122,44 @@ impl App {
         {
             losses::save(&local_store, &[node::Loss::File(LOCAL_STORE_FILE.to_owned())]);
         }
-        let folder = Arc::new(folder);
-        let stage = Arc::new(RwLock::new(stage));
-        let update_state = Arc::new(UpdateState::new());
-        let lock_state = Arc::new(Mutex::new(LockState::default()));
-        let handle = |tasks| Self {
-            folder: Arc::clone(&folder),
-            local_store: Arc::clone(&local_store),
-            stage: Arc::clone(&stage),
-            listeners: listeners.clone(),
-            lock_state: Arc::clone(&lock_state),
+        let mut app = Self {
+            folder: Arc::new(folder),
+            local_store,
+            stage: Arc::new(RwLock::new(stage)),
+            listeners,
+            lock_state: Arc::default(),
             node_options,
-            updates: Arc::clone(&update_state),
-            tasks,
+            updates: Arc::new(UpdateState::new()),
+            scripts: Mutex::default(),
+            is_beside_window: false,
+            tasks: Vec::new(),
         };
-        let mut app = handle(vec![promotion::start(handle(Vec::new()))?]);
-        app.tasks.push(super::moving::start(handle(Vec::new()))?);
-        app.tasks.push(passport_link::start(handle(Vec::new()))?);
-        app.tasks.push(updates::start(handle(Vec::new()))?);
+        for start in [
+            promotion::start,
+            super::moving::start,
+            passport_link::start,
+            updates::start,
+        ] {
+            let task = start(app.handle())?;
+            app.tasks.push(task);
+        }
         Ok(app)
+    }
+
+    /// The same application for one of its own threads. Dropping it closes nothing.
+    pub(super) fn handle(&self) -> Self {
+        Self {
+            folder: Arc::clone(&self.folder),
+            local_store: Arc::clone(&self.local_store),
+            stage: Arc::clone(&self.stage),
+            listeners: self.listeners.clone(),
+            lock_state: Arc::clone(&self.lock_state),
+            node_options: self.node_options,
+            updates: Arc::clone(&self.updates),
+            scripts: Mutex::default(),
+            is_beside_window: false,
+            tasks: Vec::new(),
+        }
     }
 
     /// Calls `listener` with an object after every change: `{"event":"touched","height":…,"subjects":[…]}`,

@@ -3,8 +3,8 @@
 use super::app::App;
 use super::recover::{self, RecoveryRequest};
 use super::storage_types::{About, Fsck, RepairResult, RestoredBackup};
-use super::types::Session;
-use super::{lock, repair, restored_main, session, storage, updates, validator_setup};
+use super::types::{ScriptAccess, Session};
+use super::{lock, repair, restored_main, script_access, session, storage, updates, validator_setup};
 use crate::updates::types::Updates;
 use base::convert::{decode_base64, parse_time};
 use base::error::Result;
@@ -243,6 +243,20 @@ calls!(
         run_logged("change passphrase", || {
             lock::change_passphrase(app, current, passphrase)
         })
+    }
+
+    /// Whether scripts may work beside the desktop window; null without one.
+    fn script_access(app: &App) -> Result<Option<ScriptAccess>> {
+        Ok(script_access::status(app))
+    }
+
+    /// Allow or forbid that on this computer; only in the desktop window.
+    fn set_script_access(
+        app: &App,
+        /// Whether the window runs the endpoint, now and at each start.
+        allowed: bool,
+    ) -> Result<Option<ScriptAccess>> {
+        script_access::set(app, allowed).map(|()| script_access::status(app))
     }
 
     /// The state of program updates; it sends no request.

@@ -29,6 +29,8 @@ impl Closing {
         if daily_backup(app).is_some_and(|backup| backup.folder.is_some()) {
             app.listeners.emit(&json!({ "event": "closing", "failed": null }));
         }
+        // What a script wrote after the backup would be missing in it.
+        app.stop_scripts();
         app.back_up_on_closing();
         let failed = daily_backup(app).and_then(|backup| backup.failed);
         let mut progress = self.0.lock();
@@ -39,6 +41,7 @@ impl Closing {
         progress.has_warned = true;
         progress.is_requested = false;
         drop(progress);
+        app.serve_scripts();
         app.listeners.emit(&json!({ "event": "closing", "failed": failed }));
         false
     }

@@ -2,6 +2,7 @@
 //! and served pages go on (decision 0091).
 
 use super::app::{App, Stage};
+use super::script_access;
 use super::session::{choose_key_lock, notify_session_changed};
 use super::types::{Protection, Session};
 use base::error::{ErrorCode, Result, UserError};
@@ -74,6 +75,9 @@ pub(crate) fn guard(app: &App, name: &str, request: &mut Value) -> Result<Option
     let passphrase = request
         .as_object_mut()
         .and_then(|members| members.remove(PASSPHRASE_MEMBER));
+    if app.is_beside_window {
+        return script_access::guard(app, name).map(|()| None);
+    }
     if OPEN_CALLS.contains(&name) || !is_closed(app) {
         return Ok(None);
     }
@@ -200,13 +204,19 @@ pub(super) fn open_with_kit(app: &App, words: &str) -> Result<Session> {
 }
 
 impl App {
-    /// The workspace for an interface that machines use. It goes on behind the lock, once the keys were unlocked.
+    /// The workspace for an interface that machines use. It goes on behind the lock, once the keys were unlocked,
+    /// except in a window.
     ///
     /// # Errors
     /// If there is no ledger, or a protected one has not been unlocked since the start.
     pub fn served_workspace(&self) -> Result<Arc<Workspace>> {
         let workspace = self.workspace()?;
-        if workspace.is_locked() && is_closed(self) {
+        let is_refused = if self.is_beside_window {
+            script_access::is_locked(self, &workspace)?
+        } else {
+            workspace.is_locked() && is_closed(self)
+        };
+        if is_refused {
             return Err(UserError::new(ErrorCode::Locked));
         }
         Ok(workspace)

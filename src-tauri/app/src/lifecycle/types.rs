@@ -1,5 +1,6 @@
 //! Reply types of the session and its settings.
 
+use base::error::UserError;
 use membership::alliance::types::StampingProgress;
 use membership::parties::types::KeyAuthority;
 use serde::{Deserialize, Serialize};
@@ -129,6 +130,17 @@ pub struct Protection {
     pub concealed: bool,
     /// Minutes without input in a window after which it locks; 0 for never.
     pub idle_minutes: u32,
+}
+
+/// Whether commands and scripts reach the ledger beside the window.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ScriptAccess {
+    /// Whether the user has allowed it.
+    pub allowed: bool,
+    /// The endpoint's address, while it runs.
+    pub url: Option<String>,
+    /// Why it has not started.
+    pub failed: Option<UserError>,
 }
 
 /// A jump of this computer's clock.

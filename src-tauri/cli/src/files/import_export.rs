@@ -332,8 +332,12 @@ fn import_evidence(context: &CliContext, client: &Client, import: &ImportArgs, n
 
 /// Fails if the ledger is halted, because the signed records are then still in the outbox.
 fn ensure_not_halted(client: &Client) -> Result<()> {
-    let session = client.request("session")?;
-    match session["halted"].as_str() {
+    let halted = match client.request("session") {
+        // A window has locked during the import.
+        Err(mut error) if error.code == ErrorCode::WindowLocked => error.values.remove("halted"),
+        session => session?["halted"].as_str().map(str::to_owned),
+    };
+    match halted.as_deref() {
         // After these two, the rows that were reported are in blocks.
         None | Some("halt.disk-full" | "halt.not-indexed") => Ok(()),
         Some(halt) => Err(ErrorCode::ImportUnconfirmed.with("halt", halt)),

@@ -3,4 +3,3 @@
 pub(super) mod monitoring;
 pub(super) mod passport_server;
 pub(super) mod serve;
-pub(super) mod serve_epcis;

@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "tests")]
 
+mod beside_window;
 mod conformity;
 mod credit;
 mod customs;

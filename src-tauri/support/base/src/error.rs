@@ -948,6 +948,7 @@ error_codes! {
     WebsiteOtherLedger = "website.other-ledger",
     WebsiteRole = "website.role",
     WindowLocked = "window-locked",
+    WindowOnly = "window-only",
     WrongToken = "wrong-token",
 }
 

@@ -2102,6 +2102,12 @@ current?: string,
  * The new one, of at least 8 characters.
  */
 passphrase: string, }
+| { "call": "script-access", }
+| { "call": "set-script-access", 
+/**
+ * Whether the window runs the endpoint, now and at each start.
+ */
+allowed: boolean, }
 | { "call": "updates", }
 | { "call": "set-automatic-updates", 
 /**
@@ -22197,6 +22203,8 @@ export type Replies = {
 "backups-in": Array<FoundBackup>,
 "restore-notice-close": Session,
 "passphrase-change": Session,
+"script-access": ScriptAccess | null,
+"set-script-access": ScriptAccess | null,
 "updates": Updates,
 "set-automatic-updates": Updates,
 "check-update": Updates,
@@ -24009,6 +24017,20 @@ operators?: number,
  * From `score-3` on: the statistics of the partners that count.
  */
 counted?: CreditFacts, };
+
+export type ScriptAccess = { 
+/**
+ * Whether the user has allowed it.
+ */
+allowed: boolean, 
+/**
+ * The endpoint's address, while it runs.
+ */
+url: string | null, 
+/**
+ * Why it has not started.
+ */
+failed: UserError | null, };
 
 export type SealFinding = "not-compared" | "intact" | "differs" | "broken";
 

@@ -3,8 +3,9 @@
 mod ledger_link;
 mod limits;
 
-use crate::servers::serve::{port_error, termination_signal};
+use crate::servers::serve::termination_signal;
 use crate::{CliContext, client, print_json};
+use app::lifecycle::endpoint::port_error;
 use app::{ErrorCode, Result};
 use axum::body::{Body, to_bytes};
 use axum::extract::Request;

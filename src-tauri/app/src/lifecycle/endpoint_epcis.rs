@@ -1,6 +1,6 @@
-//! The EPCIS routes of `sealroad serve`: passes HTTP requests to the application's REST binding.
+//! The EPCIS routes of the loopback endpoint: passes HTTP requests to the application's REST binding.
 
-use super::serve::{BODY_TIMEOUT, ServerState, TOKEN_HEADER, is_valid_token};
+use super::endpoint::{BODY_TIMEOUT, ServerState, TOKEN_HEADER, is_valid_token};
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};
@@ -10,7 +10,7 @@ use axum::routing::any;
 use import::epcis_api::{self, BASE_PATH, MAX_BODY_BYTES};
 
 /// Every path from the binding's base on.
-pub(crate) fn routes() -> Router<ServerState> {
+pub(super) fn routes() -> Router<ServerState> {
     let paths = ["", "/", "/{*rest}"].map(|rest| format!("{BASE_PATH}{rest}"));
     paths
         .iter()
