@@ -20,7 +20,7 @@ pub struct Alliance {
 }
 
 /// Returns a command for the CLI binary, which cargo builds next to the desktop binary.
-fn cli_command() -> Result<Command> {
+pub fn cli_command() -> Result<Command> {
     let program = Path::new(env!("CARGO_BIN_EXE_sealroad-desktop")).with_file_name("sealroad");
     if !program.exists() {
         let why = "is missing: `cargo build --package sealroad`, or test the whole workspace";

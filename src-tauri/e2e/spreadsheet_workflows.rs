@@ -6,6 +6,7 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 
 use crate::TestResult;
+use crate::alliance::cli_command;
 use crate::browser::Chromium;
 use crate::desktop::{Desktop, Language};
 use crate::journey::export_evidence;
@@ -311,6 +312,46 @@ async fn forwarder_imports_the_rail_operators_status_sheet() -> TestResult {
     user.open("SF26-1041", "SF26-1041").await?;
     user.desktop.wait_for_text("entry-logistics.departed", "Dostyk").await?;
     user.desktop.screenshot("tracked").await?;
+    user.desktop.close().await
+}
+
+#[tokio::test]
+async fn command_imports_a_status_sheet_beside_the_open_window() -> TestResult {
+    let folder = TempFolder::new("own-commands");
+    let user = User::set_up(&folder, Language::En, "Silk Freight Xi'an").await?;
+    let import = |file: &str, kind: &str| -> Result<(Option<i32>, String), Box<dyn Error>> {
+        let file = project_file("tests/fixtures/import/values").join(file);
+        let output = cli_command()?
+            .env("SEALROAD_PASSPHRASE", "a long passphrase")
+            .arg("import")
+            .arg(file)
+            .args(["--as", kind, "--data", &folder.path_of("ledger")])
+            .output()?;
+        Ok((output.status.code(), String::from_utf8(output.stderr)?))
+    };
+    let (code, message) = import("rail-status.xlsx", "events")?;
+    assert!(code == Some(2) && message.contains("Settings"), "{message}");
+
+    user.click("nav-settings").await?;
+    user.desktop
+        .click_on("label:has([data-testid=scripts-allowed])")
+        .await?;
+    user.desktop.wait_for_text("scripts-address", "127.0.0.1").await?;
+    user.desktop.screenshot("scripts").await?;
+    user.click("nav-shipments").await?;
+    user.click("import").await?;
+    user.import("forwarder-shipments.xlsx").await?;
+    user.open("SF26-1041", "SF26-1041").await?;
+    assert_eq!(user.desktop.count("[data-testid='entry-logistics.departed']").await?, 0);
+    let (code, message) = import("rail-status.xlsx", "events")?;
+    assert!(matches!(code, Some(0 | 1)), "{message}");
+    // The page that was already open shows it.
+    user.desktop.wait_for_text("entry-logistics.departed", "Dostyk").await?;
+
+    user.desktop.press_chord(CONTROL, 'l', 1).await?;
+    user.desktop.wait_for("lock-screen").await?;
+    let (code, message) = import("rail-status.xlsx", "events")?;
+    assert!(code == Some(2) && message.contains("is locked"), "{message}");
     user.desktop.close().await
 }
 

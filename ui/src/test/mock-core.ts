@@ -361,6 +361,8 @@ function cannedKeysReply(request: Call): unknown {
       return { records: [] };
     case "party-choices":
       return partyChoices([{ id: ME, name: PROFILE.name }], request.text);
+    case "script-access":
+      return null;
     case "updates":
       return NO_UPDATES;
     case "daily-backup":

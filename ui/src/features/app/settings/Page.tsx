@@ -37,6 +37,7 @@ import { DAY_MS } from "../../../shared/time/day";
 import { ConnectionSection } from "./Connection";
 import { LetterheadSection } from "./Letterhead";
 import { ProtectionSection } from "./Protection";
+import { ScriptsSection } from "./Scripts";
 import { TimeZoneSection } from "./TimeZone";
 import { UpdatesSection } from "./Updates";
 import { WebsitePanel } from "./website/Website";
@@ -297,6 +298,7 @@ export function SettingsPage(props: SettingsProps) {
       <KeysSection />
       {shared && <ConnectionSection />}
       {!sample && <FeedsSection />}
+      {!sample && <ScriptsSection />}
       {!sample && <DailyBackupSection />}
       <MaintenanceSection />
       <AnchorSection />
