@@ -237,7 +237,7 @@ impl Poller {
         let node = self.node.upgrade()?;
         let light = node.is_light().ok()?;
         if !light && self.validators.includes_self() {
-            warn_on_error("index the readers", node.update_reader_index());
+            warn_on_error("index the readers", node.update_reader_index_in_background());
         }
         if !light && (self.validators.other_node_keys().is_empty() || self.validators.is_reachable()) {
             // The validators push to us, but a single one could be hiding the others, so poll the head anyway.

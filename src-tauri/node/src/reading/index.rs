@@ -90,6 +90,11 @@ impl ReaderIndex {
         self.query(store, &[], |_| Ok(()))
     }
 
+    /// Indexes only as many records as fill whole transactions. One of a few blocks writes nearly as many pages.
+    pub fn update_in_bulk(&self, store: &Store) -> Result<()> {
+        self.with_file(store, |index| self.catch_up(index, store, TRANSACTION_RECORDS))
+    }
+
     /// Runs a query on the index as of the stored ledger, and as if the `outbox` were confirmed.
     pub(super) fn query<T>(
         &self,
@@ -98,9 +103,7 @@ impl ReaderIndex {
         query: impl FnOnce(&Stakes<'_>) -> Result<T>,
     ) -> Result<T> {
         self.with_file(store, |index| {
-            let updated = self.catch_up(index, store);
-            self.backlog.store(0, Ordering::Relaxed);
-            updated?;
+            self.catch_up(index, store, 1)?;
             // Rolled back when dropped.
             let transaction = index.connection.unchecked_transaction()?;
             let mut stakes = Stakes::new(&transaction, &index.entries);
@@ -128,9 +131,16 @@ impl ReaderIndex {
         outcome
     }
 
-    fn catch_up(&self, index: &mut OpenIndex, store: &Store) -> Result<()> {
+    /// Indexes records while at least `min_records` are left.
+    fn catch_up(&self, index: &mut OpenIndex, store: &Store, min_records: u64) -> Result<()> {
+        let updated = self.add_records(index, store, min_records);
+        self.backlog.store(0, Ordering::Relaxed);
+        updated
+    }
+
+    fn add_records(&self, index: &mut OpenIndex, store: &Store, min_records: u64) -> Result<()> {
         let count = record_count(store)?;
-        while index.next < count {
+        while index.next + min_records <= count {
             self.backlog.store(count - index.next, Ordering::Relaxed);
             if self.is_rebuilding() && self.is_closing.load(Ordering::Relaxed) {
                 return Err(NodeError::Stopped);

@@ -74,6 +74,16 @@ impl Node {
         }
     }
 
+    /// Like [`Self::update_reader_index`], but while more records are on their way it waits for a full batch.
+    pub(crate) fn update_reader_index_in_background(&self) -> Result<()> {
+        let is_busy = self.shared.gauges.read().mempool_len > 0;
+        if is_busy && self.checks_reading() {
+            self.read(|store| self.reader_index.update_in_bulk(store))
+        } else {
+            self.update_reader_index()
+        }
+    }
+
     /// Call this before stopping the network for good, or that waits for a rebuild of the index of readers.
     pub fn interrupt_reader_rebuild(&self) {
         self.reader_index.interrupt_rebuild();
