@@ -14,6 +14,7 @@ use node::{Clock, DataFolder, Invitation, Node, Options, Outcome, SystemClock, V
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, Command, Stdio};
 use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
@@ -83,6 +84,7 @@ struct ValidatorProcess {
 
 #[derive(Default)]
 struct RecordCounts {
+    height: AtomicU64,
     committed: AtomicU64,
     /// Those in the index of readers.
     indexed: AtomicU64,
@@ -107,7 +109,11 @@ impl ValidatorProcess {
             let lines = output.into_iter().flat_map(|output| BufReader::new(output).lines());
             for line in lines.map_while(Result::ok) {
                 let line: Value = serde_json::from_str(&line).unwrap_or_default();
-                for (name, count) in [("records", &reported.committed), ("indexed", &reported.indexed)] {
+                for (name, count) in [
+                    ("height", &reported.height),
+                    ("records", &reported.committed),
+                    ("indexed", &reported.indexed),
+                ] {
                     count.fetch_max(line[name].as_u64().unwrap_or(0), Ordering::Relaxed);
                 }
             }
@@ -396,6 +402,7 @@ struct Throughput {
     cpu_ms: f64,
     written_bytes: f64,
     records: u64,
+    heights: RangeInclusive<u64>,
     seconds: f64,
     /// How far the slowest index of readers was behind at the end. Work that is only put off would show here.
     index_lag_s: f64,
@@ -407,6 +414,7 @@ fn count_records(network: &BenchNetwork, time: Duration, has_records: impl Fn() 
     let start = Instant::now();
     let cpu = network.cpu_ms();
     let before = network.committed_records();
+    let first_height = network.lowest_count(|counts| &counts.height) + 1;
     let written_bytes = network.written_bytes();
     while start.elapsed() < time && has_records() {
         std::thread::sleep(Duration::from_millis(20));
@@ -420,6 +428,7 @@ fn count_records(network: &BenchNetwork, time: Duration, has_records: impl Fn() 
         cpu_ms: network.cpu_ms() - cpu,
         written_bytes: network.written_bytes() - written_bytes,
         records: committed - before,
+        heights: first_height..=network.lowest_count(|counts| &counts.height),
         seconds,
         index_lag_s: unindexed as f64 / per_s,
     }
@@ -576,7 +585,7 @@ fn measure(
     let bound_per_s = bound.per_s.max(again.per_s) / validators as f64;
     let target_per_s = TARGET_PER_S.min(TARGET_BOUND_RATIO * bound_per_s);
     let committed = (sent * RECORDS_PER_REQUEST).min(sample.len());
-    let checked = stop_and_check(network, &sample[..committed])?;
+    let checked = stop_and_check(network, &sample[..committed], &full.heights)?;
     Ok(json!({
         "validators": validators,
         "seconds": seconds,
@@ -603,13 +612,39 @@ fn measure(
     }))
 }
 
+/// The sizes of the blocks at these heights, and the rounds that failed before they were decided.
+pub(super) fn describe_blocks(node: &Node, heights: impl Iterator<Item = u64>) -> Result<Value, UserError> {
+    let mut sizes = Vec::new();
+    let mut rounds = Vec::new();
+    for height in heights {
+        let missing = || bench_error(format!("block {height} is not certified"));
+        let block = node.block(height)?.ok_or_else(missing)?;
+        sizes.push(block.header.records_count);
+        rounds.push(block.certificate.ok_or_else(missing)?.round);
+    }
+    sizes.sort_unstable();
+    Ok(json!({
+        "count": sizes.len(),
+        "min_records": sizes.first(),
+        "median_records": sizes.get(sizes.len() / 2),
+        "max_records": sizes.last(),
+        "failed_first_rounds": rounds.iter().filter(|round| **round > 0).count(),
+        "failed_rounds": rounds.iter().sum::<u32>(),
+    }))
+}
+
 /// Stops all validators and checks their stored ledgers.
-fn stop_and_check(network: BenchNetwork, sample: &[Vec<u8>]) -> Result<Value, UserError> {
+fn stop_and_check(
+    network: BenchNetwork,
+    sample: &[Vec<u8>],
+    measured: &RangeInclusive<u64>,
+) -> Result<Value, UserError> {
     let mut clean = true;
     let mut roots = Vec::new();
     let mut heights = Vec::new();
     let mut verified = 0;
     let mut rule_set = 0;
+    let mut blocks = Value::Null;
     for (index, folder) in network.stop()?.into_iter().enumerate() {
         let report = node::fsck(&folder)?;
         clean &= report.clean;
@@ -622,6 +657,7 @@ fn stop_and_check(network: BenchNetwork, sample: &[Vec<u8>]) -> Result<Value, Us
             let node = Node::open_with(&folder, options)?;
             verified = verify_sample(&node, sample)?;
             rule_set = node.rule_status().current.number();
+            blocks = describe_blocks(&node, measured.clone())?;
         }
         heights.push(report.height);
         roots.push(report.root);
@@ -630,6 +666,7 @@ fn stop_and_check(network: BenchNetwork, sample: &[Vec<u8>]) -> Result<Value, Us
     Ok(json!({
         "fsck_clean": clean,
         "heights": heights,
+        "measured_blocks": blocks,
         "rule_set": rule_set,
         "roots_equal": roots.windows(2).all(|pair| pair[0] == pair[1]) && low == heights.iter().max(),
         "verified_by_evidence": verified,

@@ -5,7 +5,7 @@ mod schedule;
 mod target;
 
 use crate::measure::round_to_thousandths;
-use crate::network::{BenchNetwork, bench_error};
+use crate::network::{BenchNetwork, bench_error, describe_blocks};
 use crate::solo::{create_ledger, ensure_confirmed, scratch_path, verify_sample};
 use crate::traffic::Traffic;
 use app::UserError;
@@ -107,6 +107,7 @@ fn measure(
     }
     let seconds = started.elapsed().as_secs_f64();
     let after = target.usage_when_idle()?;
+    let cpu_ms = after.cpu_ms - before.cpu_ms;
     let records = schedule.steps().count();
     let report = json!({
         "mix": "rooms-spread",
@@ -118,7 +119,9 @@ fn measure(
         "measured_seconds": round_to_thousandths(seconds),
         "index_lag_s": round_to_thousandths(started.elapsed().as_secs_f64() - seconds),
         "committed_per_s": round_to_thousandths(records as f64 / seconds),
-        "cpu_ms_per_record": round_to_thousandths((after.cpu_ms - before.cpu_ms) / records as f64),
+        "cpu_ms_per_record": round_to_thousandths(cpu_ms / records as f64),
+        // A trade's next step needs the last one committed. This shows what the waits between rounds leave unused.
+        "busy_cores": round_to_thousandths(cpu_ms / 1000.0 / seconds),
         "written_bytes_per_record": ((after.written_bytes - before.written_bytes) / records as f64).round(),
     });
     Ok((schedule, report))
@@ -139,6 +142,7 @@ fn check(node: &Node, schedule: &Schedule, args: &SpreadArgs) -> Result<Value, U
     let fsck = args.fsck.then(|| node.fsck()).transpose()?;
     Ok(json!({
         "blocks": heights.len(),
+        "measured_blocks": describe_blocks(node, heights.iter().copied())?,
         "steps_sharing_a_block": schedule.steps().count() - trades_in_blocks.len(),
         "rule_set": node.rule_status().current.number(),
         "verified_by_evidence": verify_sample(node, &sample)?,
@@ -163,5 +167,8 @@ mod tests {
         assert_eq!(report["checked"]["steps_sharing_a_block"], 0);
         assert_eq!(report["checked"]["verified_by_evidence"], EVIDENCE_SAMPLES);
         assert_eq!(report["checked"]["fsck_clean"], true);
+        let blocks = &report["checked"]["measured_blocks"];
+        assert_eq!(blocks["count"], report["checked"]["blocks"]);
+        assert_eq!(blocks["failed_rounds"], 0);
     }
 }

@@ -80,8 +80,8 @@ const BENCHMARKS: &[Benchmark] = &[
         at_least("/bound_ratio", 0.0),
         at_least("/cpu_ms_per_record", 0.0),
     ]),
-    ("solo-spread", Release("solo --records 60000 --rooms --spread --fsck"), SPREAD_THRESHOLDS),
-    ("network-spread", Release("network --records 60000 --rooms --spread --fsck"), SPREAD_THRESHOLDS),
+    ("solo-spread", Release("solo --records 310500 --rooms --spread --fsck"), SPREAD_THRESHOLDS),
+    ("network-spread", Release("network --records 310500 --rooms --spread --fsck"), SPREAD_THRESHOLDS),
     ("network-mixed", Release("network --validators 4 --seconds 120 --rooms"), &[
         at_least("/committed_per_s", 10_000.0),
         at_least("/checked/rule_set", 2.0),
