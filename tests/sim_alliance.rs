@@ -5,8 +5,10 @@ use ledger::{
     Clock as GenesisClock, Genesis, Hash, Profile, PublicKey, Record, SecretKey, Time, Validator, ValidatorSet,
 };
 use node::Clock;
-use node::sans_io::{BftAction, BftEvent, Candidate, Driver, DriverConfig, Now, PeerMessage, Recipient, Timeouts};
-use std::collections::VecDeque;
+use node::sans_io::{
+    BftAction, BftEvent, Candidate, Driver, DriverConfig, Message, Now, PeerMessage, Recipient, Timeouts,
+};
+use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -87,14 +89,23 @@ pub enum SimEvent<'a> {
     },
 }
 
+/// A message's sender, recipient and bytes.
+type Envelope = (usize, usize, Vec<u8>);
+
 /// The validators, some of which may be stopped, and the messages in flight between them.
 pub struct Alliance<'a> {
     root: PathBuf,
     clock: SimClock,
     drivers: Vec<Option<(Driver, u64)>>,
-    in_flight: VecDeque<(usize, usize, Vec<u8>)>,
+    in_flight: VecDeque<Envelope>,
     observer: Box<dyn FnMut(SimEvent<'_>) + 'a>,
     drop_filter: fn(usize, &PeerMessage) -> bool,
+    /// The timeouts of the validators that are started from now on.
+    pub timeouts: Timeouts,
+    /// How many milliseconds each validator's proposals take to arrive.
+    pub proposal_delays: [u64; VALIDATOR_COUNT],
+    /// Those proposals, by their time of arrival.
+    delayed: BTreeMap<u64, Vec<Envelope>>,
 }
 
 impl<'a> Alliance<'a> {
@@ -107,6 +118,9 @@ impl<'a> Alliance<'a> {
             in_flight: VecDeque::new(),
             observer: Box::new(observer),
             drop_filter: |_, _| false,
+            timeouts: Timeouts::default(),
+            proposal_delays: [0; VALIDATOR_COUNT],
+            delayed: BTreeMap::new(),
         }
     }
 
@@ -128,7 +142,7 @@ impl<'a> Alliance<'a> {
             vote_key: Some(Arc::new(vote_key(at))),
             clock: Arc::new(self.clock.clone()),
             failpoint: None,
-            timeouts: Timeouts::default(),
+            timeouts: self.timeouts,
             follow_only: false,
         });
         self.drivers[at] = Some((driver.unwrap(), self.millis()));
@@ -197,6 +211,10 @@ impl<'a> Alliance<'a> {
         }
         let wakes = (0..VALIDATOR_COUNT).filter_map(|at| Some((self.next_wake(at)?, at)));
         let (wake, at) = wakes.min().unwrap();
+        if let Some(due) = self.delayed.first_entry().filter(|due| *due.key() <= wake) {
+            self.clock.0.store(*due.key(), Ordering::Relaxed);
+            return self.in_flight.extend(due.remove());
+        }
         self.clock.0.store(wake, Ordering::Relaxed);
         self.handle(at, BftEvent::Tick);
     }
@@ -285,6 +303,15 @@ impl<'a> Alliance<'a> {
             Recipient::One(one) => node_id(*other) == one,
         });
         let to = to.filter(|to| !(self.drop_filter)(*to, message));
-        self.in_flight.extend(to.map(|to| (at, to, message.to_bytes())));
+        let sent = to.map(|to| (at, to, message.to_bytes()));
+        let delay = self.proposal_delays[at];
+        if delay > 0 && matches!(message, PeerMessage::Engine(Message::Proposal(_))) {
+            self.delayed
+                .entry(self.clock.millis() + delay)
+                .or_default()
+                .extend(sent);
+        } else {
+            self.in_flight.extend(sent);
+        }
     }
 }

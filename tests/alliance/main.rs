@@ -14,6 +14,7 @@ mod preproposal;
 mod rebuild;
 mod repair;
 mod rule_sets;
+mod slow_proposals;
 mod solo_repair;
 mod sqlite_pages;
 

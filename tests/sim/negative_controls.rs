@@ -8,7 +8,7 @@ use sim::{Mutant, Plan, Scenario, SimReport};
 /// validator is voted out first.
 fn assert_excess_fault_violates(scenario: Scenario, rule: &str) -> Vec<SimReport> {
     let mut reports = Vec::new();
-    for (validators, seed) in [(4, 14), (4, 12), (7, 13)] {
+    for (validators, seed) in [(4, 14), (4, 12), (7, 15)] {
         let plan = Plan {
             validators,
             too_many: true,

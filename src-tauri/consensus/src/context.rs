@@ -292,6 +292,8 @@ pub struct Timeouts {
     pub rebroadcast: Duration,
     /// Upper bound of every timeout.
     pub max: Duration,
+    /// How far the caller may lengthen a timeout after slow proposals.
+    pub max_adapted: Duration,
 }
 
 impl Default for Timeouts {
@@ -304,6 +306,7 @@ impl Default for Timeouts {
             per_round: Duration::from_millis(500),
             rebroadcast: Duration::from_millis(2_000),
             max: Duration::from_secs(20),
+            max_adapted: Duration::from_secs(10),
         }
     }
 }

@@ -33,6 +33,9 @@ impl BftNode {
             let header = self.build_block(chain, set, now.time, &[])?;
             return Ok(header.map(|header| Input::Built { round, header }));
         }
+        if let Some(header) = self.block_to_repeat(chain, now, round) {
+            return Ok(Some(Input::Built { round, header }));
+        }
         let waiting = self.mempool.select(MAX_BLOCK_RECORDS, MAX_BLOCK_BYTES);
         let mut candidates: Vec<Arc<Candidate>> = waiting.iter().map(|one| Arc::clone(&one.candidate)).collect();
         self.block_limit.truncate(chain.height() + 1, round, &mut candidates);
@@ -42,6 +45,20 @@ impl BftNode {
         }
         let header = self.build_block(chain, chain.next_rules(), now.time, &candidates)?;
         Ok(header.map(|header| Input::Built { round, header }))
+    }
+
+    /// The valid block of the round that has just failed. It was probably only late, and the others have executed it by
+    /// now. Every second round builds anew, in case they cannot accept it.
+    fn block_to_repeat(&self, chain: &Chain, now: Now, round: u32) -> Option<Header> {
+        let last = self.last_valid.as_ref()?;
+        let header = &last.header;
+        let is_worth_repeating = !round.is_multiple_of(2)
+            && last.round == round - 1
+            && header.records_count > 0
+            && header.rules == chain.next_rules().hash()
+            && (header.time.millis() - now.time.millis()).abs() < MAX_CLOCK_SKEW_MILLIS
+            && self.bodies.leaves(&header.id()).is_some();
+        is_worth_repeating.then(|| header.clone())
     }
 
     /// Builds a block from the candidates that the rules allow.
@@ -220,6 +237,8 @@ impl BftNode {
         self.bodies.clear();
         self.committed.push(records.iter().map(Record::leaf));
         self.preproposals.on_committed(height);
+        self.proposal_waits.on_committed();
+        self.last_valid = None;
         self.deferred_round = None;
         self.last_commit_millis = now.millis;
         self.dry_runs.note_change();

@@ -13,6 +13,7 @@ mod double_sign_guard;
 pub mod message;
 mod pacing;
 mod preproposal;
+mod proposal_waits;
 mod refused;
 
 use crate::chain::Chain;
@@ -25,14 +26,16 @@ use approvals::{APPROVAL_HEIGHT, Approvals};
 use block_limit::BlockLimit;
 use bodies::BodyCache;
 use committed::CommittedLeaves;
-use consensus::{Effect, Engine, Input, Mempool, MempoolLimits, Message, Timeouts, Timer, WalEntry};
+use consensus::{Effect, Engine, Input, Mempool, MempoolLimits, Message, Timeouts, Timer, ValidationRequest, WalEntry};
 use ledger::{CommitCertificate, DoubleVote, Hash, Header, Party, PublicKey, Record, SecretKey, Time};
 use message::PeerMessage;
 use pacing::DryRuns;
 use preproposal::Preproposals;
+use proposal_waits::ProposalWaits;
 use refused::RecentRefusals;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
+use std::time::Duration;
 
 pub use block_sync::{BlockSync, PeerHeights, encode_decided_blocks};
 pub use refused::RefusedByRule;
@@ -134,6 +137,9 @@ pub struct BftNode {
     bodies: BodyCache,
     committed: CommittedLeaves,
     preproposals: Preproposals,
+    proposal_waits: ProposalWaits,
+    /// The proposal of the current height that was last found valid.
+    last_valid: Option<ValidationRequest>,
     timers: BTreeMap<Timer, u64>,
     unsaved: Vec<WalEntry>,
     unsaved_bodies: Vec<(Hash, Arc<Vec<Record>>)>,
@@ -168,6 +174,10 @@ pub struct BftNode {
     pub waits_for_clock: bool,
 }
 
+fn saturating_millis(duration: Duration) -> u64 {
+    u64::try_from(duration.as_millis()).unwrap_or(u64::MAX)
+}
+
 impl BftNode {
     /// Creates an idle validator; the first [`BftEvent::Tick`] starts it.
     ///
@@ -194,6 +204,8 @@ impl BftNode {
             bodies: BodyCache::default(),
             committed: CommittedLeaves::default(),
             preproposals: Preproposals::default(),
+            proposal_waits: ProposalWaits::new(saturating_millis(timeouts.max_adapted)),
+            last_valid: None,
             timers: BTreeMap::new(),
             unsaved: Vec::new(),
             unsaved_bodies: Vec::new(),
@@ -223,6 +235,7 @@ impl BftNode {
     }
 
     fn dispatch(&mut self, chain: &mut Chain, now: Now, event: BftEvent) -> Result<()> {
+        let height_before = chain.height();
         self.build_announced(chain, now)?;
         match event {
             BftEvent::Message { from, message } => self.on_message(chain, now, from, message)?,
@@ -242,7 +255,7 @@ impl BftNode {
             }
             BftEvent::Tick => {}
         }
-        self.tick(chain, now)
+        self.tick(chain, now, height_before)
     }
 
     fn on_message(&mut self, chain: &mut Chain, now: Now, from: PublicKey, peer_message: PeerMessage) -> Result<()> {
@@ -356,7 +369,7 @@ impl BftNode {
 
     /// Runs time-driven work: fires expired timers, starts the next height and requests blocks from peers that are
     /// ahead.
-    fn tick(&mut self, chain: &mut Chain, now: Now) -> Result<()> {
+    fn tick(&mut self, chain: &mut Chain, now: Now, height_before: u64) -> Result<()> {
         while let Some(timer) = self.expired_timer(now) {
             self.timers.remove(&timer);
             self.step(chain, now, Input::Elapsed(timer))?;
@@ -368,7 +381,10 @@ impl BftNode {
             self.deferred_round = None;
             self.propose(chain, now, round)?;
         }
-        self.start_height_if_due(chain, now)?;
+        // After a commit `now` is out of date, and the time spent writing would count against the next proposer.
+        if chain.height() == height_before {
+            self.start_height_if_due(chain, now)?;
+        }
         self.pre_execute(chain)?;
         self.poll_block_sync(chain, now);
         Ok(())
@@ -381,13 +397,21 @@ impl BftNode {
 
     /// Feeds an input to the engine and executes effects until none remain.
     fn step(&mut self, chain: &mut Chain, now: Now, input: Input) -> Result<()> {
-        let mut effects: VecDeque<Effect> = self.engine.step(input).into();
+        let mut effects: VecDeque<Effect> = self.feed_engine(now, input).into();
         while let Some(effect) = effects.pop_front() {
             if let Some(answer) = self.execute_effect(chain, now, effect)? {
-                effects.extend(self.engine.step(answer));
+                effects.extend(self.feed_engine(now, answer));
             }
         }
         Ok(())
+    }
+
+    fn feed_engine(&mut self, now: Now, input: Input) -> Vec<Effect> {
+        if let Input::Validated { check, valid: true } = &input {
+            self.proposal_waits.note_valid(check, now.millis);
+            self.last_valid = Some(check.clone());
+        }
+        self.engine.step(input)
     }
 
     /// Executes one effect; returns the input to feed back to the engine, if any.
@@ -399,8 +423,10 @@ impl BftNode {
                 self.broadcast(message);
             }
             Effect::Schedule(timer, delay) => {
-                let delay = u64::try_from(delay.as_millis()).unwrap_or(u64::MAX);
-                self.timers.insert(timer, now.millis.saturating_add(delay));
+                let delay = saturating_millis(delay);
+                let validators = chain.validators();
+                let expiry = self.proposal_waits.start_timer(timer, delay, validators, now.millis);
+                self.timers.insert(timer, expiry);
             }
             Effect::Cancel(timer) => drop(self.timers.remove(&timer)),
             Effect::CancelAll => self.timers.clear(),
