@@ -9,9 +9,11 @@ use ::partner_files::types::PartnerFileReport;
 use app::lifecycle::storage;
 use app::{ErrorCode, Result, UserError};
 use base::convert::{decode_base64, encode_base64};
+use base::i18n::Language;
 use clap::Args;
 use import::files::types::ImportOptions;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -246,12 +248,18 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
     if import.kind == "evidence" {
         return import_evidence(context, &client, import, &name, &bytes);
     }
+    // The report stands between our own lines. Without `--lang`, JSON keeps the language of the settings.
+    let language = Language::current_override().or((!import.json).then_some(context.language));
+    let options = ImportOptions {
+        language: language.map(|language| language.tag().to_owned()),
+        ..import.options()
+    };
     let mut request = json!({
         "call": "import-preview",
         "name": name,
         "as": import.kind,
         "mapping": mapping,
-        "options": import.options(),
+        "options": options,
     });
     request["file"] = Value::String(encode_base64(&bytes));
     drop(bytes);
@@ -265,7 +273,11 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
     } else {
         let id = text_field(&preview, "import");
         drop(preview);
-        run_import(&client, &id)?
+        run_import(&client, &id).inspect_err(|error| {
+            if error.code == ErrorCode::InstanceSilent {
+                context.eprint("terminal.import-interrupted", &[]);
+            }
+        })?
     };
     import_questions::add_flags(&mut report, open_formats);
     print_outcome(context, import, &mut report)?;
@@ -363,7 +375,11 @@ fn print_report(context: &CliContext, report: &Value) {
     if let Some(when) = report["already_imported"].as_str() {
         context.print("terminal.already-imported", &[("time", when)]);
     }
-    let count = |name: &str| list_field(report, name).count().to_string();
+    // A row may have several problems.
+    let count = |name: &str| {
+        let rows = list_field(report, name).map(|problem| problem["row"].as_u64());
+        rows.collect::<BTreeSet<_>>().len().to_string()
+    };
     context.print(
         "terminal.imported",
         &[

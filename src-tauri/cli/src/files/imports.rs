@@ -75,8 +75,12 @@ pub(crate) fn run(context: &CliContext, args: &ImportsArgs) -> Result<u8> {
         print_output(&history, args.json, |_| {
             for entry in list_field(&history, "imports") {
                 let state = context.translate(&format!("import.history.states.{}", text_field(entry, "state")), &[]);
-                let columns = ["id", "when", "as", "name"].map(|name| text_field(entry, name));
-                outln!("{}\t{state}", columns.join("\t"));
+                let mut columns = Vec::from(["id", "when", "as", "name"].map(|name| text_field(entry, name)));
+                columns.push(state);
+                if entry["records"].is_null() {
+                    columns.push(context.translate("import.history.unfinished", &[]));
+                }
+                outln!("{}", columns.join("\t"));
             }
         })?;
         return Ok(0);

@@ -5,8 +5,8 @@ use app::lifecycle::closing::Closing;
 use app::{App, Options};
 use node::DataFolder;
 use serde_json::{Value, json};
-use std::io::{Read as _, Write as _};
-use std::net::TcpStream;
+use std::io::{BufRead as _, BufReader, Read as _, Write as _};
+use std::net::{TcpListener, TcpStream};
 use std::process::Output;
 use test_support::TempFolder;
 
@@ -172,4 +172,63 @@ fn the_address_of_a_crashed_window_is_ignored() {
     crashed.publish_address(&url, &token).unwrap();
     drop(crashed);
     assert!(import(&folder, "A").status.success());
+}
+
+#[test]
+fn a_report_is_in_the_language_of_the_command_and_counts_each_row_once() {
+    let folder = TempFolder::new("window");
+    let window = window_with_firm(&folder);
+    let mut settings = window.call(json!({ "call": "settings" })).unwrap();
+    settings["language"] = json!("zh");
+    window
+        .call(json!({ "call": "change-settings", "settings": settings }))
+        .unwrap();
+    allow(&window, true).unwrap();
+    let file = folder.path_of("in.csv");
+    std::fs::write(
+        &file,
+        "Shipment,Shipper,Consignee,From,To,Mode\n,,Weber,CNNBO,DEHAM,sea\n",
+    )
+    .unwrap();
+    let data = folder.path_of("data");
+    let mut command = sealroad_command(&["import", &file, "--as", "shipments", "--data", &data, "--lang", "en"]);
+    let printed = String::from_utf8(command.output().unwrap().stdout).unwrap();
+    assert!(printed.contains("0 accepted, 1 rejected"), "{printed}");
+    let is_chinese = |letter: char| ('\u{4e00}'..='\u{9fff}').contains(&letter);
+    assert!(!printed.contains(is_chinese), "{printed}");
+}
+
+#[test]
+fn a_command_says_that_its_import_was_interrupted() {
+    let folder = TempFolder::new("window");
+    let window = window_with_firm(&folder);
+    allow(&window, true).unwrap();
+    let (url, token) = published(&folder).unwrap();
+    // Passes calls on until the command asks for progress, and then ends as a window that is closed does.
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let relay_url = format!("http://{}", listener.local_addr().unwrap());
+    window.folder().publish_address(&relay_url, &token).unwrap();
+    let relay = std::thread::spawn(move || {
+        for stream in listener.incoming() {
+            let mut stream = stream.unwrap();
+            let mut lines = BufReader::new(&stream);
+            let head = Vec::from_iter(
+                (&mut lines)
+                    .lines()
+                    .map(Result::unwrap)
+                    .take_while(|line| !line.is_empty()),
+            );
+            let length = head.iter().find_map(|line| line.strip_prefix("content-length: "));
+            let mut body = String::new();
+            let mut rest = lines.take(length.unwrap().parse().unwrap());
+            rest.read_to_string(&mut body).unwrap();
+            if body.contains("import-progress") {
+                return;
+            }
+            let response = send_on(connect(&url), &token, "POST /call", &body).unwrap();
+            stream.write_all(response.as_bytes()).unwrap();
+        }
+    });
+    assert_refused(&import(&folder, "A"), "run the same command again");
+    relay.join().unwrap();
 }
