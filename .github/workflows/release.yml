@@ -18,19 +18,24 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The .deb needs the C library of the system that built it or a newer one, hence the oldest Ubuntu.
-        os: [ubuntu-22.04, windows-latest, macos-latest]
+        include:
+          # The .deb needs the C library of the system that built it or a newer one, hence Debian 12.
+          - { os: ubuntu-24.04, container: "rust:bookworm" }
+          - { os: windows-2025, container: "" }
+          - { os: macos-15, container: "" }
+          - { os: macos-15-intel, container: "" }
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 180
+    container: ${{ matrix.container }}
+    timeout-minutes: 240
     env:
       # Without both, the programs have no source of updates.
       SEALROAD_UPDATE_URL: ${{ vars.SEALROAD_UPDATE_URL }}
       SEALROAD_UPDATE_KEY: ${{ vars.SEALROAD_UPDATE_KEY }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v5
         with:
           node-version: 22
       - name: Install the pinned Rust
@@ -41,7 +46,21 @@ jobs:
       - name: Install NSIS
         if: runner.os == 'Windows'
         run: choco install nsis --yes --no-progress
-      - run: cargo xtask bundle
+      - name: Build the installer, and sign it if the secrets are given
+        env:
+          SEALROAD_SIGN_COMMAND: ${{ runner.os == 'Windows' && secrets.SEALROAD_SIGN_COMMAND || '' }}
+          APPLE_CERTIFICATE: ${{ runner.os == 'macOS' && secrets.APPLE_CERTIFICATE || '' }}
+          APPLE_CERTIFICATE_PASSWORD: ${{ runner.os == 'macOS' && secrets.APPLE_CERTIFICATE_PASSWORD || '' }}
+          APPLE_SIGNING_IDENTITY: ${{ runner.os == 'macOS' && secrets.APPLE_SIGNING_IDENTITY || '' }}
+          APPLE_ID: ${{ runner.os == 'macOS' && secrets.APPLE_ID || '' }}
+          APPLE_PASSWORD: ${{ runner.os == 'macOS' && secrets.APPLE_PASSWORD || '' }}
+          APPLE_TEAM_ID: ${{ runner.os == 'macOS' && secrets.APPLE_TEAM_ID || '' }}
+        run: |
+          # A missing secret is an empty variable, which Tauri's bundler would try to sign with.
+          for name in "${!APPLE_@}"; do
+            [ -n "${!name}" ] || unset "$name"
+          done
+          cargo xtask bundle
       - name: Do the main job with the package
         if: runner.os == 'Linux'
         run: cargo xtask installs target/bundle/*.deb
@@ -54,7 +73,7 @@ jobs:
       - name: Play the demo
         if: runner.os == 'macOS'
         run: target/release/bundle/macos/Sealroad.app/Contents/MacOS/sealroad demo --play --out "$RUNNER_TEMP/demo"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.os }}
           path: target/bundle/sealroad-*
@@ -63,11 +82,11 @@ jobs:
   draft:
     if: github.ref_type == 'tag'
     needs: bundle
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
           merge-multiple: true
       - name: Write the checksums and the manifest of updates
@@ -78,6 +97,7 @@ jobs:
           "$RUNNER_TEMP/deb/usr/bin/sealroad" update manifest "$version" --out update.json \
             --file "linux-x86_64=sealroad-$version-linux-x86_64.deb" \
             --file "macos-aarch64=sealroad-$version-macos-aarch64.dmg" \
+            --file "macos-x86_64=sealroad-$version-macos-x86_64.dmg" \
             --file "windows-x86_64=sealroad-$version-windows-x86_64-setup.exe"
       # The key that signs the manifest is not kept here: sign update.json, attach the signature, then publish.
       - name: Make the draft

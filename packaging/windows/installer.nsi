@@ -1,5 +1,6 @@
 ; The installer for Windows: for one user, without administrator's rights. `cargo xtask bundle` compiles it and defines
-; VERSION, NUMERIC_VERSION, FILES (the folder to install), ICON, OUT and optionally WEBVIEW2 (Microsoft's installer).
+; VERSION, NUMERIC_VERSION, FILES (the folder to install), ICON, OUT and optionally WEBVIEW2 (Microsoft's installer)
+; and SIGN (a command that signs the file whose path is appended).
 ;
 ; /S installs silently, and /D=FOLDER, which must come last, chooses the folder. Exit code 2 means that nothing was changed.
 
@@ -11,6 +12,13 @@ Unicode true
 SetCompressor /SOLID lzma
 ManifestDPIAware true
 RequestExecutionLevel user
+
+!ifdef SIGN
+  !system `${SIGN} "${FILES}/sealroad.exe"` = 0
+  !system `${SIGN} "${FILES}/sealroad-desktop.exe"` = 0
+  !uninstfinalize `${SIGN} "%1"` = 0
+  !finalize `${SIGN} "%1"` = 0
+!endif
 
 !include MUI2.nsh
 !include LogicLib.nsh

@@ -20,6 +20,8 @@ const TARGET_DIR: &str = "target/windows";
 const TOOLCHAIN_DIR: &str = "target/tools/windows-rust";
 /// Names Microsoft's installer of WebView2, if ours is to contain it.
 const WEBVIEW2_VARIABLE: &str = "SEALROAD_WEBVIEW2_INSTALLER";
+/// Holds the publisher's command that signs one file, if the programs and the installer are to be signed.
+const SIGN_VARIABLE: &str = "SEALROAD_SIGN_COMMAND";
 
 pub fn installer() -> PathBuf {
     installer_path("windows-x86_64", "-setup.exe")
@@ -54,7 +56,7 @@ pub fn build() -> Result<PathBuf> {
     for name in ["sealroad.exe", "sealroad-desktop.exe"].into_iter().chain(loader) {
         paths::copy(&built.join(name), &files.join(name))?;
     }
-    let webview2 = env::var(WEBVIEW2_VARIABLE).ok().filter(|path| !path.is_empty());
+    let variable = |name| env::var(name).ok().filter(|value| !value.is_empty());
     makensis
         .args(["-V2", "-WX", "-INPUTCHARSET", "UTF8"])
         .arg(format!("-DVERSION={VERSION}"))
@@ -65,7 +67,8 @@ pub fn build() -> Result<PathBuf> {
         .arg(format!("-DFILES={}", files.display()))
         .arg(format!("-DICON={}", paths::repo("icons/icon.ico").display()))
         .arg(format!("-DOUT={}", installer().display()))
-        .args(webview2.map(|path| format!("-DWEBVIEW2={}", paths::repo(path).display())))
+        .args(variable(WEBVIEW2_VARIABLE).map(|path| format!("-DWEBVIEW2={}", paths::repo(path).display())))
+        .args(variable(SIGN_VARIABLE).map(|command| format!("-DSIGN={command}")))
         .arg(paths::repo("packaging/windows/installer.nsi"))
         .run()?;
     Ok(installer())
