@@ -109,6 +109,10 @@ fn holding(filter: &str, targets: Vec<Target>) -> Result<Vec<Target>> {
 /// Selects the UI's test files whose paths contain the filter, or else the tests whose names do.
 fn ui_arguments(filter: &str) -> Result<Option<Vec<String>>> {
     let filter = filter.strip_prefix("ui/").unwrap_or(filter);
+    // Vitest refuses an empty argument.
+    if filter.is_empty() {
+        return Ok(Some(Vec::new()));
+    }
     let root = paths::repo("ui");
     let mut naming = Vec::new();
     for file in paths::walk(&root.join("src"), |_| false) {
@@ -151,6 +155,11 @@ mod tests {
         let subset = Subset::named("ui/src/features/parcels").unwrap();
         assert!(subset.targets.is_empty());
         assert_eq!(subset.ui.unwrap(), ["src/features/parcels"]);
+    }
+
+    #[test]
+    fn the_whole_ui_suite_has_no_filter() {
+        assert_eq!(Subset::named("ui").unwrap().ui, Some(Vec::new()));
     }
 
     #[test]
