@@ -65,7 +65,12 @@ impl Machine {
             &app,
             json!({ "call": "join-firm", "invitation": file["content"], "party": self.party, "passphrase": PASSPHRASE }),
         );
-        Self::new(app, folder)
+        let colleague = Self::new(app, folder);
+        // The firm's other records may arrive before the mandate.
+        colleague.wait_until(&json!({ "call": "session" }), "the mandate", |session| {
+            session["key_standing"] == "granted"
+        });
+        colleague
     }
 
     pub fn app(&self) -> &App {
