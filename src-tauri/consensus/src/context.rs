@@ -345,8 +345,8 @@ impl engine::Context for Tendermint {
     type Extension = ();
     type SigningScheme = Ed25519;
 
-    /// Round-robin, regardless of weight: weight decides what is agreed, not who may record (Meng, table 5: "all nodes
-    /// are ensured to have the recording right").
+    /// Round-robin, regardless of weight: weight decides what is agreed, not who may record (Meng's table 5 in
+    /// `docs/papers.md`).
     fn select_proposer<'a>(&self, set: &'a Members, height: Height, round: Round) -> &'a Member {
         let turn = height.0.wrapping_add(u64::from(round.as_u32().unwrap_or(0)));
         let count = u64::try_from(set.0.len()).unwrap_or(1).max(1);

@@ -1,7 +1,7 @@
 //! The Merkle tree of a block's records (section 4 of `docs/protocol.md`): pairs are concatenated and hashed bottom-up,
-//! and the last hash of an odd level is duplicated (Meng, 2.2). That rule alone lets two lists share a root
-//! (CVE-2012-2459); the count in the header, the two prefixes and the rejection of duplicated path elements prevent
-//! this.
+//! and the last hash of an odd level is duplicated (Meng 2.2 in `docs/papers.md`). That rule alone lets two lists share
+//! a root (CVE-2012-2459); the count in the header, the two prefixes and the rejection of duplicated path elements
+//! prevent this.
 
 use serde::{Deserialize, Serialize};
 

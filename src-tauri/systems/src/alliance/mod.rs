@@ -35,7 +35,7 @@
 //! them, whose difficulty the operators vote on. The founder's first such vote is what makes a network open.
 //!
 //! Sources: `docs/protocol.md` sections 6, 13 and 42; Castro and Liskov, *Practical Byzantine Fault Tolerance* (OSDI 1999); Buchman,
-//! Kwon, Milosevic, *The latest gossip on BFT consensus* (2018), for validator sets and double votes; requirement R53.
+//! Kwon, Milosevic, *The latest gossip on BFT consensus* (2018), for validator sets and double votes; `docs/papers.md`.
 
 pub mod records;
 pub mod rules;

@@ -210,17 +210,17 @@ pub const RULES: &[Rule] = &[
     rule!(
         "alliance.not-a-member",
         "On a shared ledger, the operators decide who may submit records.",
-        "protocol section 13; R53"
+        "protocol section 13; docs/papers.md"
     ),
     rule!(
         "alliance.suspended",
         "More than two thirds of the validators' weight have suspended the party.",
-        "protocol section 13; R53"
+        "protocol section 13; docs/papers.md"
     ),
     rule!(
         "alliance.not-open",
         "Only an open network has stamps, and a network is made open at its founding or never.",
-        "protocol section 42; R61"
+        "protocol section 42; docs/papers.md"
     ),
     rule!(
         "alliance.operator-only",

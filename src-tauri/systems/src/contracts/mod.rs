@@ -48,7 +48,7 @@
 //!
 //! Sources: UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Articles 14, 19, 29, 81;
 //! UNCITRAL Uniform Rules on Contract Clauses for an Agreed Sum Due upon Failure of Performance (1983); Civil Code of
-//! China, Article 585; German Civil Code, sections 339 to 345; Directive 2011/7/EU; requirements R36 and R44.
+//! China, Article 585; German Civil Code, sections 339 to 345; Directive 2011/7/EU; `docs/papers.md`.
 
 mod amendments;
 mod cited;

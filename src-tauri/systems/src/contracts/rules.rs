@@ -457,17 +457,17 @@ pub const RULES: &[Rule] = &[
     rule!(
         "contracts.owes",
         "The form of the amount must fit the condition: per day, per shortfall, or fixed.",
-        "R36: preset instructions, then a penalty"
+        "preset instructions, then a penalty"
     ),
     rule!(
         "contracts.stranger",
         "Only the two sides of a contract may act on it.",
-        "R44: legal certainty"
+        "legal certainty"
     ),
     rule!(
         "contracts.one",
         "An order has one contract, or nobody knows which clause applies.",
-        "R44: legal certainty"
+        "legal certainty"
     ),
     rule!(
         "contracts.as-ordered",
@@ -507,7 +507,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "contracts.too-late",
         "Once a shipment is planned, a contract needs a current statement of the facts, because it sees only later records.",
-        "R36: preset instructions"
+        "preset instructions"
     ),
     rule!(
         "contracts.stage",
@@ -527,42 +527,42 @@ pub const RULES: &[Rule] = &[
     rule!(
         "contracts.not-debtor",
         "Only the clause's debtor may submit this record.",
-        "R44: legal certainty"
+        "legal certainty"
     ),
     rule!(
         "contracts.not-creditor",
         "Only the clause's creditor may claim on it or mark it as met.",
-        "R44: legal certainty"
+        "legal certainty"
     ),
     rule!(
         "contracts.shown-late",
         "Certificates must be presented by the clause's deadline.",
-        "R33: filing of standards and certifications"
+        "filing of standards and certifications"
     ),
     rule!(
         "contracts.certificate",
         "A certificate must be valid, of the clause's standard, and from a permitted issuer, which is never the seller.",
-        "R33: filing of standards and certifications"
+        "filing of standards and certifications"
     ),
     rule!(
         "contracts.uncovered",
         "The certificates together cover every product of the order.",
-        "R33: filing of standards and certifications"
+        "filing of standards and certifications"
     ),
     rule!(
         "contracts.ahead",
         "A claim cannot be made as of a future time.",
-        "R36: the same events bring the same penalty on every node"
+        "the same events bring the same penalty on every node"
     ),
     rule!(
         "contracts.reckoned",
         "A claim must equal the clause's accrued amount, which every validator recomputes.",
-        "R36: the same events bring the same penalty on every node"
+        "the same events bring the same penalty on every node"
     ),
     rule!(
         "contracts.claim-stands",
         "This amount is already claimed or met.",
-        "R36: the same events bring the same penalty on every node"
+        "the same events bring the same penalty on every node"
     ),
     rule!(
         "contracts.settled",
@@ -577,7 +577,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "contracts.dispute-late",
         "A claim can be disputed only within the contract's dispute period.",
-        "R36; R44: legal certainty"
+        "docs/papers.md; legal certainty"
     ),
     rule!(
         "contracts.offer-gone",
@@ -592,7 +592,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "contracts.inspector",
         "Unrequested inspections could flood a contract's history and hide the relevant ones.",
-        "R44: legal certainty"
+        "legal certainty"
     ),
     rule!(
         "contracts.nothing-due",
@@ -602,12 +602,12 @@ pub const RULES: &[Rule] = &[
     rule!(
         "contracts.third-party-side",
         "A mediator or arbitrator is neither side.",
-        "R24: assistance and coordination"
+        "assistance and coordination"
     ),
     rule!(
         "contracts.third-party",
         "A dispute goes only to the third party that both sides have agreed on.",
-        "R44: legal certainty"
+        "legal certainty"
     ),
     rule!(
         "contracts.undisputed",
@@ -622,7 +622,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "contracts.dispute-ended",
         "A dispute that has ended takes no more records.",
-        "R44: legal certainty"
+        "legal certainty"
     ),
     rule!(
         "contracts.referral-over",

@@ -16,9 +16,8 @@
 //! Rates and probabilities are in millionths, amounts in any unit: cents, or basis points of a contract's value. All
 //! arithmetic is exact, in integers.
 //!
-//! The idea and the payoffs come from the founding paper (section 2.4). Its printed thresholds, "δ < u/c" to keep and
-//! "δ > 1 + u/c" to break, do not follow from those payoffs; [`threshold_note`] explains this to its readers. Requirements R26,
-//! R28, R36 and 1.9.
+//! The idea and the payoffs come from Meng 2.4 (`docs/papers.md`). Its printed thresholds, "δ < u/c" to keep and
+//! "δ > 1 + u/c" to break, do not follow from those payoffs; [`threshold_note`] explains this to its readers.
 
 use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::goods::LocalText;

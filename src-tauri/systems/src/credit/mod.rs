@@ -41,7 +41,7 @@
 //! China, Order 4 of 2021, in force 1 January 2022); Regulation (EU) 2016/679 of 27 April 2016, Articles 5, 16 and 22,
 //! and the Court of Justice on it, C-634/21 (SCHUFA), 7 December 2023; Civil Code of China (in force 1 January 2021),
 //! Articles 681–702 (guarantee), 545–549 and 761–769 (assignment, factoring); UN Convention on the Assignment of
-//! Receivables in International Trade (New York, 2001), Articles 17 to 20; requirements R20 to R30.
+//! Receivables in International Trade (New York, 2001), Articles 17 to 20; `docs/papers.md`.
 
 pub mod deposit_model;
 pub mod rank;

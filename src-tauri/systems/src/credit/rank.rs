@@ -21,7 +21,7 @@
 //! Sources: Kamvar, Schlosser, Garcia-Molina, *The EigenTrust Algorithm* (WWW 2003); Cao, Sirivianos, Yang, Pregueiro,
 //! *Aiding the Detection of Fake Accounts* (SybilRank, NSDI 2012); Cheng and Friedman, *Sybilproof Reputation
 //! Mechanisms* (2005), for why trusted seeds are needed; Kumar, Spezzano, Subrahmanian, Faloutsos, *Edge Weight
-//! Prediction in Weighted Signed Networks* (ICDM 2016), for the data; requirement R17.
+//! Prediction in Weighted Signed Networks* (ICDM 2016), for the data; `docs/papers.md`.
 
 use super::mul_div;
 use std::collections::BTreeMap;

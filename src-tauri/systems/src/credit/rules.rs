@@ -270,7 +270,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "credit.own-report",
         "A party can create its own report at any time and needs no inquiry.",
-        "Credit Reporting Regulation of China (in force 15 March 2013), Article 17; R22"
+        "Credit Reporting Regulation of China (in force 15 March 2013), Article 17; docs/papers.md"
     ),
     rule!(
         "credit.over",
@@ -280,22 +280,22 @@ pub const RULES: &[Rule] = &[
     rule!(
         "credit.asked",
         "One open inquiry at a time and one a day, so that no party can flood another's file.",
-        "Regulation (EU) 2016/679, Article 5; R22"
+        "Regulation (EU) 2016/679, Article 5; docs/papers.md"
     ),
     rule!(
         "credit.not-asked",
         "Only the addressee of an inquiry may answer it.",
-        "Credit Reporting Regulation of China (in force 15 March 2013), Article 18: consent; R22"
+        "Credit Reporting Regulation of China (in force 15 March 2013), Article 18: consent; docs/papers.md"
     ),
     rule!(
         "credit.stage",
         "An inquiry is answered once and read once; a guarantee is accepted, then called; a loan is offered, taken, drawn and repaid.",
-        "R22, R23 and R29 of the founding papers"
+        "docs/papers.md"
     ),
     rule!(
         "credit.report",
         "Consent includes a sealed report and its height, so that it can be recomputed; a refusal includes neither, and a proved answer only its sealed proof.",
-        "Regulation (EU) 2016/679, Article 15; C-634/21 of 7 December 2023; R20 and R25"
+        "Regulation (EU) 2016/679, Article 15; C-634/21 of 7 December 2023; docs/papers.md"
     ),
     rule!(
         "credit.guarantor",
@@ -305,7 +305,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "credit.not-guaranteed",
         "Only the beneficiary accepts, calls and releases; the guarantor can withdraw an unaccepted offer.",
-        "Civil Code of China (in force 1 January 2021), Article 685; R23"
+        "Civil Code of China (in force 1 January 2021), Article 685; docs/papers.md"
     ),
     rule!(
         "credit.not-about",
@@ -325,7 +325,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "credit.call-share",
         "A called amount must be due, not called before, and within the cap, so that no claim is paid twice.",
-        "Civil Code of China (in force 1 January 2021), Article 691; R23: cap"
+        "Civil Code of China (in force 1 January 2021), Article 691; cap"
     ),
     rule!(
         "credit.not-called",
@@ -345,17 +345,17 @@ pub const RULES: &[Rule] = &[
     rule!(
         "credit.invoice-not-owed",
         "Only an invoice that the buyer has acknowledged can be financed; an invented invoice is worthless.",
-        "Civil Code of China (in force 1 January 2021), Article 763; R30"
+        "Civil Code of China (in force 1 January 2021), Article 763; docs/papers.md"
     ),
     rule!(
         "credit.invoice-pledged",
         "An invoice is pledged to one lender only.",
-        "Civil Code of China (in force 1 January 2021), Article 768; R30: no double pledge"
+        "Civil Code of China (in force 1 January 2021), Article 768; no double pledge"
     ),
     rule!(
         "credit.invoice-over",
         "Only an unpaid invoice that is not yet due can be financed. A buyer that has paid the seller owes a lender nothing.",
-        "Civil Code of China (in force 1 January 2021), Article 761; R30"
+        "Civil Code of China (in force 1 January 2021), Article 761; docs/papers.md"
     ),
     rule!(
         "credit.lender",
@@ -370,12 +370,12 @@ pub const RULES: &[Rule] = &[
     rule!(
         "credit.loan-sides",
         "Only seller and lender may act on their loan, and only the lender confirms repayment.",
-        "R29: lending between two desktops"
+        "lending between two desktops"
     ),
     rule!(
         "credit.loan-parties",
         "A loan is between its author and one other firm, or a partner of the author's.",
-        "R29"
+        "docs/papers.md"
     ),
     rule!(
         "credit.loan-terms",
@@ -385,7 +385,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "credit.loan-step",
         "Each side states only what it can know: the lender what it paid and received, the borrower what it received and paid.",
-        "R29; protocol section 39"
+        "docs/papers.md; protocol section 39"
     ),
     rule!(
         "credit.loan-share",
@@ -395,6 +395,6 @@ pub const RULES: &[Rule] = &[
     rule!(
         "credit.loan-not-overdue",
         "A default needs an unconfirmed instalment whose grace period has ended by witnessed time.",
-        "R29; protocol section 39"
+        "docs/papers.md; protocol section 39"
     ),
 ];

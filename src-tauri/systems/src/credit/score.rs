@@ -32,7 +32,7 @@
 //!
 //! Sources: Jøsang and Ismail, *The Beta Reputation System* (2002); Menger's theorem (1927) for the bound on rings; Cheng and Friedman, *Sybilproof
 //! Reputation Mechanisms* (2005); Credit Reporting Regulation of China (2013), Article 16, for the five years; Court of Justice of the EU, C-634/21
-//! (SCHUFA) and C-203/22, for explaining each point; requirements R17, R20, R21, R25, R26.
+//! (SCHUFA) and C-203/22, for explaining each point; `docs/papers.md`.
 
 mod contests;
 mod deal;

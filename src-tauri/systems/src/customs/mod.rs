@@ -32,7 +32,7 @@
 //! Sources: Regulation (EU) No 952/2013 (Union Customs Code), Articles 22, 44, 134, 158, 170 to 174, 188 to 194;
 //! Delegated Regulation (EU) 2015/2446, Annex B (data sets H1 and H7; LRN, data element 12 09); Customs Law of the
 //! People's Republic of China (2021), Articles 24 to 29; Administrative Reconsideration Law (2023), Article 20;
-//! UN/CEFACT Buy-Ship-Pay; requirements R45 to R47.
+//! UN/CEFACT Buy-Ship-Pay; `docs/papers.md`.
 
 pub mod parts;
 pub mod records;

@@ -250,7 +250,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "customs.no-authority",
         "The alliance must have recognised the authority, because its holds cost others money.",
-        "protocol section 13; R45"
+        "protocol section 13; docs/papers.md"
     ),
     rule!(
         "customs.not-the-authority",
@@ -310,7 +310,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "customs.time-order",
         "Decisions follow each other in time.",
-        "R51: strict chronological order"
+        "strict chronological order"
     ),
     rule!(
         "customs.decisions-full",

@@ -21,7 +21,7 @@
 //!
 //! Sources: DCSA Track & Trace 3.0; UN/CEFACT Multi-Modal Transport reference model; CMR (Geneva, 1956) Articles 8, 9,
 //! 13, 17; COTIF-CIM (1999) Articles 17, 23; ISO 6346:2022; UPU S10; UN/ECE Recommendations 15, 19, 20, 21; EPCIS 2.0
-//! (packing); requirements R40 to R44.
+//! (packing); `docs/papers.md`.
 
 mod packing;
 pub mod plan;

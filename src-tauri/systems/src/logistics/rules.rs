@@ -401,7 +401,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "logistics.route",
         "Each leg begins where the previous one ends, so that the route has no gap.",
-        "UN/CEFACT Multi-Modal Transport reference model; R42"
+        "UN/CEFACT Multi-Modal Transport reference model; docs/papers.md"
     ),
     rule!(
         "logistics.container",
@@ -446,7 +446,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "logistics.item-packed",
         "An item is in one package at a time.",
-        "EPCIS 2.0, AggregationEvent; R34"
+        "EPCIS 2.0, AggregationEvent; docs/papers.md"
     ),
     rule!(
         "logistics.received-in-itself",
@@ -456,12 +456,12 @@ pub const RULES: &[Rule] = &[
     rule!(
         "logistics.not-received",
         "Another owner's goods can be packed only after the author has received them.",
-        "R34: transfers not held show a counterfeit"
+        "transfers not held show a counterfeit"
     ),
     rule!(
         "logistics.left",
         "No more can be packed than is left of the lot, or than came with the shipment.",
-        "R31: quantities; mass balance, ISO 22095:2020"
+        "quantities; mass balance, ISO 22095:2020"
     ),
     rule!(
         "logistics.unit-differs",
@@ -481,7 +481,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "logistics.custody",
         "Only the holder moves the goods; the planner acts for a holder without a key.",
-        "CMR Article 17, COTIF-CIM Article 23: liability from taking over to delivery; R40"
+        "CMR Article 17, COTIF-CIM Article 23: liability from taking over to delivery; docs/papers.md"
     ),
     rule!(
         "logistics.stage",
@@ -491,12 +491,12 @@ pub const RULES: &[Rule] = &[
     rule!(
         "logistics.time-order",
         "Events of a shipment follow each other in time.",
-        "R51: strict chronological order"
+        "strict chronological order"
     ),
     rule!(
         "logistics.elsewhere",
         "Goods leave from the place where they are.",
-        "R34: impossible travel; UN/LOCODE"
+        "impossible travel; UN/LOCODE"
     ),
     rule!(
         "logistics.destination",
@@ -511,23 +511,27 @@ pub const RULES: &[Rule] = &[
     rule!(
         "logistics.offer-needs-key",
         "Only a party with a key can accept; for others custody is stated.",
-        "R40: hand-over with two signatures"
+        "hand-over with two signatures"
     ),
     rule!(
         "logistics.offer-open",
         "A shipment cannot move while custody is on offer.",
-        "R40; CMR Article 17"
+        "docs/papers.md; CMR Article 17"
     ),
-    rule!("logistics.handover-self", "Custody must pass to another party.", "R40"),
+    rule!(
+        "logistics.handover-self",
+        "Custody must pass to another party.",
+        "docs/papers.md"
+    ),
     rule!(
         "logistics.offer-gone",
         "The offer has been accepted, declined or withdrawn: the first committed answer wins.",
-        "protocol section 3, `seen`; R40"
+        "protocol section 3, `seen`; docs/papers.md"
     ),
     rule!(
         "logistics.offer-not-to-you",
         "Only the addressee may accept an offer; only the addressee or its author may end it.",
-        "R40: hand-over with two signatures"
+        "hand-over with two signatures"
     ),
     rule!(
         "logistics.remark-missing",
@@ -537,17 +541,17 @@ pub const RULES: &[Rule] = &[
     rule!(
         "logistics.custody-from",
         "Custody passes from the current holder, so that the chain has no gap.",
-        "R40; CMR Article 34, successive carriers"
+        "docs/papers.md; CMR Article 34, successive carriers"
     ),
     rule!(
         "logistics.both-have-keys",
         "Two parties with keys both sign: offer and acceptance.",
-        "R40: hand-over with two signatures"
+        "hand-over with two signatures"
     ),
     rule!(
         "logistics.custody-statement",
         "Custody is stated by the party that hands over, by the planner, or by the consignor or consignee that takes over.",
-        "R40; R74"
+        "docs/papers.md"
     ),
     rule!(
         "logistics.statements-full",
@@ -557,7 +561,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "logistics.stranger",
         "Only a participant of the shipment can raise an exception.",
-        "R43: cargo supervision"
+        "cargo supervision"
     ),
     rule!(
         "logistics.exceptions-full",
@@ -572,7 +576,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "logistics.exception-resolver",
         "Only its author or the shipment's planner can resolve an exception.",
-        "R43"
+        "docs/papers.md"
     ),
     rule!(
         "logistics.correction-empty",
@@ -597,11 +601,11 @@ pub const RULES: &[Rule] = &[
     rule!(
         "logistics.confirm-unknown",
         "Only an unconfirmed record entered on behalf of another party can be confirmed.",
-        "R74"
+        "docs/papers.md"
     ),
     rule!(
         "logistics.confirm-not-you",
         "Only the party it was entered for can confirm it.",
-        "R74"
+        "docs/papers.md"
     ),
 ];

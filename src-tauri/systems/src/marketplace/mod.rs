@@ -37,7 +37,7 @@
 //! Sources: UN/CEFACT Buy-Ship-Pay reference data model; UN Convention on Contracts for the International Sale of Goods
 //! (Vienna, 1980), Articles 14 to 19, 29, 38, 49, 64; Incoterms 2020; Directive 2011/83/EU, Articles 9 to 14, with
 //! Article 11a inserted by Directive (EU) 2023/2673 (applied since 19 June 2026); Directive 2011/7/EU; Regulation (EU)
-//! 2023/988, Article 19; requirements R9 to R19 and R41.
+//! 2023/988, Article 19; `docs/papers.md`.
 
 pub(crate) mod parts;
 pub mod records;

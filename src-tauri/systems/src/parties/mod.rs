@@ -26,7 +26,7 @@
 //!
 //! Sources: `docs/protocol.md` sections 2, 3 and 7; GB 32100-2015 (Unified Social Credit Code); ISO 17442-1:2020 (LEI);
 //! Council Directive 2006/112/EC, Article 215 (VAT numbers); Commission Delegated Regulation (EU) 2015/2446 (EORI);
-//! requirements R26, R53 and R67.
+//! `docs/papers.md`.
 
 pub mod capacity;
 pub mod introductions;

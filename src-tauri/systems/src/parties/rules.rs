@@ -189,7 +189,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "parties.root-only",
         "The current root key decides who may sign; another key may only revoke itself, and a recovery kit only replace the root key.",
-        "protocol section 3, Mandate; R53"
+        "protocol section 3, Mandate; docs/papers.md"
     ),
     rule!(
         "parties.account-root-only",
@@ -234,9 +234,13 @@ pub const RULES: &[Rule] = &[
     rule!(
         "parties.already-linked",
         "A partner is linked to one party only.",
-        "R35: integrated and unified information"
+        "integrated and unified information"
     ),
-    rule!("parties.linked-to-itself", "A party cannot be its own partner.", "R35"),
+    rule!(
+        "parties.linked-to-itself",
+        "A party cannot be its own partner.",
+        "docs/papers.md"
+    ),
     rule!(
         "parties.merged",
         "A merged partner stands for one other, which is not itself.",

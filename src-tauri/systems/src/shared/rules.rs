@@ -113,7 +113,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "shared.hearers",
         "Records about goods, orders and contracts propagate to all subscribers, or their states would contradict each other.",
-        "R1: systems that collaborate; protocol section 19"
+        "systems that collaborate; protocol section 19"
     ),
     rule!(
         "shared.share",
@@ -168,12 +168,12 @@ pub const RULES: &[Rule] = &[
     rule!(
         "shared.not-registered",
         "Only a registered party can be held to its records.",
-        "[Liu 3.3] R53; protocol section 3, Mandate"
+        "docs/papers.md; protocol section 3, Mandate"
     ),
     rule!(
         "shared.mandate",
         "A key signs for a party only within its mandate.",
-        "protocol section 3, Mandate; R53"
+        "protocol section 3, Mandate; docs/papers.md"
     ),
     rule!(
         "shared.already-exists",
@@ -188,7 +188,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "shared.no-such-subject",
         "The subject must exist on this ledger.",
-        "R31: evidence back to the raw material"
+        "evidence back to the raw material"
     ),
     rule!(
         "shared.stale",
@@ -198,12 +198,12 @@ pub const RULES: &[Rule] = &[
     rule!(
         "shared.time-future",
         "An event cannot be more than 24 hours after the witnessed time.",
-        "R51; EPCIS 2.0, eventTime and recordTime"
+        "docs/papers.md; EPCIS 2.0, eventTime and recordTime"
     ),
     rule!(
         "shared.before-made",
         "Nothing happens to goods before they were made.",
-        "R51: strict chronological order"
+        "strict chronological order"
     ),
     rule!(
         "shared.text-length",
@@ -233,7 +233,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "shared.name-missing",
         "A name is required in at least one language.",
-        "R24; ISO 639-1 en, zh, de"
+        "docs/papers.md; ISO 639-1 en, zh, de"
     ),
     rule!(
         "shared.country",

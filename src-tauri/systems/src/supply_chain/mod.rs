@@ -22,7 +22,7 @@
 //!
 //! Sources: EPCIS 2.0 and CBV 2.0 (GS1, June 2022; ISO/IEC 19987:2024 and 19988:2024); GS1 General Specifications 24;
 //! ISO 22095:2020 (chain of custody, mass balance); Regulation (EU) 2023/988 (product safety, recalls); WCO HS 2022;
-//! requirements R31 to R39.
+//! `docs/papers.md`.
 
 pub mod captured;
 pub mod epcis;

@@ -476,7 +476,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "supply-chain.product-differs",
         "An item has the same product as its lot.",
-        "R35: one product identity"
+        "one product identity"
     ),
     rule!(
         "supply-chain.piece-unit",
@@ -486,7 +486,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "supply-chain.unit-differs",
         "Quantities in different units cannot be added or subtracted.",
-        "UN/ECE Recommendation 20; R31 with quantities"
+        "UN/ECE Recommendation 20; docs/papers.md"
     ),
     rule!(
         "supply-chain.input-twice",
@@ -506,17 +506,17 @@ pub const RULES: &[Rule] = &[
     rule!(
         "supply-chain.left",
         "No more can be taken from a lot than is left of it, nor from a shipment than came with it.",
-        "R31: quantities in both directions; mass balance, ISO 22095:2020"
+        "quantities in both directions; mass balance, ISO 22095:2020"
     ),
     rule!(
         "supply-chain.not-received",
         "Another owner's goods can be used only after their delivery to the author.",
-        "R34: transfers not held show a counterfeit"
+        "transfers not held show a counterfeit"
     ),
     rule!(
         "supply-chain.mass",
         "Output mass may exceed input mass only with an explanation.",
-        "ISO 22095:2020, mass balance; R31"
+        "ISO 22095:2020, mass balance; docs/papers.md"
     ),
     rule!(
         "supply-chain.event-hash",
@@ -556,7 +556,7 @@ pub const RULES: &[Rule] = &[
     rule!(
         "supply-chain.inspector-on-behalf",
         "Only the owner may enter a result for an inspector without a key; any party may record its own inspection.",
-        "R74: who speaks is who signs"
+        "who speaks is who signs"
     ),
     rule!(
         "supply-chain.statements-full",
@@ -661,16 +661,16 @@ pub const RULES: &[Rule] = &[
     rule!(
         "supply-chain.recall-unknown",
         "Only an open recall can be ended.",
-        "Regulation (EU) 2023/988, Article 35; R39"
+        "Regulation (EU) 2023/988, Article 35; docs/papers.md"
     ),
     rule!(
         "supply-chain.confirm-unknown",
         "Only an unconfirmed record entered on behalf of another party can be confirmed.",
-        "R74"
+        "docs/papers.md"
     ),
     rule!(
         "supply-chain.confirm-not-you",
         "Only the party it was entered for can confirm it.",
-        "R74"
+        "docs/papers.md"
     ),
 ];

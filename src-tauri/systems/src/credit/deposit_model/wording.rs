@@ -54,7 +54,7 @@ pub(super) fn explanation(at_risk: i64, keeps: bool) -> LocalText {
     )
 }
 
-/// A note for readers of the founding paper: its printed thresholds do not follow from its payoffs.
+/// A note for readers of Meng's paper (`docs/papers.md`): its printed thresholds do not follow from its payoffs.
 #[must_use]
 pub fn threshold_note() -> LocalText {
     let [cases, wrong, silent] = NOTE_CASE_COUNTS.map(|count| {
@@ -66,15 +66,15 @@ pub fn threshold_note() -> LocalText {
     });
     local_text(
         format!(
-            "The founding paper prints other thresholds: keep below U/C, break above 1 + U/C. They do not follow from its own payoffs. Of {} random cases they judge {} wrongly and say nothing on {}. With U = 3, C = 2 and a discount rate of 100% they say \"keep\", but breaking pays twice as much.",
+            "Meng Xianglei's paper prints other thresholds: keep below U/C, break above 1 + U/C. They do not follow from its own payoffs. Of {} random cases they judge {} wrongly and say nothing on {}. With U = 3, C = 2 and a discount rate of 100% they say \"keep\", but breaking pays twice as much.",
             cases[0], wrong[0], silent[0]
         ),
         format!(
-            "原论文给出的阈值不同：低于U/C守约，高于1 + U/C违约。这与其自身的收益公式不符。在{}个随机算例中，有{}个判断错误，{}个无法判断。例如U = 3、C = 2、贴现率100%时，论文判为守约，而违约收益实为守约的两倍。",
+            "Meng Xianglei的论文给出的阈值不同：低于U/C守约，高于1 + U/C违约。这与其自身的收益公式不符。在{}个随机算例中，有{}个判断错误，{}个无法判断。例如U = 3、C = 2、贴现率100%时，论文判为守约，而违约收益实为守约的两倍。",
             cases[0], wrong[0], silent[0]
         ),
         format!(
-            "Im Gründungsaufsatz stehen andere Schwellen: halten unter U/C, brechen über 1 + U/C. Aus seinen eigenen Auszahlungen folgen sie nicht. Von {} Zufallsfällen beurteilen sie {} falsch, zu {} sagen sie nichts. Bei U = 3, C = 2 und einem Diskontsatz von 100\u{A0}% heißt es dort „halten“, doch der Bruch bringt doppelt so viel.",
+            "Im Aufsatz von Meng Xianglei stehen andere Schwellen: halten unter U/C, brechen über 1 + U/C. Aus seinen eigenen Auszahlungen folgen sie nicht. Von {} Zufallsfällen beurteilen sie {} falsch, zu {} sagen sie nichts. Bei U = 3, C = 2 und einem Diskontsatz von 100\u{A0}% heißt es dort „halten“, doch der Bruch bringt doppelt so viel.",
             cases[1], wrong[1], silent[1]
         ),
     )

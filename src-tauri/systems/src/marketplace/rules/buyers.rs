@@ -85,7 +85,7 @@ pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.opinion-bought",
         "Only a buyer that has recorded receipt of this seller's goods can flag or endorse them.",
-        "R12; protocol section 41"
+        "docs/papers.md; protocol section 41"
     ),
     rule!(
         "marketplace.opinion-text",

@@ -97,12 +97,12 @@ pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.certificate-own",
         "A certificate comes from a third party; a party cannot certify its own goods.",
-        "R11: certification by a third party; ISO/IEC 17000:2020, third-party conformity assessment"
+        "certification by a third party; ISO/IEC 17000:2020, third-party conformity assessment"
     ),
     rule!(
         "marketplace.certificate-scope",
         "A certificate covers only its holder's goods.",
-        "R11: issuer, scope, validity, revocation; ISO/IEC 17065:2012, 7.7"
+        "issuer, scope, validity, revocation; ISO/IEC 17065:2012, 7.7"
     ),
     rule!(
         "marketplace.certificate-dates",
@@ -117,6 +117,6 @@ pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.review-reply",
         "The seller of the goods replies to a review, once.",
-        "R12: what customers say is answered"
+        "what customers say is answered"
     ),
 ];

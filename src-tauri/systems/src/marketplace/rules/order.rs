@@ -429,17 +429,17 @@ pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.not-seller",
         "Only the seller can quote, accept, invoice and take goods back.",
-        "R14: buyer and seller without a platform"
+        "buyer and seller without a platform"
     ),
     rule!(
         "marketplace.not-buyer",
         "Only the buyer records receipts and returns goods.",
-        "R14: buyer and seller without a platform"
+        "buyer and seller without a platform"
     ),
     rule!(
         "marketplace.stranger",
         "Only the two sides of an order may act on it and ship its goods.",
-        "R14: buyer and seller without a platform"
+        "buyer and seller without a platform"
     ),
     rule!(
         "marketplace.stage",
@@ -479,12 +479,12 @@ pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.entered-for",
         "One side can enter an order only for a partner without a key; a party with a key signs for itself.",
-        "R74; protocol section 3"
+        "docs/papers.md; protocol section 3"
     ),
     rule!(
         "marketplace.confirm-unknown",
         "Only an unconfirmed order can be confirmed, by the party it was entered for.",
-        "R74"
+        "docs/papers.md"
     ),
     rule!(
         "marketplace.change-own",

@@ -256,22 +256,22 @@ pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.not-payer",
         "Only the payer acknowledges an invoice or reports a payment.",
-        "R30: lenders rely on the buyer's own word"
+        "lenders rely on the buyer's own word"
     ),
     rule!(
         "marketplace.owed",
         "Acknowledging an invoice is irrevocable, because lenders rely on it.",
-        "R30; UN Convention on the Assignment of Receivables in International Trade (New York, 2001), Article 19"
+        "docs/papers.md; UN Convention on the Assignment of Receivables in International Trade (New York, 2001), Article 19"
     ),
     rule!(
         "marketplace.not-payee",
         "Only the payee confirms a payment: the seller, or the lender to whom the invoice is pledged.",
-        "R30; UN Convention on the Assignment of Receivables in International Trade (New York, 2001), Article 17"
+        "docs/papers.md; UN Convention on the Assignment of Receivables in International Trade (New York, 2001), Article 17"
     ),
     rule!(
         "marketplace.not-drawn",
         "The seller must confirm the advance, or the pledge must end, first. Otherwise a lender that has not paid could waive the invoice, or a seller keep its advance.",
-        "R30; Civil Code of China (in force 1 January 2021), Article 761"
+        "docs/papers.md; Civil Code of China (in force 1 January 2021), Article 761"
     ),
     rule!(
         "marketplace.credit-pledged",
@@ -301,7 +301,7 @@ pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.return-left",
         "Returns cannot exceed the received quantity that remains.",
-        "R41: returns"
+        "returns"
     ),
     rule!(
         "marketplace.returns-full",
@@ -311,7 +311,7 @@ pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.return-gone",
         "This return was declined, withdrawn or refunded.",
-        "R41: returns"
+        "returns"
     ),
     rule!(
         "marketplace.return-agreed",
@@ -321,7 +321,7 @@ pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.not-back",
         "Goods count as returned once the buyer's shipment that names the order is delivered to the seller. It closes one return.",
-        "R41: returns"
+        "returns"
     ),
     rule!(
         "marketplace.refund",
@@ -331,6 +331,6 @@ pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.not-refunded",
         "Only a refund that the seller has reported can be answered, until its receipt is confirmed.",
-        "R41: returns"
+        "returns"
     ),
 ];
