@@ -25,7 +25,7 @@ pub enum RuleSet {
     Three,
     /// Set 3 with the additions that `rule_set_4.json` lists. Frozen too.
     Four,
-    /// Set 4 with another model of credit scores. It accepts the same records and gives the same states.
+    /// Set 4 with another model of credit scores. It accepts the same records and gives the same states. Frozen too.
     Five,
 }
 
@@ -240,13 +240,15 @@ mod tests {
             include_str!("rule_set_2.json"),
             include_str!("rule_set_3.json"),
             include_str!("rule_set_4.json"),
+            include_str!("rule_set_5.json"),
         ];
         assert_eq!(
             lists.map(|list| hash_of(&serde_json::from_str(list).unwrap()).to_string()),
             [
                 "af1c40586b12c1336cf808940542b395c453d72e17ef8939f0ad8beded0523bf",
                 "b0aa54f54fd35896fbfa2ade7adc3a10ff82736eb604675354a2e2d9d346a2d1",
-                "9ae4b810e07c663eaf0e0c699c2b368dbe7bb07338a291411094bb2716f503ec"
+                "9ae4b810e07c663eaf0e0c699c2b368dbe7bb07338a291411094bb2716f503ec",
+                "d85bcea63c82845069d802748651e6ff978534fd5d369ea10219dd8f3a074ef2"
             ]
         );
         assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137, 140, 140]);
