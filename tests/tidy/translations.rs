@@ -128,9 +128,9 @@ pub mod same_guide {
     const GUIDE_DIR: &str = "docs/guide/";
 
     pub const BAD: Example = &[
-        ("docs/guide/keys.md", "# Keys\n```sh\nsealroad keys\n```\n"),
-        ("docs/guide/zh/keys.md", "# 密钥\n```sh\nsealroad keys\n```\n"),
-        ("docs/guide/de/keys.md", "# Schlüssel\n```sh\nsealroad key\n```\n"),
+        ("docs/guide/reference/keys.md", "# Keys\n```sh\nkeys\n```\n"),
+        ("docs/guide/zh/reference/keys.md", "# 密钥\n```sh\nkeys\n```\n"),
+        ("docs/guide/de/reference/keys.md", "# Schlüssel\n```sh\nkey\n```\n"),
     ];
     pub const GOOD: Example = &[
         ("docs/guide/keys.md", "# Keys\n```sh\nsealroad keys\n```\n"),
@@ -141,7 +141,7 @@ pub mod same_guide {
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
         for english in &tree.sources {
-            let Some(page) = english.path.strip_prefix(GUIDE_DIR).filter(|page| !page.contains('/')) else {
+            let Some(page) = english.path.strip_prefix(GUIDE_DIR).filter(|page| is_english(page)) else {
                 continue;
             };
             for language in ["zh", "de"] {
@@ -156,6 +156,10 @@ pub mod same_guide {
             }
         }
         found
+    }
+
+    fn is_english(page: &str) -> bool {
+        page.ends_with(".md") && !page.starts_with("zh/") && !page.starts_with("de/")
     }
 
     /// Extracts what all languages share: heading levels and fenced blocks.

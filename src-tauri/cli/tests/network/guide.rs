@@ -1,4 +1,4 @@
-//! Runs the shell blocks of the user guide verbatim.
+//! Runs the shell blocks of the user guide's reference pages verbatim.
 
 use crate::common::{run_json, with_test_env};
 use std::io::Read as _;
@@ -23,7 +23,7 @@ const CARGO_STUB: &str = r#"cargo() { echo "cargo $*"; [ "$*" = "build --package
 /// Returns the `sh` code blocks of a guide page, in order.
 fn shell_blocks(page: &str) -> Vec<String> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("../../docs/guide")
+        .join("../../docs/guide/reference")
         .join(page);
     let text = std::fs::read_to_string(path).unwrap();
     let blocks = text.split("```sh\n").skip(1);
@@ -102,7 +102,7 @@ fn network_guide_founds_four_validators_and_two_desktops() {
 #[test]
 fn keys_guide_makes_kit_and_recovers_lost_machine() {
     let folder = TempFolder::new("guide");
-    run_page("keys.md", &folder);
+    run_page("company.md", &folder);
     let data = folder.path_of(&format!("{TRIAL_DIR}/found"));
     let page = run_json(&["keys", "show", "--json", "--data", &data]);
     assert_eq!(page["ours"]["standing"], "root", "{page:#}");
