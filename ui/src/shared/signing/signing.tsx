@@ -48,10 +48,10 @@ export function recallWarnings(review: Review) {
   return [...new Map(further.filter(isRecallWarning).map((effect) => [JSON.stringify(effect), effect])).values()];
 }
 
-/** The warnings of containers that are under way with another shipment, or not ready to be delivered. */
+/** The warnings of containers that are replaced, under way with another shipment, or not ready to be delivered. */
 export function containerWarnings(review: Review) {
   const effects = review.records.flatMap((record) => record.consequences);
-  return effects.filter(({ code }) => /^consequence\.(container-elsewhere|job-repeated|delivers-)/.test(code));
+  return effects.filter(({ code }) => /^consequence\.(container-|job-repeated|delivers-)/.test(code));
 }
 
 /** The warnings of a sale that may be entered twice, or with the wrong Incoterm. */

@@ -68,6 +68,24 @@ it("signs a departure with the first ETA", async () => {
   expect(amendment?.body).toEqual({ ...body, details: { carrier: "ONE", eta: expect.stringMatching(/^2027-02-10/) } });
 });
 
+it("stops at Save to say that a replaced container leaves its statuses behind", async () => {
+  const detail = shipmentDetail();
+  const we = { party: ME };
+  const legs = [{ from: { name: "Ningbo" }, to: { name: "Bremen" }, mode: "vessel" }];
+  const details = { number: "S-1", consignor: we, consignee: we, legs };
+  const amendment = { kind: "logistics.shipment-amended.1", body: { shipment: SUBJECT, revision: 1, details } };
+  const warning = { code: "consequence.container-replaced", values: { old: "A", new: "B" }, names: {} };
+  const record = { payload: amendment, text: "", subjects: [], consequences: [warning], documents: [] };
+  const core = renderPage(READY_SESSION, `#/form/logistics.shipment-amended?about=${encodeURIComponent(SUBJECT)}`, {
+    open: () => ({ ...detail, amendment }),
+    review: () => ({ review: "r", records: [record], fingerprint: "f", problems: [] }),
+  });
+  await userEvent.type(await screen.findByTestId("field-details.container", {}, { timeout: 9000 }), "CSQU3054383");
+  await userEvent.click(screen.getByTestId("save"));
+  expect((await screen.findAllByText(/The statuses of A stay with this shipment/))[0]).toBeVisible();
+  expect(requestsOf(core, "sign")).toEqual([]);
+});
+
 it("enters a discharge in three actions, and offers the rolled container for a split", async () => {
   const review = () => ({ review: "r", records: [], fingerprint: "f", problems: [] });
   const core = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
