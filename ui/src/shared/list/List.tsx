@@ -116,6 +116,8 @@ export function SubjectList(props: SubjectListProps) {
     first?.data?.total === 0 && !first.isPlaceholderData && first.isFetching && !first.isFetchedAfterMount;
   const isUpdating = backlogOf(first?.failureReason) !== undefined;
   const result = isOutdated || isUpdating ? undefined : first?.data;
+  // The table, which takes this key, is gone while the rows of another filter load.
+  useShortcuts({ Enter: () => selected && navigate(["subject", selected]) }, selected !== null && !result);
   const isNarrowed = props.narrowed ?? hasRowFilter(props.only);
   const isFiltered = query.text || query.period || query.filter || isNarrowed;
   const isEmpty = result?.total === 0 && !result.chips.all && !isFiltered;

@@ -132,3 +132,15 @@ it("shows a shipment's hold before its place", async () => {
   const chips = [...line.querySelectorAll(".sr-chip")].map((chip) => chip.textContent);
   expect(chips).toEqual(["Held", "At Alashankou", "Not yet recorded"]);
 });
+
+it("opens the selected row with Enter while the filtered rows are loading", async () => {
+  const { subject } = lotRow(0);
+  renderPage(READY_SESSION, "#/goods/lots", {
+    list: ({ text }) => (text ? new Promise(() => {}) : { rows: [lotRow(0)], total: 1, chips: { all: 1 } }),
+  });
+  fireEvent.click(await screen.findByTestId(`row-${subject}`));
+  fireEvent.change(screen.getByTestId("list-filter"), { target: { value: "L" } });
+  await waitFor(() => expect(screen.queryByTestId(`row-${subject}`)).toBeNull());
+  fireEvent.keyDown(document.body, { key: "Enter" });
+  expect(window.location.hash).toBe(`#/subject/${encodeURIComponent(subject)}`);
+});
