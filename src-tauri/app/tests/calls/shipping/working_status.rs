@@ -216,7 +216,8 @@ fn cargo_that_stops_elsewhere_is_shown_there() {
     let head = "Job No,HBL,Container,Mode,Shipper,Consignee,From,To,Goods,Pkgs";
     let rest = "CSNU6101003,LCL,Lux,Weber,Yantian,Hamburg,Lamps,30";
     take(&firm, format!("{head}\nA,QDH-1,{rest}\n"));
-    let again = format!("{head}\nB,qdh1,{rest}\nC,QDH-2,{rest}\nD,QDH-2,{rest}\n");
+    let reworded = rest.replace("Lamps", "Desk lamps");
+    let again = format!("{head}\nB,qdh1,{rest}\nC,QDH-2,{rest}\nD,QDH-2,{reworded}\n");
     let warnings = preview(firm.app(), "sheet", again.as_bytes(), None)["report"]["doubtful"].take();
     assert_eq!(
         ["/id", "/code", "/value"].map(|path| texts(&warnings, path)),

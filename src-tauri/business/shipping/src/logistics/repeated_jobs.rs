@@ -61,8 +61,9 @@ pub fn job_key(payload: &Payload) -> Option<String> {
     }
     let numbers =
         [&plan.container, &plan.bill_of_lading, &plan.reference].map(|number| number.as_deref().map(number_key));
+    let packages = plan.cargo.as_ref().map(|cargo| cargo.packages);
     let destination = &plan.legs.last()?.to;
-    Some(serde_json::json!([numbers, plan.consignor, plan.consignee, plan.cargo, destination]).to_string())
+    Some(serde_json::json!([numbers, plan.consignor, plan.consignee, packages, destination]).to_string())
 }
 
 pub(super) fn warning(signing: &SigningContext<'_>) -> Result<Option<SigningEffect>> {
