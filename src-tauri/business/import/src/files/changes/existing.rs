@@ -324,7 +324,8 @@ impl<'a> Reconciler<'a> {
                 .map(formats::freight_words::is_before_departure)
         });
         if !is_news && (before.is_none() || (before, now) == (Some(true), Some(true))) {
-            row.private.remove("job_status");
+            let repeated = row.private.remove_entry("job_status");
+            row.progress.set_aside.extend(repeated.map(|(field, _)| field));
         }
         let mut incoming = field_values::private_values(&row.private);
         let mut stored = field_values::private_values(&history.current_private);

@@ -76,6 +76,12 @@ impl RowParser<'_> {
             }
             _ => phrase.kind().unwrap_or_default(),
         };
+        // Cargo that has departed was loaded.
+        let kind = if kind == StatusKind::Loaded {
+            StatusKind::Departed
+        } else {
+            kind
+        };
         let stated = MILESTONES.iter().position(|(_, listed)| *listed == kind);
         let is_borne_out = (stated.is_some() && stated <= dated) || self.given_text("delivered").is_some();
         // Released versions remembered answers under the whole text.
