@@ -2,6 +2,7 @@
 
 use super::freight::{day, forwarder, on_home, take, texts};
 use super::working_status::{book, morning, statuses, under, working};
+use crate::import::files::preview::import_with;
 use crate::import::files::undo::sign_review;
 use crate::testing::network::Machine;
 use serde_json::{Value, json};
@@ -219,4 +220,73 @@ fn lost_cargo_is_not_awaited_until_it_is_found() {
     sign_review(firm.app(), found);
     assert_eq!(working(&firm, "JOB1")["code"], "in-transit");
     assert_eq!(under(&firm, "late"), "JOB1");
+}
+
+/// Imports a job without an ETA, and signs its departure with the first one, as the form does. Returns the departure.
+fn depart_with_eta(firm: &Machine, number: &str) -> Value {
+    let head = "Job No,Mode,Shipper,Consignee,From,To,Goods,Pkgs";
+    take(
+        firm,
+        format!("{head}\n{number},rail,Lux,Weber,Chengdu,Duisburg,Lamps,900\n"),
+    );
+    let shipment = firm.subject("shipment", number);
+    let mut amendment = firm.call(json!({ "call": "open", "subject": shipment }))["amendment"].take();
+    let plan = &mut amendment["body"]["details"];
+    plan["eta"] = morning(firm, 3)["time"].take();
+    let body =
+        json!({ "shipment": shipment, "place": plan["legs"][0]["from"], "mode": "rail", "at": morning(firm, -2) });
+    let payloads = json!([{ "kind": "logistics.departed.1", "body": body }, amendment]);
+    sign_review(firm.app(), json!({ "call": "review", "payloads": payloads }))
+}
+
+#[test]
+fn the_first_eta_is_taken_back_with_its_departure() {
+    let firm = forwarder();
+    let jobs = ["VOIDED", "REMOVED", "UNDONE", "REDATED", "REVISED"];
+    let departures = jobs.map(|number| depart_with_eta(&firm, number));
+    let remove = |number: &str, entry: Value| {
+        let history = progress(&firm, number)["containers"][0]["history"].take();
+        let departure = history
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|event| event["kind"] == "departed");
+        let request = json!({ "call": "review-status", "shipment": firm.subject("shipment", number),
+            "removes": departure.unwrap()["id"], "entry": entry });
+        sign_review(firm.app(), request);
+    };
+    let new_eta = json!({ "edit": { "eta": morning(&firm, 20)["time"] } });
+    sign_review(firm.app(), json!({ "call": "review-void", "record": departures[0] }));
+    remove("REMOVED", Value::Null);
+    assert_eq!(
+        in_bulk(&firm, "UNDONE", &json!({ "undo": { "note": "Wrong job" } })),
+        ""
+    );
+    remove(
+        "REDATED",
+        json!({ "containers": [], "kind": "departed", "time": day(&firm, -3) }),
+    );
+    assert_eq!(in_bulk(&firm, "REVISED", &new_eta), "");
+    remove("REVISED", Value::Null);
+    let has_eta = jobs.map(|number| !progress(&firm, number)["eta"].is_null());
+    assert_eq!(has_eta, [false, false, false, true, true]);
+
+    assert_eq!(in_bulk(&firm, "REMOVED", &new_eta), "");
+    assert_eq!(working(&firm, "REMOVED")["eta_slip"], Value::Null);
+}
+
+#[test]
+fn a_job_sheet_whose_statuses_add_nothing_imports_again_without_a_remark() {
+    let firm = forwarder();
+    let rest = "FCL,Lux,Weber,Yantian,Hamburg,Lamps,900";
+    let sheet = format!(
+        "Job No,Mode,Shipper,Consignee,POL,POD,Goods,Pkgs,ATD,Status\nJOB1,{rest},{},On board\nJOB2,{rest},,Booked\n",
+        day(&firm, -9)
+    );
+    let [first, again] = [(); 2].map(|()| import_with(firm.app(), &sheet, json!({})).to_string());
+    assert!(!first.contains("import.status-as-text"), "{first}");
+    assert!(
+        again.contains("import.rows-unchanged") && !again.contains("import.cells-emptied"),
+        "{again}"
+    );
 }

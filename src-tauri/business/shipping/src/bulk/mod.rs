@@ -141,9 +141,10 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
         BulkAction::Deliver { at, skip_held } => movements::deliver(pending, shipment, at, *skip_held == Some(true))?,
         BulkAction::Delay(delay) => rolled_etas::delay(workspace, shipment, delay)?,
         BulkAction::EndDelay { note } => movements::end_delay(shipment, note),
-        BulkAction::Undo { note } => {
-            reports::undo(workspace, shipment)?.unwrap_or_else(|| movements::undo(shipment, note))
-        }
+        BulkAction::Undo { note } => match reports::undo(workspace, shipment)? {
+            Some(step) => step,
+            None => movements::undo(workspace, shipment, note)?,
+        },
         BulkAction::Edit(edit) => {
             let mut step = rolled_etas::edit(workspace, shipment, edit)?;
             if let Some(freight) = &edit.freight {

@@ -4,6 +4,7 @@ use super::route::resolve;
 use super::shipment::Shipment;
 use super::types::{BulkDelay, BulkValue};
 use super::{Step, reports, time_at};
+use crate::corrections::first_eta;
 use crate::tracking::log::Report;
 use crate::working_status::delivery::require_deliverable;
 use base::convert::parse_time;
@@ -193,10 +194,10 @@ pub(super) fn end_delay(shipment: &Shipment, note: &str) -> Step {
     step
 }
 
-pub(super) fn undo(shipment: &Shipment, note: &str) -> Step {
+pub(super) fn undo(workspace: &Workspace, shipment: &Shipment, note: &str) -> Result<Step> {
     let last = shipment.view.movements.last().filter(|last| last.event != "packed");
     let Some((last, Ok(record))) = last.map(|last| (last, last.record.parse())) else {
-        return Step::default();
+        return Ok(Step::default());
     };
     let mut step = Step::of(Payload::ShipmentCorrected(Corrected {
         shipment: shipment.subject.clone(),
@@ -209,5 +210,17 @@ pub(super) fn undo(shipment: &Shipment, note: &str) -> Step {
     }));
     step.show(&last.event, one_place(&last.place), None);
     step.show("at", Some(time_at(last.at.time, &last.place)), None);
-    step
+    let journey = shipment.journey()?;
+    if let Some(undone) = journey.movements.iter().find(|moved| moved.record == record)
+        && let Some((amendment, log)) = first_eta::withdrawal(workspace, journey, undone.noted)?
+    {
+        step.payloads.push(amendment);
+        step.log = Some(log);
+        step.show(
+            "eta",
+            journey.plan.eta.map(|eta| time_at(eta, &shipment.destination)),
+            None,
+        );
+    }
+    Ok(step)
 }

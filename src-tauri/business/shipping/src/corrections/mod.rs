@@ -2,6 +2,7 @@
 
 pub(crate) mod cited;
 mod explain;
+pub(crate) mod first_eta;
 mod history;
 mod reenter;
 mod restated;
@@ -45,7 +46,8 @@ impl CorrectionHooks for ShipmentCorrections {
     }
 
     fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
-        reenter::journeys(workspace, correction)
+        reenter::journeys(workspace, correction)?;
+        first_eta::follow_departures(workspace, correction)
     }
 
     fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {

@@ -1,0 +1,55 @@
+//! Takes back a shipment's first ETA with the departure in whose form it was entered.
+
+use crate::containers::by_hand;
+use crate::tracking::journey::Journey;
+use base::error::Result;
+use formats::gazetteer::days::day_at;
+use formats::status_words::StatusKind;
+use ledger::Time;
+use systems::Payload;
+use systems::logistics::records::ShipmentPlanned;
+use systems::view::Stage;
+use workspace::hooks::effects::effect_message;
+use workspace::open_ledger::Workspace;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::{self, Change};
+use workspace::signing::correction::Correction;
+
+/// The amendment without the ETA and the log that calls it a mistake, if the only ETA so far was signed at this time.
+/// The records of one review have the same time. A reported ETA is a status of its own, and stays.
+pub(crate) fn withdrawal(workspace: &Workspace, journey: &Journey, signed: Time) -> Result<Option<(Payload, Change)>> {
+    let Some((eta, leg)) = journey.plan.eta.zip(journey.plan.legs.last()) else {
+        return Ok(None);
+    };
+    let is_first = journey.etas.first() == Some(&None) && journey.eta_changes == [(eta, signed)];
+    if !is_first || journey.logged().any(|report| report.kind() == StatusKind::Eta) {
+        return Ok(None);
+    }
+    let amendment = journey.amendment(ShipmentPlanned {
+        eta: None,
+        ..journey.plan.clone()
+    });
+    let mut log = journey.log.clone();
+    log.mistaken_etas.push(day_at(eta, &leg.to).to_string());
+    let log = details::change(workspace, &journey.subject, &log.stored())?;
+    Ok(Some((amendment, log)))
+}
+
+/// The ETA stays if the shipment still has a movement, such as the departure with its time corrected.
+pub(super) fn follow_departures(workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+    let departures = Vec::from_iter(correction.voided.iter().filter_map(|step| match &step.payload {
+        Payload::Departed(departed) => Some((departed.shipment.clone(), step.record.claimed())),
+        _ => None,
+    }));
+    for (shipment, signed) in departures {
+        let is_waiting = super::history::state_of(workspace, &shipment)?.stage == Stage::Packed;
+        if is_waiting
+            && shipment.owner() == Some(workspace.party())
+            && let Some((amendment, log)) = withdrawal(workspace, &by_hand::load(workspace, &shipment)?, signed)?
+        {
+            correction.add(workspace, vec![(amendment, PrivateValues::new()), log])?;
+            correction.explain(effect_message("consequence.shipment-eta-removed", []));
+        }
+    }
+    Ok(())
+}
