@@ -27743,7 +27743,11 @@ attested?: AttestedSummary,
 /**
  * The answer, if the code is the label of a lot or unit, or the file its passport.
  */
-label?: LabelAnswer, };
+label?: LabelAnswer, 
+/**
+ * True if the file shows no recall, but its maker has since sent us one of these goods.
+ */
+recalled_since?: boolean, };
 
 export type VerifyCheck = { name: string, passed: boolean, reason: string | null, };
 

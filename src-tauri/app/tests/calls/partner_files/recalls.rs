@@ -177,6 +177,47 @@ fn a_mills_recall_reaches_the_importers_customers_without_naming_the_mill() {
 }
 
 #[test]
+fn verify_warns_of_an_imported_recall_that_an_older_file_lacks() {
+    let mill = firm("Keqiao Mill", "CN");
+    let factory = firm("Ningbo Home", "CN");
+    let to_factory = partner(&mill, "F", "Ningbo Home", "CN");
+    let cloth = product(&mill, "CLOTH", "Cloth");
+    let [faulty, sound] = ["KQ-771", "KQ-772"].map(|number| {
+        make(&mill, number, &cloth, 900);
+        mill.subject("lot", number)
+    });
+    let shipment = ship(&mill, "M-1", &to_factory, &[("KQ-771", 300), ("KQ-772", 200)]);
+    take(&factory, &send(&mill, &shipment, &to_factory));
+    let passport = |lot: &str| mill.call(json!({ "call": "passport-file", "subject": lot }))["content"].take();
+    let full = |lot: &str| mill.call(json!({ "call": "export", "subject": lot, "as": "evidence" }))["content"].take();
+    let files = [
+        passport(&faulty),
+        full(&faulty),
+        plain_evidence(&mill, &shipment, &to_factory),
+        passport(&sound),
+        full(&sound),
+    ];
+    let warned = || {
+        let verdict = |file: &Value| factory.call(json!({ "call": "verify", "file": file }));
+        files.each_ref().map(|file| verdict(file)["recalled_since"] == true)
+    };
+    let terms = json!({ "hazard": "serious", "reason": { "en": "Azo dye" },
+        "instruction": { "en": "Return it" }, "contact": "0575 1" });
+    let id = recall(
+        &mill,
+        json!({ "call": "recall-review", "scope": { "subjects": [faulty] }, "terms": terms }),
+    );
+    assert_eq!(warned(), [false; 5]);
+    take(&factory, &send(&mill, &id, &to_factory));
+    assert_eq!(warned(), [true, true, true, false, false]);
+
+    let withdrawal = json!({ "call": "recall-end", "id": id, "note": "Wrong sample", "withdrawn": true });
+    sign(&mill, &mill.call(withdrawal));
+    take(&factory, &send(&mill, &id, &to_factory));
+    assert_eq!(warned(), [false; 5]);
+}
+
+#[test]
 fn plain_evidence_carries_goods_and_recalls_too() {
     recall_crosses_three_ledgers(true);
 }

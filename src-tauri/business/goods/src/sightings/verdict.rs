@@ -8,7 +8,7 @@ use crate::serials::list::LeafProof;
 use crate::serials::warnings::SerialWarnings;
 use crate::verify::types::Verdict;
 use crate::{publications, serials, verify};
-use base::convert::{decode_base64, encode_base64};
+use base::convert::decode_base64;
 use base::error::Result;
 use ledger::disclosure::Disclosure;
 use ledger::{Subject, ids};
@@ -16,7 +16,7 @@ use serde::Deserialize;
 use systems::projection::{AttestedFacts, AttestedGoods};
 use systems::shared::context::type_of;
 use systems::supply_chain::records::serial_id;
-use workspace::local::trusted_networks::TrustStore;
+use workspace::call::Host;
 use workspace::open_ledger::Workspace;
 
 /// What precedes the data in a passport's HTML.
@@ -92,18 +92,25 @@ impl PassportFile {
 }
 
 /// Verifies an evidence file, or the evidence in a passport.
-pub(crate) fn of_file(
-    store: &TrustStore<'_>,
-    file: &str,
-    anchor: Option<&str>,
-    not_before: Option<u32>,
-) -> Result<Verdict> {
-    let Some(passport) = PassportFile::parse(&decode_base64(file, "file")?) else {
-        return verify::verify(store, file, anchor, not_before);
-    };
-    let mut verdict = verify::verify(store, &encode_base64(passport.evidence.as_bytes()), anchor, not_before)?;
-    if verdict.attested.is_some() {
+pub(crate) fn of_file(host: &dyn Host, file: &str, anchor: Option<&str>, not_before: Option<u32>) -> Result<Verdict> {
+    let bytes = decode_base64(file, "file")?;
+    let passport = PassportFile::parse(&bytes);
+    let evidence = passport
+        .as_ref()
+        .map_or(bytes.as_slice(), |one| one.evidence.as_bytes());
+    let mut verdict = verify::verify(&host.trust_store(), evidence, anchor, not_before)?;
+    if let Some(passport) = &passport
+        && verdict.attested.is_some()
+    {
         verdict.label = passport.answer(!verdict.recalls.is_empty());
+    }
+    // A file can be verified without a ledger.
+    if verdict.about.is_some()
+        && verdict.recalls.is_empty()
+        && let Ok(workspace) = host.workspace()
+    {
+        let serial = verdict.label.as_ref().and_then(|label| label.serial.as_ref());
+        verdict.recalled_since = verify::later_recalls::exist(&workspace, evidence, serial)?.then_some(true);
     }
     Ok(verdict)
 }

@@ -18,7 +18,7 @@ calls!(
         /// Refuse evidence older than this height.
         not_before: Option<u32>,
     ) -> Result<Verdict> {
-        sightings::verdict::of_file(&host.trust_store(), &file, anchor.as_deref(), not_before)
+        sightings::verdict::of_file(host, &file, anchor.as_deref(), not_before)
     }
 
     /// Verify a scanned or pasted code against our own ledger.

@@ -4,6 +4,7 @@ pub mod attested;
 pub mod calls;
 pub mod corrections;
 pub mod evidence_file;
+pub(crate) mod later_recalls;
 pub(crate) mod types;
 
 use crate::labels::codes;
@@ -39,16 +40,15 @@ use workspace::signing::types::TimelineEntry;
 /// Verifies a file against the given anchor, or else against the locally trusted networks.
 pub(crate) fn verify(
     store: &TrustStore<'_>,
-    file: &str,
+    bytes: &[u8],
     anchor: Option<&str>,
     not_before: Option<u32>,
 ) -> Result<Verdict> {
-    let bytes = decode_base64(file, "file")?;
     let trust = match anchor {
         Some(anchor) => Trust::Expect(parse_anchor(&decode_base64(anchor, "anchor")?)?),
         None => pinned_trust(store)?,
     };
-    build_verdict(&bytes, &trust, not_before.map(u64::from))
+    build_verdict(bytes, &trust, not_before.map(u64::from))
 }
 
 fn pinned_trust(store: &TrustStore<'_>) -> Result<Trust> {

@@ -37,6 +37,10 @@ pub struct Verdict {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub label: Option<LabelAnswer>,
+    /// True if the file shows no recall, but its maker has since sent us one of these goods.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub recalled_since: Option<bool>,
 }
 
 /// What the validators attest in evidence for an audience, apart from recalls.

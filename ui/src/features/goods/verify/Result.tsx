@@ -63,11 +63,12 @@ function usePageData(read: ReturnType<typeof readContent>): PageData {
   }, [read, found]);
 }
 
-/** Whether our own ledger knows of a recall that the file lacks, as it is older. */
-function useIsRecalledSince({ about, recalls }: Verdict): boolean {
+/** Whether our own ledger or a supplier's notice has a recall that the file lacks, as it is older. */
+function useIsRecalledSince({ about, recalls, recalled_since }: Verdict): boolean {
   const isClean = about !== null && RECALLABLE_SUBJECT.test(about) && recalls.length === 0;
   const hasLedger = useHasLedger();
-  return useSubject(isClean && hasLedger ? about : null).data?.row.recalled === true;
+  const ours = useSubject(isClean && hasLedger ? about : null).data;
+  return isClean && (recalled_since === true || ours?.row.recalled === true);
 }
 
 /** The texts that only the core can supply, as one string so that they compare by value. */

@@ -84,10 +84,10 @@ it("reads only what is signed in a passport's file, and gives its recall one not
   expect(screen.queryByTestId("recall-banner")).toBeNull();
 });
 
-it("warns of a recall that is newer than the file", async () => {
+it.each(["our ledger", "a notice"])("warns of a recall in %s that is newer than the file", async (source) => {
   renderPage(READY_SESSION, "#/verify", {
-    verify: () => ACCEPTED,
-    open: () => ({ ...lotDetail(ACCEPTED.about), row: { ...lotRow(0), recalled: true } }),
+    verify: () => ({ ...ACCEPTED, recalled_since: source === "a notice" || undefined }),
+    open: () => ({ ...lotDetail(ACCEPTED.about), row: { ...lotRow(0), recalled: source === "our ledger" } }),
   });
   await drop(LOT);
   await expectTitle("Recalled");
