@@ -2,11 +2,14 @@
 
 import { act, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
+import i18next from "i18next";
 import { expect, it } from "vitest";
+import type { Review } from "../../api/generated";
 import { lotRow, READY_SESSION } from "../../test/mock-core";
 import { renderPage } from "../../test/render";
 import { saveFile } from "../files/saving";
 import { navigate } from "../navigation/route";
+import { hasWarnings } from "./signing";
 
 const save = async (name: string) => ({ path: `/downloads/${name}`, can_open: false });
 
@@ -41,4 +44,18 @@ it("shows only the later of a signature and a saved file", async () => {
   await act(async () => saveFile("a.pdf", "e30="));
   await screen.findByTestId("exported");
   expect(screen.queryByTestId("signing-signed")).toBeNull();
+});
+
+it.each(["en", "zh", "de"])("stops signing in one step at every warning, in %s", async (language) => {
+  const stops = (key: string) => {
+    const effect = { code: key.replace("consequences.", "consequence."), values: {}, names: {} };
+    const payload = { kind: "marketplace.paid.1", body: {} };
+    return hasWarnings({ records: [{ payload, consequences: [effect] }] } as unknown as Review);
+  };
+  const english = Object.entries<string>(i18next.getResourceBundle("en", "translation"));
+  const warnings = english.filter(([key, text]) => key.startsWith("consequences.") && text.startsWith("Warning:"));
+  expect(warnings.length).toBeGreaterThan(30);
+  await i18next.changeLanguage(language);
+  expect(warnings.map(([key]) => key).filter((key) => !stops(key))).toEqual([]);
+  expect(stops("consequences.guarantee-called")).toBe(false);
 });

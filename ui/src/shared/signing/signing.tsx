@@ -2,6 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
+import i18next from "i18next";
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Review, SignResult } from "../../api/generated";
@@ -85,16 +86,22 @@ export const isInvoiceDifference = ({ code }: { code: string }) => code.startsWi
 
 const isAboutStock = ({ code }: { code: string }) => code.startsWith("consequence.stock-");
 
+const WARNING_WORD = /^(Warning:|Achtung:|警告：|请?注意：)/;
+
+/** The message decides, so that a new warning needs no entry in a list. */
+const isWordedAsWarning = ({ code }: { code: string }) =>
+  WARNING_WORD.test(i18next.t(code.replace("consequence.", "consequences.")));
+
 /** Whether a review says something that must be seen even where a form signs in one step. */
 export function hasWarnings(review: Review): boolean {
-  if (reviewConcerns(review).found.length > 0) return true;
+  const effects = review.records.flatMap((record) => record.consequences);
+  if ([...(review.correction ?? []), ...effects].some(isWordedAsWarning)) return true;
+  if (reviewConcerns(review).found.length > 0 || saleWarnings(review).length > 0) return true;
   if (unknownLotWarnings(review).length > 0) return true;
   if (review.records.some((record) => voidedPayload(record.payload))) return true;
   if (recallWarnings(review).length > 0 || enclosureWarnings(review).length > 0) return true;
-  if (review.correction?.some(({ code }) => code.startsWith("consequence.earlier-"))) return true;
   if (lotWarnings(review).length > 0 || review.correction?.some(isAboutStock)) return true;
   if (awaitedShipments(review).length > 0 || containerWarnings(review).length > 0) return true;
-  const effects = review.records.flatMap((record) => record.consequences);
   return sanctionsWarnings(review).length > 0 || effects.some(({ code }) => code === "consequence.vat-doubtful");
 }
 

@@ -32,7 +32,7 @@ import { idOf, joinParts, nameOf, useLocale } from "../../../shared/format/forma
 import { replaceRoute } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
-import { sanctionsWarnings, useSigning } from "../../../shared/signing/signing";
+import { hasWarnings, useSigning } from "../../../shared/signing/signing";
 import {
   DayField,
   dayText,
@@ -225,9 +225,7 @@ export function PaymentForm(props: PaymentFormProps) {
   const isRoutine = !corrects && (!!props.supplier || (buyer !== null && "partner" in buyer));
   const send = async (atOnce: boolean): Promise<UserError[]> => {
     const prepared = await call({ call: "payment-review", input: assembled.input, corrects });
-    const effects = prepared.records.flatMap((record) => record.consequences);
-    const mayRepeat = effects.some((effect) => effect.code === "consequence.billing-rejected");
-    const needsReview = !atOnce || mayRepeat || sanctionsWarnings(prepared).length > 0;
+    const needsReview = !atOnce || hasWarnings(prepared);
     if (needsReview) setReview(prepared);
     if (needsReview || prepared.problems.length > 0) return prepared.problems;
     await draft.close((id) => signing.sign({ review: prepared.review, draft: id, kind, count: 1 }));

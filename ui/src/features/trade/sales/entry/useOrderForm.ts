@@ -12,7 +12,7 @@ import { useCallForm } from "../../../../shared/form/useCallForm";
 import { idOf, useLocale } from "../../../../shared/format/format";
 import { nationalCurrency, rememberCurrency } from "../../../../shared/format/money";
 import { useSession } from "../../../../shared/session/session";
-import { saleWarnings, sanctionsWarnings } from "../../../../shared/signing/signing";
+import { hasWarnings } from "../../../../shared/signing/signing";
 import { orderOf } from "../prefill";
 import { isBlankFee } from "./charges";
 import { withoutKnownArticle } from "./lineDetails";
@@ -236,7 +236,7 @@ export function useOrderForm(props: OrderFormProps) {
       const reviewed = await call({ call: corrects ? "order-correction-review" : "order-review", input, articles });
       if (reviewed.problems.length > 0) return reviewed.problems;
       if (purpose !== "enquiry" && !usual?.is_domestic_supplier) rememberCurrency(values.currency, side === "seller");
-      if (sign && [...sanctionsWarnings(reviewed), ...saleWarnings(reviewed)].length === 0) await sign(reviewed);
+      if (sign && !hasWarnings(reviewed)) await sign(reviewed);
       else setReview(reviewed);
       return [];
     });
