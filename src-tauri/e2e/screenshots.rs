@@ -1,5 +1,4 @@
-//! Takes screenshots of the full sample's main pages in the three languages and both themes. The README's pictures are
-//! `home-en`, `shipments-en` and `verify-en`.
+//! Takes screenshots of the full sample's main pages in the three languages and both themes.
 
 use crate::{
     TestResult,

@@ -21,6 +21,7 @@ mod long;
 mod mutants;
 mod mutation;
 mod paths;
+mod pictures;
 mod process;
 mod programs;
 mod seaweedfs;
@@ -56,6 +57,7 @@ const USAGE: &str = "usage: cargo xtask COMMAND
                            fuzz the parsers of untrusted input for N seconds each (default 60);
                            --planted injects bugs into a copy and checks that the fuzzer finds each
   builds                   check that validators of an older commit and of this one reach consensus
+  pictures [PROGRAM]       make the pictures of the guide and the README in docs/pictures
   bundle [--target SYSTEM] build the installer in target/bundle; on Linux also that for windows
   installs [FILE...]       install from Git and from the .deb, and do the main job with each;
                            or only with these installed programs or .deb files
@@ -83,6 +85,8 @@ fn main() -> ExitCode {
         ["mutants", names @ ..] => mutants::run(names),
         ["fuzz", rest @ ..] => fuzz::run(rest),
         ["builds"] => builds::run(),
+        ["pictures"] => pictures::run(None),
+        ["pictures", program] => pictures::run(Some(program)),
         ["bundle"] => bundle::run(None).map(|_| true),
         ["bundle", "--target", system] => bundle::run(Some(system)).map(|_| true),
         ["installs", files @ ..] => installs::run(files),

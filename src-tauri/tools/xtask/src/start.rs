@@ -66,7 +66,7 @@ fn why_no_display(system: &str, is_set: impl Fn(&str) -> bool) -> Option<&'stati
 }
 
 /// Builds a program with the features of the tests; see `examples/test-features.rs`.
-fn build(program: &str) -> Result<PathBuf> {
+pub fn build(program: &str) -> Result<PathBuf> {
     let mut cargo = process::clean_command("cargo");
     cargo.current_dir(paths::repo("")).stderr(Stdio::inherit());
     cargo.envs(compiler::variables(false));
