@@ -13,6 +13,13 @@ const FILES: Record<string, () => Promise<string>> = {
   "../../../../SECURITY.md": async () => (await import("../../../../SECURITY.md?raw")).default,
 };
 
+/** The URLs of the guide's pictures in the bundle. */
+const PICTURES = import.meta.glob<string>("../../../../docs/pictures/*/*.png", {
+  query: "?url",
+  import: "default",
+  eager: true,
+});
+
 export const guidePath = (page: string, language: string) =>
   `docs/guide/${language === "en" ? "" : `${language}/`}${page}.md`;
 
@@ -23,10 +30,23 @@ export function splitAddress(address: string): { path: string; anchor: string } 
 
 const escapeHtml = (text: string) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 
+function resolveAddress(from: string, href: string): string {
+  const url = new URL(href, `file:///${from}`);
+  return url.protocol === "file:" ? decodeURIComponent(url.pathname.slice(1) + url.hash) : href;
+}
+
+/** A picture that is not bundled shows its description. */
+function renderPicture(from: string, href: string, description: string): string {
+  const address = resolveAddress(from, href);
+  const url = PICTURES[ROOT + address];
+  return url
+    ? `<img src="${escapeHtml(url)}" alt="${escapeHtml(description)}">`
+    : `${escapeHtml(description)} (<code data-outside>${escapeHtml(address)}</code>)`;
+}
+
 /** The window cannot open a web site or a source file, so such a link shows its address for copying. */
 function renderLink(from: string, href: string, label: string): string {
-  const url = new URL(href, `file:///${from}`);
-  const address = url.protocol === "file:" ? decodeURIComponent(url.pathname.slice(1) + url.hash) : href;
+  const address = resolveAddress(from, href);
   return ROOT + splitAddress(address).path in FILES
     ? `<a href="#" data-address="${escapeHtml(address)}">${label}</a>`
     : `${label} (<code data-outside>${escapeHtml(address)}</code>)`;
@@ -48,7 +68,7 @@ export async function renderDocument(path: string): Promise<string> {
           ? escapeHtml(text)
           : renderLink(path, href, this.parser.parseInline(tokens));
       },
-      image: ({ text }) => escapeHtml(text),
+      image: ({ href, text }) => renderPicture(path, href, text),
       html: ({ text }) => (text.startsWith("<!--") ? "" : escapeHtml(text)),
     },
   });

@@ -1,4 +1,4 @@
-// Tests that every screen has a page of the guide, that its links lead somewhere, and that reading it loses no input.
+// Tests that every screen has a page of the guide, that its links and pictures exist, and that reading loses no input.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -14,8 +14,9 @@ import { guidePath, renderDocument, splitAddress } from "./documents";
 import { INDEX_PAGE, pageOfRoute, SCREEN_PAGES } from "./topics";
 
 const SRC = join(import.meta.dirname, "../..");
-const GUIDE_PAGES = readdirSync(join(SRC, "../../docs/guide"))
-  .filter((name) => name.endsWith(".md"))
+const GUIDE_PAGES = readdirSync(join(SRC, "../../docs/guide"), { recursive: true, encoding: "utf8" })
+  .map((name) => name.replaceAll("\\", "/"))
+  .filter((name) => /^(reference\/)?[^/]+\.md$/.test(name))
   .map((name) => name.slice(0, -3));
 
 const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = ""]) => found);
@@ -34,25 +35,28 @@ describe("the guide", () => {
     expect(pageOfRoute(parseRoute("unknown"))).toBeUndefined();
     const topics = readdirSync(SRC, { recursive: true, encoding: "utf8" })
       .filter((path) => path.endsWith(".tsx"))
-      .flatMap((path) => captures(readFileSync(join(SRC, path), "utf8"), /<HelpTopic\spage="(.*?)"/g));
-    expect(topics).toContain("labels");
+      .flatMap((path) => captures(readFileSync(join(SRC, path), "utf8"), /<HelpTopic\spage(=.*?)\/>/g))
+      .flatMap((value) => captures(value, /(?:^=|[?:] )"(.*?)"/g));
+    expect(topics).toContain("origin");
     expect([...SCREEN_PAGES, ...topics].filter((page) => !GUIDE_PAGES.includes(page))).toEqual([]);
   });
 
   it.each([
-    ["orders", "sales"],
-    ["orders/invoices", "invoices"],
-    ["shipments?open=shipment:1", "logistics"],
-    ["form/marketplace.invoice-answered", "invoices"],
+    ["orders", "selling"],
+    ["orders/supplier-invoices", "buying"],
+    ["credit?open=loan:1", "reference/credit"],
+    ["form/marketplace.invoice-answered", "credit"],
   ])("explains %s on the page %s", (route, page) => expect(pageOfRoute(parseRoute(route))).toBe(page));
 
-  it.each(Object.keys(LANGUAGES))("lists every page in its index and has no broken link in %s", async (language) => {
+  it.each(Object.keys(LANGUAGES))("lists every page and has no broken link or picture in %s", async (language) => {
     const index = guidePath(INDEX_PAGE, language);
     const listed = [index, ...linksOf(await renderDocument(index)).map((link) => link.path)];
     const faults: string[] = [];
     for (const from of GUIDE_PAGES.map((page) => guidePath(page, language))) {
       const html = await renderDocument(from);
       if (!listed.includes(from)) faults.push(`${from} is not listed`);
+      const isJob = from !== index && !from.includes("/reference/");
+      if (isJob && !/<img src=".+?" alt="[^"]/.test(html)) faults.push(`${from} has no picture with a description`);
       // Markdown takes no `**` between a Chinese full stop and a letter for the end of bold text.
       if (html.includes("**")) faults.push(`${from} shows asterisks`);
       faults.push(...captures(html, /data-outside>(?!https:)(.*?)</g).map((address) => `${from}: ${address}`));
@@ -71,11 +75,11 @@ describe("help", () => {
     renderApp(READY_SESSION, "#/form/supply-chain.product-defined");
     const field = await screen.findByTestId("field-number");
     await user.type(field, "L-7{F1}");
-    await findHeading("Exporter");
+    await findHeading("Show where goods come from");
     expect(await axeViolations()).toEqual([]);
     await user.click(screen.getByText("All tasks"));
-    await user.click(await screen.findByText("Record a payment"));
-    expect(await findHeading("Record a payment")).toHaveFocus();
+    await user.click(await screen.findByText("Sell and get paid"));
+    expect(await findHeading("Sell and get paid")).toHaveFocus();
     await user.click(within(screen.getByRole("dialog")).getByText("Back"));
     await findHeading("User guide");
     await user.keyboard("{Control>}s{/Control}{Escape}");
@@ -101,9 +105,9 @@ describe("help", () => {
     const user = userEvent.setup();
     renderApp(FIRST_RUN_SESSION, "#/", { settings: () => ({ language: "de", scheme: "system", sounds: true }) });
     await user.click(await screen.findByLabelText("Hilfe zu dieser Seite"));
-    await findHeading("Erste Schritte");
-    await user.click(screen.getByText("Grenzen"));
-    await findHeading("Limits");
+    await findHeading("Ihr Unternehmen einrichten");
+    await user.click(screen.getByText("Plattformen"));
+    await findHeading("Platforms");
     expect(screen.getByText("Diese Referenz gibt es nur auf Englisch.")).toBeInTheDocument();
     expect(screen.getByTestId("help-page")).toHaveAttribute("lang", "en-GB");
   });

@@ -94,7 +94,7 @@ export function BankAccountButton({ replaces, currency, onAdded }: AccountButton
             {t("billing.account.save")}
           </Button>
         </SubmitForm>
-        <HelpTopic page="invoices" />
+        <HelpTopic page="reference/sales" />
       </Dialog>
     </WhenUnlocked>
   );

@@ -110,7 +110,7 @@ export function SeriesButton({ series, day }: SeriesProps) {
         ) : (
           <ErrorBanner error={error} />
         )}
-        <HelpTopic page="numbers" />
+        <HelpTopic page="reference/sales" />
       </Dialog>
     </>
   );

@@ -58,7 +58,7 @@ function SendForm({ kind, about, onSaved, ...props }: SendProps & { onSaved(): v
   const save = () => !revealUnpicked() && partner && made.mutate({ call: "partner-file", about, partner, bare });
   return (
     <Stack gap="sm">
-      <HelpTopic page="partner-files" />
+      <HelpTopic page="reference/company" />
       <PartnerSelect
         label={t("partner-file.to")}
         value={partner}

@@ -105,7 +105,7 @@ function Outcome({ printer: { made, make } }: { printer: Printer }) {
             {t("sscc.without")}
           </SecondaryButton>
         </SsccForm>
-        <HelpTopic page="transport-documents" />
+        <HelpTopic page="reference/freight" />
       </Dialog>
     );
   }

@@ -68,7 +68,7 @@ export function StatusReportDialog({ likely, onClose }: { likely: string[]; onCl
           ))}
         </ButtonRow>
       </div>
-      <HelpTopic page="transport-documents" />
+      <HelpTopic page="tracking" />
     </Dialog>
   );
 }

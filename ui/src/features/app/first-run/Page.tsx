@@ -158,7 +158,7 @@ export function FirstRun(props: {
         <span className="sr-grow" />
         <LanguageChoice onChange={props.onLanguage} />
         <HelpButton />
-        <HelpTopic page="first-steps" />
+        <HelpTopic page="setup" />
       </div>
       <div className="sr-first-box" data-step={step} ref={box}>
         {step === "choice" && <StartOptions onStep={setStep} onJoin={() => join(null)} onFile={read} />}

@@ -96,8 +96,8 @@ export function CustomsPage(props: { tab: string }) {
   const isOwn = tab === "filings" || tab === "parcels";
   return (
     <PageFrame layout="list">
-      {tab === "desk" && <HelpTopic page="customs-officer" />}
-      {tab === "parcels" && <HelpTopic page="parcel-customs" />}
+      {tab === "desk" && <HelpTopic page="reference/customs" />}
+      {tab === "parcels" && <HelpTopic page="parcels" />}
       <PageHead title={t("customs.title")}>
         <Action onClick={() => navigate(["parties", "sanctions"])} place="more" data-testid="open-sanctions">
           {t("sanctions.title")}

@@ -185,7 +185,7 @@ export function ExportDeclaration({ shipment }: { shipment: string }) {
   }
   return (
     <>
-      <HelpTopic page="export-declaration" />
+      <HelpTopic page="customs" />
       <Editor shipment={shipment} saved={opened.current.saved} />
     </>
   );

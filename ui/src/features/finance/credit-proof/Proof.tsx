@@ -151,7 +151,7 @@ export function ProveButton() {
       {open && (
         <Dialog opened size="lg" title={t("credit-proof.answer")} onClose={() => setOpen(false)}>
           <ProofForm />
-          <HelpTopic page="credit-proof" />
+          <HelpTopic page="reference/credit" />
         </Dialog>
       )}
     </WhenUnlocked>

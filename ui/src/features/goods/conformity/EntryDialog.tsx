@@ -126,7 +126,7 @@ export function EntryDialog({ fields, withdrawal, close, ...props }: EntryDialog
           )}
         </ButtonRow>
       </SubmitForm>
-      <HelpTopic page="conformity" />
+      <HelpTopic page="reference/goods" />
     </Dialog>
   );
 }

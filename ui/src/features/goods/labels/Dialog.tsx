@@ -111,7 +111,7 @@ export function LabelsDialog({ subject, series, onClose }: { subject: string; se
   return (
     <Dialog opened onClose={onClose} title={t("labels.title")} size={900} closeOnClickOutside={false}>
       {data && isReady ? <LabelsForm page={data} series={series} /> : <ErrorBanner error={error} />}
-      <HelpTopic page="labels" />
+      <HelpTopic page="origin" />
     </Dialog>
   );
 }

@@ -127,7 +127,7 @@ export function PassportSection({ subject, owner }: PassportProps) {
       </div>
       <Dialog opened={dialog === "publish"} onClose={close} title={t("passport.publish-title")} size="lg">
         <PublishPassport subject={subject} />
-        <HelpTopic page="passport" />
+        <HelpTopic page="origin" />
       </Dialog>
       <Dialog
         opened={dialog === "edit"}
@@ -137,7 +137,7 @@ export function PassportSection({ subject, owner }: PassportProps) {
         closeOnClickOutside={false}
       >
         {product && <PassportEditor product={product} status={status} close={close} />}
-        <HelpTopic page="passport" />
+        <HelpTopic page="origin" />
       </Dialog>
     </Section>
   );

@@ -128,7 +128,7 @@ function MarkDialog({ subject, onClose }: { subject: string; onClose(): void }) 
           </Button>
         </FormFoot>
       </SubmitForm>
-      <HelpTopic page="counterfeits" />
+      <HelpTopic page="reference/passports" />
     </Dialog>
   );
 }

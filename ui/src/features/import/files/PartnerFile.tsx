@@ -187,7 +187,7 @@ export function PartnerFile({ name, content: file, onClose }: { name: string; co
     );
   return (
     <Stack gap="sm" maw={720} data-testid="partner-file">
-      <HelpTopic page="partner-files" />
+      <HelpTopic page="reference/company" />
       {!report && preview.isPending && <LoadingSkeleton label={t("import.reading", { name })} />}
       {report && (
         <Section title={t("partner-file.from", { name: f.local(report.sender), time: f.time(report.as_of) })}>

@@ -51,7 +51,7 @@ function StatementDialog({ customer, side, onClose }: { customer: string; side?:
   );
   return (
     <Dialog opened title={t("account.statement")} onClose={onClose}>
-      <HelpTopic page="invoices" />
+      <HelpTopic page="reference/sales" />
       <div className="sr-bill-stack">
         <div className="sr-bill-fields">
           <DateField label={t("account.from")} value={from} onChange={setFrom} />

@@ -101,7 +101,7 @@ export function EraseDialog({ subject, contact, person, onClose }: Person & { on
       {isPending && <LoadingSkeleton />}
       <ErrorBanner error={error} />
       {data && <Confirmation preview={data} person={{ subject, contact, person }} onClose={onClose} />}
-      <HelpTopic page="privacy" />
+      <HelpTopic page="reference/company" />
     </Dialog>
   );
 }

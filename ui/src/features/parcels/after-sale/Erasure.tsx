@@ -53,7 +53,7 @@ export function EraseDialog({ order, onClose }: { order: string; onClose(): void
       {erase.isSuccess && <Copies backups={found?.backups} />}
       {found && !erase.isSuccess && (
         <div className="sr-stack">
-          <HelpTopic page="parcel-returns" />
+          <HelpTopic page="reference/parcels" />
           <Paragraph>{t("after-sale.erase-why")}</Paragraph>
           {found.orders.map((one) => (
             <Checkbox
@@ -100,7 +100,7 @@ function RetentionForm({ onClose }: { onClose(): void }) {
   const orders = data?.orders ?? 0;
   return (
     <div className="sr-stack">
-      <HelpTopic page="parcel-returns" />
+      <HelpTopic page="reference/parcels" />
       <NumberInput
         label={t("after-sale.retention-days")}
         description={t("after-sale.retention-why")}

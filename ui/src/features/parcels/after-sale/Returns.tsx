@@ -170,7 +170,7 @@ function ReturnDialog({ order, onClose, ...props }: DialogProps) {
   return (
     <Dialog opened onClose={onClose} title={t("fields.parcel_return")}>
       <SubmitForm className="sr-stack" onSubmit={submit}>
-        <HelpTopic page="parcel-returns" />
+        <HelpTopic page="reference/parcels" />
         {returnable.length > 0 && (
           <NativeSelect
             label={t("after-sale.why")}

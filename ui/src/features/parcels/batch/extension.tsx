@@ -39,7 +39,7 @@ export function BatchDialog(props: { name: keyof typeof BODIES; orders: string[]
       size={props.name === "ship" || props.name === "book" ? "xl" : "lg"}
       closeOnClickOutside={false}
     >
-      <HelpTopic page={props.name === "book" ? "parcel-booking" : "parcel-batch"} />
+      <HelpTopic page="parcels" />
       <div className="sr-stack">
         <Body orders={props.orders} />
       </div>

@@ -72,7 +72,7 @@ export function TemplateEditor({ saved, names, order, onClose }: Props) {
   };
   return (
     <SubmitForm onSubmit={submit} className="sr-stack">
-      <HelpTopic page="parcel-booking" />
+      <HelpTopic page="reference/parcels" />
       {!(draft && hasFile && !error) && (
         <FileDrop id="booking-file" title={t("booking.file-why")} button={t("booking.file")} onFile={readFile} />
       )}

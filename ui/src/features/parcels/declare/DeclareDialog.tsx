@@ -105,7 +105,7 @@ export default function DeclareDialog({ orders, onClose }: { orders: string[]; o
       size="80rem"
       title={t("parcel-customs.title")}
     >
-      <HelpTopic page="parcel-customs" />
+      <HelpTopic page="parcels" />
       <QueryStatus query={preview} lines={3} />
       {data && (
         <div className="sr-stack">

@@ -146,7 +146,7 @@ export function ParcelDetail({ detail: { row } }: DetailProps) {
   const { order, refund } = sheet.data;
   return (
     <DetailPage key={row.subject} subject={row.subject}>
-      <HelpTopic page="parcels" />
+      <HelpTopic page="reference/parcels" />
       <PageHead
         title={order.sale.number}
         subtitle={f.local(row.other)}

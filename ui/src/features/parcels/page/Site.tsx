@@ -152,7 +152,7 @@ export function SiteButton({ isLinked = true }: { isLinked?: boolean }) {
       </Action>
       <Dialog opened={opened} onClose={close} title={t("parcel-page.site")} size="lg">
         <WhenUnlocked>{status ? <Site status={status} close={close} /> : <ErrorBanner error={error} />}</WhenUnlocked>
-        <HelpTopic page="parcel-pages" />
+        <HelpTopic page="reference/parcels" />
       </Dialog>
     </>
   );

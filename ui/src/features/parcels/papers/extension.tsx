@@ -121,7 +121,7 @@ export function PrintButton({ orders }: { orders: string[] }) {
         <WhenUnlocked>
           <PrintForm orders={orders} />
         </WhenUnlocked>
-        <HelpTopic page="parcel-papers" />
+        <HelpTopic page="parcels" />
       </Dialog>
     </>
   );

@@ -46,7 +46,7 @@ function SetStatus({ orders, onClose }: { orders: string[]; onClose(): void }) {
     set.mutate({ call: "parcels-set-status", orders, status, day: dayOrText(day) || undefined }, closing(onClose));
   return (
     <Dialog opened onClose={onClose} title={t("parcel-tracking.set")}>
-      <HelpTopic page="parcel-tracking" />
+      <HelpTopic page="reference/parcels" />
       <div className="sr-stack">
         <NativeSelect
           label={t("columns.status")}

@@ -97,7 +97,7 @@ export function UnknownLotsPage() {
   const rows = found.filter((row) => groupOf(row) === group);
   return (
     <PageFrame layout="narrow">
-      <HelpTopic page="unknown-lots" />
+      <HelpTopic page="reference/goods" />
       <PageHead title={t("unknown-lots.title")} />
       <Stack gap="sm">
         <Group align="end">

@@ -151,7 +151,7 @@ export function BulkDialog(props: DialogProps) {
     <Dialog opened onClose={props.onClose} title={title} size={920} closeOnClickOutside={false}>
       {draft.data ? <BulkForm {...props} draft={draft.data} /> : draft.isPending && <LoadingSkeleton lines={6} />}
       <FieldError error={draft.error ?? undefined} />
-      <HelpTopic page={props.name === "freight" ? "sea-and-air" : "trains"} />
+      <HelpTopic page={props.name === "freight" ? "reference/freight" : "tracking"} />
     </Dialog>
   );
 }

@@ -97,7 +97,7 @@ export function SplitDialog({
           <QuietButton onClick={onClose}>{t("forms.leave")}</QuietButton>
         </ButtonRow>
       </SubmitForm>
-      <HelpTopic page="status" />
+      <HelpTopic page="reference/freight" />
     </Dialog>
   );
 }

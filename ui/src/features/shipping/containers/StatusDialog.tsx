@@ -189,7 +189,7 @@ export function StatusDialog(props: Props) {
           <QuietButton onClick={onClose}>{t("forms.leave")}</QuietButton>
         </ButtonRow>
       </SubmitForm>
-      <HelpTopic page="status" />
+      <HelpTopic page="reference/freight" />
     </Dialog>
   );
 }

@@ -172,7 +172,7 @@ export function TemperatureDialog(props: { subject: string; page: TemperaturePag
           <QuietButton onClick={props.close}>{t("forms.leave")}</QuietButton>
         </ButtonRow>
       </SubmitForm>
-      <HelpTopic page="temperature" />
+      <HelpTopic page="reference/freight" />
     </Dialog>
   );
 }

@@ -315,7 +315,7 @@ export function ShipPage(props: FormPageProps) {
   if (applies && proposal.data)
     return (
       <>
-        <HelpTopic page="packing" />
+        <HelpTopic page="selling" />
         <ShipForm {...props} proposal={proposal.data} />
       </>
     );

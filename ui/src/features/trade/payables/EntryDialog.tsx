@@ -41,7 +41,7 @@ export function EntryDialog({ id, title, label = title, size = "xs", children }:
         closeOnClickOutside={false}
       >
         {children({ onSaved: close, onEdited: () => setState("edited") })}
-        <HelpTopic page="supplier-invoices" />
+        <HelpTopic page="buying" />
       </Dialog>
     </WhenUnlocked>
   );
