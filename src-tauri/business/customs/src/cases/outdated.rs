@@ -1,4 +1,4 @@
-//! Finds our filings whose goods or value no longer agree with their shipment and invoices.
+//! Finds our filings that no longer agree with their shipment, invoices and products.
 //!
 //! A declarant may state other figures on purpose, so a difference counts only if packing, prices or invoices have
 //! changed since the filing's newest version. A corrected origin reaches Home from its lot: if every filing depended on
@@ -10,7 +10,7 @@ use super::{goods, source};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::i18n::{Language, translate};
-use ledger::Subject;
+use ledger::{DAY_MILLIS, Subject};
 use print::format::LocaleFormat;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -18,6 +18,7 @@ use systems::customs::view::{FilingStatus, FilingView};
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{LocalText, PartyRef, Quantity};
 use systems::shared::money::{Money, Prices};
+use systems::supply_chain::records::ProductDefined;
 use systems::view::OrderView;
 use systems::{KindId, Payload};
 use trade::papers::consignment::values;
@@ -39,6 +40,9 @@ use workspace::signing::correction::Correction;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::{SignResult, SigningEffect};
 
+/// How long after a filing Home reports a corrected tariff code.
+const RECENT_MILLIS: i64 = 60 * DAY_MILLIS;
+
 /// What is declared, and what the records give now. As details of the filing, it is what was settled with customs.
 #[derive(Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Differences {
@@ -48,6 +52,9 @@ pub(super) struct Differences {
     value: Option<[Money; 2]>,
     /// By lot.
     origins: Vec<(Subject, [String; 2])>,
+    /// Tariff codes, by article number.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    codes: BTreeSet<(String, [String; 2])>,
 }
 
 impl Details for Differences {
@@ -93,7 +100,8 @@ impl Differences {
             let what = format.translate("lot-number", &[("number", number.as_str())]);
             line(&what, both.each_ref().map(|code| format.country(code)))
         });
-        value.chain(goods).chain(origins).collect()
+        let codes = self.codes.iter().map(|(article, both)| line(article, both.clone()));
+        value.chain(goods).chain(origins).chain(codes).collect()
     }
 }
 
@@ -123,6 +131,21 @@ fn origin_correction(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<
         .into_iter()
         .chain(waiting)
         .rfind(|decoded| corrected_origin(decoded, lot).is_some()))
+}
+
+/// A product's present tariff or HS code, if it has replaced one that agreed with the declared code.
+fn corrected_code(pending: &PendingView<'_>, product: &Subject, declared: &str) -> Result<Option<String>> {
+    let kinds = [KindId::ProductDefined, KindId::ProductAmended];
+    let mut records = timeline::history_of_kinds(pending.workspace, product, &kinds)?;
+    records.extend(pending.unconfirmed(product)?);
+    let versions = Vec::from_iter(records.iter().filter_map(|decoded| decoded.payload.product()));
+    let agrees = |code: &str| code.starts_with(declared) || declared.starts_with(code);
+    let corrected = |code_of: fn(&ProductDefined) -> Option<&str>| {
+        let now = code_of(versions.last()?).filter(|now| !agrees(now))?;
+        let has_agreed = versions.iter().any(|version| code_of(version).is_some_and(agrees));
+        has_agreed.then(|| now.to_owned())
+    };
+    Ok(corrected(|version| version.tariff.as_deref()).or_else(|| corrected(|version| version.hs.as_deref())))
 }
 
 fn subscribers(pending: &PendingView<'_>, shipment: &Subject, type_name: &str) -> Result<Vec<Subject>> {
@@ -208,6 +231,16 @@ impl<'a> Filed<'a> {
         Ok(are_same_goods(&source::quantities(&arrived)?, declared))
     }
 
+    /// The declared tariff codes that their products no longer have.
+    fn corrected_codes(&self) -> Result<BTreeSet<(String, [String; 2])>> {
+        let mut codes = BTreeSet::new();
+        for line in &self.view.declaration.lines {
+            let now = if_here(corrected_code(self.pending, &line.product, &line.tariff))?.flatten();
+            codes.extend(now.map(|now| (names::number_of(&line.product), [line.tariff.clone(), now])));
+        }
+        Ok(codes)
+    }
+
     /// The differences in quantities and value.
     fn figures(&self) -> Result<Differences> {
         let pending = self.pending;
@@ -262,9 +295,10 @@ impl<'a> Filed<'a> {
         Ok(found)
     }
 
-    /// The figures, and the origins that were corrected since.
+    /// The figures, and the codes and origins that were corrected since.
     fn differences(&self) -> Result<Differences> {
         let mut found = self.figures()?;
+        found.codes = self.corrected_codes()?;
         let packages = shipments::shipment_view(self.pending, &self.shipment)?.packages;
         let contents = packages
             .iter()
@@ -302,6 +336,7 @@ impl<'a> Filed<'a> {
             .quantities
             .retain(|quantity| !settled.quantities.contains(quantity));
         found.origins.retain(|origin| !settled.origins.contains(origin));
+        found.codes.retain(|code| !settled.codes.contains(code));
         found.value = found.value.filter(|value| Some(value) != settled.value.as_ref());
         Ok(Some(found).filter(|found| *found != Differences::default()))
     }
@@ -333,9 +368,17 @@ pub(super) fn describe(
 }
 
 pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<()> {
-    if let Some(filed) = Filed::read(derivation.pending, view)?
-        && filed.unsettled(filed.figures()?)?.is_some()
-    {
+    let Some(filed) = Filed::read(derivation.pending, view)? else {
+        return Ok(());
+    };
+    let mut found = filed.figures()?;
+    found.codes = filed.corrected_codes()?;
+    // A new edition of the tariff changes codes too, and must not bring every earlier filing to Home.
+    let recent_until = filed.version.stored.record.claimed().plus_millis(RECENT_MILLIS);
+    if !found.codes.is_empty() && derivation.is_past(recent_until) {
+        found.codes.clear();
+    }
+    if filed.unsettled(found)?.is_some() {
         derivation.add_task(HomeColumn::Now, home_entry("filing-outdated", None, None, &[]));
     }
     Ok(())

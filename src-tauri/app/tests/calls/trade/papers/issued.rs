@@ -383,6 +383,35 @@ fn a_corrected_origin_outdates_its_statement_and_filing() {
     );
 }
 
+#[test]
+fn a_corrected_tariff_code_outdates_the_filings_that_have_the_former() {
+    let export = invoiced();
+    let firm = &export.firm;
+    let [amended, settled] = [declare(&export, None), declare(&export, None)];
+    let outdated = |filing: &str| firm.call(json!({ "call": "customs-check", "filing": filing }))[0]["outdated"].take();
+    let is_on_home = || {
+        let home = firm.call(json!({ "call": "home" }));
+        home["now"].to_string().contains("filing-outdated")
+    };
+    export.edit(&firm.subject("product", "MH-0001"), |product| {
+        product["tariff"] = json!("9405210010");
+    });
+    assert_eq!(outdated(&amended), Value::Null, "further digits contradict nothing");
+    assert!(!is_on_home());
+
+    export.edit(&firm.subject("product", "MH-0001"), |product| {
+        product["hs"] = json!("940529");
+        product["tariff"] = json!("9405290000");
+    });
+    assert_eq!(outdated(&amended)["en"], "MH-0001: declared 940521, now 9405290000");
+    assert!(is_on_home());
+    declare(&export, Some(&amended));
+    firm.call(json!({ "call": "filing-settle", "filing": settled }));
+    assert_eq!([outdated(&amended), outdated(&settled)], [Value::Null, Value::Null]);
+    assert!(!is_on_home());
+    assert_equals_rebuilt(firm.app());
+}
+
 /// The fixture is never made again: it stands for the documents that firms have issued.
 #[test]
 fn documents_in_the_first_stored_form_still_print() {
