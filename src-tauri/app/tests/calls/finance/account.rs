@@ -165,6 +165,22 @@ impl Seller {
 }
 
 #[test]
+fn a_payment_with_last_years_date_is_queried() {
+    let seller = Seller::new();
+    let invoice = seller.invoice(&seller.rhine, "R1", 10);
+    let order = seller.order(&seller.ruhr, "SO-2", 10, json!({}));
+    for about in [invoice, order] {
+        for (days_ago, is_queried) in [(2, false), (90, false), (365, true)] {
+            let day = &seller.in_days(-days_ago).to_string()[..10];
+            let mut call = receipt(json!({ "about": about, "amount": 20_000, "day": day }));
+            call["strict"] = json!(true);
+            let effects = seller.firm.call(call)["correction"].to_string();
+            assert_eq!(effects.contains("receipt-early"), is_queried, "{about} {day}");
+        }
+    }
+}
+
+#[test]
 fn one_transfer_pays_three_invoices_and_is_reallocated_at_will() {
     let seller = Seller::new();
     let rhine = &seller.rhine;

@@ -16,6 +16,7 @@ use trade::billing::types::{AccountSide, PayableItem};
 use trade::billing::{check_amount, check_text, money_text};
 use trade::payables;
 use trade::sales::query::is_currency;
+use workspace::context::is_strict;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -28,6 +29,8 @@ const MAX_ALLOCATIONS: usize = 400;
 /// Further open items in a draft; the others are found by their number.
 const MAX_LISTED: usize = 50;
 const MAX_CREDITS: usize = 5;
+/// Hardly anybody pays, or enters a payment, more days than these before it is due.
+const MAX_DAYS_EARLY: i64 = 180;
 
 fn read_holder(pending: &PendingView<'_>, side: AccountSide, subject: &str) -> Result<MoneyHolder> {
     match side {
@@ -541,7 +544,15 @@ pub(super) fn draft(
     .draft()
 }
 
-fn explain(correction: &mut Correction, draft: &CashReceiptDraft) {
+/// Whether the day lies so long before both today and what it pays that its year is probably mistyped.
+fn is_day_doubtful(workspace: &Workspace, draft: &CashReceiptDraft) -> Result<bool> {
+    let dues = draft.allocations.iter().filter_map(|paid| paid.item.due.as_deref());
+    let dues = dues.filter_map(|due| due.parse::<NaiveDate>().ok());
+    let expected = dues.fold(days::today(workspace), Ord::min);
+    Ok((expected - days::parse_day(&draft.day, "day")?).num_days() > MAX_DAYS_EARLY)
+}
+
+fn explain(workspace: &Workspace, correction: &mut Correction, draft: &CashReceiptDraft) -> Result<()> {
     let (repeated, transferred, loss) = match draft.side.unwrap_or_default() {
         AccountSide::Customer => (
             "consequence.receipt-repeated",
@@ -563,6 +574,9 @@ fn explain(correction: &mut Correction, draft: &CashReceiptDraft) {
     }
     if let Some(day) = &draft.repeats {
         correction.explain(effect_message(repeated, []).with_value("day", day));
+    }
+    if is_strict() && draft.source.is_none() && draft.returned.is_none() && is_day_doubtful(workspace, draft)? {
+        correction.explain(effect_message("consequence.receipt-early", []).with_value("day", &draft.day));
     }
     let currency = draft.currency.as_str();
     let allocated = draft.allocated_currency();
@@ -588,6 +602,7 @@ fn explain(correction: &mut Correction, draft: &CashReceiptDraft) {
     if let Some(day) = &draft.returned {
         correction.explain(effect_message("consequence.receipt-returned", []).with_value("day", day));
     }
+    Ok(())
 }
 
 /// Reviews the records of a receipt. Its first problem is the error.
@@ -600,7 +615,7 @@ pub(super) fn review(workspace: &Workspace, input: CashReceiptInput, corrects: O
     }
     if draft.side == Some(AccountSide::Supplier) {
         let mut plan = PaymentPlan::begin(workspace, corrects)?;
-        explain(&mut plan.correction, &draft);
+        explain(workspace, &mut plan.correction, &draft)?;
         credits::add_moves(&mut plan, &draft)?;
         supplier::add_parts(&mut plan, &draft)?;
         return plan.review();
@@ -627,6 +642,6 @@ pub(super) fn review(workspace: &Workspace, input: CashReceiptInput, corrects: O
     if correction.added.is_empty() {
         return Err(ErrorCode::BillingAmount.at("amount"));
     }
-    explain(&mut correction, &draft);
+    explain(workspace, &mut correction, &draft)?;
     correction.review(workspace)
 }

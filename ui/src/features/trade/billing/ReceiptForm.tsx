@@ -37,7 +37,14 @@ import { Payees } from "./Payees";
 import { assembleReceipt, type ReceiptValues, shownMoney, unitRatio, wantedSum } from "./receiptValues";
 
 const FIELD = /^(amount|charges|fee|day|returned|reference|worth|rate|inverse|allocations\.\d+)$/;
-const WARNINGS = ["billing-rejected", "balance-incomplete", "receipt-pledged", "receipt-repeated", "supplier-repeated"];
+const WARNINGS = [
+  "billing-rejected",
+  "balance-incomplete",
+  "receipt-early",
+  "receipt-pledged",
+  "receipt-repeated",
+  "supplier-repeated",
+];
 const MISSING = ["billing.amount", "account.nothing-chosen", "account.rate-missing", "account.pledged"];
 const RATE_DIGITS = 4;
 
