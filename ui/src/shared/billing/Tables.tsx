@@ -246,9 +246,12 @@ export function PaymentTable(props: {
   payments: readonly PaymentLine[];
   currency: string;
   side?: "seller" | "buyer";
+  /** The day of an imported invoice, which its payments of unknown day bear too. */
+  openingDay?: string;
 }) {
   const { t, f } = useLocale();
   const { currency } = props;
+  const dayText = (day: string) => (day === props.openingDay ? t("billing.before-import") : f.date(day));
   return (
     <BillTable label={props.label}>
       <TableHead columns={[props.label, t("billing.charges"), t("fields.amount"), null]} />
@@ -256,7 +259,7 @@ export function PaymentTable(props: {
         {props.payments.map((line) => (
           <tr key={line.record}>
             <th scope="row">
-              {joinParts(f.date(line.transfer.day), line.transfer.reference)}
+              {joinParts(dayText(line.transfer.day), line.transfer.reference)}
               <PaymentNotes line={line} currency={currency} />
               {!line.confirmed && (
                 <Subline>{t(line.transfer.set_off ? "billing.set-off.unconfirmed" : "orders.not-come")}</Subline>

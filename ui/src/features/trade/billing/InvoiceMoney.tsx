@@ -19,6 +19,7 @@ function Payments({ sheet }: { sheet: InvoiceSheet }) {
   const { currency, written_off: amount, waived_by: waiver } = balance;
   const sells = party === sheet.seller;
   const side = sells && !sheet.lender ? "seller" : party === idOf(sheet.buyer) ? "buyer" : undefined;
+  const openingDay = sheet.billed?.opening ? sheet.day : undefined;
   const mayRefund = sheet.standing === "settled" ? balance.open < 0 : balance.paid > 0;
   const actions = sells && (
     <ButtonRow>
@@ -34,7 +35,7 @@ function Payments({ sheet }: { sheet: InvoiceSheet }) {
   return (
     <Section title={t("orders.payments")} id="payments" actions={actions}>
       <div className="sr-bill-stack">
-        {payments.length > 0 && <PaymentTable label={t("billing.day")} {...{ payments, currency, side }} />}
+        {payments.length > 0 && <PaymentTable label={t("billing.day")} {...{ payments, currency, side, openingDay }} />}
         {amount > 0 && <Facts items={[[t("billing.written-off"), waived]]} />}
       </div>
     </Section>

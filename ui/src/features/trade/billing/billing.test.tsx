@@ -348,6 +348,33 @@ describe("payment form", () => {
     expect(requestsOf(transport, "sign")).toEqual([]);
   });
 
+  it("does not sign in one step a payment whose year may be mistyped", async () => {
+    const sides = { seller: ME, buyer: { partner: `partner:${ME}:K1` } };
+    const correction = [{ code: "consequence.receipt-early", values: { day: "2025-11-03" }, names: {} }];
+    const transport = renderPage(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
+      open: () => M.invoiceDetail(sides),
+      billing: invoicePage(sides),
+      "receipt-draft": receiptDraft,
+      "receipt-review": () => ({ ...review({}), correction }),
+    });
+    await userEvent.click(await screen.findByTestId("save"));
+    expect(await screen.findByTestId("review-screen")).toHaveTextContent("Check the year");
+    expect(requestsOf(transport, "sign")).toEqual([]);
+  });
+
+  it("gives no day to an imported payment that bears its invoice's", async () => {
+    const payments = ["2026-11-03", "2026-11-20"].map((day) => ({
+      ...{ record: day, amount: 100, confirmed: true },
+      transfer: { day, charges: 0, reference: "" },
+    }));
+    renderPage(READY_SESSION, subjectUrl(M.INVOICE), {
+      open: () => M.invoiceDetail({ seller: ME }),
+      billing: invoicePage({ seller: ME, billed: { ...BILLED, opening: true }, payments }),
+    });
+    expect(await screen.findAllByRole("rowheader", { name: "Before the import" })).toHaveLength(1);
+    expect(screen.getByRole("rowheader", { name: /20.*2026/ })).toBeVisible();
+  });
+
   it("returns from a deposit to the invoice, with what was typed there", async () => {
     const transport = renderPage(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
       drafts: (): unknown =>
