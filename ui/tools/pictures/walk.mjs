@@ -1,4 +1,5 @@
 // Carries out the steps of `steps.txt` in Chromium, on servers of its own, in one language.
+// @ts-check
 
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -8,6 +9,10 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { pathToFileURL } from "node:url";
 
+/** @import { ChildProcess } from "node:child_process" */
+/** @import { Browser, BrowserContextOptions, Page } from "playwright-core" */
+
+/** @type {Record<string, string>} */
 const LOCALES = { en: "en-GB", zh: "zh-CN", de: "de-DE" };
 const WINDOW = { viewport: { width: 1180, height: 1100 } };
 const PHONE = { viewport: { width: 390, height: 720 }, deviceScaleFactor: 1.5, isMobile: true };
@@ -16,7 +21,10 @@ const TIMEOUT_MS = 120_000;
 const MARGIN = 12;
 const DAY_MS = 86_400_000;
 
-/** A word is a test id, in which `*` stands for any beginning or ending. Anything with a bracket or `css=` is CSS. */
+/**
+ * A word is a test id, in which `*` stands for any beginning or ending. Anything with a bracket or `css=` is CSS.
+ * @param {string} target
+ */
 function selector(target) {
   if (/^css=|\[/.test(target)) return target;
   const [head, tail] = target.split("*");
@@ -26,19 +34,36 @@ function selector(target) {
 
 export class Walk {
   folder = mkdtempSync(join(tmpdir(), "sealroad-pictures-"));
+  /** @type {ChildProcess[]} */
   servers = [];
+  /** @type {Map<string, Page>} */
   pages = new Map();
+  current = "";
 
-  constructor(browser, program, language, out) {
-    Object.assign(this, { browser, program, language, out });
+  /** @param {{ browser: Browser, program: string, language: string, out: string }} options */
+  constructor({ browser, program, language, out }) {
+    this.browser = browser;
+    this.program = program;
+    this.language = language;
+    this.out = out;
   }
 
+  get page() {
+    const page = this.pages.get(this.current);
+    if (!page) throw new Error("the first step must be `computer`");
+    return page;
+  }
+
+  /** @param {string} line */
   async step(line) {
-    const [verb, target, ...words] = this.expand(line).split(" ");
-    await this[verb](target, words.join(" "));
+    const [verb = "", target, ...words] = this.expand(line).split(" ");
+    await Reflect.apply(/** @type {() => unknown} */ (Reflect.get(this, verb)), this, [target, words.join(" ")]);
   }
 
-  /** `{+3}` is the day in three days, and `{lamp|灯|Lampe}` a text in English, Chinese and German. */
+  /**
+   * `{+3}` is the day in three days, and `{lamp|灯|Lampe}` a text in English, Chinese and German.
+   * @param {string} text
+   */
   expand(text) {
     const index = Object.keys(LOCALES).indexOf(this.language);
     return text
@@ -46,10 +71,16 @@ export class Walk {
       .replace(/\{([^{}]*\|[^{}]*)\}/g, (_, texts) => texts.split("|")[index]);
   }
 
+  /** @param {string} target */
   find(target) {
     return this.page.locator(selector(target)).filter({ visible: true }).first();
   }
 
+  /**
+   * @param {string} name
+   * @param {string} url
+   * @param {BrowserContextOptions} device
+   */
   async open(name, url, device) {
     const context = await this.browser.newContext({
       ...device,
@@ -57,11 +88,15 @@ export class Walk {
       reducedMotion: "reduce",
     });
     context.setDefaultTimeout(TIMEOUT_MS);
-    this.pages.set(name, await context.newPage());
-    await this.pages.get(name).goto(url);
+    const page = await context.newPage();
+    this.pages.set(name, page);
+    await page.goto(url);
   }
 
-  /** Changes to a computer, which starts with an empty data folder. */
+  /**
+   * Changes to a computer, which starts with an empty data folder.
+   * @param {string} name
+   */
   async computer(name) {
     if (!this.pages.has(name)) {
       const data = join(this.folder, name);
@@ -72,37 +107,51 @@ export class Walk {
       const { url, token } = JSON.parse(line);
       await this.open(name, `${url}/#token=${token}`, WINDOW);
     }
-    this.page = this.pages.get(name);
+    this.current = name;
   }
 
-  /** Opens a saved file on a phone. */
+  /**
+   * Opens a saved file on a phone.
+   * @param {string} file
+   */
   async phone(file) {
     await this.open(file, pathToFileURL(join(this.folder, file)).href, PHONE);
-    this.page = this.pages.get(file);
+    this.current = file;
   }
 
-  /** Sets the window's height, for lists that fill it. */
+  /**
+   * Sets the window's height, for lists that fill it.
+   * @param {string} pixels
+   */
   async height(pixels) {
     await this.page.setViewportSize({ ...WINDOW.viewport, height: Number(pixels) });
   }
 
+  /** @param {string} route */
   async go(route) {
     await this.page.evaluate((hash) => Object.assign(location, { hash }) && null, route);
   }
 
+  /**
+   * @param {string} target
+   * @param {string} text
+   */
   async see(target, text) {
     const found = this.page.locator(selector(target)).filter({ visible: true, hasText: text });
     await found.first().waitFor();
   }
 
+  /** @param {string} target */
   async gone(target) {
     await this.find(target).waitFor({ state: "hidden" });
   }
 
+  /** @param {string} target */
   async click(target) {
     await this.find(target).click();
   }
 
+  /** @param {string} key */
   async press(key) {
     await this.page.keyboard.press(key);
   }
@@ -114,20 +163,32 @@ export class Walk {
     await this.gone("review-screen");
   }
 
+  /**
+   * @param {string} target
+   * @param {string} text
+   */
   async fill(target, text) {
     await this.find(target).fill(text);
   }
 
-  /** Types into a combobox, and takes the option with the text after ` > `, or else with the typed text. */
+  /**
+   * Types into a combobox, and takes the option with the text after ` > `, or else with the typed text.
+   * @param {string} target
+   * @param {string} text
+   */
   async pick(target, text) {
-    const [typed, wanted = typed] = text.split(" > ");
+    const [typed = "", wanted = typed] = text.split(" > ");
     await this.click(target);
     await this.page.keyboard.press("ControlOrMeta+a");
     await this.page.keyboard.insertText(typed);
     await this.page.getByRole("option").filter({ hasText: wanted }).first().click();
   }
 
-  /** Drops a spreadsheet of this folder, or a file that `save` has kept. */
+  /**
+   * Drops a spreadsheet of this folder, or a file that `save` has kept.
+   * @param {string} target
+   * @param {string} name
+   */
   async drop(target, name) {
     const bytes = name.endsWith(".csv")
       ? Buffer.from(this.expand(readFileSync(new URL(name, import.meta.url), "utf8")))
@@ -142,35 +203,59 @@ export class Walk {
     );
   }
 
-  /** Gives a file that `save` has kept to the page's last file field. */
+  /**
+   * Gives a file that `save` has kept to the page's last file field.
+   * @param {string} name
+   */
   async upload(name) {
     await this.page.locator("input[type=file]").last().setInputFiles(join(this.folder, name));
   }
 
-  /** Clicks a button and keeps the file that it saves. */
+  /**
+   * Clicks a button and keeps the file that it saves.
+   * @param {string} target
+   * @param {string} name
+   */
   async save(target, name) {
     const [download] = await Promise.all([this.page.waitForEvent("download"), this.click(target)]);
     await download.saveAs(join(this.folder, name));
   }
 
-  /** The box of a first target with a margin, which ends below a second target or at a height in pixels. */
+  /** @param {string} target */
+  async box(target) {
+    const box = await this.find(target).boundingBox();
+    if (!box) throw new Error(`${target} is not on the screen`);
+    return box;
+  }
+
+  /**
+   * The box of a first target with a margin, which ends below a second target or at a height in pixels.
+   * @param {string} area
+   */
   async clip(area) {
-    const [target, end = target] = area.split(" ");
-    const { x, y, width } = await this.find(target).boundingBox();
-    const last = Number(end) ? { y, height: Number(end) } : await this.find(end).boundingBox();
+    const [target = "", end = target] = area.split(" ");
+    const { x, y, width } = await this.box(target);
+    const last = Number(end) ? { y, height: Number(end) } : await this.box(end);
     const margin = /main|body|dialog/.test(target) ? 0 : MARGIN;
     const bottom = last.y + last.height + (end === target ? margin : MARGIN);
     return { x: x - margin, y: y - margin, width: width + 2 * margin, height: bottom - y + margin };
   }
 
-  /** Saves a part of the page, once two screenshots in a row are the same. */
+  /**
+   * Saves a part of the page, once two screenshots in a row are the same.
+   * @param {string} name
+   * @param {string} area
+   */
   async picture(name, area) {
     await this.page.mouse.move(0, 0);
-    await this.find(area.split(" ")[0]).evaluate((element) => {
+    await this.find(area.split(" ")[0] ?? "").evaluate((element) => {
       element.style.scrollMargin = "60px";
       element.scrollIntoView({ block: "nearest" });
     });
-    let [previous, present] = [Buffer.of(0), Buffer.of()];
+    /** @type {Buffer} */
+    let previous = Buffer.of(0);
+    /** @type {Buffer} */
+    let present = Buffer.of();
     while (!present.equals(previous)) {
       await this.page.waitForTimeout(700);
       previous = present;
