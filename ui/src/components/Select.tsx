@@ -52,6 +52,14 @@ function useOptionsOnDemand(props: Pick<SelectProps, "onFocus" | "onBlur" | "onD
   };
 }
 
+/** Mantine's Enter takes only an option that the arrow keys have marked. */
+function takeOnlyOption({ key, currentTarget, nativeEvent }: KeyboardEvent<HTMLInputElement>): void {
+  if (key !== "Enter" || nativeEvent.isComposing) return;
+  const list = document.getElementById(currentTarget.getAttribute("aria-controls") ?? "");
+  const [option, ...others] = list?.querySelectorAll<HTMLElement>("[role=option]") ?? [];
+  if (others.length === 0 && !option?.matches("[data-combobox-selected], [data-checked]")) option?.click();
+}
+
 /** A plain list with a clear button keeps an option that is chosen again. The keyboard clears it with Delete. */
 export function Select(props: SelectProps) {
   const onDemand = useOptionsOnDemand(props);
@@ -61,7 +69,8 @@ export function Select(props: SelectProps) {
     props.onKeyDown?.(event);
   };
   const clearing = props.clearable && !props.searchable ? { allowDeselect: false, onKeyDown: clearOnDelete } : {};
-  return <MantineSelect {...props} {...clearing} {...onDemand} data={distinctOptions(props.data)} />;
+  const searching = props.searchable && !props.onKeyDown ? { onKeyDown: takeOnlyOption } : {};
+  return <MantineSelect {...props} {...clearing} {...searching} {...onDemand} data={distinctOptions(props.data)} />;
 }
 
 export function MultiSelect(props: MultiSelectProps) {

@@ -37,3 +37,18 @@ it("keeps an option that is chosen again, and clears it with Delete", async () =
   await user.keyboard("{Delete}");
   expect(onChange).toHaveBeenLastCalledWith(null);
 });
+
+it("takes the only option that a search leaves on Enter, and none of several", async () => {
+  const user = userEvent.setup();
+  const onChange = vi.fn();
+  render(
+    <MantineProvider env="test">
+      <Select data={["Delayed", "Departed"]} value={null} searchable onChange={(value) => onChange(value)} />
+    </MantineProvider>,
+  );
+  await user.tab();
+  await user.keyboard("de{Enter}");
+  expect(onChange).not.toHaveBeenCalled();
+  await user.keyboard("p{Enter}");
+  expect(onChange).toHaveBeenCalledExactlyOnceWith("Departed");
+});
