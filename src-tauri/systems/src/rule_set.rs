@@ -25,7 +25,7 @@ pub enum RuleSet {
     Three,
     /// Set 3 with the additions that `rule_set_4.json` lists. Frozen too.
     Four,
-    /// Set 4 with another model of credit scores. It accepts the same records and gives the same states. Frozen too.
+    /// Set 4 with another model of credit scores, and with no delay under a contract after its order is closed. Frozen too.
     Five,
 }
 

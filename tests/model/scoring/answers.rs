@@ -30,7 +30,7 @@ fn count<T>(things: impl Iterator<Item = T>) -> i64 {
     things.count().try_into().unwrap()
 }
 
-/// The answers that no rule set changes.
+/// The answers that no scoring model changes.
 pub fn books(firms: &Firms, orders: &[Order]) -> Vec<Outcome> {
     let contracts = orders.iter().enumerate().map(|(at, order)| contract(firms, at, order));
     contracts
@@ -79,13 +79,13 @@ fn account(firms: &Firms, orders: &[Order]) -> Outcome {
 /// The day on which a clause's clock has stopped, and whether a penalty has accrued.
 fn clock_of(clause: &Value) -> (Option<String>, bool) {
     let outcome = &clause["now"]["outcome"];
-    let came = items(&outcome["steps"]).find_map(|step| step["came"]["at"].as_str());
+    let came = items(&outcome["steps"]).find_map(|step| step["came"]["at"].as_str().or(step["closed"]["at"].as_str()));
     let came = came.map(|time| time.parse::<DateTime<Local>>().unwrap().date_naive().to_string());
     (came, whole(&outcome["share"]) > 0)
 }
 
 /// Unlike a score, a contract binds without an accepted invoice, takes the buyer's word until the payee has spoken, and
-/// awaits the rest of a closed order.
+/// counts a delay until the order is closed.
 fn contract(firms: &Firms, at: usize, order: &Order) -> Outcome {
     let page = (firms.seller).call(json!({ "call": "open", "subject": firms.buyer.subject("contract", at) }))?;
     let clock = |came: Option<Day>, deadline: Day| {
@@ -99,7 +99,7 @@ fn contract(firms: &Firms, at: usize, order: &Order) -> Outcome {
     same(
         ("clauses on delivery and payment", at),
         Vec::from_iter(items(&page["view"]["clauses"]).map(clock_of)),
-        vec![clock(order.delivered_on(), DEADLINE), payment],
+        vec![clock(order.delivered_on().or(order.closed_on), DEADLINE), payment],
     )
 }
 

@@ -99,7 +99,7 @@ pub struct Order {
     /// For each line.
     pub received: Vec<i64>,
     last_arrival: Option<Day>,
-    is_closed: bool,
+    pub closed_on: Option<Day>,
     pub is_owed: Option<bool>,
     pub is_pledged: bool,
     pub reported_on: Option<Day>,
@@ -126,7 +126,7 @@ impl Order {
                 self.last_arrival = self.last_arrival.max(Some(*day));
                 (self.received.iter_mut().zip(pieces)).for_each(|(sum, more)| *sum += more);
             }
-            Step::Close => self.is_closed = true,
+            Step::Close => self.closed_on = Some(today),
             Step::Report(_) => self.reported_on = Some(today),
             Step::Book(day, amount) => self.payments.push((*day, *amount)),
             Step::Allocate(day) => self.payments.push((*day, self.amount())),
@@ -171,7 +171,7 @@ impl Order {
 
     pub fn is_open(&self, role: Role) -> bool {
         match role {
-            Role::Seller => self.delivered_on().is_none() && !self.is_closed,
+            Role::Seller => self.delivered_on().is_none() && self.closed_on.is_none(),
             Role::Buyer => self.open() > 0,
         }
     }
@@ -180,7 +180,7 @@ impl Order {
         match self.delivered_on() {
             Some(..=DEADLINE) => vec![Finding::Delivered, Finding::DeliveredInTime],
             Some(_) => vec![Finding::Delivered, Finding::DeliveredLate],
-            None if !self.is_closed && today > DEADLINE + PATIENCE => vec![Finding::Undelivered],
+            None if self.closed_on.is_none() && today > DEADLINE + PATIENCE => vec![Finding::Undelivered],
             None => Vec::new(),
         }
     }

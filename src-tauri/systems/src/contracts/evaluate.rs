@@ -53,6 +53,12 @@ pub enum Step {
         #[ts(type = "string")]
         at: Time,
     },
+    /// The order was closed; no further goods are awaited.
+    Closed {
+        /// The time of closing.
+        #[ts(type = "string")]
+        at: Time,
+    },
     /// The deadline.
     By {
         /// Its time.
@@ -139,6 +145,10 @@ pub fn evaluate_clause(term: &Term, contract: &ContractState, at: Time, trust: T
     let released = matches!(term.clause.when, Condition::Due { .. }) && !owes_itself;
     let end = contract.ended.filter(|ended| released || *ended <= at);
     outcome.steps.extend(end.map(|at| Step::Cancelled { at }));
+    let awaits_goods = matches!(term.clause.when, Condition::Late { .. });
+    let closed = contract.closed.filter(|closed| awaits_goods && *closed <= at);
+    outcome.steps.extend(closed.map(|at| Step::Closed { at }));
+    let end = end.or(closed);
     let evaluator = Evaluator {
         contract,
         at: end.unwrap_or(at),

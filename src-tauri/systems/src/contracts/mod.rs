@@ -37,7 +37,7 @@
 //!   that cancels alone still owes its own.
 //! - The delivered quantity is what the buyer has counted. The goods are late until all have arrived; after that,
 //!   missing shipments are not awaited. Goods that the buyer collects, or receives unannounced, count if the seller's
-//!   shipments fall short.
+//!   shipments fall short. From rule set 5 on, closing the order ends the delay; what had accrued is still owed.
 //! - The trust level changes when something arrived, never what is awaited, so ignoring some reports never lowers the
 //!   amount.
 //! - Marking a clause as met covers the amount due; if nothing is due yet, it covers and ends the whole claim.

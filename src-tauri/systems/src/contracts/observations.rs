@@ -409,13 +409,13 @@ impl ContractState {
                 self.left = self.side_of(meta.party);
                 self.cancel(now);
             }
-            Payload::ChangeAnswered(record) => self.apply_order_change(record, now),
+            Payload::ChangeAnswered(record) => self.apply_order_change(record, now, rules),
             _ => payload.void().into_iter().for_each(|void| self.forget(meta, void)),
         }
         self.compact();
     }
 
-    fn apply_order_change(&mut self, record: &ChangeAnswered, now: Time) {
+    fn apply_order_change(&mut self, record: &ChangeAnswered, now: Time, rules: RuleSet) {
         let Some(change) = &record.agreed else { return };
         match change {
             Change::Lines(lines) => match record.parts.as_deref().and_then(Goods::from_closing) {
@@ -433,13 +433,15 @@ impl ContractState {
             }
             Change::Cancel {} => self.cancel(now),
             // Only a contract that is made afterwards, from the order's history, sees a cancelled order reopened.
-            Change::Reopen {} => (self.ended, self.left) = (None, None),
+            Change::Reopen {} => (self.closed, self.ended, self.left) = (None, None, None),
+            Change::Close {} if rules >= RuleSet::Five => self.closed = Some(now),
             Change::Periods(_) | Change::Partner(_) | Change::Close {} => {}
         }
     }
 
     /// Cancels the order. If no shipment was counted by then, the goods are no longer wanted and none count as missing.
     fn cancel(&mut self, now: Time) {
+        self.closed = None;
         self.ended = self.ended.or(Some(now));
         if self.shipments.iter().all(|tracked| tracked.counted.is_none()) {
             self.goods.shares.fill(0);

@@ -44,6 +44,10 @@ pub struct ContractState {
     pub buyer: Party,
     /// The delivery deadline.
     pub by: Time,
+    /// From rule set 5 on: the witnessed time at which both sides closed the order; no delay accrues after it. It takes
+    /// the bytes that are reserved for `ended` and `left`, so a cancellation clears it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub closed: Option<Time>,
     /// Whether there were more holds than it stores individually.
     #[serde(skip)]
     pub condensed: bool,
@@ -204,6 +208,7 @@ impl ContractState {
             amendment: None,
             buyer: record.buyer,
             by: record.by,
+            closed: None,
             condensed: false,
             dispute_days: record.dispute_days,
             ended: None,

@@ -253,6 +253,14 @@ pub fn step_text(when: &Condition, step: &Step) -> LocalText {
                 "Die Bestellung wurde am {de} aufgehoben; danach läuft nichts mehr auf.",
             )
         }
+        Step::Closed { at } => {
+            let [en, zh, de] = format_time(at);
+            trilingual!(
+                "The order was closed on {en}; no delay runs up after that.",
+                "订单已于{zh}结案，此后不再累计延误。",
+                "Die Bestellung wurde am {de} abgeschlossen; danach läuft kein Verzug mehr auf.",
+            )
+        }
         Step::By { at } => {
             let [en, zh, de] = format_time(at);
             trilingual!("Due by {en}.", "期限：{zh}。", "Fällig bis zum {de}.")
@@ -264,20 +272,7 @@ pub fn step_text(when: &Condition, step: &Step) -> LocalText {
             "Der Käufer hat noch nicht alles gezählt, was kommen soll.",
         ),
         Step::Part { share } => shortage_text(when, share),
-        Step::Each { count, share, makes } => {
-            let [share, _, share_de] = format_percent(share);
-            let [makes, _, makes_de] = format_percent(makes);
-            // Days are counted in ones, goods in basis points.
-            let [count, _, count_de] = match when {
-                Condition::Short {} | Condition::Rejected {} => format_percent(Bps(count)),
-                _ => [count.to_string(), String::new(), count.to_string()],
-            };
-            trilingual!(
-                "{count} × {share} = {makes}",
-                "{count} × {share} = {makes}",
-                "{count_de} × {share_de} = {makes_de}"
-            )
-        }
+        Step::Each { count, share, makes } => product_text(when, count, share, makes),
         Step::Cap { share } => {
             let [en, _, de] = format_percent(share);
             trilingual!("At most {en}.", "最高{en}。", "Höchstens {de}.")
@@ -305,6 +300,21 @@ pub fn step_text(when: &Condition, step: &Step) -> LocalText {
         }
     };
     text.into()
+}
+
+fn product_text(when: &Condition, count: u32, share: Bps, makes: Bps) -> Trilingual {
+    let [share, _, share_de] = format_percent(share);
+    let [makes, _, makes_de] = format_percent(makes);
+    // Days are counted in ones, goods in basis points.
+    let [count, _, count_de] = match when {
+        Condition::Short {} | Condition::Rejected {} => format_percent(Bps(count)),
+        _ => [count.to_string(), String::new(), count.to_string()],
+    };
+    trilingual!(
+        "{count} × {share} = {makes}",
+        "{count} × {share} = {makes}",
+        "{count_de} × {share_de} = {makes_de}"
+    )
 }
 
 fn event_text(when: &Condition, [en, zh, de]: [String; 3]) -> Trilingual {

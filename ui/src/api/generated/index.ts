@@ -6797,6 +6797,10 @@ export type ClauseStep = { "cancelled": {
 /**
  * The time of cancellation.
  */
+at: string, } } | { "closed": { 
+/**
+ * The time of closing.
+ */
 at: string, } } | { "by": { 
 /**
  * Its time.

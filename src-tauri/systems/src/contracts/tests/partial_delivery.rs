@@ -1,7 +1,9 @@
 //! Tests delays when goods arrive in parts: shipped by the seller, collected by the buyer, or unannounced.
 
 use super::harness::*;
+use crate::RuleSet;
 use crate::testing::trade::SHIPMENT;
+use serde_json::json;
 
 /// One early piece does not stop the clock, and a shipment that is no longer needed is not awaited.
 #[test]
@@ -79,4 +81,28 @@ fn delivered_quantity_is_the_buyers_count() {
             ),
         ],
     );
+}
+
+#[test]
+fn closing_the_order_stops_the_delay_from_set_5_on() {
+    for (rules, closed_on, share) in [
+        (RuleSet::Four, "23", 220),
+        (RuleSet::Five, "23", 60),
+        (RuleSet::Five, "15", 0),
+    ] {
+        let mut harness = ContractHarness::with_clause(&late_delivery_clause(0, true));
+        harness.world.alliance.rules = rules;
+        harness.now = parse_short_date(closed_on);
+        let short = vec![
+            receipt_event("counted", SHIPMENT, (19, 0), "12"),
+            order_change_event(json!({"close": {}})),
+        ];
+        for event in concat_events(vec![arrival_events("12"), short]) {
+            harness.apply(&event);
+        }
+        let outcome = harness.outcome_at("31");
+        assert_eq!((outcome.share.0, outcome.grows), (share, rules == RuleSet::Four));
+        harness.apply(&order_change_event(json!({"reopen": {}})));
+        assert_eq!(harness.outcome_at("31").share.0, 220);
+    }
 }
