@@ -47,6 +47,7 @@ pub enum Payment {
     BookedOutOfOrder,
     RestWaived,
     BookedLateAndWaived,
+    AllWaived,
     RestCredited,
     AllCredited,
     OnAccount,
@@ -65,7 +66,7 @@ const DELIVERIES: [Delivery; 7] = {
     [Punctual, Late, PartsInTime, RestLate, Short, ClosedShort, Never]
 };
 
-const PAYMENTS: [Payment; 22] = [
+const PAYMENTS: [Payment; 23] = [
     Payment::Punctual,
     Payment::WithinGrace,
     Payment::UnreportedLate,
@@ -88,6 +89,7 @@ const PAYMENTS: [Payment; 22] = [
     Payment::Denied,
     Payment::IgnoredAndLate,
     Payment::IgnoredAndReported,
+    Payment::AllWaived,
 ];
 
 fn within(dice: &mut Dice, range: RangeInclusive<i64>) -> i64 {
@@ -144,6 +146,7 @@ fn payment_steps(payment: Payment, all: i64, dice: &mut Dice) -> Steps {
             (LAST, Book(late, part)),
             (LAST, Waive { is_by_script: true }),
         ],
+        Payment::AllWaived => vec![(LATER, Waive { is_by_script: false })],
         Payment::RestCredited => vec![(EARLY, Book(early, part)), (LATER, Credit)],
         Payment::AllCredited => vec![(LATER, Credit)],
         Payment::OnAccount => vec![(EARLY, BookOnAccount(early)), (LAST, Allocate(early))],

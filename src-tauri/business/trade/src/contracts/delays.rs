@@ -90,10 +90,10 @@ pub(super) fn signing_effect(signing: &SigningContext<'_>) -> Result<Option<Sign
         return Ok(None);
     }
     let order = parse_subject(&invoice.order)?;
-    let has_amount = signing.private.is_some_and(|fields| fields.contains_key(AMOUNT_FIELD));
+    let amount = (signing.private).and_then(|fields| fields.get(AMOUNT_FIELD)?["amount"].as_i64());
     let now = workspace.clock.now();
     let is_late = workspace.node.read_credit_file(signing.us, |file, model| {
-        model >= Model::Three && file.would_be_paid_late(&order, record, has_amount, now)
+        model >= Model::Three && file.would_be_paid_late(&order, record, amount, now)
     })?;
     let warning = is_late.then(|| party_effect(workspace, "consequence.paid-late", &invoice.buyer));
     Ok(warning

@@ -131,6 +131,7 @@ impl SigningHooks for Marketplace {
         payload: &Payload,
         private: &mut PrivateValues,
     ) -> Result<()> {
+        payer::mark_no_money(workspace, payload, private)?;
         attach_account(workspace, payload, private)
     }
 }

@@ -4,7 +4,7 @@ use super::Side;
 use crate::credit::records::GuaranteeStep;
 use crate::customs::records::Decision;
 use crate::logistics::records::{Corrected, CorrectionReason, ShipmentPlanned};
-use crate::marketplace::records::{AfterDeparture, Change, Delivery, ReturnReason};
+use crate::marketplace::records::{AfterDeparture, Change, Delivery, PaymentConfirmed, ReturnReason};
 use crate::shared::context::CommittedRecord;
 use crate::shared::goods::{Mode, PartyRef, Place};
 use crate::shared::order_terms::Incoterm;
@@ -121,6 +121,8 @@ enum DealEventKind {
         report: Option<Hash>,
         whole: bool,
         has_amount: bool,
+        #[serde(default)]
+        has_no_money: bool,
     },
     /// The seller issued a credit note.
     Credited { invoice: Subject },
@@ -401,6 +403,7 @@ impl Deal {
 
 /// Converts a record about an invoice to an event.
 fn invoice_event(committed: &CommittedRecord<'_>) -> Option<DealEventKind> {
+    let has_field = |name: &str| committed.record.commits().iter().any(|field| field.name == name);
     Some(match committed.payload {
         Payload::Invoiced(record) => DealEventKind::Billed {
             invoice: own_subject("invoice", committed.record.party(), &record.number).ok()?,
@@ -420,7 +423,8 @@ fn invoice_event(committed: &CommittedRecord<'_>) -> Option<DealEventKind> {
             at: record.at.time,
             report: record.payment,
             whole: record.whole,
-            has_amount: committed.record.commits().iter().any(|field| field.name == "amount"),
+            has_amount: has_field("amount"),
+            has_no_money: has_field(PaymentConfirmed::NO_MONEY_FIELD),
         },
         Payload::Credited(record) => DealEventKind::Credited {
             invoice: record.invoice.clone(),

@@ -255,9 +255,15 @@ impl Profile {
     /// Whether a confirmation that the party is about to sign would mark the buyer of this order as a late payer under
     /// `score-3`.
     #[must_use]
-    pub fn would_be_paid_late(&self, order: &Subject, record: &PaymentConfirmed, has_amount: bool, now: Time) -> bool {
+    pub fn would_be_paid_late(
+        &self,
+        order: &Subject,
+        record: &PaymentConfirmed,
+        amount: Option<i64>,
+        now: Time,
+    ) -> bool {
         let deal = self.deals.get(order);
-        deal.is_some_and(|deal| deal.would_be_paid_late(record, has_amount, now))
+        deal.is_some_and(|deal| deal.would_be_paid_late(record, amount, now))
     }
 
     /// Computes the statistics for one side.

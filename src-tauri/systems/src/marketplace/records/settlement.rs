@@ -427,6 +427,12 @@ pub struct PaymentConfirmed {
     pub at: EventTime,
 }
 
+impl PaymentConfirmed {
+    /// The private field of a confirmation whose amount is zero, such as a waiver. Validators cannot read amounts, but
+    /// they see the names of private fields.
+    pub const NO_MONEY_FIELD: &str = "no_money";
+}
+
 impl RecordBody for PaymentConfirmed {
     fn validate(&self) -> Result<()> {
         check_invoice(&self.invoice)?;

@@ -52,6 +52,7 @@ pub(super) struct Confirmation {
     pub(super) report: Option<Hash>,
     pub(super) is_whole: bool,
     pub(super) has_amount: bool,
+    pub(super) has_no_money: bool,
 }
 
 impl Deal {
@@ -92,6 +93,7 @@ impl Deal {
                     report,
                     whole,
                     has_amount,
+                    has_no_money,
                 } => {
                     let history = invoices.entry(invoice).or_default();
                     history.confirmations.push(Confirmation {
@@ -101,6 +103,7 @@ impl Deal {
                         report: *report,
                         is_whole: *whole,
                         has_amount: *has_amount,
+                        has_no_money: *has_no_money,
                     });
                     if *whole {
                         history.settled.add(record, event);

@@ -25,13 +25,20 @@ impl Deal {
     }
 
     /// Whether this confirmation, which is not in the file yet, would mark the buyer as a late payer.
-    pub(in super::super) fn would_be_paid_late(&self, record: &PaymentConfirmed, has_amount: bool, now: Time) -> bool {
+    pub(in super::super) fn would_be_paid_late(
+        &self,
+        record: &PaymentConfirmed,
+        amount: Option<i64>,
+        now: Time,
+    ) -> bool {
         let Some(invoice) = self.invoices().remove(&record.invoice) else {
             return false;
         };
-        let has_money = has_amount || record.payment.is_some() || !invoice.confirmations.is_empty();
-        let counts = record.whole && has_money && invoice.is_accepted() && !self.cancelled;
-        counts && invoice.punctuality(record.at.time, now) == Mark::PaidLate
+        let earlier = invoice.last_payment().map(|part| part.received);
+        let brings_money = amount.map_or(record.payment.is_some() || earlier.is_some(), |amount| amount != 0);
+        let received = earlier.max(brings_money.then_some(record.at.time));
+        let counts = record.whole && invoice.is_accepted() && !self.cancelled;
+        counts && received.is_some_and(|received| invoice.punctuality(received, now) == Mark::PaidLate)
     }
 
     /// Any seller can issue an invoice, so one that is ignored or denied costs nothing. A reader still learns of a buyer
@@ -71,14 +78,16 @@ impl InvoiceHistory {
         SupportingRecords { time, records }.into_mark(Mark::Overdue, seller)
     }
 
-    /// The confirmation of the last money. One that only closes the invoice after a credit note brings none.
+    /// The confirmation of the last money. A waiver brings none, nor does one that only closes the invoice after a credit
+    /// note.
     fn last_payment(&self) -> Option<&Confirmation> {
         let follows_credit = |witnessed: Time| {
             let mut credited = self.credited.iter();
             credited.any(|credited| (*credited..credited.plus_millis(DAY_MILLIS)).contains(&witnessed))
         };
         let brings_money = |one: &&Confirmation| {
-            !one.is_whole || one.has_amount || one.report.is_some() || !follows_credit(one.witnessed)
+            let is_payment = !one.is_whole || one.has_amount || one.report.is_some() || !follows_credit(one.witnessed);
+            is_payment && !one.has_no_money
         };
         let payments = self.confirmations.iter().filter(brings_money);
         payments.max_by_key(|one| (one.received, one.is_whole))
