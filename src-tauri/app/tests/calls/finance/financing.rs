@@ -196,6 +196,50 @@ fn settling_the_invoice_with_a_short_report_does_not_count_as_paid_in_full() {
 }
 
 #[test]
+fn a_lender_is_warned_before_it_confirms_the_report_of_a_payment_that_it_has_entered() {
+    let deal = Financing::drawn();
+    let firms = &deal.firms;
+    let is_warned = |review: &Value| review.to_string().contains("consequence.finance-repeated");
+    assert!(!is_warned(&deal.receive(1_000, false)));
+    let paid = json!({ "invoice": deal.invoice, "at": deal.now() });
+    let amount = json!({ "amount": euros(1_000) });
+    let report = firms.sign_as(&firms.buyer, "marketplace.paid", &paid, &amount);
+    let body = json!({ "invoice": deal.invoice, "payment": report["id"], "whole": false, "at": deal.now() });
+    let payload = json!({ "kind": "marketplace.payment-confirmed.1", "body": body });
+    let mut review = json!({ "call": "review", "payloads": [payload] });
+    assert!(is_warned(&firms.call_as(&firms.lender, review.clone())));
+    review["private"] = json!([{ "amount": euros(0) }]);
+    assert!(!is_warned(&sign_review(firms, &firms.lender, review)));
+    assert_eq!(deal.balance(), [1_000, 0, -7_100].map(Some));
+}
+
+#[test]
+fn a_lender_is_warned_before_it_settles_an_invoice_on_another_day_than_its_last_money_came() {
+    let deal = Financing::drawn();
+    let firms = &deal.firms;
+    let review = |day: &str, amount: i64, whole: bool| {
+        let at = json!({ "time": format!("2026-03-{day}T12:00:00.000Z"), "zone": "+01:00" });
+        let body = json!({ "invoice": deal.invoice, "whole": whole, "at": at });
+        let payload = json!({ "kind": "marketplace.payment-confirmed.1", "body": body });
+        json!({ "call": "review", "payloads": [payload], "private": [{ "amount": euros(amount) }] })
+    };
+    sign_review(firms, &firms.lender, review("10", 9_000, false));
+    for (day, amount, is_warned) in [
+        ("05", 1_000, true),
+        ("15", 1_000, false),
+        ("15", 0, true),
+        ("10", 0, false),
+    ] {
+        let shown = firms.call_as(&firms.lender, review(day, amount, true)).to_string();
+        assert_eq!(
+            shown.contains("consequence.finance-paid-on"),
+            is_warned,
+            "{day}, {amount}"
+        );
+    }
+}
+
+#[test]
 fn blocked_actions_on_a_pledged_invoice_name_their_rule() {
     let deal = Financing::pledged();
     let firms = &deal.firms;

@@ -2,7 +2,7 @@
 //! own limit.
 
 use crate::lending::query::exposure::Exposures;
-use crate::lending::query::{balance, book, figures, loan, schedule, under_correction};
+use crate::lending::query::{balance, book, confirmations, figures, loan, schedule, under_correction};
 use crate::lending::types::{FinanceBalance, LoanSchedule};
 use base::convert::{parse_party, parse_subject};
 use base::error::{ErrorCode, Result, UserError};
@@ -61,7 +61,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         Payload::FinanceOffered(record) => advance_limit_effects(workspace, record),
         Payload::FinanceDrawn(record) => payout_limit_effects(signing, &record.finance),
         Payload::FinanceRepaid(record) => repayment_effects(workspace, &record.finance),
-        Payload::PaymentConfirmed(record) if record.whole => last_payment_effects(signing, record),
+        Payload::PaymentConfirmed(record) => payment_effects(signing, record),
         Payload::FinanceDeclined(_) => Ok(vec![effect_message("consequence.finance-declined", [])]),
         Payload::GuaranteeOffered(record) => {
             let value = entered(signing, AMOUNT_FIELD);
@@ -146,8 +146,8 @@ fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Ve
     Ok(effects)
 }
 
-/// The payment that settles a pledged invoice closes its financing, however little it is.
-fn last_payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed) -> Result<Vec<SigningEffect>> {
+/// The effects of a lender's confirmation. One that settles the invoice closes its financing, however little it is.
+fn payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed) -> Result<Vec<SigningEffect>> {
     if record.invoice.owner() == Some(*signing.us) {
         return Ok(Vec::new());
     }
@@ -159,6 +159,11 @@ fn last_payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed)
         return Ok(Vec::new());
     };
     let finance = parse_subject(finance)?;
+    let stated: Option<Money> = entered(signing, AMOUNT_FIELD);
+    let mut effects = confirmations::warnings(&pending, record, stated.clone())?;
+    if !record.whole {
+        return Ok(effects);
+    }
     let balance = if_here(balance::read(&pending, &finance))?.flatten();
     let mut paid = None;
     if let Some(balance) = &balance
@@ -168,10 +173,11 @@ fn last_payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed)
             amount: balance.invoiced,
             currency: balance.currency.clone(),
         };
-        let stated = entered(signing, AMOUNT_FIELD);
         paid = balance::confirmed_amount(signing.workspace, record, stated, &invoiced, before)?;
     }
-    closing_effects(signing.workspace, &finance, balance, paid, "consequence.finance-short")
+    let if_short = "consequence.finance-short";
+    effects.extend(closing_effects(signing.workspace, &finance, balance, paid, if_short)?);
+    Ok(effects)
 }
 
 fn repayment_effects(workspace: &Workspace, finance: &Subject) -> Result<Vec<SigningEffect>> {

@@ -5,6 +5,7 @@ mod assessment;
 pub(crate) mod balance;
 pub(crate) mod book;
 pub(super) mod checks;
+pub(crate) mod confirmations;
 pub(crate) mod exposure;
 pub mod figures;
 pub mod loan;
