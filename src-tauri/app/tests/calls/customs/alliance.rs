@@ -102,6 +102,30 @@ impl Lane<'_> {
         maker.wait_until(&notes, "the broker", |page| page["readers"] != json!([]));
     }
 
+    fn certify_product(&self) {
+        let maker = &self.maker;
+        let certified = json!({ "number": "C2", "standard": "GB 4706.19", "holder": maker.party,
+            "scope": [maker.subject("product", "K")], "valid_from": days_from_now(maker, -2),
+            "valid_until": days_from_now(maker, 300) });
+        self.laboratory.sign("marketplace.certified.1", certified, json!({}));
+        self.laboratory.wait_until_sent();
+    }
+
+    /// The lot's disclosure repeats the certificate of its product.
+    fn officer_reads_what_is_certified(&self) {
+        let covered = |reply: &Value| {
+            let badge = reply["badges"].as_array()?.iter().find(|one| one["number"] == "C2")?;
+            let goods = badge["goods"].as_array()?.iter();
+            Some(Value::from_iter(goods.map(|one| one["number"].clone())))
+        };
+        let lot = json!({ "call": "badges", "subject": self.maker.subject("lot", "L1") });
+        (self.officer).wait_until(&lot, "the lot's badges", |reply| covered(reply).is_some());
+        let case = json!({ "call": "customs-check", "filing": self.filing() });
+        (self.officer).wait_until(&case, "the scope", |cases| {
+            covered(&cases[0]["file"]) == Some(json!(["K"]))
+        });
+    }
+
     fn pass_files_to_broker(&self, count: usize) {
         wait_for_files(&self.maker, &self.shipment(), count);
         self.maker
@@ -246,10 +270,12 @@ fn files_and_a_recall_reach_the_officer_through_a_broker() {
     };
     network.vote(&lane.officer.party, "authority");
     lane.certify_and_hand_over();
+    lane.certify_product();
     lane.pass_files_to_broker(1);
     let declaration = lane.declare();
     lane.officer_reads(&["safety.pdf"]);
     lane.officer_misses(&["eu-emc", "eu-rohs"]);
+    lane.officer_reads_what_is_certified();
     lane.ask_and_answer();
     lane.take_files_back();
     lane.wait_for_reminders(1);

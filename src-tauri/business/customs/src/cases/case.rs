@@ -12,7 +12,7 @@ use crate::checks::{self, FindingLevel, RequiredCertificates};
 use crate::duty::{self, Consignment, LandedCost};
 use crate::trade_documents::{DeclarationDocument, TradeDocuments};
 use crate::valuation::Valuation;
-use ::goods::badges::types::Badge;
+use ::goods::badges::types::{Badge, BadgeGoods};
 use ::goods::labels::mentions;
 use ::goods::supply_chain::lots::stocktaking::Stocktaking;
 use ::goods::{badges, serials, trace};
@@ -308,6 +308,7 @@ fn case_badges(workspace: &Workspace, view: &FilingView, cargo: &Cargo) -> Resul
     let lots = whole_lots(&PendingView::new(workspace), packed)?;
     let products = BTreeSet::from_iter(lines.iter().map(|line| &line.product));
     let cited = cited_certificates(view);
+    let is_product = |goods: &BadgeGoods| goods.subject.starts_with("product:");
     let mut found: Vec<Badge> = Vec::new();
     // Products come first, since a lot's disclosure repeats their certificates with fewer details.
     for subject in products.into_iter().chain(&lots).chain(&cited) {
@@ -315,6 +316,8 @@ fn case_badges(workspace: &Workspace, view: &FilingView, cargo: &Cargo) -> Resul
             match found.iter_mut().find(|known| is_same_badge(known, &badge)) {
                 None => found.push(badge),
                 Some(_) if cited.contains(subject) => {}
+                // The disclosure names the lot where the issuer has named its product.
+                Some(known) if lots.contains(subject) && known.goods.iter().any(is_product) => {}
                 Some(known) => {
                     for covered in badge.goods {
                         if known.goods.iter().all(|one| one.subject != covered.subject) {
