@@ -124,6 +124,14 @@ const LEDGER_CALLS = [
   "parcel-declared",
   "parcels-customs-status",
   "declaration-draft",
+  "filing-concerns",
+  "customs-receipts",
+  "goods-receipts",
+  "supplier-returnable",
+  "order-sheet",
+  "shipped",
+  "badges",
+  "credit-entries",
 ];
 
 /**
@@ -312,6 +320,8 @@ const SESSION_CALLS = [
   "recall-case",
   "sightings",
   "sanctions-screen",
+  "goods-receipts",
+  "order-sheet",
 ];
 
 /** Invalidates the queries that an event affects. */

@@ -1,6 +1,6 @@
 // Tests the goods receipt of a purchase: its form and its section on the page.
 
-import { fireEvent, screen, waitFor } from "@testing-library/react";
+import { act, fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { GoodsReceiptDraft, GoodsReceiptRow } from "../../../api/generated";
 import { subjectUrl } from "../../../shared/navigation/route";
@@ -102,4 +102,13 @@ it("says what to do if a member has shipped nothing", async () => {
   await waitFor(() =>
     expect(requestsOf(transport, "review-goods-receipt")).toMatchObject([{ input: { ahead: true } }]),
   );
+});
+
+it("offers to complete a receipt as soon as the supplier's record arrives", async () => {
+  let receipt = BOOKED;
+  const transport = renderPurchase(BOOKED, { "goods-receipts": () => [receipt] });
+  await screen.findByText("Void the receipt");
+  receipt = { ...BOOKED, status: "to-complete" };
+  act(() => transport.emit({ event: "touched", subjects: [] }));
+  expect(await screen.findByText("Complete the receipt")).toBeInTheDocument();
 });
