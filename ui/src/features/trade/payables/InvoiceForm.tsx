@@ -15,7 +15,8 @@ import { parseDate } from "../../../shared/form/dates";
 import { CURRENCIES } from "../../../shared/format/money";
 import { DAY_MS } from "../../../shared/time/day";
 import { DayField, dayText, moneyText, Parser, TextField } from "../billing/inputs";
-import { termsOf } from "../sales/prefill";
+import { partyRef } from "../sales/entry/values";
+import { orderOf, termsOf } from "../sales/prefill";
 import { EarlierYearWarning, EntryDialog, type EntryEvents, RemoveButton } from "./EntryDialog";
 
 const FIELDS = ["number", "day", "due", "total", "deposit"] as const;
@@ -71,15 +72,20 @@ function useEdits(stored: ReturnType<typeof storedValues>) {
   };
 }
 
-/** The due day of an invoice of this date, if the purchase's terms count all of it from that date; else that day. */
-function useProposedDue(order: string | null, dayInput: string): string {
-  const detail = useSubject(order).data;
+/** The due day of an invoice of this date by the purchase's terms, or else the supplier's usual ones; else that day. */
+function useProposedDue(holder: string, order: string | null, dayInput: string): string {
+  const detail = useSubject(order).data ?? null;
+  const view = orderOf({ detail });
+  const customer = view?.seller ?? partyRef(holder);
+  const usual = useCall({ call: "customer-terms", customer }, { enabled: !order || !!view }).data;
+  const agreed = termsOf(detail, view);
+  const stated = [agreed, usual].find((terms) => terms?.schedule || terms?.payment_text);
+  const schedule = stated ? (stated.schedule ?? []) : [{ due: "net", days: view?.periods?.payment ?? 0 }];
+  const parts = schedule.filter(({ due }) => due !== "deposit" && due !== "before-shipment");
   const day = parseDate(dayInput)?.day;
-  if (detail?.view.type !== "order" || !day) return dayInput;
-  const { schedule, payment_text: text } = termsOf(detail, detail.view);
-  const [first, second] = schedule ?? [{ due: "net", days: detail.view.periods?.payment }];
-  if (text || second || first?.due !== "net" || first.days === undefined) return dayInput;
-  return dayText(new Date(Date.parse(day) + first.days * DAY_MS).toISOString().slice(0, 10));
+  if (!day || parts.some(({ due }) => due !== "net")) return dayInput;
+  const days = Math.max(0, ...parts.map((part) => part.days));
+  return dayText(new Date(Date.parse(day) + days * DAY_MS).toISOString().slice(0, 10));
 }
 
 interface FieldsProps {
@@ -133,7 +139,7 @@ export function InvoiceForm(props: Props & EntryEvents) {
   const { holder, replaces } = props;
   const order = holder.startsWith("order:") ? holder : null;
   const { values, edits, edit, takeConflicts } = useEdits(storedValues(props));
-  const due = useProposedDue(order, values.day);
+  const due = useProposedDue(holder, order, values.day);
   const typed = replaces || "due" in edits ? values : { ...values, due };
   const [unparsed, setUnparsed] = useState<UserError[]>([]);
   const { mutate, reset, isPending, error } = useRefreshingMutation<"supplier-invoice-save" | "supplier-invoice-move">(
