@@ -4,12 +4,14 @@
 
 use super::billable::{Billable, Cost, Quantities, agreed_prices};
 use super::purchase::{Purchase, is_purchase};
+use super::settlement::InvoicedBefore;
 use super::types::InvoiceMatch;
-use crate::billing::query::book::signed_parts;
+use crate::billing::query::book::{OrderBook, signed_parts};
 use crate::billing::query::read_invoice;
 use crate::payables;
 use crate::payables::types::{Payable, PayableShare, PayableSource};
 use crate::pricing::apportion;
+use crate::sales::opening::OpeningQuantities;
 use base::convert::parse_subject;
 use base::error::Result;
 use goods::supply_chain::products::articles::our_product;
@@ -133,6 +135,16 @@ fn added_vat(workspace: &Workspace, order: &Subject, invoices: &[Payable], curre
     Ok(vat)
 }
 
+/// What was invoiced before a purchase was imported and is in none of its `invoices`.
+fn invoiced_elsewhere(workspace: &Workspace, purchase: &Purchase, invoices: &[Payable]) -> Result<i64> {
+    if OpeningQuantities::of(workspace, &purchase.view)?.lines.is_empty() {
+        return Ok(0);
+    }
+    let pending = PendingView::new(workspace);
+    let before = InvoicedBefore::of(&pending, &OrderBook::read(&pending, &purchase.subject)?, invoices)?;
+    Ok(before.total - before.entered)
+}
+
 /// Adds what speaks against the amount `invoiced`. `tolerance` covers the rounding of each invoice.
 fn judge(found: &mut InvoiceMatch, billable: &Billable, invoiced: i64, tolerance: i64) {
     let equals = |amount: i64| invoiced.saturating_sub(amount).saturating_abs() <= tolerance;
@@ -218,6 +230,9 @@ pub fn compare(
         if prices.total == prices.net {
             unstated_vat = unstated_vat.saturating_add(added_vat(workspace, subject, &invoices, &prices.currency)?);
         }
+        found.invoiced = found
+            .invoiced
+            .saturating_add(invoiced_elsewhere(workspace, &purchase, &invoices)?);
         found.currency = prices.currency;
     }
     let mut tolerance = 0;

@@ -5,7 +5,7 @@ use crate::billing::query::book::OrderBook;
 use crate::billing::query::order::order_balance;
 use crate::billing::query::settlement::OrderSettlement;
 use crate::payables::types::{Payable, PayableSource};
-use base::error::Result;
+use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::shared::money::Money;
@@ -34,6 +34,36 @@ fn charged(book: &OrderBook, invoices: &[Payable], currency: &str) -> Option<i64
     Some(sum)
 }
 
+/// What was invoiced of a purchase before it was imported, in minor units.
+#[derive(Default)]
+pub(super) struct InvoicedBefore {
+    /// By its opening quantities.
+    pub total: i64,
+    /// The part for which we also have the invoices: those that are older than the import.
+    pub entered: i64,
+}
+
+impl InvoicedBefore {
+    pub(super) fn of(pending: &PendingView<'_>, book: &OrderBook, invoices: &[Payable]) -> Result<Self> {
+        let Some(part) = &book.invoiced_before else {
+            return Ok(Self::default());
+        };
+        let history = pending.history(&book.subject)?;
+        let first = history.first().ok_or(ErrorCode::DetailsNotHere)?;
+        let imported = days::day_of(days::signed_at(&first.stored)).to_string();
+        let orders = BTreeSet::from([book.subject.clone()]);
+        let is_older = |invoice: &&Payable| invoice.day < imported && invoice.currency == part.calculation.currency;
+        let older = invoices.iter().filter(is_older);
+        let entered = older.fold(0_i64, |sum, invoice| {
+            sum.saturating_add(share_of(invoice, &orders, invoice.total))
+        });
+        Ok(Self {
+            total: part.total(),
+            entered: entered.min(part.total()),
+        })
+    }
+}
+
 /// `None` if the subject is no order, or this device lacks an amount.
 pub(crate) fn settlement(
     workspace: &Workspace,
@@ -52,6 +82,7 @@ pub(crate) fn settlement(
     if let Some(balance) = order_balance(&pending, &book)?
         && let Some(amount) = charged(&book, invoices, &balance.currency)
     {
+        let amount = amount - InvoicedBefore::of(&pending, &book, invoices)?.entered;
         found.uninvoiced = Some((balance.uninvoiced - amount).max(0));
         // A supplier need not charge for a surplus.
         is_covered = amount >= balance.total.min(balance.uninvoiced);

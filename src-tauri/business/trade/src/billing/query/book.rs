@@ -35,7 +35,7 @@ pub struct OrderBook {
     pub(super) forgone: Vec<BilledPart>,
     pub(crate) opening: OpeningQuantities,
     /// What was invoiced before the order was imported, at its prices.
-    pub(super) invoiced_before: Option<BilledPart>,
+    pub(crate) invoiced_before: Option<BilledPart>,
 }
 
 fn invoiced_before(workspace: &Workspace, view: &OrderView, opening: &OpeningQuantities) -> Result<Option<BilledPart>> {
