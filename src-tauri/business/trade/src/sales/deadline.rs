@@ -3,6 +3,7 @@
 //! The ledger knows quantities only from goods receipts. Until these, it takes any arrival for the whole delivery, so
 //! the contents and containers of the shipments decide here.
 
+use super::opening::OpeningQuantities;
 use crate::billing::billed::millionths;
 use crate::consumers::is_shop_subject;
 use crate::consumers::roles::ORDER_KIND;
@@ -23,6 +24,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 use workspace::reads::if_here;
+use workspace::records::details;
 
 /// For each shipment that is neither counted nor lost, the millionths that it holds of each line.
 fn uncounted_cargo(workspace: &Workspace, view: &OrderView) -> Result<Vec<Vec<i64>>> {
@@ -51,10 +53,12 @@ fn uncounted_cargo(workspace: &Workspace, view: &OrderView) -> Result<Vec<Vec<i6
 /// Whether all shipments together bring less than was ordered. One with unknown contents may bring all the rest.
 fn is_short(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     let cargo = uncounted_cargo(workspace, view)?;
+    let opening = OpeningQuantities::of(workspace, view)?;
     let is_known = cargo.iter().all(|held| held.iter().any(|amount| *amount > 0));
     let lacks_goods = view.lines.iter().enumerate().any(|(at, line)| {
         let amounts = cargo.iter().filter_map(|held| held.get(at).copied());
-        amounts.fold(millionths(&line.received), i64::saturating_add) < millionths(&line.ordered)
+        let delivered = millionths(&line.received).saturating_add(opening.delivered(&line.product));
+        amounts.fold(delivered, i64::saturating_add) < millionths(&line.ordered)
     });
     Ok(is_known && lacks_goods)
 }
@@ -102,9 +106,27 @@ fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     Ok(false)
 }
 
+/// Whether an order that was imported with a part delivered has received the rest.
+fn has_received_rest(pending: &PendingView<'_>, row: &Row) -> Result<bool> {
+    if row.r#type != "order" || row.status != "agreed" {
+        return Ok(false);
+    }
+    // The state and the details spare a list the history of each open order.
+    let order = parse_subject(&row.subject)?;
+    let state = pending.state_with_outbox(&order)?;
+    if matches!(state.as_deref(), Some(State::Order(state)) if !state.shipments.is_empty())
+        && let Some(opening) = if_here(details::read::<OpeningQuantities>(pending.workspace, &order))?.flatten()
+        && let Some(View::Order(view)) = pending.view_with_outbox(&order)?
+    {
+        return Ok(opening.completes(&view));
+    }
+    Ok(false)
+}
+
 /// The day after which the order is late; `None` if no goods are outstanding.
 pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Result<Option<NaiveDate>> {
     let is_running = match row.status.as_str() {
+        "agreed" if has_received_rest(&PendingView::new(workspace), row)? => false,
         "agreed" if row.due.is_some() || if_here(is_short(workspace, view))? == Some(true) => true,
         "agreed" | "delivered" => if_here(awaits_container(workspace, view))? == Some(true),
         _ => false,
@@ -115,6 +137,10 @@ pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Res
 /// Lists an order under its step and as late, and returns [`due_day`]. One that cannot be read goes by its row.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
     let row = derivation.row;
+    if derivation.or_mark(has_received_rest(derivation.pending, row))? == Some(true) {
+        derivation.relate_ranked(ORDER_KIND, "received", 0, None);
+        return Ok(None);
+    }
     let mut due = None;
     let mut is_late = derivation.is_late_by_row();
     if let Ok(Some(View::Order(view))) = derivation.view() {
@@ -131,9 +157,13 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
     Ok(due)
 }
 
-/// Gives the row of a part-delivered order its delivery date. If the order cannot be read, its facts say so.
+/// Gives the row of a part-delivered order its delivery date, until the rest has come. If the order cannot be read,
+/// its facts say so.
 pub fn show_deadline(pending: &PendingView<'_>, row: &mut Row) {
-    if row.r#type == "order"
+    if has_received_rest(pending, row) == Ok(true) {
+        "received".clone_into(&mut row.status);
+        row.due = None;
+    } else if row.r#type == "order"
         && matches!(row.status.as_str(), "agreed" | "delivered")
         && row.due.is_none()
         && let Ok(order) = parse_subject(&row.subject)

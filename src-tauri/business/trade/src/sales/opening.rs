@@ -1,13 +1,14 @@
 //! What of an order was delivered and invoiced before it was entered here.
 //!
-//! Those goods had left before the opening stock was counted, so they move no stock. Their invoices, if they are
-//! imported too, stand without an order.
+//! Those goods had left before the opening stock was counted, so they move no stock. Our invoices for them, if they
+//! are imported too, stand without an order; a supplier's may name the purchase.
 
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use systems::Payload;
+use systems::marketplace::view::OrderLineView;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::view::OrderView;
@@ -55,6 +56,16 @@ impl OpeningQuantities {
         self.line(product)
             .and_then(|line| line.delivered.millionths())
             .unwrap_or(0)
+    }
+
+    /// Whether these and the accepted goods complete an order, which the ledger cannot tell.
+    pub(crate) fn completes(&self, order: &OrderView) -> bool {
+        let is_complete = |line: &OrderLineView| {
+            let [ordered, received, rejected] =
+                [&line.ordered, &line.received, &line.rejected].map(|amount| amount.millionths_in(line.ordered.unit));
+            (received - rejected).saturating_add(self.delivered(&line.product)) >= ordered
+        };
+        !self.lines.is_empty() && order.lines.iter().all(is_complete)
     }
 
     /// In millionths of the product's unit.

@@ -6,6 +6,7 @@ import { payableUrl } from "../../../shared/billing/Payables";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
 import { renderPage, requestsOf } from "../../../test/render";
+import { dayText } from "../billing/inputs";
 import * as M from "../sales/fixtures";
 
 const SUPPLIER = `partner:${ME}:S`;
@@ -19,7 +20,7 @@ const EXCESS = {
 const refusal = (code: string) => () =>
   Promise.reject({ code, values: { value: "R-2", number: "PO-2" }, retry: false });
 
-function render(url: string, changes: { total: number; [member: string]: unknown }) {
+function render(url: string, changes: { total: number; [member: string]: unknown }, answers: object = {}) {
   const invoice = () => ({
     id: "item",
     subject: M.ORDER,
@@ -58,6 +59,8 @@ function render(url: string, changes: { total: number; [member: string]: unknown
     }),
     "supplier-posting-add": refusal("supplier-posting.repeated"),
     "supplier-invoice-save": refusal("supplier-invoice.elsewhere"),
+    "customer-terms": () => ({}),
+    ...answers,
   } as never);
 }
 
@@ -90,6 +93,27 @@ it("compares an invoice while it is typed, and repeats a number only when told t
       { invoice, allow_repeat: true },
     ]),
   );
+});
+
+it("proposes the due day by the supplier's terms, also if they have a wording and a deposit", async () => {
+  const schedule = [
+    { share: 3000, due: "deposit", days: 0 },
+    { share: 7000, due: "net", days: 10 },
+  ];
+  render(subjectUrl(M.ORDER), { total: 300 }, { "customer-terms": () => ({ schedule, payment_text: "30/70" }) });
+  fireEvent.click(await screen.findByText("Enter supplier invoice"));
+  await fill({ day: "2020-03-02" });
+  await waitFor(() => expect(screen.getByTestId("field-due")).toHaveValue(dayText("2020-03-12")));
+});
+
+it("shows a purchase as received when only its row knows that", async () => {
+  const detail = M.orderDetail({ seller: { partner: SUPPLIER }, invoices: [] });
+  render(
+    subjectUrl(M.ORDER),
+    { total: 300 },
+    { open: () => ({ ...detail, row: { ...detail.row, status: "received" } }) },
+  );
+  expect((await screen.findByTestId("order-steps")).lastChild).toHaveTextContent("next");
 });
 
 it("shows a purchase as paid once all of it is invoiced and paid", async () => {
