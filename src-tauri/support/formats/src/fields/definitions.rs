@@ -142,6 +142,7 @@ pub(super) const LOT_FIELDS: &[Field] = &[
     optional("maker", Text),
     optional("best_before", Text),
     optional("unsellable", Number),
+    optional("counted_on", Date),
 ];
 
 /// The fields of an order line. All but those of the product, its quantity and its price belong to the whole order.

@@ -189,6 +189,98 @@ fn a_stock_list_needs_no_lots_and_a_second_one_adds_or_replaces() {
     assert_eq!(stock(&app, "LAMP-1"), 0);
 }
 
+/// What the stock list of a day has of its first product.
+fn stock_on(app: &App, day: &str) -> Value {
+    call_ok(app, json!({ "call": "stock-list", "day": day }))["products"][0]["on_hand"][0]["value"].clone()
+}
+
+#[test]
+fn a_stock_list_counts_from_its_own_day() {
+    let folder = TestFolder::new();
+    let app = importer(&folder);
+    let list = |quantity: u32, day: &str| format!("Item,Quantity,Count date\nLAMP-1,{quantity},{day}\n");
+    bring(&app, "lots", &list(80, "2025-11-30"), json!({}));
+    assert_eq!(page(&app, "lot", "STOCK-LAMP-1")["stocktaking"]["day"], true);
+    let replace = json!({ "stock-list:all": "replace" });
+    bring(&app, "lots", &list(75, "2025-12-31"), replace.clone());
+    let held = ["2025-11-29", "2025-11-30", "2025-12-31"].map(|day| stock_on(&app, day));
+    assert_eq!(held, [Value::Null, json!(80), json!(75)]);
+
+    for (day, code) in [
+        ("2025-12-15", "import.stock-moved"),
+        ("2099-12-31", "import.count-ahead"),
+    ] {
+        let preview = look(&app, "lots", &list(70, day), replace.clone());
+        assert_eq!(preview["report"]["refused"][0]["code"], code, "{preview}");
+    }
+}
+
+/// A purchase of 100 lamps at EUR 10, of which 40 were delivered and invoiced before.
+fn part_delivered_purchase(app: &App) -> Value {
+    run(
+        app,
+        "partners",
+        "Supplier No,Name,Country\n7001,Ningbo Light Co,CN\n",
+        json!({}),
+    );
+    let file = "Order No,Supplier,Order date,Delivery date,Item,Qty,Delivered Qty,Invoiced Qty,Unit price,Currency,Incoterm\n\
+        PO-1,Ningbo Light Co,2025-09-01,2025-11-01,LAMP-1,100,40,40,10,EUR,FOB Ningbo\n";
+    bring(app, "orders", file, json!({}));
+    json!(own(app, "order", "PO-1"))
+}
+
+fn receive(app: &App, order: &Value, lot: &str, pieces: i64) {
+    let quantity = |value: i64| json!({ "value": value, "scale": 0, "unit": "H87" });
+    let line = json!({ "product": own(app, "product", "LAMP-1"), "number": lot, "received": quantity(pieces),
+        "rejected": quantity(0) });
+    let input = json!({ "order": order, "origin": "CN", "lines": [line] });
+    sign(app, json!({ "call": "review-goods-receipt", "input": input }));
+}
+
+#[test]
+fn what_a_supplier_invoiced_before_counts_once_with_or_without_its_invoice() {
+    for has_old_invoice in [false, true] {
+        let folder = TestFolder::new();
+        let app = importer(&folder);
+        let order = part_delivered_purchase(&app);
+        if has_old_invoice {
+            let file =
+                "Invoice No,Supplier,Order No,Date,Currency,Amount\nN-1,Ningbo Light Co,PO-1,2025-10-01,EUR,400\n";
+            assert_accepted(&run(&app, "supplier-invoices", file, json!({})), 1);
+        }
+        let book = call_ok(&app, json!({ "call": "payable-book", "subject": order }));
+        assert_eq!(book["settlement"]["uninvoiced"], 60_000, "{has_old_invoice}");
+
+        receive(&app, &order, "B-1", 50);
+        let today = call_ok(&app, json!({ "call": "stock-list" }))["day"].take();
+        let invoice = json!({ "number": "N-2", "day": today, "due": today,
+            "total": { "amount": 60_000, "currency": "EUR" } });
+        call_ok(
+            &app,
+            json!({ "call": "supplier-invoice-save", "order": order, "invoice": invoice }),
+        );
+        let found = call_ok(&app, json!({ "call": "invoice-match", "order": order }));
+        assert_eq!(
+            (&found["invoiced"], &found["differences"][0]["code"]),
+            (&json!(100_000), &json!("consequence.match-above-received")),
+            "{has_old_invoice}"
+        );
+    }
+}
+
+#[test]
+fn the_rest_completes_a_purchase_that_was_delivered_in_part() {
+    let folder = TestFolder::new();
+    let app = importer(&folder);
+    let order = part_delivered_purchase(&app);
+    for (lot, pieces, status, late) in [("B-1", 59, "agreed", 1), ("B-2", 1, "received", 0)] {
+        receive(&app, &order, lot, pieces);
+        assert_eq!(page(&app, "order", "PO-1")["row"]["status"], status);
+        assert_eq!(list_table(&app, "orders", status)["rows"][0]["status"], status);
+        assert_eq!(list_table(&app, "orders", "late")["total"], late);
+    }
+}
+
 #[test]
 fn a_column_of_damaged_goods_can_be_deducted() {
     let folder = TestFolder::new();

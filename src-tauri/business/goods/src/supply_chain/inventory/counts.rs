@@ -175,6 +175,12 @@ impl Stock {
         Ok(moves)
     }
 
+    /// Whether anything has changed [`Self::total`] after a day.
+    pub fn has_moved_after(&self, workspace: &Workspace, day: NaiveDate) -> Result<bool> {
+        let moves = self.moves_since(workspace, stock_model(workspace)?, day)?;
+        Ok(moves.iter().any(|moved| moved.day > day))
+    }
+
     /// The stock whose counts cover this one: that with which a surplus was found, or else itself.
     pub(crate) fn counted_with(&self, pending: &PendingView<'_>) -> Result<Self> {
         let state = pending.state_with_outbox(&self.lot)?;
@@ -310,8 +316,14 @@ impl Stock {
         Ok((changes, entry))
     }
 
-    /// The records that count the deliveries of one lot now; none if the books have that total. The first takes a surplus.
-    pub fn count_together(workspace: &Workspace, stocks: &[Self], counted: i64) -> Result<Vec<Change>> {
+    /// The records that count the deliveries of one lot now, or on a past `day` after which they have not moved; none
+    /// if the books have that total. The first takes a surplus.
+    pub fn count_together(
+        workspace: &Workspace,
+        stocks: &[Self],
+        counted: i64,
+        day: Option<NaiveDate>,
+    ) -> Result<Vec<Change>> {
         let mut difference = counted;
         for stock in stocks {
             difference -= stock.total(workspace)?;
@@ -321,7 +333,11 @@ impl Stock {
             let booked = stock.total(workspace)?;
             let share = difference.max(-booked);
             if share != 0 {
-                let (before, mut entry) = stock.adjustment(workspace, share, &stock.next_time(workspace)?)?;
+                let at = match day {
+                    Some(day) => stock.time_on(workspace, day, AdjustmentReason::Count)?,
+                    None => stock.next_time(workspace)?,
+                };
+                let (before, mut entry) = stock.adjustment(workspace, share, &at)?;
                 entry.counted = Some(Quantity::from_millionths(booked + share, entry.change.unit));
                 entry.booked = Some(Quantity::from_millionths(booked, entry.change.unit));
                 changes.extend(before);

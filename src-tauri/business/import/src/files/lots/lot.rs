@@ -42,9 +42,10 @@ use workspace::records::details::Change;
 /// Characters of a product's number in that of its stock without a lot number, which may have 60.
 const PRODUCT_CHARS: usize = 54;
 
-/// What the rows say of a lot's making.
+/// What the rows say of a lot's making and its count.
 struct Making {
     day: Option<NaiveDate>,
+    counted_on: Option<NaiveDate>,
     place: Option<Place>,
     origin: Option<String>,
 }
@@ -63,7 +64,8 @@ struct Listed {
 pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
     let listed = read_goods(context, group);
     let making = Making {
-        day: read_day(context, group.stating("made")),
+        day: read_day(context, group.stating("made"), "made", "import.day-ahead"),
+        counted_on: read_day(context, group.stating("counted_on"), "counted_on", "import.count-ahead"),
         place: group.stating("place").parse_place("place"),
         origin: group.stating("origin").parse_country("origin"),
     };
@@ -105,7 +107,7 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         Some(Meaning::Applied) => Vec::new(),
         Some(meaning) => {
             let amount = quantity.millionths_in(product.unit);
-            return second_list::count(context, &deliveries, product, amount, meaning).map(Some);
+            return second_list::count(context, row, &deliveries, product, amount, making.counted_on, meaning);
         }
     };
     if !differences.is_empty() {
@@ -203,7 +205,7 @@ fn new_lot(
         quantity: quantity.clone(),
         net_grams: None,
         at: start_of_day(
-            making.day.unwrap_or(context.today),
+            making.day.or(making.counted_on).unwrap_or(context.today),
             &place,
             context.workspace.clock.now(),
         ),
@@ -263,6 +265,10 @@ fn lot_values(listed: &Listed, making: &Making, maker: Option<&Firm>, best_befor
         ("product", Some(ImportValue::Text(listed.product.label.clone()))),
         ("unit", Some(ImportValue::Unit(listed.quantity.unit))),
         ("made", making.day.map(|day| ImportValue::Day(day.to_string()))),
+        (
+            "counted_on",
+            making.counted_on.map(|day| ImportValue::Day(day.to_string())),
+        ),
         ("best_before", best_before.map(BestBefore::value)),
         ("place", making.place.clone().map(ImportValue::Place)),
         ("maker", maker.map(Firm::value)),
@@ -352,10 +358,15 @@ fn choose_number(
     Ok(number)
 }
 
-fn read_day(context: &Context<'_>, row: &mut RowParser<'_>) -> Option<NaiveDate> {
-    let day = row.parse_day("made")?;
+fn read_day(
+    context: &Context<'_>,
+    row: &mut RowParser<'_>,
+    field: &'static str,
+    if_ahead: &'static str,
+) -> Option<NaiveDate> {
+    let day = row.parse_day(field)?;
     if day > context.today {
-        row.add_error("made", &row.text("made")?, "import.day-ahead");
+        row.add_error(field, &row.text(field)?, if_ahead);
     }
     Some(day)
 }
@@ -518,7 +529,7 @@ fn other_goods(
 fn other_values(
     context: &Context<'_>,
     stored: &LotView,
-    Making { day, place, origin }: Making,
+    Making { day, place, origin, .. }: Making,
     maker: Option<Firm>,
 ) -> Vec<(&'static str, String)> {
     let mut kept = Vec::new();

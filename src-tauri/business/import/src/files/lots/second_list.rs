@@ -5,6 +5,7 @@ use crate::files::documents::Document;
 use crate::files::rows::RowParser;
 use crate::files::types::ImportChange;
 use base::error::Result;
+use chrono::NaiveDate;
 use formats::answers::{Question, question_id};
 use formats::cell_value::quantity_value;
 use goods::supply_chain::inventory::counts::{Stock, lot_state};
@@ -70,28 +71,42 @@ pub(super) fn ask(context: &Context<'_>, row: &mut RowParser<'_>, lots: &[Subjec
     }))
 }
 
-/// The count after which the deliveries of a lot hold the listed millionths, or so many more.
+/// The count after which the deliveries of a lot hold the listed millionths, or so many more. A list of an earlier
+/// day does not replace stock that has moved since.
 pub(super) fn count(
     context: &Context<'_>,
+    row: &mut RowParser<'_>,
     lots: &[Subject],
     product: &Product,
     listed: i64,
+    counted_on: Option<NaiveDate>,
     meaning: Meaning,
-) -> Result<Document> {
+) -> Result<Option<Document>> {
     let stocks = Vec::from_iter(lots.iter().map(|lot| Stock::new(lot, None)));
+    let past_day = counted_on.filter(|day| *day < context.today);
+    let mut has_moved = false;
     let mut booked = 0_i64;
     for stock in &stocks {
+        if let Some(day) = past_day {
+            has_moved |= stock.has_moved_after(context.workspace, day)?;
+        }
         booked = booked.saturating_add(stock.total(context.workspace)?);
     }
+    if has_moved && meaning == Meaning::Replaces {
+        let day = row.text("counted_on").unwrap_or_default();
+        row.add_error("counted_on", &day, "import.stock-moved");
+        return Ok(None);
+    }
+    let day = past_day.filter(|_| !has_moved);
     let counted = match meaning {
         Meaning::Adds => booked.saturating_add(listed),
         _ => listed,
     };
     if counted == booked {
-        return Ok(Document::unchanged());
+        return Ok(Some(Document::unchanged()));
     }
     let value = |amount| Some(quantity_value(&Quantity::from_millionths(amount, product.unit)));
-    Ok(Document {
+    Ok(Some(Document {
         differences: Some(vec![ImportChange {
             field: "quantity".to_owned(),
             old: value(booked),
@@ -100,8 +115,8 @@ pub(super) fn count(
             applied: true,
         }]),
         build: Some(Box::new(move |workspace| {
-            Stock::count_together(workspace, &stocks, counted)
+            Stock::count_together(workspace, &stocks, counted, day)
         })),
         ..Document::default()
-    })
+    }))
 }
