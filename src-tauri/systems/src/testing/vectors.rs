@@ -193,7 +193,7 @@ fn vectors_of(set: RuleSet) -> Vec<Vector> {
 
 #[test]
 fn frozen_sets_give_the_frozen_outcomes() {
-    for set in [RuleSet::Two, RuleSet::Three, RuleSet::Four] {
+    for set in [RuleSet::Two, RuleSet::Three, RuleSet::Four, RuleSet::Five] {
         for (line, vector) in (1..).zip(vectors_of(set)) {
             assert_eq!(
                 vector.replay(set),
@@ -206,9 +206,17 @@ fn frozen_sets_give_the_frozen_outcomes() {
 }
 
 #[test]
-fn set_5_judges_every_record_as_set_4_does() {
-    for vector in vectors_of(RuleSet::Four) {
-        assert_eq!(vector.replay(RuleSet::Five), vector.outcome, "{}", vector.record);
+fn set_5_differs_from_set_4_only_in_the_states_after_closing_an_order() {
+    let mut differing = vectors_of(RuleSet::Five);
+    differing.retain(|vector| vector.replay(RuleSet::Four) != vector.outcome);
+    assert!(!differing.is_empty());
+    for vector in differing {
+        let is_accepted = matches!(vector.outcome, Outcome::Accepted(_));
+        assert!(
+            is_accepted && vector.record.contains(r#""close":"#),
+            "{}",
+            vector.record
+        );
     }
 }
 
@@ -237,6 +245,7 @@ fn every_kind_and_rule_has_a_vector() {
     assert_eq!(without_vector(RuleSet::Two), left_out);
     assert_eq!(without_vector(RuleSet::Three), left_out);
     assert_eq!(without_vector(RuleSet::Four), left_out);
+    assert_eq!(without_vector(RuleSet::Five), left_out);
 }
 
 /// Set 1 stands in for a version with other rules: it judges some records differently, and gives some other states.

@@ -1,11 +1,12 @@
-//! Scenarios in which customs and payment records reach a contract by propagation, without naming it.
+//! Scenarios in which customs, payment and order records reach a contract by propagation, without naming it.
 
 use super::lifecycle::{
     CONTRACT, accepted_contract, advance_days, carried_by_c, claim_step, late_delivery_clause, scenario_from_parts,
     step,
 };
-use crate::testing::trade::{ORDER, SHIPMENT};
-use crate::testing::{Scenario, Step, amount, day};
+use crate::RuleSet;
+use crate::testing::trade::{self, ORDER, SHIPMENT};
+use crate::testing::{Scenario, Step, World, amount, day, run_scenario_in};
 use serde_json::json;
 
 /// A customs hold reduces a delay of five days to three.
@@ -66,4 +67,28 @@ pub(super) fn late_payment_scenario() -> Scenario {
             ],
         ],
     )
+}
+
+#[test]
+fn closing_a_short_order_reaches_its_contract_from_set_5_on() {
+    let line = json!({"product": "product:@M:COVER", "received": amount(19, "H87")});
+    let received = json!({"order": ORDER, "shipment": SHIPMENT, "lines": [line], "at": day(26)});
+    let offered = json!({"order": ORDER, "change": {"close": {}}});
+    let agreed = json!({"order": ORDER, "offer": "#offer", "agreed": {"close": {}}});
+    for rules in [RuleSet::Four, RuleSet::Five] {
+        let parts = vec![
+            accepted_contract(json!([late_delivery_clause(0)])),
+            trade::plan_and_pack(),
+            trade::transport_steps(25),
+            trade::delivery_steps(26),
+            vec![
+                step("", "B", "marketplace.received", received.clone(), ""),
+                step("offer", "M", "marketplace.change-offered", offered.clone(), ""),
+                step("", "B", "marketplace.change-answered", agreed.clone(), ""),
+            ],
+        ];
+        let world = run_scenario_in(World::with_rule_set(rules), scenario_from_parts("closing", parts));
+        let contract = serde_json::to_value(world.state(CONTRACT)).unwrap();
+        assert_eq!(contract["closed"].is_string(), rules == RuleSet::Five, "{contract}");
+    }
 }
