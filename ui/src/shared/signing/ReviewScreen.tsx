@@ -2,7 +2,7 @@
 // fingerprint for a second person to compare. One key press signs.
 
 import { Button } from "@mantine/core";
-import { IconArrowRight, IconSignature } from "@tabler/icons-react";
+import { IconAlertTriangle, IconArrowRight, IconSignature } from "@tabler/icons-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { asUserError, errorMessage } from "../../api/errors";
 import type {
@@ -42,6 +42,7 @@ import {
   enclosureWarnings,
   isInvoiceDifference,
   isRecallWarning,
+  isWordedAsWarning,
   lotWarnings,
   recallWarnings,
   SIGN_KEY_QUIET_MS,
@@ -93,8 +94,12 @@ export function SigningEffects(props: { effects: SigningEffect[] }) {
       {props.effects
         .filter(({ code }) => isShown(code))
         .map((c, n) => (
-          <li key={n}>
-            <IconArrowRight size={14} aria-hidden="true" />
+          <li key={n} data-warning={isWordedAsWarning(c) || undefined}>
+            {isWordedAsWarning(c) ? (
+              <IconAlertTriangle size={14} aria-hidden="true" />
+            ) : (
+              <IconArrowRight size={14} aria-hidden="true" />
+            )}
             <span>
               {t([`consequences.${c.code.replace(/^consequence\./, "")}`, "consequences.other"], {
                 ...f.values(c),

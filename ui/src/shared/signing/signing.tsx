@@ -89,7 +89,7 @@ const isAboutStock = ({ code }: { code: string }) => code.startsWith("consequenc
 const WARNING_WORD = /^(Warning:|Achtung:|警告：|请?注意：)/;
 
 /** The message decides, so that a new warning needs no entry in a list. */
-const isWordedAsWarning = ({ code }: { code: string }) =>
+export const isWordedAsWarning = ({ code }: { code: string }) =>
   WARNING_WORD.test(i18next.t(code.replace("consequence.", "consequences.")));
 
 /** Whether a review says something that must be seen even where a form signs in one step. */
