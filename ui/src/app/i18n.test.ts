@@ -53,6 +53,13 @@ describe("translations", () => {
     expect(i18next.getFixedT(language)("status.unsent", { count: 12_345 })).toBe(expected);
   });
 
+  it("end a sentence with one full stop after a name that has its own", async () => {
+    await loadLanguage("en");
+    const admitted = (name: string) => i18next.getFixedT("en")("joining.admitted", { name });
+    expect(admitted("Lamp Co., Ltd.")).toBe("Your company is admitted to Lamp Co., Ltd.");
+    expect(admitted("1..9 Lamps")).toBe("Your company is admitted to 1..9 Lamps.");
+  });
+
   it("leave out the files that the window does not need", () => {
     expect(Object.keys(english).filter((key) => /^(cli|terminal|paper|kit|not-proved)\./.test(key))).toEqual([]);
   });

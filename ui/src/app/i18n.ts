@@ -1,6 +1,6 @@
 // Sets up i18next, loading each language from `locales/` on demand.
 
-import i18next, { type FormatterModule } from "i18next";
+import i18next, { type FormatterModule, type PostProcessorModule } from "i18next";
 import { initReactI18next } from "react-i18next";
 
 type Messages = Record<string, string>;
@@ -60,8 +60,16 @@ const COUNT_FORMATTER: FormatterModule = {
   },
 };
 
+/** Many firms' names end in "Ltd.", and many messages end in a name. */
+const ONE_FULL_STOP: PostProcessorModule = {
+  type: "postProcessor",
+  name: "one-full-stop",
+  process: (text) => text.replace(/(\p{L})\.\.(?= |$)/gu, "$1."),
+};
+
 i18next
   .use(initReactI18next)
+  .use(ONE_FULL_STOP)
   .use(COUNT_FORMATTER)
   .init({
     resources: {},
@@ -69,6 +77,7 @@ i18next
     fallbackLng: "en",
     keySeparator: false,
     interpolation: { escapeValue: false, prefix: "{", suffix: "}", alwaysFormat: true },
+    postProcess: ONE_FULL_STOP.name,
     returnNull: false,
     // Re-render when a language is added, for views that use all languages, such as the command search.
     react: { bindI18nStore: "added" },
