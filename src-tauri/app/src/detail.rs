@@ -125,6 +125,8 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         confirmed,
         has_voids,
     } = found;
+    // Read before the view, which hides an outdated copy's offer: the mark may arrive while the page is built.
+    let is_withheld = confirmed > 0 && workspace.node.is_withheld(&subject)?;
     let mut view = build_view(&pending, &subject, &entry, &records)?.ok_or_else(unknown)?;
     hooks::complete_view(workspace, &mut view)?;
     let timeline = page_timeline(&pending, &subject, records.get(..confirmed).filter(|_| !has_voids))?;
@@ -166,7 +168,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
             .collect(),
         grants: Some(grants).filter(|grants| !grants.is_empty()),
         archived: workspace.node.is_archived(&subject)?.then_some(true),
-        withheld: (confirmed > 0 && workspace.node.is_withheld(&subject)?).then_some(true),
+        withheld: is_withheld.then_some(true),
         inherited_recalls,
         source: match &view {
             View::Event(_) => import::files::source_file(workspace, records.first())?,
