@@ -4,7 +4,7 @@ import { Button, Checkbox, NativeSelect } from "@mantine/core";
 import { useState } from "react";
 import type { ParcelDeclareMode } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { Banner, ButtonRow, Paragraph, SecondaryButton } from "../../../components/Blocks";
+import { Banner, ButtonRow, Hint, Paragraph, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { ConcernList } from "../../../shared/goods/Concerns";
@@ -114,6 +114,7 @@ export default function DeclareDialog({ orders, onClose }: { orders: string[]; o
           {(isReady || !done) && (
             <Paragraph>{t("parcel-customs.ready", { exports: data.exports, imports: data.imports })}</Paragraph>
           )}
+          {data.imports > 0 && <Hint>{t("parcel-customs.restricted")}</Hint>}
           {data.declared_before > 0 && (!done || showsAll) && (
             <NativeSelect
               label={t("parcel-customs.before", { n: data.declared_before })}
