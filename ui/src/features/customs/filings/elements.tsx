@@ -30,7 +30,13 @@ export function useElementTexts() {
 /** Names the missing elements in one sentence, and each malformed one with its reason. */
 export function Gaps({ elements, id }: { elements: DataElement[]; id: string }) {
   const { t, f } = useLocale();
-  const { label } = useElementTexts();
+  const texts = useElementTexts();
+  // The form has a person's details in a folded group, and under other names than customs use.
+  const label = (element: DataElement) => {
+    const name = texts.label(element);
+    const [person, field] = element.name.split(".");
+    return field ? t("filings.of-person", { name, person: t(`fields.${person}`), field: t(`fields.${field}`) }) : name;
+  };
   const faulty = elements.filter(isFaulty);
   if (faulty.length === 0) return null;
   const missing = faulty.filter((one) => !one.value);

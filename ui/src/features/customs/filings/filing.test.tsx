@@ -38,7 +38,9 @@ it("asks only for missing entries, signs them with the proposed ones, and names 
   fireEvent.change(await screen.findByTestId("field-import_form.office"), { target: { value: " DE002851" } });
   expect(screen.getByText("No preference (100)")).toBeTruthy();
   expect(screen.queryByTestId("field-import_form.preference")).toBeNull();
-  expect(screen.getByTestId("form-gaps").textContent).toBe("Missing: Exporter’s street");
+  expect(screen.getByTestId("form-gaps").textContent).toBe(
+    "Missing: Exporter’s street (under Exporter → Change → Postal address)",
+  );
   expect((await screen.findByTestId("landed-lacks")).textContent).toContain("The total lacks");
   expect((await screen.findAllByTestId("rules-date")).at(-1)?.textContent).toContain("No duty rates imported");
   fireEvent.click(screen.getByTestId("review"));
