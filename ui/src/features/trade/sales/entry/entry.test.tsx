@@ -361,6 +361,22 @@ it("splits a block with quoted cells and inch marks", () => {
   ]);
 });
 
+it.each([
+  [10, "9.50"],
+  [3, ""],
+])("starts a purchase from a listing's currency and its exact price for %i units", async (price_per, price) => {
+  const subject = M.COVER.replace("product", "listing");
+  const page = { price: { amount: 9_500, currency: "CNY" }, price_per };
+  const view = { type: "listing", subject, product: M.COVER, seller: M.SELLER, unit: "H87", page };
+  const transport = renderPage(READY_SESSION, `#/form/marketplace.ordered?about=${encodeURIComponent(subject)}`, {
+    ...CORE,
+    open: () => ({ ...M.orderDetail(), row: M.namedRow(subject, "listing", "Cover"), view }),
+  });
+  await waitFor(() => expect(requestsOf(transport, "order-draft").some(({ party }) => party)).toBe(true));
+  expect(await screen.findByTestId("field-lines.0.price")).toHaveValue(price);
+  expect(screen.getByTestId("field-currency")).toHaveValue("CNY");
+});
+
 it("starts a quotation from the list price of our listing, if that is in its currency", async () => {
   const offer = { picture: null, price: { amount: 3_850, currency: "USD" }, price_per: 10 };
   renderPage(READY_SESSION, "#/form/marketplace.quotation-issued", {

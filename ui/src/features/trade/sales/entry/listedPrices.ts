@@ -1,7 +1,7 @@
-// The prices of our listings, from which a quotation starts where no price list has one.
+// The prices of listings, from which a purchase starts, and a quotation where no price list has one.
 
 import { useMemo } from "react";
-import type { Row } from "../../../../api/generated";
+import type { Money, Row } from "../../../../api/generated";
 import { minorDigits } from "../../../../shared/format/money";
 import { useAllRows } from "../../../../shared/list/allRows";
 import type { LineRow } from "./lines";
@@ -11,12 +11,18 @@ const PRICE_DIGITS = 4;
 
 const productOf = (listing: string) => listing.replace(/^listing:/, "product:");
 
-/** Unit prices by product. A price in another currency, or one that would have to be rounded, is left out. */
+/** The price of one unit, unless it would have to be rounded. */
+export function unitPrice({ amount, currency }: Money, units = 1): number | undefined {
+  const price = (amount * 10 ** (PRICE_DIGITS - minorDigits(currency))) / units;
+  return Number.isSafeInteger(price) ? price : undefined;
+}
+
+/** Unit prices by product. A price in another currency is left out. */
 export function listedPrices(listings: Row[], currency: string): Map<string, number> {
   const prices = listings.flatMap(({ subject, offer }): Array<[string, number]> => {
     if (offer?.price?.currency !== currency) return [];
-    const price = (offer.price.amount * 10 ** (PRICE_DIGITS - minorDigits(currency))) / offer.price_per;
-    return Number.isSafeInteger(price) ? [[productOf(subject), price]] : [];
+    const price = unitPrice(offer.price, offer.price_per);
+    return price === undefined ? [] : [[productOf(subject), price]];
   });
   return new Map(prices);
 }

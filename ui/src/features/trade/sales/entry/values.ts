@@ -5,6 +5,7 @@ import {
   type Delivery,
   type Detail,
   type Line,
+  type ListingView,
   type OrderInput,
   type OrderPurpose,
   type OrderTerms,
@@ -29,6 +30,7 @@ import { orderOf, pricesOf, termsOf } from "../prefill";
 import { type ChargeValues, parseCharges, pricingValues, withFreeGoods } from "./charges";
 import { quantityCells } from "./lineDetails";
 import { isBlank, type LineContext, type LineRow, parseLine, parseMoney, priceText, problem } from "./lines";
+import { unitPrice } from "./listedPrices";
 import { netDays, scheduleRows } from "./schedule";
 import {
   ADDRESS_FIELDS,
@@ -141,6 +143,15 @@ function requestValues({ buyer, terms }: TenderView, label: ProductLabel): FormV
   return { ...recordValues(body, {}, label), reference: terms.number, rows };
 }
 
+/** A listing's product. A purchase also takes its currency and price. */
+function listingValues({ product, unit, page }: ListingView, purpose: OrderPurpose, label: ProductLabel): FormValues {
+  const row = { ...label(product), subject: product, unit };
+  if (purpose !== "purchase" || !page.price) return { rows: [row] };
+  const { currency } = page.price;
+  const price = unitPrice(page.price, page.price_per);
+  return { currency, rows: [{ ...row, price: price === undefined ? undefined : priceText(price, currency) }] };
+}
+
 /** The values that the subject on whose page the form was opened gives. */
 export function subjectValues(detail: Detail | null, purpose: OrderPurpose, me: string, label: ProductLabel) {
   const order = orderOf({ detail });
@@ -156,8 +167,8 @@ export function subjectValues(detail: Detail | null, purpose: OrderPurpose, me: 
   if (request) return requestValues(request, label);
   const listing = viewOf(detail, "listing");
   const other = listing?.seller ?? viewOf(detail, "party")?.party ?? viewOf(detail, "partner")?.subject;
-  const rows = listing ? [{ ...label(listing.product), subject: listing.product, unit: listing.unit }] : undefined;
-  return withoutEmpty({ [sideOf(purpose)]: other === me ? undefined : other, rows });
+  const listed = listing && listingValues(listing, purpose, label);
+  return withoutEmpty({ [sideOf(purpose)]: other === me ? undefined : other, ...listed });
 }
 
 /** The values that repeat an order: all but its references, with as many days to deliver as it had. */
