@@ -42,6 +42,9 @@ export function preferredCurrency(country: string | undefined, buys = false): st
   const last = (buys && localStorage.getItem(PURCHASE_CURRENCY_KEY)) || localStorage.getItem(LAST_CURRENCY_KEY);
   return last && CURRENCIES.includes(last) ? last : (nationalCurrency(country) ?? "USD");
 }
+/** The currency of a sale or purchase for which no terms name one. Exports from China are seldom priced in its own. */
+export const tradeCurrency = (country: string | undefined, buys = false): string =>
+  preferredCurrency(country === "CN" ? "US" : country, buys);
 export const rememberCurrency = (currency: string, buys = false): void =>
   localStorage.setItem(buys ? PURCHASE_CURRENCY_KEY : LAST_CURRENCY_KEY, currency);
 

@@ -19,8 +19,11 @@ import { DeclaredFormPage } from "../../../shared/form/FormPage";
 import { Foldable, MoreFields } from "../../../shared/form/MoreFields";
 import type { FormPageProps } from "../../../shared/form/spec";
 import { joinParts, useLocale } from "../../../shared/format/format";
+import { rememberCurrency, tradeCurrency } from "../../../shared/format/money";
 import { navigate } from "../../../shared/navigation/route";
+import { useSession } from "../../../shared/session/session";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
+import { partyRef } from "../sales/entry/values";
 import { useReviewWithGoods } from "../sales/GoodsQuestion";
 import { BillingAmounts } from "./BillingAmounts";
 import { BillingScope, CustomerField, RESET } from "./BillingScope";
@@ -168,10 +171,24 @@ function BillingFields(part: FieldsProps) {
   );
 }
 
+/** A new invoice without an order starts in the currency in which an order of its customer would. */
+function useUsualCurrency({ credits, replaces }: BillingTask, draft: BillingDraft | undefined) {
+  const country = useSession().party_view?.profile.country;
+  const customer = draft && hasNoOrder(draft) && !credits && !replaces ? draft.target.subject : "";
+  const party = partyRef(customer.replace(/^party:(.*):self$/, "$1"));
+  const { data } = useCall({ call: "order-draft", purpose: "sale", party }, { enabled: customer !== "" });
+  return data && (data.usual.currency ?? tradeCurrency(country));
+}
+
 /** The draft for what is typed. The last one stays while the next is calculated, or refused. */
 function useBillingDraft(task: BillingTask, typed: Partial<BillingValues>, record: string | undefined) {
   const [draft, setDraft] = useState<BillingDraft>();
-  const { input, problems } = useMemo(() => assemble(task, typed, draft), [task, typed, draft]);
+  const usual = useUsualCurrency(task, draft);
+  const currency = typed.currency ?? usual;
+  const { input, problems } = useMemo(
+    () => assemble(task, { ...typed, currency }, draft),
+    [task, typed, currency, draft],
+  );
   const [settled] = useDebouncedValue(input, 200);
   const query = useCall({ call: "billing-draft", input: settled, corrects: record ? { record } : undefined });
   if (query.data && query.data !== draft) setDraft(query.data);
@@ -216,6 +233,7 @@ function BillingForm(props: FormPageProps & { about: string }) {
       if (problems.length > 0) focusFirstInvalid(formRef.current);
       if (unparsed.length === 0 && draft) {
         await ask((answers) => call({ call: "billing-review", input, corrects, goods: Object.values(answers)[0] }));
+        if (typed.currency && input.currency) rememberCurrency(input.currency);
       }
       return [];
     });

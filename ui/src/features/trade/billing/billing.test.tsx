@@ -14,6 +14,7 @@ import type {
   Review,
   TimelineEntry,
 } from "../../../api/generated";
+import { rememberCurrency } from "../../../shared/format/money";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderPage, requestsOf } from "../../../test/render";
@@ -216,12 +217,17 @@ describe("invoice form", () => {
     expect(screen.getByTestId("vat-basis")).toHaveTextContent("remembered for this customer and route");
   });
 
-  it("bills a service with VAT to a customer without an order", async () => {
+  it.each([
+    ["CNY", "CNY"],
+    [undefined, "GBP"],
+  ])("bills a service with VAT without an order, in the usual currency (%s) or the last", async (usual, currency) => {
+    rememberCurrency("GBP");
     const user = userEvent.setup();
     const about = `partner:${ME}:K1`;
     const target = { ...draft().target, type: "partner", subject: about };
     const transport = renderPage(READY_SESSION, formUrl("marketplace.invoiced", about), {
       "billing-draft": () => ({ ...draft(), target, lines: [], orders: [] }),
+      "order-draft": () => ({ number: "SO-1", usual: { currency: usual }, price_list: null }),
       "bank-accounts": () => [],
       "billing-review": () => review({}),
     });
@@ -229,7 +235,7 @@ describe("invoice form", () => {
     await user.type(screen.getByTestId("field-vat"), "6");
     await user.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");
-    const input = { about, fees: [{ kind: "other", amount: 8_000 }], vat: { rate: 600, included: false } };
+    const input = { about, currency, fees: [{ kind: "other", amount: 8_000 }], vat: { rate: 600, included: false } };
     expect(requestsOf(transport, "billing-review")[0]?.input).toMatchObject(input);
   });
 });

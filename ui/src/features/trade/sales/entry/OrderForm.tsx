@@ -20,7 +20,7 @@ import { MoreFields } from "../../../../shared/form/MoreFields";
 import { openPrefilled } from "../../../../shared/form/open";
 import type { FormPageProps } from "../../../../shared/form/spec";
 import { idOf, useLocale } from "../../../../shared/format/format";
-import { preferredCurrency } from "../../../../shared/format/money";
+import { tradeCurrency } from "../../../../shared/format/money";
 import { type RouteTarget, replaceRoute, routeTarget } from "../../../../shared/navigation/route";
 import type { SubjectNames } from "../../../../shared/records/RecordBody";
 import { useSession } from "../../../../shared/session/session";
@@ -79,8 +79,7 @@ export function OrderFormPage(props: FormPageProps) {
     again: saved?.again ?? props.resubmits ?? undefined,
     back: saved?.back ?? props.back ?? undefined,
   };
-  // Exports from China are seldom priced in its own currency.
-  const currency = preferredCurrency(country === "CN" ? "US" : country, purpose === "purchase");
+  const currency = tradeCurrency(country, purpose === "purchase");
   return <OrderForm {...props} {...{ origin, number, currency, form, repeats }} detail={continued} />;
 }
 
