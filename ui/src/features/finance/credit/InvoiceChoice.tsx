@@ -1,4 +1,4 @@
-// Selects one of our invoices that can be financed, shown with its amount and due date.
+// Selects one of our invoices that can be financed, shown with its due date and what is left to pay after a deposit.
 
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
@@ -48,7 +48,7 @@ export function InvoiceChoice({ label, path, problems, value, set }: CustomField
       row.number,
       f.local(row.other ?? row.name),
       row.marks?.other,
-      row.trade?.amount && f.money(row.trade.amount),
+      row.trade?.balance && f.money(row.trade.balance),
       row.due && t("credit.due-on", { day: f.day(row.due) }),
     ),
   }));

@@ -448,12 +448,13 @@ describe("invoice financing", () => {
     expect(await screen.findByTestId("decline-reason")).toHaveTextContent("Silk Bank has declinedOver limit");
   });
 
-  it("offers only invoices that can be financed, with their amounts", async () => {
+  it("offers only invoices that can be financed, with their amounts after the deposit", async () => {
     const user = userEvent.setup();
     const rowOf = (number: string) => ({ ...lotRow(0), type: "invoice", subject: `invoice:${ME}:${number}`, number });
     const rows = ["R0", "R1"].map(rowOf);
+    const facts = { amount: { ...amount, amount: 6_000_000 }, balance: amount };
     const transport = renderPage(freshSession, "#/form/credit.finance-asked", {
-      list: () => ({ rows, trade: [{ amount }, { amount }], total: 2, chips: {} }),
+      list: () => ({ rows, trade: [facts, facts], total: 2, chips: {} }),
       open: (request: Call) => {
         const isFree = "subject" in request && request.subject === INVOICE;
         const actions = [{ kind: "credit.finance-asked", refused: isFree ? null : "credit.invoice-pledged" }];
