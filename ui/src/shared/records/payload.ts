@@ -33,6 +33,9 @@ export function kindKeys(record: Payload, privateFields: object = {}): string[] 
   // It also closes an invoice that was credited or written off.
   if (record.kind === "marketplace.payment-confirmed.1" && record.body.whole && !record.body.payment)
     return [`${key}.closed`];
+  if (record.kind === "marketplace.change-offered.1") return [`${key}.${Object.keys(record.body.change)[0]}`, key];
+  if (record.kind === "marketplace.change-answered.1" && record.body.agreed)
+    return [`${key}.${Object.keys(record.body.agreed)[0]}`, key];
   if (record.kind === "credit.guarantee-payment.1") return [`${key}.${record.body.payment}`, key];
   if (record.kind === "credit.loan-updated.1") return [`${key}.${record.body.step}`, key];
   if (record.kind === "contracts.dispute-answered.1") return [`values.answer.${record.body.answer}`, key];
