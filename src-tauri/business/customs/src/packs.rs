@@ -11,6 +11,11 @@ use systems::shared::goods::LocalText;
 use systems::shared::money::Bps;
 use ts_rs::TS;
 
+/// The digits of a subheading of the Harmonized System.
+pub const HS_DIGITS: usize = 6;
+/// The digits of a code in the EU's tariff.
+pub const TARIC_DIGITS: usize = 10;
+
 /// The confidence in a rule's accuracy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
@@ -420,6 +425,20 @@ impl Packs {
     #[must_use]
     pub fn bundled() -> &'static Self {
         &BUNDLED_PACKS
+    }
+
+    /// How many digits of a tariff code tell the items of an import apart: all under H1, and otherwise those that H7
+    /// demands with this procedure code.
+    #[must_use]
+    pub fn item_digits(&self, regime: Option<Regime>, procedure: &str, day: Day) -> usize {
+        if regime == Some(Regime::EuH1) {
+            return TARIC_DIGITS;
+        }
+        let rule = self.eu.digits.iter().find(|rule| {
+            let applies = rule.regimes.contains(&Regime::EuH7) && rule.rule.is_in_force(day);
+            applies && rule.procedure.as_deref().is_none_or(|code| code == procedure)
+        });
+        rule.map_or(HS_DIGITS, |rule| usize::from(rule.least))
     }
 
     /// The edition name that a declaration cites, such as `eu-2026-11-01`: the area and the day of the last rule

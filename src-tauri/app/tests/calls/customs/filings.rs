@@ -503,6 +503,27 @@ fn official_sample_receipts_are_read() {
 }
 
 #[test]
+fn the_landed_cost_counts_items_by_the_digits_of_the_data_set() {
+    let border = Border::as_role("buyer");
+    for (regime, items) in [("eu-h7", 1), ("eu-h1", 2)] {
+        let mut draft = border.completed(regime);
+        let line = draft["body"]["declaration"]["lines"][0].take();
+        draft["body"]["declaration"]["lines"] = json!([line, line]);
+        draft["body"]["declaration"]["lines"][1]["tariff"] = json!("6302310010");
+        draft["private"]["values"] = json!({ "currency": "EUR", "lines": [2_000, 2_000], "freight": 0 });
+        draft["private"]["persons"]["consumer"] = json!(true);
+        for vat in ["F48", "F49", "F53"] {
+            let mut input = typed(&draft);
+            input["landing"] = json!({ "rates": {}, "vat": vat });
+            let cases = border.call(json!({ "call": "customs-check", "typed": input }));
+            let charges = cases[0]["file"]["landed"]["charges"].as_array().unwrap();
+            let count = charges.iter().find_map(|charge| charge["count"].as_u64());
+            assert_eq!(count, Some(items), "{regime} {vat}");
+        }
+    }
+}
+
+#[test]
 fn own_rules_and_rates_change_the_landed_cost() {
     let border = Border::as_role("buyer");
     let check = json!({ "call": "customs-check", "typed": typed(&border.completed("eu-h1")) });

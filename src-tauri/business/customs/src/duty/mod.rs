@@ -15,6 +15,7 @@ use formats::decimal::Decimal;
 use formats::tax_numbers::vat_state;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::customs::records::Regime;
 use systems::shared::goods::LocalText;
 use systems::shared::money::Bps;
 use ts_rs::TS;
@@ -25,6 +26,10 @@ use ts_rs::TS;
 pub struct Consignment {
     /// Country of destination, ISO 3166-1 alpha-2.
     pub destination: String,
+    /// The regime of their declaration, which decides what counts as one item.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub regime: Option<Regime>,
     /// A consumer bought them at a distance.
     pub consumer: bool,
     /// How value added tax is paid, by its procedure code: `F48` with the purchase (IOSS), `F49` to the carrier, `F53` at the border.
@@ -126,7 +131,8 @@ pub fn landed_cost(consignment: &Consignment, day: Day, packs: &Packs) -> Landed
         .low_value
         .iter()
         .any(|limit| limit.rule.is_in_force(day) && goods <= limit.cents);
-    let mut charges = duty_charges(consignment, goods, day, packs);
+    let digits = packs.item_digits(consignment.regime, &consignment.vat, day);
+    let mut charges = duty_charges(consignment, goods, digits, day, packs);
     let price = goods.saturating_add(consignment.freight);
     let with_duty = saturating_sum(known_amounts(&charges).chain([price]));
     let open =
@@ -136,7 +142,7 @@ pub fn landed_cost(consignment: &Consignment, day: Day, packs: &Packs) -> Landed
     let ordinary = schemes.next();
     let scheme = schemes.find(|scheme| scheme.code == consignment.vat).or(ordinary);
     let [levied, unconfirmed] = [true, false].map(|on| fees(consignment, small, on, day, packs));
-    let charge = |fee: &&Fee| fee_charge(fee, consignment);
+    let charge = |fee: &&Fee| fee_charge(fee, consignment, digits);
     charges.extend(scheme.map(|scheme| {
         let is_duty_untaxed = scheme.at_sale && consignment.seller_bears_duty == Some(true);
         let before_tax = if is_duty_untaxed { price } else { with_duty };
@@ -182,10 +188,8 @@ impl Charge {
     }
 }
 
-/// The key under which lines count as one item: tariff code, and description and origin if declared. Under IOSS only
-/// six digits of the code count.
-fn item_key(consignment: &Consignment, line: &Goods) -> (String, String, Option<String>) {
-    let digits = if consignment.vat == "F48" { 6 } else { 10 };
+/// The key under which lines count as one item: these digits of the code, and description and origin if declared.
+fn item_key(digits: usize, line: &Goods) -> (String, String, Option<String>) {
     let description = line.description.as_deref().unwrap_or_default().to_lowercase();
     let description = description.split_whitespace().collect::<Vec<_>>().join(" ");
     (
@@ -195,15 +199,12 @@ fn item_key(consignment: &Consignment, line: &Goods) -> (String, String, Option<
     )
 }
 
-fn count_items<'a>(consignment: &Consignment, lines: impl Iterator<Item = &'a Goods>) -> usize {
-    lines
-        .map(|line| item_key(consignment, line))
-        .collect::<BTreeSet<_>>()
-        .len()
+fn count_items<'a>(digits: usize, lines: impl Iterator<Item = &'a Goods>) -> usize {
+    lines.map(|line| item_key(digits, line)).collect::<BTreeSet<_>>().len()
 }
 
 /// Each line takes the first duty that applies; lines with the same duty are calculated together.
-fn duty_charges(consignment: &Consignment, goods: i64, day: Day, packs: &Packs) -> Vec<Charge> {
+fn duty_charges(consignment: &Consignment, goods: i64, digits: usize, day: Day, packs: &Packs) -> Vec<Charge> {
     let mut lines: BTreeMap<usize, Vec<&Goods>> = BTreeMap::new();
     for line in &consignment.goods {
         let fits = |duty: &Duty| {
@@ -224,7 +225,7 @@ fn duty_charges(consignment: &Consignment, goods: i64, day: Day, packs: &Packs) 
         .saturating_sub(consignment.inland.unwrap_or_default());
     let charge = |(which, lines): (usize, Vec<&Goods>)| {
         let duty = &packs.eu.duties[which];
-        let count = count_items(consignment, lines.iter().copied());
+        let count = count_items(digits, lines.iter().copied());
         let amount = match duty.reckoning {
             DutyCalculation::Free => Some(0),
             DutyCalculation::PerItem(cents) => Some(per_unit_total(cents, count)),
@@ -281,9 +282,9 @@ fn fees<'a>(consignment: &Consignment, small: bool, on: bool, day: Day, packs: &
     raised.iter().copied().filter(|fee| !replaced(fee)).collect()
 }
 
-fn fee_charge(fee: &Fee, consignment: &Consignment) -> Charge {
+fn fee_charge(fee: &Fee, consignment: &Consignment, digits: usize) -> Charge {
     let count = match fee.per {
-        FeeUnit::Item => count_items(consignment, consignment.goods.iter()),
+        FeeUnit::Item => count_items(digits, consignment.goods.iter()),
         FeeUnit::Package => usize::try_from(consignment.packages).unwrap_or(usize::MAX),
         FeeUnit::Consignment => 1,
     };
@@ -339,6 +340,7 @@ impl Consignment {
         };
         Some(Self {
             destination: declaration.destination.clone()?,
+            regime: declaration.regime,
             consumer: declaration.is_for_consumer(),
             vat: vat.map_or("F53", String::as_str).to_owned(),
             seller_bears_duty: None,

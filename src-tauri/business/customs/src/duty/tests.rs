@@ -49,8 +49,10 @@ fn each_charge_has_expected_amount_and_rule() {
             => 13804 "eu-item-duty 600, eu-vat-ioss 2204";
         "two origins are two items": "2026-10-31" goods: [["610910", 2000, null, "CN"], ["610910", 2000, null, "VN"]]
             => 5474 "eu-item-duty 600, eu-vat-ioss 874";
-        "ten-digit items outside IOSS": "2026-10-31" vat: "F49", goods: [["6109100010", 2000], ["6109100090", 2000]]
-            => 5474 "eu-item-duty 600, eu-vat-special 874";
+        "ten-digit items under H1": "2026-10-31" regime: "eu-h1", vat: "F49",
+            goods: [["6109100010", 2000], ["6109100090", 2000]] => 5474 "eu-item-duty 600, eu-vat-special 874";
+        "six-digit items under H7 without IOSS": "2026-10-31" regime: "eu-h7", vat: "F49",
+            goods: [["6109100010", 2000], ["6109100090", 2000]] => 5117 "eu-item-duty 300, eu-vat-special 817";
         "six-digit items under IOSS": "2026-10-31" goods: [["6109100010", 2000], ["6109100090", 2000]]
             => 5117 "eu-item-duty 300, eu-vat-ioss 817";
         "import VAT without IOSS": "2026-10-31" vat: "F53" => 2737 "eu-item-duty 300, eu-vat-import 437";

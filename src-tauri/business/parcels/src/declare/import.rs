@@ -11,7 +11,7 @@ use customs::export_declaration::retail::{elements, review_header, tidy};
 use customs::export_declaration::types::DeclarationCell;
 use customs::filings::types::FilingFormat;
 use customs::messages::eu::{self, Declaration, Element};
-use customs::packs::Packs;
+use customs::packs::{HS_DIGITS, Packs, TARIC_DIGITS};
 use customs::trade_documents::{DeclarationDocument, NamedParty, TradeDocuments};
 use formats::decimal::Decimal;
 use formats::tax_numbers::vat_state;
@@ -24,8 +24,6 @@ const IOSS: &str = "F48";
 const EXCISE_GOODS: [&str; 7] = ["2203", "2204", "2205", "2206", "2207", "2208", "24"];
 /// The qualifier of a location that is a customs office.
 const AT_OFFICE: &str = "V";
-const HS_DIGITS: usize = 6;
-const TARIC_DIGITS: usize = 10;
 const REFERENCE_CHARS: usize = 35;
 
 /// The elements that all parcels share.
@@ -189,7 +187,7 @@ pub(super) fn document(
     if document.ioss.is_none() && !header.is_faulty && !header.office.starts_with(vat_state(&sale.country)) {
         return Ok((document, Some(ParcelCause::OtherState)));
     }
-    let needs_taric = h7_digits(form, &procedure, packs) > HS_DIGITS;
+    let needs_taric = packs.item_digits(document.regime, &procedure, form.today) > HS_DIGITS;
     for (line, product) in document.lines.iter_mut().zip(&parcel.products) {
         line.procedures = vec![procedure.clone()];
         // Some carriers want ten digits without IOSS. China's last four are not the EU's, so nothing is proposed.
@@ -209,15 +207,6 @@ pub(super) fn document(
     Ok((document, None))
 }
 
-/// How many digits of a tariff code the rule pack demands.
-fn h7_digits(form: &Form<'_>, procedure: &str, packs: &Packs) -> usize {
-    let rule = packs.eu.digits.iter().find(|rule| {
-        let applies = rule.regimes.contains(&Regime::EuH7) && rule.rule.is_in_force(form.today);
-        applies && rule.procedure.as_deref().is_none_or(|code| code == procedure)
-    });
-    rule.map_or(HS_DIGITS, |rule| usize::from(rule.least))
-}
-
 /// The items of a declaration.
 #[derive(Default)]
 pub(super) struct Joined {
@@ -230,10 +219,7 @@ pub(super) struct Joined {
 pub(super) fn join_items(form: &mut Form<'_>, document: &mut DeclarationDocument, packs: &Packs) -> Result<Joined> {
     let procedure = document.lines.first().and_then(|line| line.procedures.first());
     let by_code = Likeness {
-        digits: match document.regime {
-            Some(Regime::EuH1) => TARIC_DIGITS,
-            _ => h7_digits(form, procedure.map_or("", String::as_str), packs),
-        },
+        digits: packs.item_digits(document.regime, procedure.map_or("", String::as_str), form.today),
         needs_same_name: false,
     };
     let firm = form.firm(ParcelEntryGroup::General);
