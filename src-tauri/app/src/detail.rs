@@ -5,7 +5,7 @@ use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
 use goods::supply_chain::inventory::lot_rows::{ReceivedStock, first_received, show_own_stock};
 use goods::supply_chain::lots::expiry;
-use goods::supply_chain::lots::stocktaking::Stocktaking;
+use goods::supply_chain::lots::stocktaking::{Stocktaking, hide_unstated_place};
 use ledger::{Hash, Subject};
 use membership::grants;
 use membership::grants::types::GrantLine;
@@ -185,6 +185,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
 fn complete_status(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
     billing::query::mark_cancelled(pending, row);
     trade::sales::deadline::show_deadline(pending, row);
+    hide_unstated_place(pending, row);
     goods::supply_chain::recalls::recalled_rows::mark(pending, std::slice::from_mut(row))
 }
 

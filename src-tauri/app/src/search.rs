@@ -12,6 +12,7 @@ use goods::labels::codes::{ParsedQuery, normalize_query, parse_query};
 use goods::labels::former::recalls_of_unit;
 use goods::sightings::types::LabelAnswer;
 use goods::supply_chain::lot_identity;
+use goods::supply_chain::lots::stocktaking::hide_unstated_place;
 use goods::trace::types::UnknownGoods;
 use goods::{serials, sightings};
 use ledger::{Hash, Subject};
@@ -329,6 +330,7 @@ fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<Sear
     let pending = PendingView::new(workspace);
     rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
     rows.iter_mut().for_each(|row| show_deadline(&pending, row));
+    rows.iter_mut().for_each(|row| hide_unstated_place(&pending, row));
     goods::supply_chain::recalls::recalled_rows::mark(&pending, &mut rows)?;
     working_status::rows::show_in_all(&pending, &mut rows)?;
     let mut recalls = recalls::collect_recalls(workspace, &resolved.known)?;

@@ -9,6 +9,7 @@ use finance::lending::query::loan;
 use formats::cell_value::{self, ImportValue, money_value, quantity_value};
 use formats::fields::CARTON_FIELDS;
 use formats::list_file::{Cell, Sheet};
+use goods::supply_chain::lots::stocktaking::Stocktaking;
 use import::files::field_values::{self, FieldEntries, FieldValues};
 use import::files::orders::terms;
 use ledger::Subject;
@@ -306,12 +307,14 @@ impl Reader<'_> {
         let status = facts.with_rejections.map_or(status, |_| "with-rejections");
         let status = facts.is_part_paid.map_or(status, |_| "part-paid");
         let status = [format!("states.{}.{status}", row.r#type), format!("states.{status}")];
+        // A lot has its place of production instead.
+        let place = row.place.as_ref().filter(|_| row.r#type != "lot");
         let mut line = field_values::collect(vec![
             ("name", self.local(&row.name)),
             ("status", text(message(self.language, status))),
             ("other", row.other.as_ref().and_then(|other| self.local(other))),
             ("code", row.code.as_ref().and_then(text)),
-            ("place", row.place.as_ref().and_then(|place| self.local(place))),
+            ("place", place.and_then(|place| self.local(place))),
             ("country", row.country.as_ref().and_then(text)),
             ("due", row.due.as_deref().or(facts.due.as_deref()).map(day)),
             ("owner", self.local(&row.owner)),
@@ -477,9 +480,15 @@ impl Reader<'_> {
 
     fn lot(&self, subject: &Subject, row: &Row) -> Result<FieldEntries> {
         let left = ("left", row.quantity.as_ref().map(quantity_value));
+        let unstated = Stocktaking::of(self.pending, subject)?;
         let Some(View::Lot(lot)) = self.pending.view_with_outbox(subject)? else {
+            let place = row.place.as_ref().filter(|_| !unstated.place);
             let unit = row.quantity.as_ref().map(|held| ImportValue::Unit(held.unit));
-            return Ok(vec![left, ("unit", unit)]);
+            return Ok(vec![
+                left,
+                ("unit", unit),
+                ("place", place.and_then(|place| self.local(place))),
+            ]);
         };
         let maker = lot
             .maker
@@ -493,8 +502,8 @@ impl Reader<'_> {
             ("quantity", Some(quantity_value(&lot.made))),
             left,
             ("unit", Some(ImportValue::Unit(lot.made.unit))),
-            ("made", Some(ImportValue::Time(lot.at))),
-            ("place", Some(ImportValue::Place(lot.place))),
+            ("made", (!unstated.day).then_some(ImportValue::Time(lot.at))),
+            ("place", (!unstated.place).then_some(ImportValue::Place(lot.place))),
             ("origin", lot.origin.and_then(text)),
             ("maker", maker.and_then(|maker| self.local(&maker.name))),
         ])

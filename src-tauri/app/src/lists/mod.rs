@@ -19,6 +19,7 @@ use chrono::{Datelike as _, NaiveDate};
 use finance::lending::query::figures::mark_answered;
 use goods::supply_chain::inventory::lot_rows;
 use goods::supply_chain::lot_identity;
+use goods::supply_chain::lots::stocktaking::hide_unstated_place;
 use goods::supply_chain::recalls::recalled_rows;
 use ledger::Time;
 use node::{DOCUMENT_TYPES, RowPage, RowQuery};
@@ -186,6 +187,7 @@ pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: 
         let freight = Freight::of_row(&pending, &mut row)?;
         mark_cancelled(&pending, &mut row);
         show_deadline(&pending, &mut row);
+        hide_unstated_place(&pending, &mut row);
         consumer_orders::show_stage(&pending, &mut row);
         let facts = derived.as_ref().map(|derived| TradeFacts {
             freight: freight.map(|freight| Box::new(freight.facts)),

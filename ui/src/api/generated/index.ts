@@ -15262,7 +15262,15 @@ quantity?: Quantity, origin?: string,
 /**
  * The supplier, or our own party.
  */
-maker?: PartyRef, place?: Place, at?: EventTime, 
+maker?: PartyRef, place?: Place, 
+/**
+ * When it was made.
+ */
+at?: EventTime, 
+/**
+ * When it entered the stock, if nobody knows when it was made.
+ */
+counted_at?: EventTime, 
 /**
  * The expiry date, `2027-03-01`; empty for none.
  */

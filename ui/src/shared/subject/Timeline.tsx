@@ -265,15 +265,23 @@ export function Timeline({
   );
 }
 
+/** A lot's record demands a place, even if nobody has stated one. */
+function withoutPlace(entry: TimelineEntry): TimelineEntry {
+  if (entry.payload.kind !== "supply-chain.lot-made.1") return entry;
+  const { place: _, ...body } = entry.payload.body;
+  return { ...entry, payload: { ...entry.payload, body } as Payload };
+}
+
 /** The timeline as the last section of a subject's page. */
 export function TimelineSection({ detail, awaited }: { detail: Detail; awaited?: readonly string[] }) {
   const { t } = useLocale();
+  const entries = detail.stocktaking?.place ? detail.timeline.map(withoutPlace) : detail.timeline;
   return (
     <>
       <NotesSection subject={detail.row.subject} />
       <SubjectConflicts subject={detail.row.subject} open={false} />
       <Section title={t("records.timeline")}>
-        <Timeline entries={detail.timeline} names={detail.names} awaited={awaited} />
+        <Timeline entries={entries} names={detail.names} awaited={awaited} />
       </Section>
     </>
   );

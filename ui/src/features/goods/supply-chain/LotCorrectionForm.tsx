@@ -1,6 +1,6 @@
 // The form that corrects a lot. It sends only what the user has changed, so that a colleague's correction stays.
 
-import type { Detail, LotDetails, LotView } from "../../../api/generated";
+import type { Detail, LotDetails, LotView, Stocktaking } from "../../../api/generated";
 import { useSubject } from "../../../api/hooks";
 import { ButtonRow } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
@@ -19,14 +19,17 @@ import { sortedJson } from "../../../shared/records/versions";
 import { ReviewedForm } from "./ReviewedForm";
 
 const MAKER: Field = { path: "maker", type: "who", optional: true };
+const COUNTED_AT: Field = { path: "counted_at", type: "when", label: "stock.counted-on" };
 
-const fieldsOf = (lot: LotView): Field[] => [
+/** A day or place of production that nobody has stated stays empty, until the user states it. */
+const fieldsOf = (lot: LotView, unstated?: Stocktaking): Field[] => [
   NUMBER,
   PRODUCT_WITH_UNIT,
   { ...QUANTITY, label: "goods.made" },
   { path: "origin", type: "country", optional: lot.origin === null },
-  { path: "place", type: "place", site: true },
-  AT,
+  { path: "place", type: "place", site: true, optional: unstated?.place, label: "goods.made-at" },
+  { ...AT, optional: unstated?.day, label: "goods.made-on" },
+  ...(unstated?.day ? [COUNTED_AT] : []),
   { path: "expires", type: "day", optional: true },
   ...(lot.inputs.length > 0 ? [] : [MAKER]),
   { path: "note", type: "text", optional: true, wide: true, label: "stock.public-reason" },
@@ -45,22 +48,26 @@ export function LotCorrectionPage(page: FormPageProps) {
 }
 
 /** The time field follows the zone of the place, so only its instant tells whether it was changed. */
-const comparable = (body: Body, path: string) =>
-  sortedJson(path === "at" ? (body.at as Body | undefined)?.time : body[path]);
+const comparable = (body: Body, { path, type }: Field) =>
+  sortedJson(type === "when" ? (body[path] as Body | undefined)?.time : body[path]);
 
 function CorrectionForm(props: { page: FormPageProps; detail: Detail; lot: LotView; saved?: FormValues }) {
   const { page, detail, lot } = props;
   const { t } = useLocale();
-  const fields = fieldsOf(lot);
+  const fields = fieldsOf(lot, detail.stocktaking);
+  const making = {
+    ...(detail.stocktaking?.day && { at: null, counted_at: lot.at }),
+    ...(detail.stocktaking?.place && { place: null }),
+  };
   const current = () =>
-    toFormValues(fields, { ...lot, quantity: lot.made, expires: detail.expires } as unknown as Body);
+    toFormValues(fields, { ...lot, ...making, quantity: lot.made, expires: detail.expires } as unknown as Body);
   const state = useCallForm(page.form.kind, { about: lot.subject }, page.draft, () =>
     resumeDraft(props.saved, current()),
   );
   const { values } = state;
   const { body, problems } = assembleBody(fields, values);
   const opened = assembleBody(fields, values.opened as FormValues).body;
-  const changed = fields.filter(({ path }) => path !== "note" && comparable(body, path) !== comparable(opened, path));
+  const changed = fields.filter((one) => one.path !== "note" && comparable(body, one) !== comparable(opened, one));
   const stated: Body = { maker: { party: lot.owner }, ...body, expires: String(body.expires ?? "").slice(0, 10) };
   const details = Object.fromEntries(changed.map(({ path }) => [path, stated[path]])) as LotDetails;
   const reason = body.note as string | undefined;

@@ -15,13 +15,13 @@ const listed = { lot, number, received_in: null, expires: "2025-06-30", on_hand:
 const product = { product: "product:P", number: "P", name: { en: "Tea" }, remaining: [pieces(100)], lots: [listed] };
 const STOCK_LIST = { day: "2025-12-31", total: 1, products: [product] };
 
-function openLot(records: object[] = [], question: object = {}) {
+function openLot(records: object[] = [], question: object = {}, facts: object = {}) {
   const quantity = pieces(100);
   const review = { review: "r", records, fingerprint: "AB", problems: [] };
   const stock = { lot, number, received_in: null, shipment: null, quantity, booked: quantity, surplus_lots: [] };
   const made = { day: "2026-10-01", kind: "made", lot, number, document: null, record: ENTRY.id };
   return renderPage(READY_SESSION, `#/subject/${encodeURIComponent(lot)}`, {
-    open: () => ({ ...lotDetail(lot), actions: [{ kind: "supply-chain.corrected", refused: null }] }),
+    open: () => ({ ...lotDetail(lot), ...facts, actions: [{ kind: "supply-chain.corrected", refused: null }] }),
     correction: () => ({ entry: ENTRY, about: lotRow(0), remedy: "void", problem: null }),
     "stock-on-hand": () => ({ remaining: [quantity], totals: [quantity], total: 1, stocks: [stock] }),
     "stock-movements": () => ({ total: 1, rows: [{ ...made, change: quantity, balance: quantity }] }),
@@ -104,6 +104,29 @@ it("sends only the changed origin of a lot", async () => {
   await userEvent.type(origin, "Vietnam{Enter}");
   await reviewAndSign(transport);
   expect(requestsOf(transport, "review-lot-correction")[0]?.details).toEqual({ origin: "VN" });
+});
+
+const UNSTATED = { stocktaking: { day: true, place: true } };
+
+it.each(["counted_at", "at"])("keeps a lot's day in stock and its day of production apart: %s", async (field) => {
+  const transport = openLot([], {}, UNSTATED);
+  await userEvent.click(await screen.findByTestId("action-supply-chain.corrected"));
+  const day = await screen.findByTestId(`field-${field}`);
+  expect(screen.getByTestId("field-place")).toHaveValue("");
+  expect(screen.getByTestId("field-at")).toHaveValue("");
+  await userEvent.clear(day);
+  await userEvent.type(day, "2025-11-30");
+  await reviewAndSign(transport);
+  expect(Object.keys(requestsOf(transport, "review-lot-correction")[0]?.details ?? {})).toEqual([field]);
+});
+
+it.each([
+  [{}, true],
+  [UNSTATED, false],
+])("names only a stated place in a lot's history: %j", async (facts, isNamed) => {
+  openLot([], {}, facts);
+  const entry = await screen.findByTestId("entry-supply-chain.lot-made");
+  expect(entry.textContent?.includes("Changchun")).toBe(isNamed);
 });
 
 it("asks for the weight of a whole output", async () => {

@@ -118,6 +118,56 @@ fn a_lot_states_of_its_making_only_what_was_given() {
 }
 
 #[test]
+fn a_corrected_day_of_the_count_is_no_day_of_production() {
+    let folder = TestFolder::new();
+    let app = importer(&folder);
+    bring(&app, "lots", STOCK, json!({}));
+    let details = json!({ "counted_at": { "time": "2025-03-14T12:00:00.000Z", "zone": "+00:00" } });
+    sign(
+        &app,
+        json!({ "call": "review-lot-correction", "lot": own(&app, "lot", "B-2609"), "details": details }),
+    );
+    assert_eq!(
+        page(&app, "lot", "B-2609")["stocktaking"],
+        json!({ "day": true, "place": true })
+    );
+    let held = ["2025-03-13", "2025-03-14"].map(|day| stock_on(&app, day));
+    assert_eq!(held, [Value::Null, json!(400)]);
+}
+
+#[test]
+fn lists_and_files_show_of_a_lots_making_only_what_was_given() {
+    let folder = TestFolder::new();
+    let app = importer(&folder);
+    let file = "Item,Batch,Quantity,Production date,Place of production\n\
+        LAMP-1,B-1,1,2025-03-14,Ningbo\nLAMP-1,B-2,1,,\n";
+    bring(&app, "lots", file, json!({}));
+    let content = |request| {
+        let bytes = STANDARD.decode(call_ok(&app, request)["content"].as_str().unwrap());
+        String::from_utf8(bytes.unwrap()).unwrap()
+    };
+    let query = json!({ "table": "lots", "text": "", "chip": "all", "sort": "number", "descending": false });
+    let sheet = content(json!({ "call": "export-list", "query": query, "format": "csv", "language": "en" }));
+    for (at, number, is_stated) in [(0, "B-1", true), (1, "B-2", false)] {
+        let rows = [
+            page(&app, "lot", number)["row"].take(),
+            list_table(&app, "lots", "all")["rows"][at].take(),
+            call_ok(&app, json!({ "call": "search", "text": number, "limit": 5 }))["rows"][0].take(),
+        ];
+        for row in rows {
+            assert_eq!(row["number"], number);
+            assert_eq!(row["place"].is_object(), is_stated, "{row}");
+        }
+        let cells = Vec::from_iter(sheet.lines().nth(at + 1).unwrap().split(','));
+        assert_eq!([cells[6], cells[7]].map(str::is_empty), [!is_stated; 2], "{sheet}");
+        let lot = own(&app, "lot", number);
+        let passport = content(json!({ "call": "export", "subject": lot, "record": null, "as": "untp" }));
+        assert_eq!(passport.contains("productionDate"), is_stated, "{passport}");
+        assert_eq!(passport.contains("site:undisclosed"), !is_stated, "{passport}");
+    }
+}
+
+#[test]
 fn an_unknown_origin_is_asked_and_a_script_is_warned() {
     let folder = TestFolder::new();
     let app = importer(&folder);

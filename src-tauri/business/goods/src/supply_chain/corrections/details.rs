@@ -41,7 +41,10 @@ pub struct LotDetails {
     /// The supplier, or our own party.
     pub maker: Option<PartyRef>,
     pub place: Option<Place>,
+    /// When it was made.
     pub at: Option<EventTime>,
+    /// When it entered the stock, if nobody knows when it was made.
+    pub counted_at: Option<EventTime>,
     /// The expiry date, `2027-03-01`; empty for none.
     pub expires: Option<String>,
 }
@@ -232,6 +235,7 @@ pub fn restate_lot(
         maker: None,
         place: None,
         at: None,
+        counted_at: None,
         expires: None,
     };
     difference(workspace, lot, details, None)?
@@ -343,8 +347,9 @@ pub(crate) fn review(
             .is_some_and(|product| Some(product) != product_of(&state))
         || details.quantity.as_ref().is_some_and(is_other);
     let mut mark = Stocktaking::of(&PendingView::new(workspace), lot)?;
-    mark.day &= details.at.is_none();
+    mark.day = details.at.is_none() && (mark.day || details.counted_at.is_some());
     mark.place &= details.place.is_none();
+    details.at = details.at.take().or_else(|| details.counted_at.take());
     let (mut correction, lot) = if is_replaced {
         replace(workspace, lot, &mut details, reason)?
     } else {

@@ -4,9 +4,11 @@
 //! mark is a publication, so that passports and buyers read it too.
 
 use crate::publications::{self, Publication};
+use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
+use systems::view::Row;
 use systems::{KindId, RuleSet};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
@@ -26,6 +28,14 @@ pub struct Stocktaking {
 impl Publication for Stocktaking {
     const TOPIC: &'static str = "stocktaking";
     const MERGE: Merge = Merge::Latest;
+}
+
+/// Until a lot is shipped, its row has the place of its record. Removes that unless it is known to have been stated.
+pub fn hide_unstated_place(pending: &PendingView<'_>, row: &mut Row) {
+    if row.r#type == "lot" && row.shipment.is_none() {
+        let mark = parse_subject(&row.subject).and_then(|lot| Stocktaking::of(pending, &lot));
+        row.place = row.place.take().filter(|_| mark.is_ok_and(|mark| !mark.place));
+    }
 }
 
 impl Stocktaking {
