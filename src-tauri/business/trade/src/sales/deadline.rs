@@ -106,10 +106,10 @@ fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     Ok(false)
 }
 
-/// Whether an order that was imported with a part delivered has received the rest.
-fn has_received_rest(pending: &PendingView<'_>, row: &Row) -> Result<bool> {
+/// The status of an order that was imported with a part delivered, once the rest is delivered or received.
+fn status_after_rest(pending: &PendingView<'_>, row: &Row) -> Result<Option<&'static str>> {
     if row.r#type != "order" || row.status != "agreed" {
-        return Ok(false);
+        return Ok(None);
     }
     // The state and the details spare a list the history of each open order.
     let order = parse_subject(&row.subject)?;
@@ -118,15 +118,20 @@ fn has_received_rest(pending: &PendingView<'_>, row: &Row) -> Result<bool> {
         && let Some(opening) = if_here(details::read::<OpeningQuantities>(pending.workspace, &order))?.flatten()
         && let Some(View::Order(view)) = pending.view_with_outbox(&order)?
     {
-        return Ok(opening.completes(&view));
+        if opening.completes(&view) {
+            return Ok(Some("received"));
+        }
+        let has_arrived = !opening.lines.is_empty() && row.due.is_none() && !has_open_shipment(pending, &order)?;
+        let is_whole = has_arrived && if_here(is_short(pending.workspace, &view))? == Some(false);
+        return Ok(is_whole.then_some("delivered"));
     }
-    Ok(false)
+    Ok(None)
 }
 
 /// The day after which the order is late; `None` if no goods are outstanding.
 pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Result<Option<NaiveDate>> {
     let is_running = match row.status.as_str() {
-        "agreed" if has_received_rest(&PendingView::new(workspace), row)? => false,
+        "agreed" if status_after_rest(&PendingView::new(workspace), row)?.is_some() => false,
         "agreed" if row.due.is_some() || if_here(is_short(workspace, view))? == Some(true) => true,
         "agreed" | "delivered" => if_here(awaits_container(workspace, view))? == Some(true),
         _ => false,
@@ -137,8 +142,8 @@ pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Res
 /// Lists an order under its step and as late, and returns [`due_day`]. One that cannot be read goes by its row.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
     let row = derivation.row;
-    if derivation.or_mark(has_received_rest(derivation.pending, row))? == Some(true) {
-        derivation.relate_ranked(ORDER_KIND, "received", 0, None);
+    if let Some(Some(status)) = derivation.or_mark(status_after_rest(derivation.pending, row))? {
+        derivation.relate_ranked(ORDER_KIND, status, 0, None);
         return Ok(None);
     }
     let mut due = None;
@@ -160,8 +165,8 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<Option<NaiveDate>> {
 /// Gives the row of a part-delivered order its delivery date, until the rest has come. If the order cannot be read,
 /// its facts say so.
 pub fn show_deadline(pending: &PendingView<'_>, row: &mut Row) {
-    if has_received_rest(pending, row) == Ok(true) {
-        "received".clone_into(&mut row.status);
+    if let Ok(Some(status)) = status_after_rest(pending, row) {
+        status.clone_into(&mut row.status);
         row.due = None;
     } else if row.r#type == "order"
         && matches!(row.status.as_str(), "agreed" | "delivered")

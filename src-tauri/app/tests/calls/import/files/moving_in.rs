@@ -332,6 +332,54 @@ fn the_rest_completes_a_purchase_that_was_delivered_in_part() {
 }
 
 #[test]
+fn the_rest_completes_a_sale_that_was_delivered_in_part() {
+    let folder = TestFolder::new();
+    let app = importer(&folder);
+    bring(&app, "lots", STOCK, json!({}));
+    let file = "Order No,Customer,Order date,Delivery date,Item,Qty,Delivered Qty,Invoiced Qty,Unit price,Currency,Incoterm\n\
+        SO-1,Brink Wonen BV,2025-09-01,2025-11-01,LAMP-1,100,30,30,10,EUR,DAP Utrecht\n";
+    bring(&app, "orders", file, json!({}));
+    let record = |kind: &str, mut body: Value, shipment: &str| {
+        body["shipment"] = json!(own(&app, "shipment", shipment));
+        body["at"] = json!({ "time": app.workspace().unwrap().clock.now(), "zone": "+00:00" });
+        sign(
+            &app,
+            json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }] }),
+        );
+    };
+    let assert_status = |status: &str, late: u32| {
+        assert_eq!(page(&app, "order", "SO-1")["row"]["status"], status);
+        assert_eq!(list_table(&app, "orders", status)["rows"][0]["status"], status);
+        assert_eq!(list_table(&app, "orders", "late")["total"], late);
+    };
+    let shipments = [("S-1", 69), ("S-2", 1)];
+    for (shipment, pieces) in shipments {
+        let list = format!(
+            "Order No,Shipment No,Item,Batch,Cartons,Qty per carton\nSO-1,{shipment},LAMP-1,B-2609,1,{pieces}\n"
+        );
+        bring(&app, "packing", &list, json!({}));
+        assert_status("agreed", 1);
+        let place = json!({ "name": "Utrecht", "country": "NL" });
+        for kind in ["logistics.departed.1", "logistics.arrived.1"] {
+            record(kind, json!({ "place": place, "mode": "truck" }), shipment);
+        }
+        record(
+            "logistics.delivered.1",
+            json!({ "place": place, "packages": 1 }),
+            shipment,
+        );
+    }
+    for (shipment, pieces) in shipments {
+        assert_status("delivered", 0);
+        let received = json!({ "value": pieces, "scale": 0, "unit": "H87" });
+        let lines = json!([{ "product": own(&app, "product", "LAMP-1"), "received": received }]);
+        let count = json!({ "order": own(&app, "order", "SO-1"), "lines": lines });
+        record("marketplace.received.1", count, shipment);
+    }
+    assert_status("received", 0);
+}
+
+#[test]
 fn a_column_of_damaged_goods_can_be_deducted() {
     let folder = TestFolder::new();
     let app = importer(&folder);
