@@ -79,11 +79,25 @@ function Packed({ holder }: { holder: RecallHolding }) {
   return <Subline>{t("recall.only-packed", { numbers: f.list(numbers.slice(0, MAX_ROWS)) })}</Subline>;
 }
 
+function plus(one: Quantity, other: Quantity): Quantity {
+  const scale = Math.max(one.scale, other.scale);
+  const scaled = (part: Quantity) => part.value * 10 ** (scale - part.scale);
+  return { ...one, scale, value: scaled(one) + scaled(other) };
+}
+
 /** With what customers have returned, and without what has gone back to its sender. */
-function heldNow({ affected, taken_back, recovered }: RecallAmount): Quantity {
-  const scale = Math.max(affected.scale, taken_back?.scale ?? 0, recovered.scale);
-  const scaled = (part?: Quantity | null) => (part ? part.value * 10 ** (scale - part.scale) : 0);
-  return { ...affected, scale, value: scaled(affected) + scaled(taken_back) - scaled(recovered) };
+const heldNow = ({ affected, taken_back, recovered }: RecallAmount): Quantity =>
+  plus(taken_back ? plus(affected, taken_back) : affected, { ...recovered, value: -recovered.value });
+
+/** The goods that count as affected with our stock, although they have left it. */
+function SentBack({ own, amount }: { own: RecallHolding; amount: RecallAmount }) {
+  const { t, f } = useLocale();
+  const parts = own.lines
+    .filter(({ goods, stage }) => (goods.product || goods.lot) === amount.product && stage !== "returned")
+    .map((line) => line.returned)
+    .filter(({ value, unit }) => value > 0 && unit === amount.affected.unit);
+  if (parts.length === 0) return null;
+  return <Subline>{t("recall.includes-sent-back", { quantity: f.quantity(parts.reduce(plus)) })}</Subline>;
 }
 
 interface HolderProps {
@@ -121,6 +135,7 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
           <td>
             {amount && joinParts(amount.article, f.local(amount.name))}
             {amount?.possible && <Subline>{t("recall.possible", { quantity: f.quantity(amount.possible) })}</Subline>}
+            {amount && isOwn && actions && <SentBack own={holder} amount={amount} />}
             {amount?.taken_back && (
               <Subline>
                 {t(actions ? "recall.taken-back" : "recall.includes-returns", {

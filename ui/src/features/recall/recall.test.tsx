@@ -255,3 +255,19 @@ it("says without unfolding that a customer's goods are only packed", async () =>
   renderPage(READY_SESSION, FORM_URL, { ...replies, "recall-preview": () => ({ ...holdings, customers }) as never });
   expect(await screen.findByText(/no departure recorded: S-2/)).toBeVisible();
 });
+
+it("says which of our affected goods have gone back to the supplier", async () => {
+  const summary = { id: "1", number: "RC-1", since: "2026-11-03T08:00:00.000Z", status: "open", terms };
+  const amounts = [{ ...holdings.own.amounts[0], affected: pieces(38), recovered: pieces(5) }];
+  const lines = [2, 3].map((count) => ({
+    goods: { lot: `lot${count}`, product: "p" },
+    stage: "stock",
+    quantity: pieces(count === 2 ? 33 : 0),
+    returned: pieces(count),
+  }));
+  const own = { ...holdings.own, amounts, lines };
+  renderPage(READY_SESSION, "#/recall/1", {
+    "recall-case": () => ({ summary, scope: {}, holdings: { ...holdings, own } }),
+  });
+  expect((await screen.findAllByTestId("recall-holder"))[1]).toHaveTextContent(/Includes 5 pcs sent back.*38 pcs/);
+});
