@@ -29,6 +29,7 @@ import { assemble, initialValues, type Prepared, RECEIPT_KIND, type ReceiptValue
 
 /** The fields that show their own errors. */
 const INPUT_FIELDS = /^(day|origin|made_on|packages|lines\.\d+\.(number|received|rejected|expires))$/;
+const RECEIVED_MEANWHILE = "purchase.received-meanwhile";
 
 interface Start {
   shipment?: string;
@@ -207,17 +208,23 @@ function ReceiptForm({ page, detail, start, latest, choose }: ReceiptFormProps) 
   const [review, setReview] = useState<Review | null>(null);
   const { input, rows, problems: typos } = assemble(order, values);
   const set = (change: Partial<ReceiptValues>) => form.change((before) => ({ ...before, ...change }));
+  const askReview = () => call({ call: "review-goods-receipt", input: { ...input, ahead: start.ahead } });
   const onReview = () =>
     form.submit(async () => {
-      if (typos.length === 0)
-        setReview(await call({ call: "review-goods-receipt", input: { ...input, ahead: start.ahead } }));
+      if (typos.length === 0) setReview(await askReview());
       return [];
+    });
+  // The rules refuse a single record. Only another review can say that a colleague has booked the receipt.
+  const explainFailure = () =>
+    askReview().catch((refusal: UserError) => {
+      if (refusal.code === RECEIVED_MEANWHILE) form.run(async () => [refusal]).then(() => setReview(null));
     });
   useShortcuts({ "ctrl+enter": onReview }, !review);
   const formRef = useStepFocus(review ? null : RECEIPT_KIND);
   const after = ["subject", order];
   if (review) {
-    const signing = { review, after, kind: RECEIPT_KIND, names: detail.names, draft: draft.id.current };
+    const onSigning = (isSigning: boolean) => isSigning || explainFailure();
+    const signing = { review, after, onSigning, kind: RECEIPT_KIND, names: detail.names, draft: draft.id.current };
     return (
       <ReviewScreen {...signing} summary={<Summary detail={detail} values={values} />} onBack={() => setReview(null)} />
     );
@@ -241,7 +248,7 @@ function ReceiptForm({ page, detail, start, latest, choose }: ReceiptFormProps) 
       />
       <HeadFields {...{ receipt, values, problems, set }} />
       <ErrorBanner error={refusal ?? draft.failed} />
-      {refusal?.code === "purchase.received-meanwhile" && (
+      {refusal?.code === RECEIVED_MEANWHILE && (
         <SecondaryButton onClick={() => set({ version: latest.version })}>{t("goods-receipt.go-on")}</SecondaryButton>
       )}
       <FormFooter

@@ -112,3 +112,20 @@ it("offers to complete a receipt as soon as the supplier's record arrives", asyn
   act(() => transport.emit({ event: "touched", subjects: [] }));
   expect(await screen.findByText("Complete the receipt")).toBeInTheDocument();
 });
+
+it("says that a colleague has booked the receipt while it was being reviewed", async () => {
+  const refuse = (code: string) => Promise.reject({ code, field: null, values: { value: "PO-1" }, retry: false });
+  let isBooked = false;
+  renderPurchase(NEW, {
+    "review-goods-receipt": () =>
+      isBooked ? refuse("purchase.received-meanwhile") : { review: "r", records: [], fingerprint: "", problems: [] },
+    sign: () => refuse("shared.already-exists"),
+  });
+  await click("action-marketplace.received");
+  await click("review");
+  await screen.findByTestId("sign");
+  isBooked = true;
+  await click("sign");
+  expect(await screen.findByText(/goods receipt of purchase PO-1 was signed after you began/)).toBeVisible();
+  expect(screen.queryByText(/already taken/)).toBeNull();
+});
