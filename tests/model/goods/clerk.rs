@@ -5,8 +5,8 @@ use super::book::{ASSEMBLED, Book, Cargo, Channel, Day, Load, RETAILERS, TODAY};
 use super::draw::Setting;
 use super::forms::{date, time};
 use super::shop::AWAITED;
-use super::steps::Step;
-use crate::answers::whole;
+use super::steps::{Opening, Step};
+use crate::answers::{same, whole};
 use crate::clerk::{number, pieces, place};
 use crate::office::{Office, Outcome, items};
 use serde_json::{Value, json};
@@ -124,6 +124,7 @@ impl Clerk {
     /// `book` is that after the step.
     pub fn take(&mut self, step: &Step, book: &Book) -> Outcome {
         match *step {
+            Step::OpeningStock(opening) => self.open_stock(opening, book),
             Step::Order(purchase) => {
                 // A file holds only confirmed records.
                 self.go_to_main_desk()?;
@@ -238,6 +239,19 @@ impl Clerk {
             request["in_count"] = json!(is_in_count);
         }
         self.office.sign(request).map(drop)
+    }
+
+    fn open_stock(&self, opening: Opening, book: &Book) -> Outcome {
+        let sheet = format!(
+            "Item,Batch,Quantity,Origin,Expiry date,Count date\n{},{},{},CN,{},{}\n",
+            number(opening.product),
+            book.carton_number(book.lots.len() - 1),
+            opening.pieces,
+            date(opening.expires).unwrap_or_default(),
+            opening.counted_on.and_then(date).unwrap_or_default(),
+        );
+        let (_, report) = self.office.import("lots", &sheet, &json!({}))?;
+        same(&report, report["accepted"].as_u64(), Some(1))
     }
 
     fn process(&self, input: Load, expires: Day, book: &Book) -> Outcome {

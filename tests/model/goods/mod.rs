@@ -37,6 +37,10 @@ const AT_IMPORTER: Drawing = Drawing {
     choose: draw::choose,
     steps: 30,
 };
+const AFTER_IMPORT: Drawing = Drawing {
+    choose: draw::choose_after_import,
+    steps: 15,
+};
 const AT_BOTH_FIRMS: Drawing = Drawing {
     choose: draw::both_firms::choose,
     steps: 18,
@@ -73,6 +77,16 @@ fn goods_equal_the_model_alone() {
             "Renumber",
             "SupplierRecall",
         ],
+    );
+}
+
+#[test]
+fn goods_equal_the_model_after_an_import() {
+    run(
+        || Clerk::new(Office::alone()),
+        &AFTER_IMPORT,
+        1,
+        &["OpeningStock", "Sell", "Count"],
     );
 }
 

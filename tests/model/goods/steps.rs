@@ -10,6 +10,8 @@ use super::book::{
 
 #[derive(Clone, Debug)]
 pub enum Step {
+    /// A stock list brings a new lot.
+    OpeningStock(Opening),
     Order(Purchase),
     /// The supplier makes these lots, and sends a part of a purchase.
     Dispatch(Vec<Lot>, Delivery),
@@ -110,6 +112,15 @@ pub enum Step {
     Update,
 }
 
+#[derive(Clone, Copy, Debug)]
+pub struct Opening {
+    pub product: usize,
+    pub pieces: i64,
+    pub expires: Day,
+    /// Without it, the stock begins on the day of the import.
+    pub counted_on: Option<Day>,
+}
+
 /// Whether invoiced goods have left.
 #[derive(Clone, Copy, Debug)]
 pub enum Answer {
@@ -142,6 +153,7 @@ pub const FIRST_ARRIVAL: Day = -21;
 impl Book {
     pub fn apply(&mut self, step: &Step) {
         match *step {
+            Step::OpeningStock(opening) => self.open_stock(opening),
             Step::Order(purchase) => self.purchases.push(purchase),
             Step::Dispatch(ref lots, ref delivery) => {
                 self.lots.extend_from_slice(lots);
@@ -209,6 +221,18 @@ impl Book {
             Step::SupplierJoins => self.has_supplier_joined = true,
             Step::Restart | Step::Update => {}
         }
+    }
+
+    fn open_stock(&mut self, opening: Opening) {
+        self.moves.push(Move {
+            day: opening.counted_on.unwrap_or(TODAY),
+            ..Move::today(self.lots.len(), Outside, OnHand, opening.pieces)
+        });
+        self.lots.push(Lot {
+            product: opening.product,
+            expires: Some(opening.expires),
+            ..Lot::default()
+        });
     }
 
     /// The supplier's side of the newest delivery.

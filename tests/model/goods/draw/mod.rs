@@ -3,12 +3,14 @@
 pub mod both_firms;
 
 use super::book::{ASSEMBLED, Book, Cause, Channel, Day, Delivery, Load, Lot, Place, Purchase, RETAILERS, Sale, TODAY};
-use super::steps::{FIRST_ARRIVAL, Receipt, ReceiptLine, Step};
+use super::steps::{FIRST_ARRIVAL, Opening, Receipt, ReceiptLine, Step};
 use crate::dice::{Choice, Dice};
 
 /// Few lots and purchases, so that deliveries, counts and corrections meet each other.
 const MOST_LOTS: usize = 8;
 const MOST_PURCHASES: usize = 5;
+/// The day of the count in each stock list: before all past moves, between the compared days, and none.
+const OPENING_DAYS: [Option<Day>; 3] = [Some(-30), Some(-8), None];
 
 /// What a firm's set-up allows.
 pub struct Setting {
@@ -48,6 +50,15 @@ pub fn choose(book: &Book, setting: &Setting, choice: Choice) -> Option<Step> {
     choose_among(&kinds, book, setting, choice)
 }
 
+/// Like [`choose`], for a firm that begins with its stock lists.
+pub fn choose_after_import(book: &Book, setting: &Setting, choice: Choice) -> Option<Step> {
+    if book.lots.len() < OPENING_DAYS.len() {
+        choose_among(&[(1, Draw::opening_stock)], book, setting, choice)
+    } else {
+        choose(book, setting, choice)
+    }
+}
+
 fn choose_among<'a>(kinds: &[(usize, Kind<'a>)], book: &'a Book, setting: &'a Setting, choice: Choice) -> Option<Step> {
     let mut draw = Draw {
         book,
@@ -74,6 +85,16 @@ impl Draw<'_> {
     /// No two lots expire on one day, so the order of picking is certain.
     fn expiry(&mut self, lot: usize, choices: &[Day]) -> Option<Day> {
         Some(self.dice.among(choices)? + Day::try_from(lot).ok()?)
+    }
+
+    fn opening_stock(&mut self) -> Option<Step> {
+        let lot = self.book.lots.len();
+        Some(Step::OpeningStock(Opening {
+            product: self.dice.below(ASSEMBLED)?,
+            pieces: self.dice.among(&[30, 80])?,
+            expires: self.expiry(lot, &[100, 300, 500])?,
+            counted_on: OPENING_DAYS[lot],
+        }))
     }
 
     /// Each channel has its turn before one comes again.
