@@ -26,4 +26,6 @@ it("folds empty notes, opens them at the field, and does not fold what was typed
   await screen.findByTestId("tab-lots");
   navigate(["subject", LOT]);
   expect(await screen.findByTestId("note-text")).toHaveValue("Half");
+  // An unsaved note outlives its page, and later test files open the same lot.
+  await userEvent.clear(screen.getByTestId("note-text"));
 });

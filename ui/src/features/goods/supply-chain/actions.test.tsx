@@ -26,7 +26,7 @@ it.each([
     "stock-on-hand": () => ({ remaining: [left], totals: [left], total: 0, stocks: [] }),
     "recall-cases": () => [{ id: "1", status: "open", terms: { reason: {} } }],
   });
-  const filled = () => [...document.querySelectorAll<HTMLElement>("[data-variant=filled]")];
+  const filled = () => [...document.querySelectorAll<HTMLElement>(".mantine-Button-root[data-variant=filled]")];
   await expect.poll(() => filled().map((button) => button.dataset.testid)).toEqual([main]);
   await userEvent.click(screen.getByTestId("action-more"));
   await screen.findByRole("menu");
