@@ -11769,7 +11769,7 @@ orders: Array<string>,
  */
 numbers: Array<string>, problems: Array<ParcelProblem>, };
 
-export type GapCode = "incomplete" | "shortage" | "shortage-deducted" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events" | "lot-unknown" | "possibly-same-lot" | "not-marked" | "sold-unpacked" | "late-holder" | "sold-earlier" | "sales-updating";
+export type GapCode = "incomplete" | "shortage" | "shortage-deducted" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events" | "lot-unknown" | "possibly-same-lot" | "not-marked" | "sold-unpacked" | "late-holder" | "sold-earlier" | "sales-updating" | "making-unknown";
 
 export type GeneratedFile = { 
 /**

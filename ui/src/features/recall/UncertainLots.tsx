@@ -12,7 +12,13 @@ import { ReleaseButton } from "./ReleaseButton";
 
 export type IncludeLots = (lots: string[]) => void;
 
-export const isUncertainLot = ({ code }: ImpactGap) => code === "possibly-same-lot" || code === "not-marked";
+const isSameLot = ({ code }: ImpactGap) => code === "possibly-same-lot" || code === "not-marked";
+const isMakingUnknown = ({ code }: ImpactGap) => code === "making-unknown";
+
+export const isUncertainLot = (gap: ImpactGap) => isSameLot(gap) || isMakingUnknown(gap);
+
+/** More lot numbers are folded. */
+const MAX_UNFOLDED = 20;
 
 export interface UncertainLotsProps {
   holdings: RecallHoldings;
@@ -21,10 +27,43 @@ export interface UncertainLotsProps {
   onInclude?: IncludeLots;
 }
 
-export function UncertainLots({ holdings: { gaps, excluded = [] }, recall, onInclude }: UncertainLotsProps) {
+export function UncertainLots(props: UncertainLotsProps) {
+  return (
+    <>
+      <SameLots {...props} />
+      <UnknownMaking {...props} />
+    </>
+  );
+}
+
+/** One question for all, since a firm's whole opening stock may be among them. */
+function UnknownMaking({ holdings, onInclude }: UncertainLotsProps) {
+  const { t } = useLocale();
+  const lots = holdings.gaps.filter(isMakingUnknown);
+  const [first] = lots;
+  if (!first) return null;
+  return (
+    <Stack gap="xs" mb="md" data-testid="recall-making-unknown">
+      <Warning>{t("recall.making-unknown", { count: lots.length })}</Warning>
+      <details open={lots.length <= MAX_UNFOLDED}>
+        <summary>{t("recall.making-unknown-lots")}</summary>
+        {lots.map((gap) => gap.number).join(", ")}
+      </details>
+      {onInclude && (
+        <ButtonRow>
+          <SecondaryButton onClick={() => onInclude(lots.map((gap) => gap.subject))}>
+            {lots.length > 1 ? t("recall.include-all") : t("recall.include", { number: first.number })}
+          </SecondaryButton>
+        </ButtonRow>
+      )}
+    </Stack>
+  );
+}
+
+function SameLots({ holdings: { gaps, excluded = [] }, recall, onInclude }: UncertainLotsProps) {
   const { t } = useLocale();
   const { mutate, error, isPending } = useRefreshingMutation<"recall-exclude">();
-  const lots = gaps.filter(isUncertainLot);
+  const lots = gaps.filter(isSameLot);
   if (lots.length === 0 && excluded.length === 0) return null;
   const suspected = lots.filter(({ code }) => code === "possibly-same-lot").map((gap) => gap.subject);
   const excludeButton = (subjects: string[], label: string) =>

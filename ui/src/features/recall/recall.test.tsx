@@ -206,6 +206,23 @@ it("asks about a lot that may be the same, and includes it with one click", asyn
   expect(requestsOf(transport, "recall-review")).toMatchObject([{ scope: { subjects: [LOT, other] } }]);
 });
 
+it("asks once about all lots whose production is unknown, also if nothing else is found", async () => {
+  const others = [lotRow(1).subject, lotRow(2).subject];
+  const gaps = others.map((subject, index) => ({ code: "making-unknown", subject, number: `OLD-${index}` }) as const);
+  const transport = renderPage(READY_SESSION, FORM_URL, {
+    ...replies,
+    "recall-preview": () => ({ ...holdings, lots: [], gaps }),
+  });
+  const question = await screen.findByTestId("recall-making-unknown");
+  expect(question).toHaveTextContent(/2 lots are left out.*OLD-0, OLD-1/);
+  expect(screen.queryByTestId("recall-nothing")).toBeNull();
+  await userEvent.click(screen.getByRole("button", { name: "Include all these lots" }));
+  await userEvent.click(screen.getByRole("radio", { name: "Fire or overheating" }));
+  await userEvent.click(screen.getByTestId("review"));
+  await screen.findByTestId("recall-summary");
+  expect(requestsOf(transport, "recall-review")).toMatchObject([{ scope: { subjects: [LOT, ...others] } }]);
+});
+
 it("reviews the inclusion of a lot in a recall that has begun", async () => {
   const summary = { id: "1", number: "RC-1", since: "2026-11-03T08:00:00.000Z", status: "open", terms };
   const gaps = [{ code: "not-marked", subject: LOT, number: "K-77" }];

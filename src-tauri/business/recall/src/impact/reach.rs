@@ -114,5 +114,10 @@ pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
     reach
         .gaps
         .extend(possible.map(|lot| (GapCode::PossiblySameLot, lot.clone())));
+    for lot in faulty.undecided.difference(&seen) {
+        if !faulty.possible.contains(lot) && !snapshot.lot(lot)?.is_some_and(|state| state.void) {
+            reach.gaps.insert((GapCode::MakingUnknown, lot.clone()));
+        }
+    }
     Ok(reach)
 }

@@ -10,6 +10,7 @@ use goods::supply_chain::inventory::stock;
 use goods::supply_chain::lot_identity::LotIndex;
 use goods::supply_chain::lots::lot_records::LotRecords;
 use goods::supply_chain::lots::making;
+use goods::supply_chain::lots::stocktaking::Stocktaking;
 use goods::supply_chain::products::articles::our_product;
 use goods::supply_chain::recalls::recall_types::RecallScope;
 use goods::supply_chain::receiving::receipts;
@@ -38,6 +39,22 @@ pub(super) struct Faulty {
     pub(super) items: BTreeMap<Subject, BTreeSet<Subject>>,
     /// Other lots that may hold the same goods.
     pub(super) possible: BTreeSet<Subject>,
+    /// Other lots that may meet the conditions, since nobody has stated when or where they were made.
+    pub(super) undecided: BTreeSet<Subject>,
+}
+
+/// Whether a lot meets a condition. Of several conditions, the least answer holds.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Meets {
+    No,
+    Unknown,
+    Yes,
+}
+
+impl From<bool> for Meets {
+    fn from(is_met: bool) -> Self {
+        if is_met { Self::Yes } else { Self::No }
+    }
 }
 
 /// A delivery to us.
@@ -144,16 +161,39 @@ impl Conditions {
         self.supplier.is_none() && self.site.is_none() && self.days.is_none()
     }
 
-    fn admits(&self, snapshot: &Snapshot<'_>, subject: &Subject, packed: &Arrivals) -> Result<bool> {
+    fn is_within(&self, day: NaiveDate) -> bool {
+        self.days.is_none_or(|[first, last]| (first..=last).contains(&day))
+    }
+
+    /// `place` is that of a lot's record.
+    fn meets_site(&self, place: &StoredPlace, unstated: Stocktaking) -> Meets {
+        match &self.site {
+            Some(site) if !is_site(place, site) && unstated.place => Meets::Unknown,
+            Some(site) => is_site(place, site).into(),
+            None => Meets::Yes,
+        }
+    }
+
+    /// `day` is that of a lot's record. Goods that were only counted then were made on that day or any earlier one.
+    fn meets_period(&self, day: NaiveDate, unstated: Stocktaking) -> Meets {
+        match self.days {
+            Some([_, last]) if day > last && unstated.day => Meets::Unknown,
+            _ => self.is_within(day).into(),
+        }
+    }
+
+    fn are_met_by(&self, snapshot: &Snapshot<'_>, subject: &Subject, packed: &Arrivals) -> Result<Meets> {
         if self.is_empty() {
-            return Ok(true);
+            return Ok(Meets::Yes);
         }
         let lot = snapshot.lot(subject)?;
+        let unstated = Stocktaking::of(&PendingView::new(snapshot.workspace), subject)?;
         // Of a lot without a disclosure neither place nor day is known, and so neither rules it out.
-        if let (Some(site), Some(lot)) = (&self.site, &lot)
-            && !is_site(&lot.place, site)
-        {
-            return Ok(false);
+        let by_site = lot
+            .as_ref()
+            .map_or(Meets::Yes, |lot| self.meets_site(&lot.place, unstated));
+        if by_site == Meets::No {
+            return Ok(Meets::No);
         }
         let founding = lot.as_ref().map(|lot| snapshot.founding(subject, lot));
         let founding = founding.transpose()?.flatten();
@@ -172,14 +212,16 @@ impl Conditions {
                 arrivals.push(Arrival { sender, days });
             }
         }
-        let is_within = |day: &NaiveDate| self.days.is_none_or(|[first, last]| (first..=last).contains(day));
         let is_by_maker = self.supplier.is_none() || self.supplier == maker;
         arrivals.retain(|arrival| is_by_maker || self.supplier.as_ref() == Some(&arrival.sender));
-        Ok(if self.is_by_receipt {
-            arrivals.iter().flat_map(|arrival| &arrival.days).any(is_within)
+        let by_source = if self.is_by_receipt {
+            let mut days = arrivals.iter().flat_map(|arrival| &arrival.days);
+            Meets::from(days.any(|day| self.is_within(*day)))
         } else {
-            (is_by_maker || !arrivals.is_empty()) && made.as_ref().is_none_or(is_within)
-        })
+            let by_period = made.map_or(Meets::Yes, |day| self.meets_period(day, unstated));
+            by_period.min(Meets::from(is_by_maker || !arrivals.is_empty()))
+        };
+        Ok(by_site.min(by_source))
     }
 }
 
@@ -369,9 +411,18 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
     }
     let candidates: Vec<Subject> = faulty.lots.iter().chain(faulty.items.keys()).cloned().collect();
     for lot in candidates {
-        if !conditions.admits(snapshot, &lot, &arrivals)? {
-            faulty.lots.remove(&lot);
-            faulty.items.remove(&lot);
+        match conditions.are_met_by(snapshot, &lot, &arrivals)? {
+            Meets::Yes => {}
+            // The user has chosen these goods, and nothing known speaks against them.
+            Meets::Unknown if named_lots.contains(&lot) || faulty.items.contains_key(&lot) => {}
+            Meets::Unknown => {
+                faulty.lots.remove(&lot);
+                faulty.undecided.insert(lot);
+            }
+            Meets::No => {
+                faulty.lots.remove(&lot);
+                faulty.items.remove(&lot);
+            }
         }
     }
     if !conditions.is_empty() {

@@ -288,4 +288,6 @@ pub enum GapCode {
     SoldEarlier,
     /// Only in a review: the sales of an affected product from unknown lots are still being read.
     SalesUpdating,
+    /// A lot is left out that may meet the conditions, since nobody has stated when or where it was made.
+    MakingUnknown,
 }

@@ -1,6 +1,7 @@
 //! Tests which goods a scope selects, and what the impact and the trace say of their holders.
 
 use super::{Firm, US};
+use crate::import::files::run::{import, preview};
 use crate::testing::call_error_code;
 use crate::testing::trade::{pieces, place};
 use recall::impact::types::{GapCode, HolderRole, ImpactStage};
@@ -95,6 +96,43 @@ fn scope_follows_merged_suppliers_and_the_day_of_a_goods_receipt() {
             expected,
             "{scope}"
         );
+    }
+}
+
+#[test]
+fn scope_asks_about_lots_whose_day_or_place_of_production_is_unknown() {
+    let mut firm = Firm::new(&["Trader"]);
+    let [first, made, last, counted, later] = [40, 30, 20, 10, 5].map(|days| firm.go_back(days));
+    firm.go_back(30);
+    firm.make("STATED", 10, None);
+    firm.sign();
+    let sheet = format!(
+        "Item,Batch,Quantity,Origin,Production date,Count date\nP,FOUND,5,CN,,{counted}\nP,DATED,5,CN,{made},\n"
+    );
+    let app = firm.machine.app();
+    let progress = import(
+        app,
+        &preview(app, "stock.csv", sheet.as_bytes(), Some("lots")),
+        json!([]),
+    );
+    assert_eq!(progress["report"]["accepted"], 2, "{progress}");
+    let [product, found] = [("product", "P"), ("lot", "FOUND")].map(|(kind, number)| firm.own(kind, number));
+    let trader = firm.own("partner", "Trader");
+    for (scope, listed, asked) in [
+        (json!({ "from": first, "to": last }), "DATED STATED", "FOUND"),
+        (json!({ "subjects": [product], "to": first }), "", "FOUND"),
+        (json!({ "subjects": [found], "to": first }), "FOUND", ""),
+        (json!({ "site": "CNNBO" }), "STATED", "DATED FOUND"),
+        (json!({ "site": "CNNBO", "to": first }), "", "FOUND"),
+        // Goods were made before they were counted.
+        (json!({ "from": later }), "", ""),
+        (json!({ "supplier": trader, "to": last }), "", ""),
+    ] {
+        let impact = firm.impact(scope.clone());
+        let lots = Vec::from_iter(impact.lots.iter().map(|lot| lot.goods.number.as_str()));
+        let gaps = impact.gaps.iter().filter(|gap| json!(gap.code) == "making-unknown");
+        let gaps = Vec::from_iter(gaps.map(|gap| gap.number.as_str()));
+        assert_eq!([lots.join(" "), gaps.join(" ")], [listed, asked], "{scope}");
     }
 }
 
