@@ -226,6 +226,9 @@ pub struct Lot {
     pub quantity: Quantity,
     pub origin: String,
     pub made: EventTime,
+    /// `made` is only the day on which the sender counted or received the goods.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub counted: Option<bool>,
     /// Where the shipment begins; the place of making could name a supplier.
     pub place: Place,
     /// Runs of serial numbers: the first, and how many.

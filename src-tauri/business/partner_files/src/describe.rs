@@ -12,6 +12,7 @@ use goods::serials::query::{product_of, unit_of};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::expiry;
 use goods::supply_chain::lots::lot_records::LotRecords;
+use goods::supply_chain::lots::stocktaking::Stocktaking;
 use goods::supply_chain::products::articles::shipped_product;
 use goods::supply_chain::receiving::suppliers::{Articles, Deliveries};
 use ledger::Subject;
@@ -451,6 +452,7 @@ fn lots(
         let lot = Lot {
             number: Some(carton_number(pending, &id)?).filter(|number| *number != names::number_of(&id)),
             expires: expiry::of(pending, &id)?.map(|day| day.to_string()),
+            counted: Stocktaking::of(pending, &id)?.day.then_some(true),
             id,
             shipment: shipment.clone(),
             product: shipped_product(pending, shipment, &content, &product)?,

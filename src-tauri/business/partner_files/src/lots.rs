@@ -11,6 +11,7 @@ use goods::supply_chain::corrections::restate_lot;
 use goods::supply_chain::inventory::counts::{Stock, lot_state};
 use goods::supply_chain::lot_identity::{carton_number, may_hold, new_delivery, renumber};
 use goods::supply_chain::lots::expiry;
+use goods::supply_chain::lots::stocktaking::Stocktaking;
 use goods::supply_chain::receiving::inbound::ArrivesIn;
 use goods::supply_chain::receiving::receipts;
 use goods::supply_chain::receiving::suppliers::{self, Deliveries, foreign_key};
@@ -23,6 +24,7 @@ use systems::shared::goods::{EventTime, Quantity};
 use systems::supply_chain::records::LotMade;
 use systems::supply_chain::state::LotState;
 use systems::{Payload, State};
+use workspace::context::is_strict;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -89,6 +91,14 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
     // The subject may have been that of a void lot with an expiry date.
     if expiry::of(&PendingView::new(workspace), &new.lot)? != lot.expiry()? {
         new.changes.push(expiry::change(&new.lot, lot.expiry()?));
+    }
+    if is_strict() {
+        // A file has only the place where the shipment begins.
+        let unstated = Stocktaking {
+            day: lot.counted == Some(true),
+            place: true,
+        };
+        new.changes.extend(unstated.change(workspace, &new.lot)?);
     }
     intake.plan.add(workspace, new.changes)?;
     Ok(new.lot)

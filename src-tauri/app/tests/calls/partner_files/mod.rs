@@ -17,6 +17,7 @@ mod restores;
 mod returns;
 mod same_lot;
 mod stock_places;
+mod stocktaking;
 mod trade;
 
 use crate::testing::TestFolder;

@@ -7,6 +7,7 @@ use super::booking::{booking_day, closing_time, shifted};
 use super::stock::product_of;
 use crate::supply_chain::lot_identity::carton_number;
 use crate::supply_chain::lots::lot_records::LotRecords;
+use crate::supply_chain::lots::stocktaking::Stocktaking;
 use crate::supply_chain::products::articles::stock_product;
 use crate::supply_chain::receiving::receipts::withheld;
 use crate::{history, serials};
@@ -20,6 +21,7 @@ use systems::shared::stock::{goods_stock_subject, received};
 use systems::supply_chain::records::{AdjustmentReason, LotMade, StockAdjusted};
 use systems::supply_chain::state::LotState;
 use systems::{KindId, Payload, State};
+use workspace::context::is_strict;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{start_of, today};
 use workspace::query::names::number_of;
@@ -316,6 +318,17 @@ impl Stock {
         Ok((changes, entry))
     }
 
+    /// An entry's record, then the mark of its surplus lot. The rules accept only a surplus lot without further records.
+    fn book(&self, workspace: &Workspace, entry: StockAdjusted, private: PrivateValues) -> Result<Vec<Change>> {
+        let surplus = entry.surplus.clone().filter(|_| is_strict());
+        let mut changes = vec![(Payload::StockAdjusted(entry), private)];
+        if let Some(lot) = surplus {
+            let unstated = Stocktaking::of(&PendingView::new(workspace), &self.lot)?;
+            changes.extend(unstated.change(workspace, &lot)?);
+        }
+        Ok(changes)
+    }
+
     /// The records that count the deliveries of one lot now, or on a past `day` after which they have not moved; none
     /// if the books have that total. The first takes a surplus.
     pub fn count_together(
@@ -341,7 +354,7 @@ impl Stock {
                 entry.counted = Some(Quantity::from_millionths(booked + share, entry.change.unit));
                 entry.booked = Some(Quantity::from_millionths(booked, entry.change.unit));
                 changes.extend(before);
-                changes.push((Payload::StockAdjusted(entry), PrivateValues::new()));
+                changes.extend(stock.book(workspace, entry, PrivateValues::new())?);
                 difference -= share;
             }
         }
@@ -359,7 +372,7 @@ impl Stock {
         let (mut changes, mut entry) = self.adjustment(workspace, count.difference(), &count.at)?;
         entry.counted = Some(Quantity::from_millionths(count.counted, entry.change.unit));
         entry.booked = Some(Quantity::from_millionths(count.booked, entry.change.unit));
-        changes.push((Payload::StockAdjusted(entry), private.clone()));
+        changes.extend(self.book(workspace, entry, private.clone())?);
         steps.add(workspace, changes).map(drop)
     }
 
@@ -373,7 +386,7 @@ impl Stock {
     ) -> Result<()> {
         let (mut changes, entry) = self.adjustment(workspace, change, at)?;
         if entry.taken() != 0 || entry.surplus.is_some() {
-            changes.push((Payload::StockAdjusted(entry), PrivateValues::new()));
+            changes.extend(self.book(workspace, entry, PrivateValues::new())?);
         }
         steps.add(workspace, changes).map(drop)
     }

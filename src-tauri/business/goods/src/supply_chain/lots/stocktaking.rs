@@ -8,6 +8,7 @@ use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
+use systems::projection::AttestedGoods;
 use systems::view::Row;
 use systems::{KindId, RuleSet};
 use ts_rs::TS;
@@ -48,6 +49,14 @@ impl Stocktaking {
             return Ok(Self::default());
         }
         Ok(publications::of_lot(pending, lot)?.unwrap_or_default())
+    }
+
+    /// The mark of a lot in a statement.
+    #[must_use]
+    pub fn attested(lot: &AttestedGoods) -> Self {
+        let mut own = lot.publications.iter().filter(|one| one.material.is_none());
+        let mark = own.find_map(publications::attested::<Self>);
+        mark.map(|(_, mark)| mark).unwrap_or_default()
     }
 
     /// None if the making is known.
