@@ -3,6 +3,8 @@
 import io
 import json
 import os
+import select
+import socket
 import sys
 import time
 import unittest
@@ -117,6 +119,14 @@ class Description(unittest.TestCase):
         self.assertLessEqual({"LotMade", "Point", "ShipmentPlanned", "Instalment", "IssueLine"}, seen)
 
 
+def pause(seconds: float) -> None:
+    """Under `faketime`, which runs the tests on a later day, `time.sleep` fails with EINVAL."""
+    # Windows selects only on sockets.
+    with socket.socket(type=socket.SOCK_DGRAM) as silent:
+        select.select([silent], [], [], seconds)
+
+
+@patch.object(time, "sleep", pause)
 @patch.object(three_users.Sealroad, "post", validated_post)
 class Examples(unittest.TestCase):
     def test_openapi_describes_the_three_users_example(self) -> None:
