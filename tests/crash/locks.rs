@@ -155,7 +155,7 @@ fn newer_format_is_refused_and_left_unchanged() {
     let ledger = scratch.join("ledger");
     create_ledger(&ledger);
     // Without a block no rule set is in force, and the ledger keeps the format of its tables.
-    for (name, known, written) in [("ledger.db", 10, 6), ("votes.db", 2, 2)] {
+    for (name, known, written) in [("ledger.db", 11, 6), ("votes.db", 2, 2)] {
         let file = ledger.join(name);
         set_format_version(&file, 99);
         let before = std::fs::read(&file).unwrap();

@@ -16,7 +16,7 @@ pub(crate) const FORMAT_FILE: &str = "format.json";
 /// The formats that this program writes. Raise `files` when an earlier version would misread a file that is no
 /// database, or a value in `desk.db`. `votes.db` is missing on purpose: it outlasts a rollback, so every later format
 /// of it must stay readable to earlier versions.
-pub(crate) const FORMATS: [(&str, i64); 4] = [("desk.db", 1), ("files", 2), ("ledger.db", 10), ("mailbox.db", 1)];
+pub(crate) const FORMATS: [(&str, i64); 4] = [("desk.db", 1), ("files", 2), ("ledger.db", 11), ("mailbox.db", 1)];
 /// Backups before updates that are kept.
 const KEPT: usize = 3;
 

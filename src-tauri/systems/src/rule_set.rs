@@ -27,11 +27,13 @@ pub enum RuleSet {
     Four,
     /// Set 4 with another model of credit scores, and with no delay under a contract after its order is closed. Frozen too.
     Five,
+    /// Set 5 with the additions that `rule_set_6.json` and the protocol list. It only grows until its release.
+    Six,
 }
 
-static DOCUMENT_HASHES: LazyLock<[Hash; 5]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
+static DOCUMENT_HASHES: LazyLock<[Hash; 6]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
 
-static CONTENTS: LazyLock<[Contents; 5]> = LazyLock::new(|| {
+static CONTENTS: LazyLock<[Contents; 6]> = LazyLock::new(|| {
     let mut all = Contents::default();
     [
         include_str!("rule_set_1.json"),
@@ -39,6 +41,7 @@ static CONTENTS: LazyLock<[Contents; 5]> = LazyLock::new(|| {
         include_str!("rule_set_3.json"),
         include_str!("rule_set_4.json"),
         include_str!("rule_set_5.json"),
+        include_str!("rule_set_6.json"),
     ]
     .map(|text| {
         // The files are constants, which tests read.
@@ -63,9 +66,9 @@ fn hash_of(document: &Value) -> Hash {
 
 impl RuleSet {
     /// Every set this program has, oldest first.
-    pub const ALL: [Self; 5] = [Self::One, Self::Two, Self::Three, Self::Four, Self::Five];
+    pub const ALL: [Self; 6] = [Self::One, Self::Two, Self::Three, Self::Four, Self::Five, Self::Six];
     /// The set under which new ledgers begin.
-    pub const NEWEST: Self = Self::Five;
+    pub const NEWEST: Self = Self::Six;
 
     /// Its number, from 1.
     #[must_use]
@@ -82,6 +85,7 @@ impl RuleSet {
             Self::Three => json!({ "extends": hash_of(&Self::Two.document()), "form": "sealroad-rules.3" }),
             Self::Four => json!({ "extends": hash_of(&Self::Three.document()), "form": "sealroad-rules.4" }),
             Self::Five => json!({ "extends": hash_of(&Self::Four.document()), "form": "sealroad-rules.5" }),
+            Self::Six => json!({ "extends": hash_of(&Self::Five.document()), "form": "sealroad-rules.6" }),
         }
     }
 
@@ -153,7 +157,7 @@ impl RuleSet {
                 require(!borrows, "shared.rule-set", "profile.roles")?;
                 require(!has_later_members(payload), "shared.rule-set", "")
             }
-            Self::Two | Self::Three | Self::Four | Self::Five => Ok(()),
+            _ => Ok(()),
         }
     }
 }
@@ -226,6 +230,7 @@ mod tests {
             "68aed8f1264470e095893b6e2e11bcdc1ffd8a1f597384924476ef773940a709",
             "9c102de174185ff7b615bb6d8b22edd4309e03a7610560d82c7d8186b30b1053",
             "18f903e2e98555c75b03373bc960f152cfbc9ff4d15b51aef202a557b5d0ab0e",
+            "df8d869bfcee4d50e48212096b32f2bf5cfd68407dac2e83313c56078858f1cc",
         ];
         assert_eq!(RuleSet::ALL.map(|set| set.hash().to_string()), pinned);
         for set in RuleSet::ALL {
@@ -251,7 +256,7 @@ mod tests {
                 "d85bcea63c82845069d802748651e6ff978534fd5d369ea10219dd8f3a074ef2"
             ]
         );
-        assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137, 140, 140]);
+        assert_eq!(RuleSet::ALL.map(|set| set.kinds().len()), [90, 126, 137, 140, 140, 140]);
     }
 
     /// A set includes those before it, so nothing is removed, and nothing is added without a new set.

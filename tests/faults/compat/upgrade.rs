@@ -68,10 +68,10 @@ fn solo_ledger_is_backed_up_once_and_upgraded() {
     run_json(&scratch, "import products.csv --as products --json --data firm");
     assert_eq!(rule_set_history(&firm), [RuleSet::One, RuleSet::NEWEST]);
     // The first release refuses this format, and so cannot append blocks under set 1.
-    assert_eq!(format_version(&firm), Value::Integer(10));
+    assert_eq!(format_version(&firm), Value::Integer(11));
     let root = run_json(&scratch, "fsck --json --data firm")["root"].clone();
     assert_eq!(force_rebuild(&scratch, "firm"), root);
-    assert_eq!(format_version(&firm), Value::Integer(10));
+    assert_eq!(format_version(&firm), Value::Integer(11));
 }
 
 #[test]

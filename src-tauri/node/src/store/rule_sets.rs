@@ -19,6 +19,7 @@ pub(super) const fn format_for_rule_set(set: RuleSet) -> i64 {
         RuleSet::Three => 8,
         RuleSet::Four => 9,
         RuleSet::Five => 10,
+        RuleSet::Six => 11,
     }
 }
 

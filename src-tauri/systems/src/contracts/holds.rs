@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 pub(super) const fn hold_limit(rules: RuleSet) -> usize {
     match rules {
         RuleSet::One => 6,
-        RuleSet::Two | RuleSet::Three | RuleSet::Four | RuleSet::Five => 24,
+        _ => 24,
     }
 }
 
@@ -96,7 +96,7 @@ impl ContractState {
                     self.holds.remove(place);
                 }
             }
-            RuleSet::Two | RuleSet::Three | RuleSet::Four | RuleSet::Five => self.condense_holds(now),
+            _ => self.condense_holds(now),
         }
     }
 

@@ -20,7 +20,7 @@ pub(super) const fn invoice_limit(rules: RuleSet) -> usize {
     match rules {
         RuleSet::One => 4,
         // The open ones, plus the paid ones that determine a penalty: at two trust levels, now and for each claim.
-        RuleSet::Two | RuleSet::Three | RuleSet::Four | RuleSet::Five => MAX_OPEN_INVOICES + 2 * (1 + MAX_CLAUSES),
+        _ => MAX_OPEN_INVOICES + 2 * (1 + MAX_CLAUSES),
     }
 }
 

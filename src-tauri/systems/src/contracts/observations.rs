@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 pub(super) const fn failure_limit(rules: RuleSet) -> usize {
     match rules {
         RuleSet::One => 2,
-        RuleSet::Two | RuleSet::Three | RuleSet::Four | RuleSet::Five => 5,
+        _ => 5,
     }
 }
 

@@ -79,7 +79,7 @@ impl Model {
         match rules {
             RuleSet::One | RuleSet::Two | RuleSet::Three => Self::One,
             RuleSet::Four => Self::Two,
-            RuleSet::Five => Self::Three,
+            RuleSet::Five | RuleSet::Six => Self::Three,
         }
     }
 

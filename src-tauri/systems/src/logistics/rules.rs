@@ -241,9 +241,7 @@ fn check_exception_raised(meta: &RecordMeta<'_>, record: &ExceptionRaised, ctx: 
     )?;
     let reserved = match ctx.alliance.rules {
         RuleSet::One => 0,
-        RuleSet::Two | RuleSet::Three | RuleSet::Four | RuleSet::Five => {
-            reserved_slots(meta.party, &record.shipment, shipment)
-        }
+        _ => reserved_slots(meta.party, &record.shipment, shipment),
     };
     let fits = shipment.exceptions.len() + reserved < MAX_OPEN_EXCEPTIONS;
     require(fits, "logistics.exceptions-full", "shipment")

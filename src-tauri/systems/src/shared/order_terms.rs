@@ -19,7 +19,7 @@ pub(crate) const MARK_BYTES: usize = 8;
 pub(crate) const fn seller_shipment_limit(rules: crate::RuleSet) -> usize {
     match rules {
         crate::RuleSet::One => 10,
-        crate::RuleSet::Two | crate::RuleSet::Three | crate::RuleSet::Four | crate::RuleSet::Five => 100,
+        _ => 100,
     }
 }
 

@@ -321,7 +321,7 @@ impl Inspections {
         if self.last.len() > MAX_STORED_INSPECTIONS {
             let index = match rules {
                 RuleSet::One => 0,
-                RuleSet::Two | RuleSet::Three | RuleSet::Four | RuleSet::Five => self.eviction_index(),
+                _ => self.eviction_index(),
             };
             self.last.remove(index);
         }

@@ -159,7 +159,7 @@ fn check_return_requested(meta: &RecordMeta<'_>, record: &ReturnAsked, ctx: &Con
     // Rule set 1 evicts a refunded return, so the buyer can no longer dispute that refund.
     let taken = match ctx.alliance.rules {
         RuleSet::One => order.open_returns().count(),
-        RuleSet::Two | RuleSet::Three | RuleSet::Four | RuleSet::Five => order.returns.len(),
+        _ => order.returns.len(),
     };
     let fits = taken < MAX_RETURNS && (record.parts.is_some() || lines + record.lines.len() <= MAX_RETURN_LINES);
     require(fits, "marketplace.returns-full", "order")

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 pub(crate) const fn payment_limit(rules: RuleSet) -> usize {
     match rules {
         RuleSet::One => 8,
-        RuleSet::Two | RuleSet::Three | RuleSet::Four | RuleSet::Five => 100,
+        _ => 100,
     }
 }
 
