@@ -161,7 +161,7 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
     let waits = take_flag(&mut request, "wait")? != Some(false);
     let run = || {
         crate::renumbered_lots::resolve(app, &mut request)?;
-        with_strictness(strictness, || handler(app, request))
+        with_strictness(strictness, || handler(app, request)).map_err(crate::removed_members::explain)
     };
     let call = || if waits { run() } else { without_waiting(run) };
     let reply = reporting_stored_records(|| late_entry::answering(in_count, call));

@@ -19,6 +19,7 @@ pub mod log_file;
 mod migrate;
 mod moving;
 mod record_effects;
+mod removed_members;
 mod renumbered_lots;
 pub mod sample;
 mod search;

@@ -12,6 +12,7 @@ mod output;
 mod overview;
 mod parcels;
 mod records;
+mod removed_options;
 mod servers;
 mod story;
 mod trade;
@@ -356,9 +357,14 @@ pub fn run() -> ExitCode {
 /// Parses the arguments, or prints the help or a usage error and exits.
 fn parse_arguments() -> Arguments {
     Arguments::try_parse().unwrap_or_else(|error| {
+        let language = help::language(std::env::args_os());
+        if let Some(advice) = removed_options::advice(&error) {
+            errln!("sealroad: {}", advice.message(language));
+            std::process::exit(error.exit_code());
+        }
         // Parsing again with our help spares every other run the loading of its translations.
         let program = Arguments::command();
-        let text = help::text(&program, help::language(std::env::args_os()));
+        let text = help::text(&program, language);
         program
             .override_help(text)
             .try_get_matches()

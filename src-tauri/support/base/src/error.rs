@@ -684,6 +684,7 @@ error_codes! {
     ReceiptNumber = "receipt.number",
     ReceiptText = "receipt.text",
     ReceiptTooMany = "receipt.too-many",
+    RemovedOption = "removed-option",
     RepairSample = "repair-sample",
     ReportDiffers = "report-differs",
     ReportIncomplete = "report-incomplete",

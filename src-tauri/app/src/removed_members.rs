@@ -1,0 +1,23 @@
+//! Tells a program that sends a member of the previous release what to do instead.
+
+use base::error::{ErrorCode, UserError};
+
+/// The members that asked for a check or a result which every caller gets.
+const REMOVED: &[&str] = &[
+    // Every call
+    "guarded",
+    // Imports
+    // Trade and finance
+    // Goods
+    // Parcels, customs and shipping
+];
+
+/// Turns the complaint about an unknown member into advice, if that member was removed.
+pub(crate) fn explain(error: UserError) -> UserError {
+    let complaint = error.values.get("what").filter(|_| error.code == ErrorCode::BadCall);
+    let is_named = |name: &str| complaint.is_some_and(|text| text.contains(&format!("unknown field `{name}`")));
+    match REMOVED.iter().find(|name| is_named(name)) {
+        Some(name) => ErrorCode::RemovedOption.at(name).with("name", name),
+        None => error,
+    }
+}
