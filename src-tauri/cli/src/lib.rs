@@ -259,7 +259,7 @@ enum Command {
     LastNumbers(admin::last_numbers::LastNumbersArgs),
     /// Write a backup and verify it.
     Backup {
-        /// Folder to write, which must not exist; defaults to one in `backups` of the data folder.
+        /// A new or empty folder, or a former backup to replace; defaults to one in `backups` of the data folder.
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
     },

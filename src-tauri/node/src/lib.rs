@@ -58,7 +58,7 @@ pub use inputs::{Input, note_inputs, record_inputs, with_inputs, with_revisions}
 pub use keystore::{KEYSTORE_FILE, KeyLock, KeyState, Keystore};
 pub use kit_sealing::KeySeed;
 pub use light::RestoredChain;
-pub use maintenance::backup::{altered_files, check_backup, restore};
+pub use maintenance::backup::{altered_files, check_backup, holds_only_a_backup, restore};
 pub use maintenance::encrypted::{BackupSecret, EncryptedBackup, WorkFolder};
 pub use maintenance::fsck::{FsckFault, FsckReport, fsck, fsck_keys};
 pub use maintenance::losses::{DocumentUse, FieldGroup, Loss};

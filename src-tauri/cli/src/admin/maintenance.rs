@@ -1,5 +1,6 @@
 //! `sealroad fsck | network id | backup | restore`: ledger maintenance commands.
 
+use super::backup_target::BackupTarget;
 use crate::alliance::governance::{list_field, text_field};
 use crate::client::{self, Client};
 use crate::output::{errln, outln};
@@ -175,17 +176,25 @@ pub(crate) fn print_network_id(context: &CliContext, invitation: Option<&Path>) 
 /// Writes a backup.
 pub(crate) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8> {
     ensure_ledger_exists(&context.folder()?)?;
+    let target = out.map(BackupTarget::check).transpose()?;
     let client = Client::open_readable(context)?;
     let written = client.request("backup")?;
     let path = written["path"].as_str().ok_or(ErrorCode::BadReply)?;
-    let path = match out {
-        Some(out) => {
-            move_folder(Path::new(path), out)?;
-            out.display().to_string()
+    let is_incomplete = list_field(&written["losses"], "first").next().is_some();
+    let path = match target {
+        // The former backup may hold the only copy of what this one lacks.
+        Some(target) if is_incomplete && target.has_former_backup() => {
+            print_losses(context, &written["losses"]);
+            let kept = ErrorCode::BackupFormerKept.with("path", target.path().display());
+            return Err(kept.with("new", path));
+        }
+        Some(target) => {
+            target.receive(Path::new(path))?;
+            target.path().display().to_string()
         }
         None => path.to_owned(),
     };
-    if list_field(&written["losses"], "first").next().is_some() {
+    if is_incomplete {
         context.print("terminal.backup-incomplete", &[("path", &path)]);
         print_losses(context, &written["losses"]);
     } else {
@@ -212,30 +221,6 @@ fn print_losses(context: &CliContext, losses: &Value) {
         context.eprint(&code, &[("name", &text_field(item, "name"))]);
     }
     context.eprint("terminal.losses-do", &[]);
-}
-
-/// Moves a backup; to another disk or into an existing folder by copying.
-fn move_folder(from: &Path, to: &Path) -> Result<()> {
-    // Windows would replace a file with the folder.
-    if !to.exists() && node::fs::rename(from, to).is_ok() {
-        return Ok(());
-    }
-    let is_new = !to.exists();
-    let copied = node::fs::copy_folder(from, to, &[]).map_err(|error| UserError::file(to, &error));
-    let verified = copied.and_then(|()| {
-        if node::altered_files(to) == node::altered_files(from) {
-            Ok(())
-        } else {
-            Err(ErrorCode::BackupCopyDiffers.with("path", to.display()))
-        }
-    });
-    match verified {
-        Ok(()) if is_new => node::fs::restrict_to_owner(to),
-        Err(_) if is_new => drop(node::fs::remove_folder(to)),
-        _ => {}
-    }
-    verified?;
-    node::fs::remove_folder(from).map_err(|error| UserError::file(from, &error))
 }
 
 #[derive(Debug, clap::Args)]

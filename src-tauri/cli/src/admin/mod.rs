@@ -1,5 +1,6 @@
 //! The commands that look after one computer: its keys, clock, backups and updates.
 
+mod backup_target;
 pub(super) mod clock;
 pub(super) mod erasure;
 pub(super) mod keys;

@@ -67,6 +67,69 @@ fn fsck(data: &str) -> (Option<i32>, Value) {
 }
 
 #[test]
+fn backup_refuses_a_folder_that_holds_anything_but_a_backup() {
+    let folder = TempFolder::new("maintenance");
+    let data = create_ledger(&folder);
+    let other_firm = folder.path_of("other");
+    assert!(import_product(&folder, &other_firm, "002").status.success());
+    let root = fsck(&other_firm).1["root"].take();
+    let annotated = folder.path_of("annotated");
+    assert!(run(&["backup", "--out", &annotated, "--data", &data]).status.success());
+    std::fs::write(format!("{annotated}/letter.txt"), "Dear Sir").unwrap();
+
+    for out in [&other_firm, &annotated, &data] {
+        let refused = run(&["backup", "--out", out, "--data", &data]);
+        assert_fails_with(&refused, &[out, "nothing was written"]);
+    }
+    assert_eq!(fsck(&other_firm).1["root"], root);
+    assert!(Path::new(&annotated).join("letter.txt").exists());
+}
+
+#[test]
+fn backup_fills_an_empty_folder_and_then_replaces_itself() {
+    let folder = TempFolder::new("maintenance");
+    let data = create_ledger(&folder);
+    let nightly = folder.path_of("drive/nightly");
+    std::fs::create_dir_all(&nightly).unwrap();
+    for number in ["002", "003"] {
+        import_product(&folder, &data, number);
+        let written = run(&["backup", "--out", &format!("{nightly}/"), "--data", &data]);
+        assert!(written.status.success(), "{written:?}");
+    }
+    assert_eq!(std::fs::read_dir(folder.join("drive")).unwrap().count(), 1);
+    let restored = folder.path_of("restored");
+    assert!(run(&["restore", &nightly, "--data", &restored]).status.success());
+    assert_eq!(fsck(&restored).1["root"], fsck(&data).1["root"]);
+}
+
+#[test]
+#[ignore = "needs mount namespaces"]
+fn former_backup_survives_a_full_drive() {
+    let folder = TempFolder::new("maintenance");
+    let data = create_ledger(&folder);
+    let rows: String = (0..300)
+        .map(|number| format!("P{number},Cover {number},pcs\n"))
+        .collect();
+    let more = folder.path_of("more.csv");
+    std::fs::write(&more, format!("SKU,Name,Unit\n{rows}")).unwrap();
+    let restored = folder.path_of("restored");
+    let script = format!(
+        "set -e; export SEALROAD_PASSPHRASE='{PASSPHRASE}'
+        mount -t tmpfs -o size=4m sealroad \"$2\"
+        \"$3\" backup --out \"$2/nightly\" --data \"$1\"
+        cat /dev/zero > \"$2/fill\" || true
+        \"$3\" import '{more}' --as products --data \"$1\"
+        if \"$3\" backup --out \"$2/nightly\" --data \"$1\"; then exit 9; fi
+        test $(ls \"$2\" | wc -l) = 2
+        \"$3\" restore \"$2/nightly\" --only-whole --data '{restored}'"
+    );
+    let output = run_in_mount_namespace(&script, &data, &folder.path_of("point"));
+    let (code, text) = code_and_stderr(&output);
+    assert_eq!(code, Some(0), "{text}");
+    assert_eq!(fsck(&restored).1["height"], 2);
+}
+
+#[test]
 fn restored_ledger_confirms_only_with_nothing_later_flag() {
     let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
@@ -119,7 +182,6 @@ fn backup_with_documents_is_copied_where_it_cannot_be_moved() {
         .put(b"a bill of lading")
         .unwrap();
     std::fs::create_dir(&out).unwrap();
-    std::fs::write(Path::new(&out).join("other.txt"), "").unwrap();
     let written = run(&["backup", "--data", &data, "--out", &out]);
     assert!(written.status.success(), "{written:?}");
     assert!(node::BlobStore::in_folder(Path::new(&out)).is_intact(&hash).unwrap());

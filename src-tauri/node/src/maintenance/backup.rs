@@ -96,6 +96,28 @@ fn write_draft(folder: &Path, draft: &Path) -> Result<Vec<Loss>> {
     Ok(losses)
 }
 
+/// Whether a folder is a backup and holds nothing else, so that a newer backup may replace it. A data folder is none,
+/// even if it began as a copy of one: it has files that are never backed up.
+///
+/// # Errors
+/// If the folder cannot be listed.
+pub fn holds_only_a_backup(folder: &Path) -> Result<bool> {
+    let mut names = BTreeSet::new();
+    for entry in std::fs::read_dir(folder).map_err(NodeError::io_at("read", folder))? {
+        let name = entry.map_err(NodeError::io_at("read", folder))?.file_name();
+        names.insert(name.to_string_lossy().trim_end_matches(encrypted::SUFFIX).to_owned());
+    }
+    let required = [LEDGER_FILE, CONTENTS_FILE];
+    let possible = [
+        &required[..],
+        &COMPANION_FILES,
+        &encrypted::HEADER_FILES,
+        &["documents"],
+    ]
+    .concat();
+    Ok(required.iter().all(|name| names.contains(*name)) && names.iter().all(|name| possible.contains(&name.as_str())))
+}
+
 /// The listed files of a backup that are missing, unreadable or changed; `None` if it has no list.
 #[must_use]
 pub fn altered_files(backup: &Path) -> Option<Vec<String>> {

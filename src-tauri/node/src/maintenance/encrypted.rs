@@ -20,9 +20,9 @@ use std::path::{Component, Path, PathBuf};
 use zeroize::Zeroizing;
 
 /// The header and its copy: without one of them nothing opens.
-const HEADER_FILES: [&str; 2] = ["encrypted.json", "encrypted-copy.json"];
+pub(super) const HEADER_FILES: [&str; 2] = ["encrypted.json", "encrypted-copy.json"];
 const FORMAT_TAG: &str = "sealroad-backup.1";
-const SUFFIX: &str = ".enc";
+pub(super) const SUFFIX: &str = ".enc";
 
 /// What opens an encrypted backup.
 pub enum BackupSecret {

@@ -86,6 +86,8 @@ error_codes! {
     BackupLedgerDamaged = "backup-ledger-damaged",
     BackupNotFound = "backup-not-found",
     BackupSuccessor = "backup-successor",
+    BackupFormerKept = "backup-former-kept",
+    BackupTargetOccupied = "backup-target-occupied",
     BackupWrongSecret = "backup-wrong-secret",
     BadAddress = "bad-address",
     BadCall = "bad-call",
