@@ -48,6 +48,7 @@ fn witnessed_time_increases_when_clock_goes_back() {
     let mut times = Vec::new();
     for (batch, offset) in batches.into_iter().zip(offsets) {
         clock.0.store(start.millis() + offset, Ordering::SeqCst);
+        node.confirm_clock().unwrap();
         confirmed_ids(&node.submit(batch).unwrap());
         times.push(node.head().unwrap().time);
         if offset == -DAY_MILLIS {

@@ -252,7 +252,6 @@ impl Office {
 
     /// The main computer is started a year ahead, and somebody tries an entry before the clock is corrected.
     pub fn start_in_a_wrong_year(&mut self) -> Outcome {
-        self.call(json!({ "call": "set-clock-check", "enabled": true }))?;
         self.start_ahead(365);
         let product = json!({ "number": "AHEAD", "name": { "en": "Lamp" }, "unit": "H87" });
         let tried = self.record("supply-chain.product-defined", &product);

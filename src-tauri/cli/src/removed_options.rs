@@ -8,6 +8,7 @@ const REMOVED: &[&str] = &[
     // Imports
     "--skip-doubtful",
     // Other commands
+    "--check",
 ];
 
 /// The advice for a usage error, if its cause is a removed option.

@@ -48,8 +48,8 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     import-start import-progress import-cancel settings change-settings change-time-zone \
     backup fsck repair confirm-votes-lost keep-main-computer \
     partner-mail-answer review-purchase-receipt review-goods-receipt review-goods-receipt-void goods-receipt-keep-stock \
-    bulk-sign sign-again edit-conflict-seen edit-conflict-take firm-data-replaced-seen number-letter-use \
-    confirm-clock record-again-today set-clock-check set-folder-access review-lot-correction review-stock-entry \
+    bulk-sign sign-again edit-conflict-seen edit-conflict-take firm-data-replaced-seen \
+    confirm-clock record-again-today set-folder-access review-lot-correction review-stock-entry \
     review-count-settlement review-lot-origins review-processing \
     move-preview move-start move-status move-cancel move-bring-all \
     booking-templates booking-template-read booking-template-save booking-template-remove parcels-print-saved \

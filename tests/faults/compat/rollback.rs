@@ -1,7 +1,7 @@
 //! Tests the backup before this version opens a folder of the first release, and the way back.
 
 use super::upgrade::alliance_fixture;
-use super::{extract_fixtures, run, run_json};
+use super::{confirm_clock, extract_fixtures, run, run_json};
 use crate::processes::{VALIDATORS, ValidatorProcess, admit, query_height, validator_dir, wait_until};
 use crate::support::query_rows;
 use std::collections::BTreeMap;
@@ -41,8 +41,9 @@ fn solo_ledger_goes_back_byte_for_byte_on_request_and_works_on() {
     assert!(!firm.join("backups").exists());
 
     let import = "import products.csv --as products --json --data firm";
-    let notice = String::from_utf8(run(&scratch, import).stderr).unwrap();
+    let notice = String::from_utf8(run(&scratch, "clock --confirm --data firm").stderr).unwrap();
     assert!(notice.contains("before-update-1.sealroad-backup"), "{notice}");
+    run_json(&scratch, import);
     let newer = check();
     let signed = votes(&firm);
     let total = record_count(&firm);
@@ -59,6 +60,7 @@ fn solo_ledger_goes_back_byte_for_byte_on_request_and_works_on() {
     assert_eq!(check(), newer);
 
     run_json(&scratch, go_back);
+    confirm_clock(&scratch, "firm");
     run_json(&scratch, import);
     let continued = check();
     assert_eq!(record_count(&firm), total);

@@ -2,7 +2,7 @@
 
 use super::interface::{assert_calls_repeat, assert_commands_repeat, assert_flags_remain};
 use super::upgrade::{force_rebuild, rule_set_history};
-use super::{assert_runs, extract, open_workspace, read_json, read_text, run_json};
+use super::{assert_runs, confirm_clock, extract, open_workspace, read_json, read_text, run_json};
 use serde_json::{Value, json};
 use systems::RuleSet;
 
@@ -29,6 +29,7 @@ fn folder_and_backup_keep_money_files_and_labels_under_the_newest_rules() {
         let run_here = |line: &str| assert_runs(&scratch, &format!("{line} --data {folder}"));
         assert_eq!(force_rebuild(&scratch, folder), root, "{folder}");
         std::fs::write(scratch.join("more.csv"), "SKU,Name,Unit\nCORD,Cord,pcs\n").unwrap();
+        confirm_clock(&scratch, folder);
         run_here("import more.csv --as products");
         assert_eq!(rule_set_history(&scratch.join(folder)), [RuleSet::Two, RuleSet::NEWEST]);
         run_here("fsck");

@@ -7,9 +7,10 @@ pub const LOTS: usize = 3;
 pub const INVOICES_PER_SALE: usize = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Caller {
-    Window,
-    Script,
+pub enum Numbering {
+    Proposed,
+    /// The next of the plain series, although a restore may have lost later ones.
+    Typed,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,7 +26,7 @@ pub enum Step {
         lot: usize,
     },
     /// An order and its first invoice under the proposed numbers, mailed to the customer.
-    Sell(Caller),
+    Sell(Numbering),
     /// The next invoice of the firm's sale at this position, mailed too.
     Invoice {
         sale: usize,
@@ -114,8 +115,8 @@ impl Book {
         let mut steps = vec![
             (2, Step::Attach),
             (2, Step::Label { lot }),
-            (4, Step::Sell(Caller::Window)),
-            (2, Step::Sell(Caller::Script)),
+            (4, Step::Sell(Numbering::Proposed)),
+            (2, Step::Sell(Numbering::Typed)),
             (3, Step::Recall { lot }),
             (1, Step::NewKit),
             (3, Step::Backup),

@@ -1,6 +1,6 @@
 //! Takes each step with the product's calls, and enters it in the book.
 
-use super::book::{Book, Caller, INVOICES_PER_SALE, Invoice, LOTS, Recall, Sale, Secret, Step};
+use super::book::{Book, INVOICES_PER_SALE, Invoice, LOTS, Numbering, Recall, Sale, Secret, Step};
 use crate::answers::same;
 use crate::clerk::pieces;
 use crate::goods::forms::order_input;
@@ -76,8 +76,8 @@ impl Clerk {
         match step {
             Step::Attach => self.attach(book),
             Step::Label { lot } => self.label(lot, book),
-            Step::Sell(caller) => self.sell(caller, book),
-            Step::Invoice { sale } => self.invoice(sale, Caller::Window, book),
+            Step::Sell(numbering) => self.sell(numbering, book),
+            Step::Invoice { sale } => self.invoice(sale, Numbering::Proposed, book),
             Step::Recall { lot } => self.recall(lot, book.entries + 1, book),
             Step::RecallAgain { lot } => self.recall(lot, book.lost_recalls(lot)[0].fault, book),
             Step::Release { lot } => self.release(lot, book),
@@ -137,16 +137,25 @@ impl Clerk {
         self.print_labels(lot)
     }
 
-    fn proposed_number(&self, series: &str, caller: Caller) -> Outcome<String> {
-        let request = json!({ "call": "number-series", "series": series, "guarded": caller == Caller::Window });
-        Ok(self.office.call(request)?["next"].as_str().unwrap().to_owned())
+    fn next_number(&self, series: &str, numbering: Numbering) -> Outcome<String> {
+        let question = self.office.call(json!({ "call": "last-numbers" }))?;
+        let mut plain = question["series"].as_array().into_iter().flatten();
+        let found = match plain.find(|one| one["series"] == series && numbering == Numbering::Typed) {
+            Some(plain) => plain.clone(),
+            None => self.office.call(json!({ "call": "number-series", "series": series }))?,
+        };
+        Ok(found["next"].as_str().unwrap().to_owned())
     }
 
-    fn sell(&self, caller: Caller, book: &mut Book) -> Outcome {
+    fn sell(&self, numbering: Numbering, book: &mut Book) -> Outcome {
         let entry = book.next_entry();
-        let number = self.proposed_number("sale", caller)?;
+        let number = self.next_number("sale", numbering)?;
         let is_used = book.sent.iter().any(|sent| sent.number == number);
-        same(("proposed again", &number), is_used && caller == Caller::Window, false)?;
+        same(
+            ("proposed again", &number),
+            is_used && numbering == Numbering::Proposed,
+            false,
+        )?;
         let customer = json!({ "partner": self.office.numbered("partner", CUSTOMER) });
         let product = self.office.subject("product", 0);
         let mut input = order_input(&customer, &product, INVOICES_PER_SALE as i64, price(entry));
@@ -161,14 +170,18 @@ impl Clerk {
             entry,
             invoices,
         });
-        self.invoice(book.firm.sales.len() - 1, caller, book)
+        self.invoice(book.firm.sales.len() - 1, numbering, book)
     }
 
-    fn invoice(&self, sale: usize, caller: Caller, book: &mut Book) -> Outcome {
-        let number = self.proposed_number("invoice", caller)?;
+    fn invoice(&self, sale: usize, numbering: Numbering, book: &mut Book) -> Outcome {
+        let number = self.next_number("invoice", numbering)?;
         let mut sent = book.sent.iter().flat_map(|sent| &sent.invoices);
         let is_used = sent.any(|invoice| invoice.number == number);
-        same(("proposed again", &number), is_used && caller == Caller::Window, false)?;
+        same(
+            ("proposed again", &number),
+            is_used && numbering == Numbering::Proposed,
+            false,
+        )?;
         let entry = book.next_entry();
         let sale = &mut book.firm.sales[sale];
         let order = json!(self.office.numbered("order", &sale.number));
@@ -251,7 +264,7 @@ impl Clerk {
             .call(json!({ "call": "last-numbers-confirm", "numbers": Vec::from_iter(numbers) }))?;
         book.firm.awaits_numbers = false;
         for series in ["sale", "invoice"] {
-            let next = self.proposed_number(series, Caller::Window)?;
+            let next = self.next_number(series, Numbering::Proposed)?;
             same(("is plain", &next), is_plain(&&next), true)?;
         }
         Ok(())

@@ -8,7 +8,7 @@ use crate::dice::Choice;
 use crate::office::Outcome;
 use crate::story::Story;
 use crate::{Counts, play_firms, setting};
-use book::{Book, Caller, Secret, Step};
+use book::{Book, Numbering, Secret, Step};
 use clerk::{Clerk, Site};
 use test_support::TempFolder;
 use test_support::mock_store::MockStore;
@@ -17,22 +17,22 @@ use test_support::mock_store::MockStore;
 const OPENING: [Step; 17] = [
     Step::Attach,
     Step::Label { lot: 0 },
-    Step::Sell(Caller::Window),
+    Step::Sell(Numbering::Proposed),
     Step::Backup,
     Step::Invoice { sale: 0 },
-    Step::Sell(Caller::Window),
+    Step::Sell(Numbering::Proposed),
     Step::Label { lot: 1 },
     Step::Recall { lot: 0 },
     Step::Restore {
         backup: 0,
         secret: Secret::Kit,
     },
-    Step::Sell(Caller::Window),
-    Step::Sell(Caller::Script),
+    Step::Sell(Numbering::Proposed),
+    Step::Sell(Numbering::Typed),
     Step::Invoice { sale: 0 },
     Step::Recall { lot: 1 },
     Step::ConfirmNumbers,
-    Step::Sell(Caller::Window),
+    Step::Sell(Numbering::Proposed),
     Step::RecallAgain { lot: 0 },
     Step::Release { lot: 0 },
 ];

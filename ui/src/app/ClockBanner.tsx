@@ -37,9 +37,8 @@ function RecordAgain({ now, records }: { now: string; records: number }) {
 
 export function ClockBanner() {
   const { t, f } = useLocale();
-  const { clock_jump: jump, checks_clock: checksClock, shared } = useSession();
+  const { clock_jump: jump, shared } = useSession();
   const confirm = useRefreshingMutation<"confirm-clock">();
-  const setCheck = useRefreshingMutation<"set-clock-check">();
   if (!jump) return null;
   const title = t("clock-jump.title", { now: f.stamp(jump.now), last: f.stamp(jump.last) });
   if (shared && jump.now < jump.last) {
@@ -59,13 +58,7 @@ export function ClockBanner() {
       <SecondaryButton size="xs" loading={confirm.isPending} onClick={() => confirm.mutate({ call: "confirm-clock" })}>
         {t("clock-jump.confirm")}
       </SecondaryButton>
-      <Checkbox
-        mt="xs"
-        label={t("clock-jump.check")}
-        checked={checksClock === true}
-        onChange={(event) => setCheck.mutate({ call: "set-clock-check", enabled: event.currentTarget.checked })}
-      />
-      <ErrorBanner error={confirm.error ?? setCheck.error} />
+      <ErrorBanner error={confirm.error} />
     </Banner>
   );
 }

@@ -6,20 +6,15 @@ import { expect, it } from "vitest";
 import { READY_SESSION } from "../test/mock-core";
 import { renderApp } from "../test/render";
 
-it("warns of a jump, stops signing when told to, and goes once the date is confirmed", async () => {
-  const jump = { now: "2031-06-15T12:00:00.000Z", last: "2030-06-15T12:00:00.000Z", stops_signing: false };
-  const transport = renderApp({ ...READY_SESSION, clock_jump: jump, checks_clock: false });
-  transport.overrides["set-clock-check"] = ({ enabled }) => {
-    transport.session = { ...READY_SESSION, clock_jump: { ...jump, stops_signing: enabled }, checks_clock: enabled };
-    return transport.session;
-  };
+it("says that a jump stops signing, and goes once the date is confirmed", async () => {
+  const jump = { now: "2031-06-15T12:00:00.000Z", last: "2030-06-15T12:00:00.000Z", stops_signing: true };
+  const transport = renderApp({ ...READY_SESSION, clock_jump: jump });
   transport.overrides["confirm-clock"] = () => {
     transport.session = READY_SESSION;
     return transport.session;
   };
   const banner = await screen.findByTestId("clock-jump");
   expect(banner.textContent).toMatch(/2031.*2030/);
-  await userEvent.click(within(banner).getByRole("checkbox"));
   await within(banner).findByText(/Nothing is signed until/);
   await userEvent.click(within(banner).getByRole("button", { name: "The date is right" }));
   await waitFor(() => expect(screen.queryByTestId("clock-jump")).toBeNull());

@@ -327,15 +327,6 @@ calls!(
         super::future_blocks::take_back(app)
     }
 
-    /// Set whether a jump of the clock stops signing on a solo ledger.
-    fn set_clock_check(
-        app: &App,
-        /// If false, a jump is only reported.
-        enabled: bool,
-    ) -> Result<Session> {
-        session::set_clock_check(app, enabled)
-    }
-
     /// Restrict the data folder to its owner (`exposed_folder` is present).
     fn set_folder_access(
         app: &App,

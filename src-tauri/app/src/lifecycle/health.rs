@@ -9,7 +9,6 @@ use membership::alliance::validators::is_sole_validator;
 use std::sync::Weak;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
-use workspace::context::is_guarded;
 use workspace::follow_up;
 use workspace::open_ledger::Workspace;
 
@@ -21,25 +20,6 @@ pub(super) fn halt_code(workspace: &Workspace) -> Option<&'static str> {
     let halt = workspace.node.halt_reason().filter(|_| !workspace.is_locked());
     halt.map(node::Halt::code)
         .or_else(|| workspace.node.are_views_stale().then_some("halt.not-indexed"))
-}
-
-/// Whether a jump of the clock stops signing; `None` where other validators check the clock.
-pub(super) fn checks_clock(workspace: &Workspace) -> Result<Option<bool>> {
-    if !workspace.is_alliance() {
-        return Ok(Some(workspace.node.checks_clock()?));
-    }
-    Ok(is_sole_validator(workspace)?
-        .then(|| workspace.node.checks_shared_clock())
-        .transpose()?)
-}
-
-/// Keeps the check of a folder from release 0.2 in force when it has colleagues. Only a person can answer its question.
-pub(super) fn extend_clock_check(workspace: &Workspace) -> Result<()> {
-    let node = &workspace.node;
-    if is_guarded() && node.checks_clock()? && !node.checks_shared_clock()? {
-        node.set_clock_check(true)?;
-    }
-    Ok(())
 }
 
 pub(super) fn clock_jump(workspace: &Workspace) -> Result<Option<ClockJump>> {

@@ -172,7 +172,6 @@ pub(super) fn create_own_ledger(app: &App, name: &str, profile: Profile, lock: K
         &app.listeners,
         founding,
     )?;
-    workspace.node.set_clock_check(true)?;
     sign::sign_without_review(&workspace, vec![Payload::Registered(Registered { profile })])?;
     *stage = Stage::Ready(workspace);
     Ok(())
@@ -193,8 +192,7 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
         lock::open(app);
         if locked.is_locked() {
             locked.close();
-            let unlocked = open_or_read_only(app, &mut stage, lock)?;
-            base::logging::warn_on_error("extend the clock check", health::extend_clock_check(&unlocked));
+            open_or_read_only(app, &mut stage, lock)?;
         }
     }
     notify_session_changed(app)
@@ -284,12 +282,6 @@ pub(crate) fn confirm_votes_lost(app: &App) -> Result<Session> {
 /// Records the user's confirmation that this computer's date is right.
 pub(crate) fn confirm_clock(app: &App) -> Result<Session> {
     app.workspace()?.node.confirm_clock()?;
-    notify_session_changed(app)
-}
-
-/// Sets whether a jump of the clock stops signing.
-pub(crate) fn set_clock_check(app: &App, enabled: bool) -> Result<Session> {
-    app.workspace()?.node.set_clock_check(enabled)?;
     notify_session_changed(app)
 }
 
@@ -462,7 +454,6 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;
     session.halted = health::halt_code(workspace).map(str::to_owned);
     session.clock_jump = health::clock_jump(workspace)?;
-    session.checks_clock = health::checks_clock(workspace)?;
     Ok(())
 }
 

@@ -93,10 +93,6 @@ pub struct Session {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub clock_jump: Option<ClockJump>,
-    /// On a solo ledger or a sole validator: whether a jump of the clock stops signing.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
-    pub checks_clock: Option<bool>,
     /// The data folder, if all accounts of this computer can open it and the user has not chosen that.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

@@ -1,4 +1,4 @@
-//! `sealroad clock`: shows or confirms a jump of this computer's clock, and sets whether one stops signing.
+//! `sealroad clock`: shows or confirms a jump of this computer's clock.
 
 use crate::client::Client;
 use crate::{CliContext, print_output};
@@ -14,9 +14,6 @@ pub(crate) struct ClockArgs {
     /// On a main computer whose clock was ahead and is right again: record the entries of that time again now.
     #[arg(long)]
     record_again: bool,
-    /// Whether a jump of the clock stops signing until it is confirmed.
-    #[arg(long, value_parser = ["on", "off"])]
-    check: Option<String>,
     /// Print JSON.
     #[arg(long)]
     json: bool,
@@ -31,13 +28,9 @@ pub(crate) fn run(context: &CliContext, args: &ClockArgs) -> Result<u8> {
     } else {
         Client::open_readable(context)?
     };
-    if let Some(check) = &args.check {
-        client.call(json!({ "call": "set-clock-check", "enabled": check == "on" }))?;
-    }
     let session = client.request(if args.confirm { "confirm-clock" } else { "session" })?;
     let jump = &session["clock_jump"];
-    let checks = session["checks_clock"] == true;
-    print_output(&json!({ "check": checks, "jump": jump }), args.json, |_| {
+    print_output(&json!({ "jump": jump }), args.json, |_| {
         if jump.is_null() {
             context.print("terminal.clock-plausible", &[]);
         } else {
@@ -46,14 +39,6 @@ pub(crate) fn run(context: &CliContext, args: &ClockArgs) -> Result<u8> {
         if jump["future_records"].is_number() {
             context.print("terminal.clock-record-again", &[]);
         }
-        context.print(
-            if checks {
-                "terminal.clock-check-on"
-            } else {
-                "terminal.clock-check-off"
-            },
-            &[],
-        );
     })?;
     Ok(u8::from(!jump.is_null()))
 }

@@ -45,7 +45,7 @@ pub(crate) fn run(context: &CliContext, args: &LastNumbersArgs) -> Result<u8> {
     Ok(u8::from(!question.is_null()))
 }
 
-/// Warns a script that the numbers which it is given may have been sent.
+/// Tells a script why the numbers that it is given have extra letters.
 pub(crate) fn warn_if_unconfirmed(context: &CliContext, session: &Value) {
     if let Some(since) = session["restored_from"].as_str() {
         context.eprint("terminal.last-numbers-open", &[("since", since)]);

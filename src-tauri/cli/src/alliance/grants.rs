@@ -16,7 +16,6 @@ use std::collections::BTreeSet;
 use systems::credit::records::credit_file;
 use systems::grants::is_grantable;
 use systems::shared::goods::LocalText;
-use workspace::firm_data::time_zone;
 
 /// Grant subcommands.
 #[derive(Debug, Subcommand)]
@@ -80,10 +79,10 @@ pub(crate) fn run(context: &CliContext, command: &GrantsCommand) -> Result<u8> {
 
 /// Signs a record about a grant and prints its effects.
 fn sign(context: &CliContext, kind: &str, grant: &GrantArgs, last_day: Option<&str>) -> Result<u8> {
-    // Until a folder is open, days count in the computer's zone.
+    // A mistyped day is refused before the folder is opened, but its end depends on the firm's zone.
     let mut until = last_day.map(parse_last_day).transpose()?;
     let client = Client::open_unlocked(context)?;
-    if let Some(day) = last_day.filter(|_| !time_zone::is_variable_set()) {
+    if let Some(day) = last_day {
         client.adopt_firm_zone()?;
         until = Some(parse_last_day(day)?);
     }

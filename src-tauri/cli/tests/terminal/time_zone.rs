@@ -80,11 +80,5 @@ fn days_follow_the_firms_zone_and_not_the_computers() {
 
     forget_zone(&data);
     assert_days(&serve_in("CST-8"), "Asia/Shanghai", "2025-03-02");
-    let scripted = serve_in("UTC");
-    assert_days(&scripted, "UTC", "2025-03-01");
-    call(
-        &scripted,
-        json!({ "call": "change-time-zone", "zone": "Asia/Shanghai" }),
-    );
-    assert_days(&scripted, "Asia/Shanghai", "2025-03-02");
+    assert_days(&serve_in("UTC"), "Asia/Shanghai", "2025-03-02");
 }

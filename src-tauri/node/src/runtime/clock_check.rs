@@ -4,7 +4,7 @@ use crate::chain::execute::Candidate;
 use crate::error::{NodeError, Result};
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::node::Node;
-use crate::store::clock_settings::{CLOCK_CHECK_KEYS, CONFIRMED_KEY, ENABLED_KEY, SHARED_KEY};
+use crate::store::clock_settings::CONFIRMED_KEY;
 use crate::store::{BlockRow, Store, StoredRecord};
 use ledger::{DAY_MILLIS, Genesis, Time};
 use parking_lot::Mutex;
@@ -18,8 +18,6 @@ const TOLERANCE_MILLIS: i64 = DAY_MILLIS;
 const LONGEST_PAUSE_MILLIS: i64 = 60 * DAY_MILLIS;
 /// A clock that goes back into a gap of more than a weekend between two blocks undoes the jump that made the gap.
 const SHORTEST_GAP_MILLIS: i64 = 3 * DAY_MILLIS;
-/// Earlier releases refused every record with the clock this far behind, so asking then stops no working script.
-const ALWAYS_ASK_BEHIND_MILLIS: i64 = 7 * DAY_MILLIS;
 /// From this lead over the clock on, the newest block lies in the future.
 const AHEAD_MILLIS: i64 = 60_000;
 
@@ -72,23 +70,18 @@ impl ClockCheck {
             *reading = uptime.map(|uptime| (now, uptime));
             return Ok(None);
         }
-        let asks = store.meta(ENABLED_KEY)?.is_some() || last.millis() - now.millis() > ALWAYS_ASK_BEHIND_MILLIS;
         let is_correction = last == newest.time && undoes_a_jump(store, genesis, &newest, now)?;
         Ok(Some(ClockJump {
             now,
             last,
-            stops_signing: asks && !is_correction,
+            stops_signing: !is_correction,
         }))
     }
 }
 
 /// A jump as it counts on a shared ledger, where only one forward can do lasting harm.
-fn on_shared_ledger(store: &Store, jump: Option<ClockJump>) -> Result<Option<ClockJump>> {
-    let Some(mut jump) = jump.filter(|jump| jump.now > jump.last) else {
-        return Ok(None);
-    };
-    jump.stops_signing &= store.meta(SHARED_KEY)?.is_some();
-    Ok(Some(jump))
+fn on_shared_ledger(jump: Option<ClockJump>) -> Option<ClockJump> {
+    jump.filter(|jump| jump.now > jump.last)
 }
 
 /// When the clock was confirmed, unless a block was made since.
@@ -113,7 +106,7 @@ impl Driver {
         };
         match self.mode {
             Mode::Solo(_) => find(),
-            Mode::Bft(_) if self.decides_alone_after_a_gap(now) => on_shared_ledger(store, find()?),
+            Mode::Bft(_) if self.decides_alone_after_a_gap(now) => find().map(on_shared_ledger),
             Mode::Bft(_) | Mode::Light(_) => Ok(None),
         }
     }
@@ -192,8 +185,7 @@ impl Node {
                 stops_signing: false,
             }));
         }
-        let jump = self.clock_jump()?;
-        self.read(|store| on_shared_ledger(store, jump))
+        self.clock_jump().map(on_shared_ledger)
     }
 
     /// Saves the user's word that the clock is right, and confirms the records that waited for it.
@@ -206,39 +198,6 @@ impl Node {
             let confirmed = serde_json::json!([driver.height(), driver.wall_time()]).to_string();
             driver.chain.store.set_meta(CONFIRMED_KEY, confirmed.as_bytes())?;
             driver.confirm_pending()
-        })
-    }
-
-    /// Whether a jump of the clock stops signing, rather than only being reported.
-    ///
-    /// # Errors
-    /// On storage errors.
-    pub fn checks_clock(&self) -> Result<bool> {
-        self.read(|store| Ok(store.meta(ENABLED_KEY)?.is_some()))
-    }
-
-    /// Like [`Node::checks_clock`] for the sole validator of a shared ledger.
-    ///
-    /// # Errors
-    /// On storage errors.
-    pub fn checks_shared_clock(&self) -> Result<bool> {
-        self.read(|store| Ok(store.meta(SHARED_KEY)?.is_some()))
-    }
-
-    /// Sets [`Node::checks_clock`] and [`Node::checks_shared_clock`].
-    ///
-    /// # Errors
-    /// On storage errors.
-    pub fn set_clock_check(&self, enabled: bool) -> Result<()> {
-        self.with_driver(move |driver| {
-            driver.require_undamaged()?;
-            CLOCK_CHECK_KEYS.into_iter().try_for_each(|key| {
-                if enabled {
-                    driver.chain.store.set_meta(key, b"")
-                } else {
-                    driver.chain.store.delete_meta(key)
-                }
-            })
         })
     }
 
@@ -301,9 +260,6 @@ mod tests {
             follow_only: true,
         };
         let mut driver = Driver::open(config).unwrap();
-        for name in [ENABLED_KEY, SHARED_KEY] {
-            driver.chain.store.set_meta(name, b"").unwrap();
-        }
         let heights = [(100_000, 1), (200_000, 365), (300_000, 2)].map(|(millis, day): (u64, i64)| {
             let time = start.plus_millis(day * DAY_MILLIS);
             for _ in 0..5 {

@@ -2134,11 +2134,6 @@ passphrase?: string, }
 | { "call": "confirm-votes-lost", }
 | { "call": "confirm-clock", }
 | { "call": "record-again-today", }
-| { "call": "set-clock-check", 
-/**
- * If false, a jump is only reported.
- */
-enabled: boolean, }
 | { "call": "set-folder-access", 
 /**
  * If false, it stays as it is and is no longer reported.
@@ -3179,7 +3174,6 @@ name: string,
  * None: as before.
  */
 role?: ColleagueRole, }
-| { "call": "number-letter-use", }
 | { "call": "colleague-withdraw", 
 /**
  * From `ColleagueInvitation`.
@@ -16338,10 +16332,6 @@ is_imported?: boolean,
  */
 next: string, 
 /**
- * Set if that number may have been sent before a restore; see `last-numbers`.
- */
-may_be_used?: boolean, 
-/**
  * The counter in that number.
  */
 counter: number, };
@@ -22227,7 +22217,6 @@ export type Replies = {
 "confirm-votes-lost": Session,
 "confirm-clock": Session,
 "record-again-today": Session,
-"set-clock-check": Session,
 "set-folder-access": Session,
 "open-to-others": NetworkPage,
 "colleague-invite": GeneratedFile,
@@ -22351,7 +22340,6 @@ export type Replies = {
 "vote-results": VoteResults,
 "proposal-dismiss": null,
 "colleague-save": KeysPage,
-"number-letter-use": null,
 "colleague-withdraw": KeysPage,
 "set-proxy": ProxySetting,
 "test-connection": Array<ConnectionResult>,
@@ -22922,10 +22910,6 @@ halted: string | null,
  * Present while the clock of a solo ledger or of a sole validator is implausible.
  */
 clock_jump?: ClockJump, 
-/**
- * On a solo ledger or a sole validator: whether a jump of the clock stops signing.
- */
-checks_clock?: boolean, 
 /**
  * The data folder, if all accounts of this computer can open it and the user has not chosen that.
  */
@@ -24584,10 +24568,6 @@ halted: string | null,
  * Present while the clock of a solo ledger or of a sole validator is implausible.
  */
 clock_jump?: ClockJump, 
-/**
- * On a solo ledger or a sole validator: whether a jump of the clock stops signing.
- */
-checks_clock?: boolean, 
 /**
  * The data folder, if all accounts of this computer can open it and the user has not chosen that.
  */

@@ -282,9 +282,9 @@ fn kit_takes_over_after_a_colleague_has_returned_the_old_keys_work() {
 }
 
 #[test]
-fn a_computer_that_was_replaced_with_the_passphrase_signs_nothing_in_the_window() {
+fn a_computer_that_was_replaced_with_the_passphrase_signs_nothing() {
     let drive = TestFolder::new();
-    let former = main_computer();
+    let mut former = main_computer();
     let successor = Machine::restored(&ask(&former, "backup"));
     successor.go_on();
     let choose = json!({ "call": "set-daily-backup", "folder": drive.0 });
@@ -292,15 +292,17 @@ fn a_computer_that_was_replaced_with_the_passphrase_signs_nothing_in_the_window(
     assert_eq!(former.call(choose)["replaced"], true);
     assert_eq!(ask(&successor, "daily-backup")["replaced"], Value::Null);
 
-    let define = |number: &str, guarded: bool| {
-        let review = former.call(json!({ "call": "review", "payloads": [product_payload(number)] }));
-        let sign = json!({ "call": "sign", "review": review["review"], "draft": null, "guarded": guarded });
-        former.app().call(sign)
+    let define = |firm: &Machine| {
+        let review = firm.call(json!({ "call": "review", "payloads": [product_payload("A")] }));
+        firm.app()
+            .call(json!({ "call": "sign", "review": review["review"], "draft": null }))
     };
-    assert_eq!(define("A", true).unwrap_err()["code"], "backup-successor");
-    define("B", false).unwrap();
+    assert_eq!(define(&former).unwrap_err()["code"], "backup-successor");
+    // Like a command, which signs without asking for the state of the backups.
+    former.start();
+    assert_eq!(define(&former).unwrap_err()["code"], "backup-successor");
     assert_eq!(ask(&former, "keep-main-computer")["replaced"], Value::Null);
-    define("A", true).unwrap();
+    define(&former).unwrap();
 }
 
 #[test]
@@ -318,7 +320,7 @@ fn a_replaced_computer_is_told_by_its_successor_without_a_common_backup_folder()
     successor.stop();
     former.start();
     let review = former.call(json!({ "call": "review", "payloads": [product_payload("A")] }));
-    let sign = json!({ "call": "sign", "review": review["review"], "draft": null, "guarded": true });
+    let sign = json!({ "call": "sign", "review": review["review"], "draft": null });
     assert_eq!(former.app().call(sign).unwrap_err()["code"], "backup-successor");
     assert_eq!(ask(&former, "keep-main-computer")["replaced"], Value::Null);
 }
@@ -375,7 +377,6 @@ fn work_goes_on_after_the_main_computers_clock_was_ahead() {
 
     let session = main.call(again.clone());
     assert_eq!(session["clock_jump"], Value::Null);
-    assert_eq!(session["checks_clock"], true);
     amend(&main, "carrier", json!("COSCO"));
     for computer in [&main, &colleague] {
         computer.wait_until_sent();

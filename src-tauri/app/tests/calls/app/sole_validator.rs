@@ -101,6 +101,5 @@ fn both_sides_learn_what_a_restore_has_lost_and_the_member_rejoins() {
 fn settings_of_the_clock_are_no_damage_on_a_members_desktop() {
     let (_operator, member) = operator_and_member();
     member.call(json!({ "call": "confirm-clock" }));
-    member.call(json!({ "call": "set-clock-check", "enabled": true }));
     assert_eq!(member.call(json!({ "call": "fsck" }))["faults"], json!([]));
 }

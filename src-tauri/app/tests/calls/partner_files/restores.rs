@@ -92,20 +92,12 @@ fn the_series_goes_on_after_the_last_number_that_a_person_names() {
         plan(&former, number, &to, None);
     }
     let backup = former.call(json!({ "call": "backup" }));
-    let series = |firm: &Machine, guarded: bool| {
-        firm.call(json!({ "call": "number-series", "series": "shipment", "guarded": guarded }))
-    };
-    let (seller, twice) = (gone_on_with(&backup), gone_on_with(&backup));
-    let proposed = series(&seller, true)["next"].as_str().unwrap().to_owned();
+    let seller = gone_on_with(&backup);
+    let next = || seller.call(json!({ "call": "number-series", "series": "shipment" }))["next"].take();
+    let proposed = next().as_str().unwrap().to_owned();
     assert!(proposed.starts_with("T-R") && proposed.ends_with("-0001"), "{proposed}");
-    assert_eq!(series(&twice, true)["may_be_used"], Value::Null);
     plan(&seller, &proposed, &to, None);
-    let for_scripts = series(&seller, false);
-    assert_eq!(
-        [&for_scripts["next"], &for_scripts["may_be_used"]],
-        [&json!("T-0003"), &json!(true)]
-    );
-    let question = seller.call(json!({ "call": "last-numbers", "guarded": true }));
+    let question = seller.call(json!({ "call": "last-numbers" }));
     let shipments = question["series"].as_array().unwrap().last().unwrap();
     assert_eq!(shipments["last"], "T-0002");
 
@@ -121,5 +113,5 @@ fn the_series_goes_on_after_the_last_number_that_a_person_names() {
     assert_eq!(seller.call(json!({ "call": "session" }))["restored_from"], Value::Null);
     // A lost document is entered again under its own number.
     plan(&seller, "T-0003", &to, None);
-    assert_eq!(series(&seller, true)["next"], "T-0010");
+    assert_eq!(next(), "T-0010");
 }

@@ -156,9 +156,6 @@ pub fn join(
     local_store.put(NAMESPACE, PARTY_KEY, &json!(party.to_string()))?;
     if let JoinAs::New(profile) = join_as {
         local_store.put(NAMESPACE, PROFILE_KEY, &json!(profile))?;
-    } else {
-        workspace::query::numbering::use_letter(local_store)?;
-        workspace::roles::guard::bind_scripts(local_store)?;
     }
     let is_newcomer = matches!(join_as, JoinAs::New(_)) && offered.is_none();
     let needs_no_vote = is_full || (invitation.open && is_newcomer);

@@ -6,7 +6,6 @@ use crate::parties::types::KeysPage;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
-use workspace::query::numbering;
 use workspace::roles::ColleagueRole;
 
 calls!(
@@ -23,11 +22,6 @@ calls!(
     ) -> Result<KeysPage> {
         super::save(workspace, &key, &name, role)?;
         keys_page(workspace)
-    }
-
-    /// Put this computer's letter into the numbers that it proposes, if an earlier version has added it to the firm.
-    fn number_letter_use(workspace: &Workspace) -> Result<()> {
-        numbering::use_letter(&workspace.local_store)
     }
 
     /// Withdraw a colleague's invitation that has not been used.

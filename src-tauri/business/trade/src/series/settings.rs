@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
 use systems::Payload;
-use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::records::subjects::{creating_record, parse_payload};
@@ -113,7 +112,6 @@ pub(super) fn describe(
         Some(_) => UsedNumbers::of_own_series(workspace, kind)?,
         None => UsedNumbers::read(workspace, kind)?,
     };
-    let may_be_used = restores::open_letters(workspace)?.is_some_and(|letters| used.letter != Some(letters));
     let series = match setting {
         Some(setting) => checked(&used, setting, day)?.series(&used)?,
         None => Series::current(&used)?,
@@ -126,7 +124,6 @@ pub(super) fn describe(
         is_imported: is_imported(&used, series.learnt_from.as_deref().unwrap_or_default())?.then_some(true),
         learnt_from: series.learnt_from,
         next,
-        may_be_used: may_be_used.then_some(true),
         counter,
     })
 }

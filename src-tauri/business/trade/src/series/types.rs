@@ -64,10 +64,6 @@ pub struct NumberSeries {
     pub is_imported: Option<bool>,
     /// This computer's next number. An ellipsis stands for the number of a credited invoice.
     pub next: String,
-    /// Set if that number may have been sent before a restore; see `last-numbers`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
-    pub may_be_used: Option<bool>,
     /// The counter in that number.
     pub counter: u32,
 }

@@ -1,8 +1,7 @@
 //! Takes back the blocks that a sole validator made while its clock was ahead (decision 0081).
 
-use super::salvage::Salvage;
 use super::swap::{Quarantine, StagedLedger};
-use super::{checkpoint_and_close, create_empty_chain, forget_branch, keep_clock_check};
+use super::{checkpoint_and_close, create_empty_chain, forget_branch};
 use crate::chain::Chain;
 use crate::chain::execute::Candidate;
 use crate::error::{NodeError, Result};
@@ -81,7 +80,6 @@ pub fn take_back_future_blocks(folder: &DataFolder, blocks: FutureBlocks) -> Res
     chain.flush()?;
     fill_outbox(&old, &chain.store, blocks.kept_height)?;
     drop(old);
-    keep_clock_check(&Salvage::open(path), &chain.store)?;
     checkpoint_and_close(chain.store)?;
     draft.verify()?;
 

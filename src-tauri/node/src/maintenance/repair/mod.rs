@@ -24,7 +24,6 @@ use crate::light::{HighWaterMark, LightClient, RestoredChain};
 use crate::maintenance::fsck::{FsckFault, FsckReport};
 use crate::membership::Invitation;
 use crate::runtime::Driver;
-use crate::store::clock_settings::CLOCK_CHECK_KEYS;
 use crate::store::{LEDGER_FILE, Store, VOTES_FILE, VoteStore};
 use ledger::{Genesis, Hash, Party, PublicKey, Record, SecretKey};
 use rebuild::rebuild_ledger;
@@ -323,14 +322,6 @@ fn reset_damaged_votes(path: &Path, genesis: &Genesis, quarantine: &swap::Quaran
     remove_database(path, VOTES_FILE)?;
     drop(VoteStore::create(path, &network, VoteStore::FLOOR_UNKNOWN)?);
     Ok(true)
-}
-
-/// This setting is not derived from the blocks.
-fn keep_clock_check(old: &Salvage, store: &Store) -> Result<()> {
-    let mut keys = CLOCK_CHECK_KEYS
-        .into_iter()
-        .filter(|key| old.has_meta(key) == Some(true));
-    keys.try_for_each(|key| store.set_meta(key, b""))
 }
 
 /// Checkpoints the WAL and closes the ledger, leaving a single synced file.

@@ -3,9 +3,7 @@
 use super::backups::{BackupBlocks, RepairBackups};
 use super::salvage::Salvage;
 use super::sources::{BlockSources, FetchedBlock};
-use super::{
-    RepairFailure, RepairReport, RepairedBlock, checkpoint_and_close, create_empty_chain, keep_clock_check, swap,
-};
+use super::{RepairFailure, RepairReport, RepairedBlock, checkpoint_and_close, create_empty_chain, swap};
 use crate::chain::Chain;
 use crate::chain::execute::Candidate;
 use crate::error::Result;
@@ -270,7 +268,6 @@ impl Rebuild<'_> {
         for one in old.rejected_records() {
             chain.store.save_rejected(&one.record, &one.violation, one.at)?;
         }
-        keep_clock_check(old, &chain.store)?;
         chain.flush()?;
         report.head_unchanged = match old.header(old.newest_height()) {
             Some(header) => Some(

@@ -84,7 +84,7 @@ impl Salvage {
     }
 
     /// Whether `meta` has this key; `None` if that is unreadable.
-    pub fn has_meta(&self, key: &str) -> Option<bool> {
+    fn has_meta(&self, key: &str) -> Option<bool> {
         let known = "SELECT EXISTS(SELECT 1 FROM meta WHERE key = ?1)";
         self.file.as_ref()?.query_row(known, [key], |row| row.get(0)).ok()
     }

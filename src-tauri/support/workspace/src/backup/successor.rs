@@ -1,16 +1,16 @@
 //! Notices that another computer has replaced this only validator: from its daily backups, or because it says so.
 
+use super::daily;
 use super::origin::{NAMESPACE, Origin, TOOK_OVER_KEY};
 use super::search::subfolders;
-use crate::context::is_guarded;
 use crate::open_ledger::Workspace;
 use crate::reads::preference;
 use base::error::{ErrorCode, Result};
 use node::Invitation;
 use node::transport::Address;
+use parking_lot::Mutex;
 use serde_json::json;
 use std::path::Path;
-use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The time of the latest takeover that another computer has announced, in milliseconds.
 const ANNOUNCED_KEY: &str = "successor-took-over";
@@ -18,9 +18,9 @@ const ANNOUNCED_KEY: &str = "successor-took-over";
 const ADDRESSES_KEY: &str = "main-addresses";
 const MAX_ADDRESSES: usize = 12;
 
-/// The result of the last [`check`], so that signing never waits for a network drive.
+/// The result of the last [`check`], so that signing waits for a network drive at most once.
 #[derive(Default)]
-struct IsReplaced(AtomicBool);
+struct IsReplaced(Mutex<Option<bool>>);
 
 fn origins_in(folder: Option<&Path>) -> Vec<Origin> {
     let backups = folder.map(subfolders).unwrap_or_default();
@@ -94,10 +94,7 @@ fn shows_successor(workspace: &Workspace, folder: Option<&Path>) -> Result<bool>
 /// Whether a computer that has taken over from this one has said so, or has a backup in the folder.
 pub(super) fn check(workspace: &Workspace, folder: Option<&Path>) -> Result<bool> {
     let is_replaced = shows_successor(workspace, folder)?;
-    workspace
-        .extension::<IsReplaced>()
-        .0
-        .store(is_replaced, Ordering::Relaxed);
+    *workspace.extension::<IsReplaced>().0.lock() = Some(is_replaced);
     Ok(is_replaced)
 }
 
@@ -109,7 +106,7 @@ pub(super) fn take_over(workspace: &Workspace, folder: Option<&Path>) -> Result<
         .map_or(0, |time| time.saturating_add(1));
     let time = workspace.clock.now().millis().max(earliest);
     workspace.local_store.put(NAMESPACE, TOOK_OVER_KEY, &json!(time))?;
-    workspace.extension::<IsReplaced>().0.store(false, Ordering::Relaxed);
+    *workspace.extension::<IsReplaced>().0.lock() = Some(false);
     if let Some(invitation) = Invitation::load(&workspace.path)?
         && let [former] = invitation.seats.as_slice()
     {
@@ -118,13 +115,18 @@ pub(super) fn take_over(workspace: &Workspace, folder: Option<&Path>) -> Result<
     announce(workspace)
 }
 
-/// Keeps a person from entering what would reach nobody. A script goes on, since the other backup may be a trial's.
+/// Refuses entries that would reach nobody.
 pub(crate) fn require_none(workspace: &Workspace) -> Result<()> {
-    if !is_guarded() {
-        return Ok(());
-    }
-    let is_announced = later_takeover(workspace)?.is_some() && is_only_validator(workspace)?;
-    if is_announced || workspace.extension::<IsReplaced>().0.load(Ordering::Relaxed) {
+    let checked = *workspace.extension::<IsReplaced>().0.lock();
+    let was_replaced = match checked {
+        Some(is_replaced) => is_replaced,
+        // A command signs before anything has looked at the backups.
+        None => match daily::load(&workspace.local_store).folder {
+            Some(folder) => check(workspace, Some(Path::new(&folder)))?,
+            None => false,
+        },
+    };
+    if was_replaced || (later_takeover(workspace)?.is_some() && is_only_validator(workspace)?) {
         return Err(ErrorCode::BackupSuccessor.into());
     }
     Ok(())

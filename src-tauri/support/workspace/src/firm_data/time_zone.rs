@@ -20,8 +20,6 @@ const CHOSEN: Slot = (TIME_ZONE, "chosen");
 const OF_MAIN_COMPUTER: Slot = (TIME_ZONE, "main");
 /// This computer's zone when it first opened the firm. It is not shared, or a new colleague would move everybody's days.
 const FIRST_SEEN: Slot = ("settings", "time-zone");
-/// Marks a folder of a release that stored no zone. Its scripts may rely on `TZ`, which counts until a zone is chosen.
-const FOLLOWS_VARIABLE: Slot = ("settings", "time-zone-follows-tz");
 
 /// Keeps a thread that has read the earlier zone from applying it after a change.
 static LOADING: Mutex<()> = Mutex::new(());
@@ -44,37 +42,11 @@ fn stored(store: &LocalStore) -> Result<Option<Tz>> {
     Ok(None)
 }
 
-/// Whether the environment names a zone. Travel changes the system's setting, not this.
-#[must_use]
-pub fn is_variable_set() -> bool {
-    std::env::var_os("TZ").is_some()
-}
-
-fn follows_variable(store: &LocalStore) -> Result<bool> {
-    let (space, key) = FOLLOWS_VARIABLE;
-    Ok(is_variable_set() && store.get(space, key)?.is_some() && read(store, CHOSEN)?.is_none())
-}
-
 /// Makes days count in the stored zone. Call it before a ledger is opened, whose views count days at once.
 pub fn load(store: &LocalStore) -> Result<()> {
     let _loading = LOADING.lock();
-    let zone = if follows_variable(store)? { None } else { stored(store)? };
-    set_firm_zone(zone.unwrap_or_else(computer_zone));
+    set_firm_zone(stored(store)?.unwrap_or_else(computer_zone));
     Ok(())
-}
-
-/// A new folder gets its zone before its ledger knows the firm; any other is from a release.
-fn store_first_zone(workspace: &Workspace) -> Result<()> {
-    let store = &workspace.local_store;
-    if keys::party_state(workspace, &workspace.party())?.is_some() {
-        let (space, key) = FOLLOWS_VARIABLE;
-        store.put(space, key, &json!(true))?;
-        // One script's zone must not become that of the window.
-        if is_variable_set() {
-            return Ok(());
-        }
-    }
-    write(store, FIRST_SEEN, firm_zone())
 }
 
 /// Makes an open ledger follow the stored zone. A firm without one keeps the computer's.
@@ -82,8 +54,8 @@ pub fn apply(workspace: &Workspace) -> Result<()> {
     let store = &workspace.local_store;
     let before = firm_zone();
     load(store)?;
-    if stored(store)?.is_none() && !follows_variable(store)? {
-        store_first_zone(workspace)?;
+    if stored(store)?.is_none() {
+        write(store, FIRST_SEEN, firm_zone())?;
     }
     workspace.node.follow_firm_zone()?;
     if firm_zone() != before {
@@ -121,7 +93,7 @@ pub fn choose(workspace: &Workspace, name: &str) -> Result<()> {
 /// On the main computer, offers its zone to the others.
 pub(super) fn share(workspace: &Workspace) -> Result<()> {
     let store = &workspace.local_store;
-    if read(store, OF_MAIN_COMPUTER)?.is_some() || follows_variable(store)? {
+    if read(store, OF_MAIN_COMPUTER)?.is_some() {
         return Ok(());
     }
     let state = keys::party_state(workspace, &workspace.party())?;

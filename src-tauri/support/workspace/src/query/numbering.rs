@@ -3,7 +3,6 @@
 //! Each computer but that of the root key counts under a letter of its own, as in `SO-2026-B-0001` (decision 0090).
 
 use crate::backup::restores;
-use crate::context::is_guarded;
 use crate::keys;
 use crate::open_ledger::Workspace;
 use crate::records::subjects::{created_subjects, parse_payload};
@@ -17,8 +16,6 @@ use systems::view::Row;
 const LETTERS: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZ";
 /// Where the local store has this computer's letter, for the time in which its keys are locked.
 const LETTER_KEY: (&str, &str) = ("own-desk", "letter");
-/// Absent on a computer that an earlier version has added, whose scripts expect the plain series.
-const USES_LETTER_KEY: (&str, &str) = ("own-desk", "uses-letter");
 
 /// B to Z for 1 to 23, then BA, BB and so on.
 fn letter_at(position: usize) -> String {
@@ -53,32 +50,17 @@ fn remembered_letter(workspace: &Workspace) -> Result<Option<String>> {
     Ok(stored.flatten())
 }
 
-/// Makes this computer count under its letter from now on.
-pub fn use_letter(store: &node::LocalStore) -> Result<()> {
-    Ok(store.put(USES_LETTER_KEY.0, USES_LETTER_KEY.1, &json!(true))?)
-}
-
-/// The letter in this computer's numbers; none if it has the root key or keeps the plain series.
-pub fn own_letter(workspace: &Workspace) -> Result<Option<String>> {
-    let Some(letter) = granted_letter(workspace)? else {
-        return Ok(None);
-    };
-    Ok(workspace
-        .local_store
-        .get(USES_LETTER_KEY.0, USES_LETTER_KEY.1)?
-        .map(|_| letter))
-}
-
-/// The letters in the numbers that are proposed. After a restore the window gets some that no sent number can have,
-/// until a person has said how far each series had come. A script keeps its series, and is warned.
+/// The letters in the numbers that are proposed. After a restore they are some that no sent number can have, until a
+/// person has said how far each series had come.
 pub fn proposed_letter(workspace: &Workspace) -> Result<Option<String>> {
     match restores::open_letters(workspace)? {
-        Some(letters) if is_guarded() => Ok(Some(letters)),
-        _ => own_letter(workspace),
+        Some(letters) => Ok(Some(letters)),
+        None => own_letter(workspace),
     }
 }
 
-fn granted_letter(workspace: &Workspace) -> Result<Option<String>> {
+/// The letter in this computer's numbers; none if it has the root key.
+pub fn own_letter(workspace: &Workspace) -> Result<Option<String>> {
     if !workspace.is_alliance() {
         return Ok(None);
     }
@@ -90,7 +72,7 @@ fn granted_letter(workspace: &Workspace) -> Result<Option<String>> {
 }
 
 pub(crate) fn remember_letter(workspace: &Workspace) -> Result<()> {
-    let letter = granted_letter(workspace)?;
+    let letter = own_letter(workspace)?;
     if !remembered_letter(workspace).is_ok_and(|remembered| remembered == letter) {
         workspace.local_store.put(LETTER_KEY.0, LETTER_KEY.1, &json!(letter))?;
     }
@@ -99,7 +81,7 @@ pub(crate) fn remember_letter(workspace: &Workspace) -> Result<()> {
 
 /// The letters of the firm's other computers.
 pub fn other_letters(workspace: &Workspace) -> Result<Vec<String>> {
-    let own = granted_letter(workspace)?;
+    let own = own_letter(workspace)?;
     let state = keys::party_state(workspace, &workspace.party())?;
     let all = state.iter().flat_map(letters).map(|(_, letter)| letter);
     Ok(all.filter(|letter| Some(letter) != own.as_ref()).collect())

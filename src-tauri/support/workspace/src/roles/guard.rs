@@ -5,28 +5,12 @@
 
 use super::ColleagueRole;
 use super::duties::Duty;
-use crate::context::is_guarded;
 use crate::open_ledger::Workspace;
 use base::error::Result;
 use ledger::{Record, Subject};
-use serde_json::json;
 use std::collections::BTreeMap;
 use systems::shared::void::{is_void, voided_by};
 use systems::{State, Violation};
-
-/// Absent on a computer that an earlier version has added, whose scripts must keep working.
-pub const BINDS_SCRIPTS_KEY: (&str, &str) = ("own-desk", "role-binds-scripts");
-
-/// Makes this computer keep to its role also in calls that do not ask for the guard.
-pub fn bind_scripts(store: &node::LocalStore) -> Result<()> {
-    let (namespace, key) = BINDS_SCRIPTS_KEY;
-    Ok(store.put(namespace, key, &json!(true))?)
-}
-
-fn is_enforced(workspace: &Workspace) -> Result<bool> {
-    let (namespace, key) = BINDS_SCRIPTS_KEY;
-    Ok(is_guarded() || workspace.local_store.get(namespace, key)?.is_some())
-}
 
 fn is_annotation(record: &Record) -> bool {
     record.kind().as_str().ends_with(".annotated.1")
@@ -67,7 +51,7 @@ fn uncovered(workspace: &Workspace, records: &[Record]) -> Result<Vec<usize>> {
             None => role_of_signer(workspace, record)?,
         };
         roles.insert(*record.key(), role);
-        if role != ColleagueRole::All && !is_covered(workspace, role, record)? && is_enforced(workspace)? {
+        if role != ColleagueRole::All && !is_covered(workspace, role, record)? {
             positions.push(position);
         }
     }

@@ -201,9 +201,9 @@ fn a_ledger_eight_days_ahead_signs_with_true_dates() {
 
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: faketime")]
-fn a_released_folder_signs_from_the_future_and_only_warns_until_told_to_ask() {
+fn a_folder_of_the_second_release_asks_after_a_jump() {
     run_in_child(FAKE_CLOCK, |scratch| {
-        let archive = include_bytes!("../../../../../../tests/fixtures/released/set-2.zip");
+        let archive = include_bytes!("../../../../../../tests/fixtures/released/5fc36cd6.zip");
         zip::ZipArchive::new(std::io::Cursor::new(archive))
             .unwrap()
             .extract(scratch)
@@ -218,11 +218,9 @@ fn a_released_folder_signs_from_the_future_and_only_warns_until_told_to_ask() {
         define_product(&firm, "EARLIER").unwrap();
 
         set_clock(scratch, written + 365);
-        assert_eq!(session(&firm)["clock_jump"]["stops_signing"], false);
+        assert_eq!(define_product(&firm, "LATER").unwrap_err()["code"], "node.clock-jump");
+        firm.call(json!({ "call": "confirm-clock" }));
         define_product(&firm, "LATER").unwrap();
-        firm.call(json!({ "call": "set-clock-check", "enabled": true }));
-        set_clock(scratch, written + 730);
-        assert_eq!(define_product(&firm, "B").unwrap_err()["code"], "node.clock-jump");
         assert_intact(&firm);
     });
 }

@@ -339,19 +339,6 @@ fn role_of_logistics_books_and_voids_no_money() {
     ] {
         assert_eq!(call_error_code(second.app(), booking), "shared.mandate");
     }
-
-    // As on a computer that a release has added.
-    let (namespace, key) = workspace::roles::guard::BINDS_SCRIPTS_KEY;
-    second
-        .app()
-        .workspace()
-        .unwrap()
-        .local_store
-        .delete(namespace, key)
-        .unwrap();
-    let save = |guarded: bool| json!({ "call": "price-list-save", "list": list, "guarded": guarded });
-    assert_eq!(call_error_code(second.app(), save(true)), "shared.mandate");
-    second.call(save(false));
 }
 
 #[test]
@@ -383,14 +370,13 @@ fn proposed_serials_differ_and_typed_duplicates_are_reported() {
 }
 
 #[test]
-fn computer_of_an_earlier_version_keeps_its_numbers_until_asked() {
+fn a_colleague_counts_under_a_letter() {
     let (_first, second) = work_apart(|_| (), |_| ());
     let workspace = second.app().workspace().unwrap();
-    workspace.local_store.delete("own-desk", "uses-letter").unwrap();
-    let next = || numbering::next_after(&workspace, "invoice", "RE-007").unwrap();
-    assert_eq!(next(), "RE-008");
-    second.call(json!({ "call": "number-letter-use" }));
-    assert_eq!(next(), "RE-B-001");
+    assert_eq!(
+        numbering::next_after(&workspace, "invoice", "RE-007").unwrap(),
+        "RE-B-001"
+    );
 }
 
 #[test]

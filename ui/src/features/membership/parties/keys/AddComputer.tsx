@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { useState } from "react";
 import type { KeysPage } from "../../../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../../../api/hooks";
-import { Banner, Hint, Paragraph, SecondaryButton, Section, UnfoldButton } from "../../../../components/Blocks";
+import { Hint, Paragraph, SecondaryButton, Section, UnfoldButton } from "../../../../components/Blocks";
 import { ErrorBanner } from "../../../../shared/errors/CallStatus";
 import { saveFile } from "../../../../shared/files/saving";
 import { openForm } from "../../../../shared/form/open";
@@ -76,21 +76,5 @@ export function AddComputer() {
         </Paragraph>
       )}
     </>
-  );
-}
-
-/** For a computer that an earlier version has added, and that still counts in the firm's plain series. */
-export function LetterOffer() {
-  const { t } = useLocale();
-  const { key_standing, number_letter, shared } = useSession();
-  const use = useRefreshingMutation<"number-letter-use">();
-  if (!shared || key_standing !== "granted" || number_letter) return null;
-  return (
-    <Banner tone="late" title={t("colleagues.letter-why")} id="letter-offer">
-      <SecondaryButton onClick={() => use.mutate({ call: "number-letter-use" })}>
-        {t("colleagues.letter")}
-      </SecondaryButton>
-      <ErrorBanner error={use.error} />
-    </Banner>
   );
 }

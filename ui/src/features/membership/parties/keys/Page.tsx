@@ -26,7 +26,7 @@ import { navigate, recordUrl, routeUrl, useRoute } from "../../../../shared/navi
 import { useSession } from "../../../../shared/session/session";
 import { StateChip } from "../../../../shared/subject/State";
 import { InvitationDrop } from "../../alliance/Trust";
-import { AddComputer, Colleagues, LetterOffer } from "./AddComputer";
+import { AddComputer, Colleagues } from "./AddComputer";
 import { EditColleaguePage, InviteColleaguePage } from "./Colleague";
 import { OwnKeyBanner } from "./OwnKeyBanner";
 import { RecoverPage } from "./Recover";
@@ -183,7 +183,6 @@ function KeysOverview() {
         <>
           <ExpiryWarnings keys={page.keys} />
           <OwnKeyBanner page={page} />
-          <LetterOffer />
           {session.follows_main && session.validators[0] === 0 && (
             <Banner tone="late" title={t("colleagues.status.away")} id="main-away">
               <p>{t("colleagues.away-why")}</p>
