@@ -78,7 +78,7 @@ fn declared_parcels_equal_the_model() -> Outcome {
         }
         same(("flagged after the change", boxes), is_flagged(&office)?, true)?;
         let reply =
-            office.call(json!({ "call": "parcels-declare", "orders": orders, "mode": "amend", "archive": false }))?;
+            office.call(json!({ "call": "parcels-declare", "orders": orders, "mode": "amend", "archive": false, "export_day": "2027-03-02" }))?;
         let stated = items(&reply["written"]).map(|one| &one["stated"]);
         let values = BTreeMap::from_iter(stated.map(|one| (one["reference"].as_str(), one["lines"][0][2].clone())));
         let sums = euros.into_values().map(|sum| json!(sum.to_string()));

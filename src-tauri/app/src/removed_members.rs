@@ -10,6 +10,9 @@ const REMOVED: &[&str] = &[
     // Trade and finance
     // Goods
     // Parcels, customs and shipping
+    "ask_key",
+    "ask_refunds",
+    "deduct_unknown",
 ];
 
 /// Turns the complaint about an unknown member into advice, if that member was removed.

@@ -17,8 +17,11 @@ calls!(
         review: String,
         /// The draft this came from, discarded when signed.
         draft: Option<String>,
+        /// Sign although the review warns of a sanctions hit.
+        #[ts(optional)]
+        despite_sanctions: Option<bool>,
     ) -> Result<SignResult> {
-        let signed = review::sign_repeatably(workspace, &review, draft.as_deref())?;
+        let signed = review::sign_repeatably(workspace, &review, draft.as_deref(), despite_sanctions == Some(true))?;
         mail::on_signed(workspace, &signed);
         Ok(signed)
     }

@@ -262,6 +262,9 @@ enum Command {
         /// A new or empty folder, or a former backup to replace; defaults to one in `backups` of the data folder.
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
+        /// Go on with this computer although another has restored its backup, as after a trial.
+        #[arg(long)]
+        keep_main_computer: bool,
     },
     /// Restore a backup into a folder that has no ledger.
     Restore(maintenance::RestoreArgs),
@@ -474,7 +477,10 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
             validator::run(context, options, nothing_later, metrics_port)
         }
         Command::Status { json } => status::show(context, json),
-        Command::Backup { out } => maintenance::backup(context, out.as_deref()),
+        Command::Backup {
+            out,
+            keep_main_computer,
+        } => maintenance::backup(context, out.as_deref(), keep_main_computer),
         Command::Restore(args) => maintenance::restore(context, &args),
         Command::Update { command } => update::run(context, &command),
         Command::Rollback { to, discard, json } => update::roll_back(context, to.as_deref(), discard, json),

@@ -244,7 +244,6 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "eta-slip-reopen", "shipment": subject }),
         json!({ "call": "eta-slip-settle", "shipment": subject, "is_mistake": false }),
         json!({ "call": "rollovers-settle", "shipment": subject }),
-        json!({ "call": "status-log", "shipment": subject }),
         json!({ "call": "shipped", "order": subject }),
         json!({ "call": "usual-packing", "product": subject }),
         json!({ "call": "serials", "subject": subject, "draft": true }),

@@ -56,9 +56,7 @@ impl Clerk {
 
     pub fn ship_parcel(&self, parcel: usize) -> Outcome {
         let orders = json!([self.shop_order(parcel)?]);
-        let reply = self
-            .office
-            .call(json!({ "call": "parcels-ship", "orders": orders, "skip_doubtful": true }))?;
+        let reply = self.office.call(json!({ "call": "parcels-ship", "orders": orders }))?;
         same(&reply, &reply["shipped"], &orders)
     }
 
@@ -69,8 +67,7 @@ impl Clerk {
         self.go_to_main_desk()?;
         self.import_order(first, false, book)?;
         self.import_order(second, false, book)?;
-        let preview =
-            json!({ "call": "parcels-ship-preview", "orders": [self.shop_order(second)?], "skip_doubtful": true });
+        let preview = json!({ "call": "parcels-ship-preview", "orders": [self.shop_order(second)?] });
         self.office.hand_over(|office| {
             same(
                 "offered at the second desk",

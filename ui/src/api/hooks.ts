@@ -50,7 +50,6 @@ const LEDGER_CALLS = [
   "supplier-claims",
   "tickets",
   "free-time",
-  "status-log",
   "shipment-progress",
   "sightings",
   "sanctions-screen",

@@ -174,10 +174,13 @@ pub(crate) fn print_network_id(context: &CliContext, invitation: Option<&Path>) 
 }
 
 /// Writes a backup.
-pub(crate) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8> {
+pub(crate) fn backup(context: &CliContext, out: Option<&Path>, keeps_main_computer: bool) -> Result<u8> {
     ensure_ledger_exists(&context.folder()?)?;
     let target = out.map(BackupTarget::check).transpose()?;
     let client = Client::open_readable(context)?;
+    if keeps_main_computer {
+        client.request("keep-main-computer")?;
+    }
     let written = client.request("backup")?;
     let path = written["path"].as_str().ok_or(ErrorCode::BadReply)?;
     let is_incomplete = list_field(&written["losses"], "first").next().is_some();

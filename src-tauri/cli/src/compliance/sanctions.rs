@@ -8,7 +8,7 @@ use base::convert::encode_base64;
 use clap::{Args, Subcommand};
 use customs::sanctions::types::{SanctionsList, SanctionsScreening};
 use ledger::Time;
-use serde_json::json;
+use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 
 /// Arguments of `sanctions`.
@@ -51,6 +51,14 @@ enum SanctionsCommand {
         #[arg(long, conflicts_with = "names")]
         subject: Option<String>,
     },
+    /// Clear the open hits of a name that you have checked, so that it no longer stops signing.
+    Clear {
+        /// The name, in quotation marks.
+        name: String,
+        /// Why it is somebody else, or which licence you hold.
+        #[arg(long)]
+        note: String,
+    },
 }
 
 /// The day on which a file was last changed.
@@ -89,6 +97,17 @@ fn import(
     Ok(lists)
 }
 
+/// Prints a screening, and returns 1 if it has an open hit.
+fn screen(context: &CliContext, client: &Client, call: Value, as_json: bool) -> Result<u8> {
+    let screening: SanctionsScreening = client.call_as(call)?;
+    // Without a list, success would read as "not listed".
+    if screening.lists.is_empty() {
+        return Err(ErrorCode::SanctionsNoLists.into());
+    }
+    print_output(&screening, as_json, |screening| print_hits(context, screening))?;
+    Ok(u8::from(!screening.open_hits().is_empty()))
+}
+
 /// Runs a subcommand.
 pub(crate) fn run(context: &CliContext, args: &SanctionsArgs) -> Result<u8> {
     let client = || Client::open_readable(context);
@@ -101,14 +120,20 @@ pub(crate) fn run(context: &CliContext, args: &SanctionsArgs) -> Result<u8> {
         }
         SanctionsCommand::Screen { names, subject } => {
             let names = Some(names).filter(|names| !names.is_empty());
-            let call = json!({ "call": "sanctions-screen", "names": names, "subject": subject });
-            let screening: SanctionsScreening = client()?.call_as(call)?;
-            // Without a list, success would read as "not listed".
-            if screening.lists.is_empty() {
-                return Err(ErrorCode::SanctionsNoLists.into());
+            return screen(
+                context,
+                &client()?,
+                json!({ "call": "sanctions-screen", "names": names, "subject": subject }),
+                args.json,
+            );
+        }
+        SanctionsCommand::Clear { name, note } => {
+            let client = client()?;
+            let call = json!({ "call": "sanctions-screen", "names": [name] });
+            for hit in client.call_as::<SanctionsScreening>(call.clone())?.open_hits() {
+                client.call(json!({ "call": "sanctions-clear", "hit": hit.id, "note": note }))?;
             }
-            print_output(&screening, args.json, |screening| print_hits(context, screening))?;
-            return Ok(u8::from(!screening.open_hits().is_empty()));
+            return screen(context, &client, call, args.json);
         }
     };
     print_output(&lists, args.json, |lists| print_lists(context, lists))

@@ -12,6 +12,7 @@ use base::platform::unused_path;
 use clap::{ArgGroup, Args};
 use node::Clock as _;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 #[derive(Debug, Args)]
@@ -24,9 +25,6 @@ pub(crate) struct ShipArgs {
     /// Record a new lot for what the stock does not cover.
     #[arg(long)]
     make_lots: bool,
-    /// Leave out goods that have expired, may be recalled, or have left with their lot unknown, and partly refunded orders.
-    #[arg(long)]
-    skip_doubtful: bool,
     /// Lay out the packing slips for labels of 100 × 150 mm instead of A4.
     #[arg(long)]
     thermal: bool,
@@ -89,7 +87,7 @@ pub(crate) struct ConfirmArgs {
     /// The carrier of parcels for which neither they nor their shop name one.
     #[arg(long)]
     carrier: Option<String>,
-    /// Whether to add the links of published pages where the format allows; by default, once a website is connected.
+    /// Whether to add the links of published pages where the format allows; by default true.
     #[arg(long)]
     links: Option<bool>,
     /// Print JSON.
@@ -122,7 +120,7 @@ pub(crate) struct FurtherArgs {
     line: Vec<(u32, u32)>,
 }
 
-fn parse_line(text: &str) -> std::result::Result<(u32, u32), &'static str> {
+pub(super) fn parse_line(text: &str) -> std::result::Result<(u32, u32), &'static str> {
     text.split_once('=')
         .and_then(|(line, quantity)| Some((line.parse::<u32>().ok()?.checked_sub(1)?, quantity.parse().ok()?)))
         .ok_or("write it like 2=1, for one piece of the second line")
@@ -147,6 +145,11 @@ fn append(reply: &mut Value, other: &Value, list: &str) {
         .chain(list_field(other, list))
         .cloned()
         .collect();
+}
+
+/// Adds the shops that got no confirmation to a list of the reply.
+fn append_questions(reply: &mut Value, confirmations: &Value, list: &str) {
+    append(reply, &json!({ list: confirmations["questions"] }), list);
 }
 
 /// Prints a reply with its summary, and returns the exit code. `hint` names the flag that resolves problems.
@@ -209,11 +212,25 @@ pub(super) fn save<'a>(files: impl Iterator<Item = &'a Value>, folder: &Path) ->
     Ok(json!(paths))
 }
 
-fn write_confirmations(client: &Client, orders: &Value, args: Option<&ConfirmArgs>, folder: &Path) -> Result<Value> {
+/// Each of the reply's `questions` gets the `reason` that names the option which answers it.
+fn write_confirmations(
+    context: &CliContext,
+    client: &Client,
+    orders: &Value,
+    args: Option<&ConfirmArgs>,
+    folder: &Path,
+) -> Result<Value> {
     let carrier = args.and_then(|args| args.carrier.as_deref());
     let links = args.and_then(|args| args.links);
     let mut reply =
         client.call(json!({ "call": "parcels-confirmation", "orders": orders, "carrier": carrier, "links": links }))?;
+    for question in reply["questions"].as_array_mut().into_iter().flatten() {
+        let id = text_field(question, "id");
+        let shop = text_field(&question["shop"], "code");
+        question["reason"] = json!(context.translate("parcel-batch.hint-key", &[("id", &id), ("shop", &shop)]));
+    }
+    let parcels = list_field(&reply, "files").filter_map(|shop| shop["parcels"].as_u64());
+    reply["confirmed"] = json!(parcels.sum::<u64>());
     reply["files"] = save(list_field(&reply, "files").map(|shop| &shop["file"]), folder)?;
     Ok(reply)
 }
@@ -233,9 +250,10 @@ fn write_documents(
     papers["problems"].take();
     super::papers::report(context, &papers);
     // Most parcels get their numbers later, which is no problem.
-    let confirmations = write_confirmations(client, &reply["shipped"], None, folder)?;
+    let confirmations = write_confirmations(context, client, &reply["shipped"], None, folder)?;
     append(reply, &confirmations, "files");
     append(reply, &confirmations, "warnings");
+    append_questions(reply, &confirmations, "warnings");
     Ok(())
 }
 
@@ -253,9 +271,7 @@ pub(super) fn ship(context: &CliContext, args: &ShipArgs) -> Result<u8> {
     let unprinted: Vec<String> =
         client.call_as(json!({ "call": "parcels-select", "filter": { "status": "unprinted" } }))?;
     folder.map(make_folder).transpose()?;
-    let mut reply = client.call(json!({ "call": call, "orders": orders, "make_lots": args.make_lots,
-        "skip_doubtful": args.skip_doubtful, "deduct_unknown": args.skip_doubtful,
-        "ask_refunds": args.skip_doubtful }))?;
+    let mut reply = client.call(json!({ "call": call, "orders": orders, "make_lots": args.make_lots }))?;
     let shipped = count(&reply, "shipped");
     if let Some(folder) = folder.filter(|_| shipped > 0) {
         write_documents(context, &client, &mut reply, args.thermal.then_some("thermal"), folder)
@@ -268,14 +284,42 @@ pub(super) fn ship(context: &CliContext, args: &ShipArgs) -> Result<u8> {
         );
         reply["unprinted"] = json!(unprinted);
     }
-    let can_make = !args.make_lots && list_field(&reply, "shortages").any(|shortage| shortage["can_make"] == true);
-    report(
-        context,
-        &reply,
-        args.json,
-        (summary, shipped),
-        can_make.then_some("parcel-batch.hint-make-lots"),
-    )
+    let code = report(context, &reply, args.json, (summary, shipped), None)?;
+    if !args.json {
+        name_answers(context, &reply, args.make_lots);
+    }
+    Ok(code)
+}
+
+/// Names the commands that let the orders go which were left out.
+fn name_answers(context: &CliContext, reply: &Value, makes_lots: bool) {
+    let hint = |shortage: &Value| {
+        if !shortage["lot_unknown"].is_null() {
+            Some("parcel-batch.hint-unknown")
+        } else if shortage["can_make"] == true {
+            (!makes_lots).then_some("parcel-batch.hint-make-lots")
+        } else {
+            Some("parcel-batch.hint-lots")
+        }
+    };
+    for hint in BTreeSet::from_iter(list_field(reply, "shortages").filter_map(hint)) {
+        context.eprint(hint, &[]);
+    }
+    for question in list_field(reply, "refunds") {
+        context.eprint(
+            "parcel-batch.hint-refund",
+            &[("number", &text_field(question, "number"))],
+        );
+        for line in list_field(question, "lines") {
+            let position = line["line"].as_u64().unwrap_or_default() + 1;
+            let text = format!(
+                "  {position}: {} × {}",
+                text_field(line, "quantity"),
+                text_field(line, "sku")
+            );
+            errln!("{}", text.replace(char::is_control, " "));
+        }
+    }
 }
 
 pub(super) fn unship(context: &CliContext, args: &UnshipArgs) -> Result<u8> {
@@ -323,9 +367,10 @@ pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {
         "carrier": args.carrier, "shop": args.shop, "replace": args.replace, "keep_statuses": args.keep_statuses }),
     )?;
     if let Some(folder) = &args.out {
-        let confirmations = write_confirmations(&client, &reply["orders"], None, folder)?;
+        let confirmations = write_confirmations(context, &client, &reply["orders"], None, folder)?;
         append(&mut reply, &confirmations, "files");
         append(&mut reply, &confirmations, "problems");
+        append_questions(&mut reply, &confirmations, "problems");
         append(&mut reply, &confirmations, "warnings");
     }
     let unchanged = text_field(&reply, "unchanged").parse().unwrap_or(0);
@@ -355,8 +400,10 @@ pub(super) fn confirm(context: &CliContext, args: &ConfirmArgs) -> Result<u8> {
     }
     let orders: Vec<String> = client.call_as(json!({ "call": "parcels-select", "filter": filter }))?;
     make_folder(&args.out)?;
-    let reply = write_confirmations(&client, &json!(orders), Some(args), &args.out)?;
-    let confirmed = orders.len().saturating_sub(count(&reply, "problems"));
+    let confirmations = write_confirmations(context, &client, &json!(orders), Some(args), &args.out)?;
+    let mut reply = confirmations.clone();
+    append_questions(&mut reply, &confirmations, "problems");
+    let confirmed = text_field(&reply, "confirmed").parse().unwrap_or(0);
     let hint = (is_today && orders.is_empty()).then_some("parcel-batch.hint-day");
     report(context, &reply, args.json, ("parcel-batch.confirmed", confirmed), hint)
 }

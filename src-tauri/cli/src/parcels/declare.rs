@@ -9,6 +9,7 @@ use app::{ErrorCode, Result, UserError};
 use base::convert::decode_base64;
 use base::i18n::{Language, translate};
 use clap::Args;
+use formats::day::Day;
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
@@ -23,6 +24,9 @@ pub(crate) struct DeclareArgs {
     /// The folder for the files. Without it nothing is declared, and all details and exceptions are listed.
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
+    /// The day on which the parcels leave China, such as 2027-03-01; required to write 9610 lists.
+    #[arg(long, value_name = "DAY", value_parser = parse_day)]
+    export_day: Option<Day>,
     /// Remember a detail, named as in the list: office=5314, or LAMP-01:code=9405210000.
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<String>,
@@ -47,6 +51,10 @@ pub(crate) struct DeclareArgs {
     /// Print JSON.
     #[arg(long)]
     json: bool,
+}
+
+fn parse_day(text: &str) -> std::result::Result<Day, &'static str> {
+    Day::parse(text).map_err(|_| "write it like 2027-03-01")
 }
 
 fn entry_name(entry: &Value) -> String {
@@ -114,8 +122,12 @@ pub(super) fn run(context: &CliContext, args: &DeclareArgs) -> Result<u8> {
     if args.reopen {
         client.call(mark.clone())?;
     }
-    let write =
-        |mode| client.call(json!({ "call": "parcels-declare", "orders": orders, "mode": mode, "archive": false }));
+    let write = |mode| {
+        client.call(
+            json!({ "call": "parcels-declare", "orders": orders, "mode": mode, "archive": false,
+            "export_day": args.export_day }),
+        )
+    };
     let reply = match &args.out {
         Some(folder) => {
             let mut paths = Vec::new();

@@ -24,6 +24,8 @@ pub(super) enum ParcelsCommand {
     List(orders::ListArgs),
     /// Correct an order's address or lines.
     Edit(Box<orders::EditArgs>),
+    /// Say which pieces of an unshipped order a refund was for.
+    Refunded(orders::RefundedArgs),
     /// Write the consumers' pages that are new or have changed into a folder for any web host.
     Pages(page::PagesArgs),
     /// Write pick list, packing slips, and CN22 or CN23; by default for the parcels shipped today.
@@ -109,6 +111,7 @@ pub(super) fn run(context: &CliContext, command: &ParcelsCommand) -> Result<u8> 
     match command {
         ParcelsCommand::List(args) => orders::list(context, args),
         ParcelsCommand::Edit(args) => orders::edit(context, args),
+        ParcelsCommand::Refunded(args) => orders::refunded(context, args),
         ParcelsCommand::Pages(args) => page::pages(context, args),
         ParcelsCommand::Print(args) => papers::print(context, args),
         ParcelsCommand::Declare(args) => declare::run(context, args),

@@ -1,4 +1,4 @@
-//! `sealroad parcels list`, `edit`, `mark` and `shop`.
+//! `sealroad parcels list`, `edit`, `refunded`, `mark` and `shop`.
 
 use super::Selection;
 use crate::alliance::governance::{list_field, text_field};
@@ -6,7 +6,7 @@ use crate::client::Client;
 use crate::output::{errln, outln};
 use crate::{CliContext, print_output};
 use app::{ErrorCode, Result, UserError};
-use clap::Args;
+use clap::{ArgGroup, Args};
 use serde::{Deserialize as _, Serialize};
 use serde_json::{Value, json};
 use systems::shared::money::minor_digits;
@@ -77,6 +77,22 @@ struct Address {
     /// The telephone number.
     #[arg(long)]
     phone: Option<String>,
+}
+
+#[derive(Debug, Args)]
+#[command(group(ArgGroup::new("pieces").args(["line", "none"]).required(true)))]
+pub(crate) struct RefundedArgs {
+    /// The shop's number of the order, or ours.
+    order: String,
+    /// So many pieces of this line, counted from 1, were refunded and are not shipped.
+    #[arg(long, value_name = "LINE=QUANTITY", value_parser = super::batch::parse_line)]
+    line: Vec<(u32, u32)>,
+    /// The refund was for no pieces, but for shipping or as a discount.
+    #[arg(long)]
+    none: bool,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
 }
 
 #[derive(Debug, Args)]
@@ -210,9 +226,25 @@ pub(super) fn edit(context: &CliContext, args: &EditArgs) -> Result<u8> {
         changes["consumer"][name] = value;
     }
     let sheet = client.call(json!({ "call": "parcel-edit", "order": found[0], "changes": changes }))?;
+    print_sheet(context, &sheet, args.json)
+}
+
+pub(super) fn refunded(context: &CliContext, args: &RefundedArgs) -> Result<u8> {
+    let client = Client::open_unlocked(context)?;
+    let found = client.call(json!({ "call": "parcels-select", "filter": { "numbers": [args.order] } }))?;
+    let seen = client.call(json!({ "call": "parcel", "order": found[0] }))?;
+    let Some(version) = seen["refund"]["version"].as_str() else {
+        return Err(ErrorCode::ConsumerNoRefund.with("value", &args.order));
+    };
+    let answer = json!({ "call": "parcel-refund-assign", "order": found[0], "version": version, "lines": args.line });
+    print_sheet(context, &client.call(answer)?, args.json)
+}
+
+/// Prints an order with its address and lines.
+fn print_sheet(context: &CliContext, sheet: &Value, as_json: bool) -> Result<u8> {
     let order = &sheet["order"];
     let person = &sheet["order"]["consumer"];
-    print_output(order, args.json, |_| {
+    print_output(order, as_json, |_| {
         print_order(context, text_field(&order["sale"], "number"), order);
         let street = Vec::from_iter(list_field(person, "street").filter_map(Value::as_str)).join(", ");
         print_columns(&[street, text_field(person, "postcode"), text_field(person, "town")]);

@@ -13,6 +13,7 @@ mod help;
 mod labels;
 mod maintenance;
 mod overview;
+mod parcels;
 mod passport_server;
 mod print;
 mod risk;

@@ -1,6 +1,6 @@
 //! Tests the CLI's messages and exit codes for backups, corrupt files and passphrases.
 
-use super::{sealroad_command, stdout_json};
+use super::{Server, sealroad_command, stdout_json};
 use serde_json::Value;
 use std::path::Path;
 use std::process::Output;
@@ -620,4 +620,33 @@ fn full_disk_is_not_reported_as_damage() {
     let script = "mount -t tmpfs -o size=4m sealroad \"$2\" && cp \"$1\"/* \"$2\" && (cat /dev/zero > \"$2/fill\" 2>/dev/null || true) && \"$3\" fsck --json --data \"$2\"";
     let output = run_in_mount_namespace(script, &data, &folder.path_of("point"));
     assert_fails_with(&output, &["disk is full"]);
+}
+
+#[test]
+fn a_replaced_main_computer_signs_nothing_until_it_is_kept() {
+    let folder = TempFolder::new("replaced");
+    let [former, successor, backup, drive] =
+        ["former", "successor", "backup", "drive"].map(|name| folder.path_of(name));
+    let run_in = |data: &str, words: &[&str]| run_with_passphrase(PASSPHRASE, &[words, &["--data", data]].concat());
+    let import = |number: &str| run_in(&former, &["import", &product_csv(&folder, number), "--as", "products"]);
+    assert!(import("A").status.success());
+    assert!(run_in(&former, &["backup", "--out", &backup]).status.success());
+    assert!(
+        run_in(&successor, &["restore", &backup, "--nothing-later"])
+            .status
+            .success()
+    );
+    for data in [&successor, &former] {
+        let server = Server::spawn(sealroad_command(&["serve", "--data", data]).env("SEALROAD_PASSPHRASE", PASSPHRASE));
+        let choose = serde_json::json!({ "call": "set-daily-backup", "folder": drive });
+        let reply = server.post(&server.address, &server.token, &choose.to_string());
+        assert!(reply.contains("written"), "{reply}");
+    }
+    let (code, text) = code_and_stderr(&import("B"));
+    assert!(
+        code == Some(2) && text.contains("--keep-main-computer"),
+        "{code:?}: {text}"
+    );
+    assert!(run_in(&former, &["backup", "--keep-main-computer"]).status.success());
+    assert!(import("B").status.success());
 }

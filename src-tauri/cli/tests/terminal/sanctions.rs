@@ -19,6 +19,8 @@ fn sanctions_screening_exits_with_1_on_a_hit_and_fails_without_a_list() {
     assert!(list["name"] == "denied" && list["outdated"] == true, "{list}");
     let found = stdout_json(&run(&["screen", "Юрий Зубрилов", "--json"], 1));
     assert_eq!(found["hits"][0]["programme"], "TEST");
+    run(&["clear", "Юрий Зубрилов", "--note", "Born in another year"], 0);
+    run(&["screen", "Юрий Зубрилов"], 0);
     run(&["screen", "Weber Leuchten GmbH"], 0);
     run(&["screen"], 0);
     run(&["remove", "denied"], 0);

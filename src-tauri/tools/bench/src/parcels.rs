@@ -153,7 +153,7 @@ fn declare(app: &App, orders: &Value) -> Result<u64> {
     call(app, json!({"call": "parcels-customs-save", "entries": entries}))?;
     let reply = call(
         app,
-        json!({"call": "parcels-declare", "orders": orders, "mode": "new", "archive": true}),
+        json!({"call": "parcels-declare", "orders": orders, "mode": "new", "archive": true, "export_day": "2027-03-02"}),
     )?;
     call(
         app,

@@ -2408,7 +2408,11 @@ review: string,
 /**
  * The draft this came from, discarded when signed.
  */
-draft: string | null, }
+draft: string | null, 
+/**
+ * Sign although the review warns of a sanctions hit.
+ */
+despite_sanctions?: boolean, }
 | { "call": "sign-again", 
 /**
  * Their RecordIds; none: all.
@@ -4232,7 +4236,11 @@ input: BulkInput,
 /**
  * That of a preview: nothing is signed if a shipment has changed since.
  */
-fingerprint?: string, }
+fingerprint?: string, 
+/**
+ * Sign although the preview warns of a sanctions hit.
+ */
+despite_sanctions?: boolean, }
 | { "call": "shipment-outlook", 
 /**
  * The shipment.
@@ -4344,11 +4352,6 @@ ids: Array<string>,
  * What to do.
  */
 resolution: StatusResolution, }
-| { "call": "status-log", 
-/**
- * The shipment.
- */
-shipment: string, }
 | { "call": "shipment-progress", 
 /**
  * The shipment.
@@ -5316,19 +5319,7 @@ orders: Array<string>,
 /**
  * As if a lot were recorded for what is short.
  */
-make_lots?: boolean, 
-/**
- * What has left with its lot unknown is not free.
- */
-deduct_unknown?: boolean, 
-/**
- * Leave out orders until it is known what their refund was for.
- */
-ask_refunds?: boolean, 
-/**
- * Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
- */
-skip_doubtful?: boolean, }
+make_lots?: boolean, }
 | { "call": "parcels-ship", 
 /**
  * The orders.
@@ -5337,19 +5328,7 @@ orders: Array<string>,
 /**
  * Record a lot for what is short.
  */
-make_lots?: boolean, 
-/**
- * What has left with its lot unknown is not free.
- */
-deduct_unknown?: boolean, 
-/**
- * Leave out orders until it is known what their refund was for.
- */
-ask_refunds?: boolean, 
-/**
- * Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
- */
-skip_doubtful?: boolean, }
+make_lots?: boolean, }
 | { "call": "parcels-unship", 
 /**
  * The orders.
@@ -5421,12 +5400,7 @@ orders: Array<string>,
  */
 carrier?: string, 
 /**
- * Leave out a shop until it is known whether it finds orders by number or ID. Otherwise the ID is written,
- * unless it is another order's number.
- */
-ask_key?: boolean, 
-/**
- * Add the links of published pages where the format allows; by default, once a website is connected.
+ * Add the links of published pages where the format allows; by default true.
  */
 links?: boolean, }
 | { "call": "parcels-booking", 
@@ -5518,7 +5492,11 @@ mode: ParcelDeclareMode,
 /**
  * Whether the files come in one ZIP archive.
  */
-archive: boolean, }
+archive: boolean, 
+/**
+ * The day on which the parcels leave China; required for 9610 lists.
+ */
+export_day?: Day, }
 | { "call": "parcels-declare-saved", 
 /**
  * From the reply of `parcels-declare`.
@@ -6278,9 +6256,9 @@ office: string,
  */
 border: string, 
 /**
- * The day of departure.
+ * The day of departure; none until it is recorded, planned or entered.
  */
-leaves: Day, 
+leaves: Day | null, 
 /**
  * The mode of transport.
  */
@@ -22478,7 +22456,6 @@ export type Replies = {
 "temperature-save": SignResult | null,
 "status-problems": StatusProblems,
 "status-resolve": StatusProblems,
-"status-log": Array<ShipmentStatus>,
 "shipment-progress": ShipmentProgress | null,
 "review-status": Review,
 "rollovers-settle": SignResult,
@@ -25093,7 +25070,7 @@ instructions?: Array<ParcelProblem>, shortages: Array<ParcelShortage>,
  */
 short_parts: Array<ParcelPart>, 
 /**
- * The questions of the orders that `ask_refunds` has left out.
+ * The questions of the orders that are left out until `parcel-refund-assign` answers them.
  */
 refunds?: Array<RefundQuestion>, 
 /**
@@ -25189,11 +25166,11 @@ shop: string, parcels: number, file: GeneratedFile, };
 
 export type ShopConfirmations = { 
 /**
- * The shops that `ask_key` has left out until their `confirm_by` is saved.
+ * The shops that are left out until their `confirm_by` is saved.
  */
 questions?: Array<ShopKeyQuestion>, files: Array<ShopConfirmation>, 
 /**
- * The confirmed parcels whose order is shipped only in part, or may not be found by its ID.
+ * The confirmed parcels whose order is shipped only in part.
  */
 warnings: Array<ParcelProblem>, problems: Array<ParcelProblem>, };
 

@@ -311,7 +311,15 @@ function useSignAndLeave({ review, draft, kind, resubmits, after, query, onSigni
     setBusy(true);
     onSigning?.(true);
     try {
-      await signing.sign({ review: review.review, draft, kind, count: review.records.length, resubmits });
+      const despiteSanctions = sanctionsWarnings(review).length > 0 || undefined;
+      await signing.sign({
+        review: review.review,
+        draft,
+        kind,
+        count: review.records.length,
+        resubmits,
+        despiteSanctions,
+      });
       replaceRoute(after, query);
       onSigned?.();
     } catch (problem) {

@@ -112,6 +112,8 @@ interface SignRequest {
   count: number;
   /** The rejected record that this one resubmits. */
   resubmits?: string | null;
+  /** Set if the user was shown the review's sanctions hits. */
+  despiteSanctions?: true;
 }
 
 interface Confirmation {
@@ -177,7 +179,12 @@ export function SigningProvider(props: { children: ReactNode }) {
       confirmation,
       async sign(plan) {
         setConfirmation(null);
-        const signed = await call({ call: "sign", review: plan.review, draft: plan.draft });
+        const signed = await call({
+          call: "sign",
+          review: plan.review,
+          draft: plan.draft,
+          despite_sanctions: plan.despiteSanctions,
+        });
         if (plan.draft) for (const listener of draftListeners) listener(plan.draft);
         // Signing succeeded, so ignore a failure here: the user can dismiss the rejected record by hand.
         if (plan.resubmits)

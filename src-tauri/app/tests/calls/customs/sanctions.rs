@@ -206,7 +206,13 @@ fn a_light_desktop_screens_a_buyer_a_sealed_partner_and_the_names_in_a_declarati
     office.call(import("sdn.csv", SDN));
     let plan = json!({ "number": "S", "consignor": { "party": seller.party }, "consignee": { "party": buyer.party },
         "legs": [{ "from": place("Changchun", "CNCGC"), "to": place("Duisburg", "DEDUI"), "mode": "rail" }] });
-    seller.sign("logistics.shipment-planned.1", plan, json!({}));
+    let sign_warned = |kind: &str, body: Value, private: Value| {
+        let review = json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }], "private": [private] });
+        let review = seller.wait_until(&review, kind, |review| review["problems"] == json!([]));
+        assert!(sign_despite_hits(&seller, &review) > 0, "{kind}");
+        seller.wait_until_sent();
+    };
+    sign_warned("logistics.shipment-planned.1", plan, json!({}));
     let line = json!({ "product": seller.subject("product", "P"), "tariff": "6302310090", "origin": "CN",
         "description": "Cotton bed linen", "quantity": pieces(100), "net_grams": 100_000, "gross_grams": 110_000,
         "procedures": [], "identifiers": {}, "certificates": [] });
@@ -215,7 +221,7 @@ fn a_light_desktop_screens_a_buyer_a_sealed_partner_and_the_names_in_a_declarati
         "gross_grams": 110_000, "lines": [line], "rules": "eu-2026-11-01" } });
     let private = json!({ "values": { "currency": "EUR", "freight": 0, "lines": [200_000] },
         "persons": { "consignee": { "name": "Juri Subrilow", "number": "DE1234567" } } });
-    seller.sign("customs.filed.1", filing, private);
+    sign_warned("customs.filed.1", filing, private);
     let screen = json!({ "call": "sanctions-screen", "subject": seller.subject("filing", "F") });
     office.wait_until(&screen, "the declared consignee's hit", |found| {
         found["hits"][0]["reference"] == "37"
@@ -245,11 +251,20 @@ fn entries_hit(firm: &Machine, subject: Option<String>) -> Vec<String> {
     entries
 }
 
-/// Reviews and signs, and returns the number of warnings.
+/// Signs a review, which takes `despite_sanctions` if it warns of a hit. Returns the number of warnings.
+fn sign_despite_hits(firm: &Machine, review: &Value) -> usize {
+    let warnings = review.to_string().matches("consequence.sanctions-hit").count();
+    let mut request = json!({ "call": "sign", "review": review["review"], "draft": null });
+    if warnings > 0 {
+        assert_eq!(call_error_code(firm.app(), request.clone()), "sanctions.open-hit");
+        request["despite_sanctions"] = json!(true);
+    }
+    firm.call(request);
+    warnings
+}
+
 fn sign_with_warnings(firm: &Machine, call: &str, input: &Value) -> usize {
-    let review = firm.call(json!({ "call": call, "input": input }));
-    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
-    review.to_string().matches("consequence.sanctions-hit").count()
+    sign_despite_hits(firm, &firm.call(json!({ "call": call, "input": input })))
 }
 
 #[test]
@@ -290,6 +305,10 @@ fn every_firm_named_on_a_shipment_is_screened() {
         "{preview}"
     );
     assert_eq!(preview["sanctions"][1], Value::Null);
+    let mut request = json!({ "call": "bulk-sign", "input": input });
+    assert_eq!(call_error_code(firm.app(), request.clone()), "sanctions.open-hit");
+    request["despite_sanctions"] = json!(true);
+    assert_eq!(firm.call(request)["changed"], 2);
 }
 
 #[test]
@@ -304,8 +323,7 @@ fn the_delivery_address_and_notify_party_of_an_order_are_screened() {
     let terms = json!({ "ship_to": { "name": "Dandong Lanxiu Trade", "address": "Road 1" },
         "notify": { "name": "Juri Subrilow", "address": "Road 2" } });
     let review = firm.call(json!({ "call": "review", "payloads": [payload], "private": [{ "terms": terms }] }));
-    assert_eq!(review.to_string().matches("consequence.sanctions-hit").count(), 2);
-    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    assert_eq!(sign_despite_hits(&firm, &review), 2);
     import_sheet(
         firm.app(),
         "packing",

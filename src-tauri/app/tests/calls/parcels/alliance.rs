@@ -56,7 +56,7 @@ fn wait_for_erasures(computer: &Machine, count: usize) {
 
 fn declare_and_deliver(office: &Machine, orders: &Value) {
     fill_gaps_of(office.app());
-    let declared = office.call(json!({ "call": "parcels-declare", "orders": orders, "mode": "new", "archive": true }));
+    let declared = office.call(json!({ "call": "parcels-declare", "orders": orders, "mode": "new", "archive": true, "export_day": "2027-03-02" }));
     assert_eq!(
         [&declared["exports"], &declared["imports"]],
         [1, 1],

@@ -313,19 +313,31 @@ fn list_and_confirmation_tell_parts_from_replacements() {
 }
 
 #[test]
-fn a_script_ships_an_expired_lot_last_and_is_warned() {
+fn an_expired_lot_is_not_shipped() {
     let firm = ShopFixture::new();
     let lot = firm.lot("GONE", "LAMP", 2, 30);
     let review =
         firm.call(json!({ "call": "review-lot-correction", "lot": lot, "details": { "expires": "2020-01-31" } }));
     firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     let orders = [firm.order("#1", &[("LAMP", 100)]), firm.order("#2", &[("LAMP", 2)])];
-    let in_window = firm.call(json!({ "call": "parcels-ship-preview", "orders": orders, "skip_doubtful": true }));
-    assert_eq!(in_window["shipped"], json!([orders[0]]));
-    let warnings = ship(&firm, &orders, false)["warnings"].take();
-    assert_eq!(packed(&firm, &orders[1]), ["2 GONE"]);
-    assert_eq!(warnings[0]["order"], json!(orders[1]));
-    assert!(warnings.to_string().contains("Lot GONE has expired"), "{warnings}");
+    let reply = ship(&firm, &orders, false);
+    assert_eq!(reply["shipped"], json!([orders[0]]));
+    assert_eq!(left_out(&reply), ["#2"]);
+    assert!(reply["shortages"].to_string().contains("lot GONE"), "{reply}");
+}
+
+#[test]
+fn nothing_is_shipped_for_a_shop_with_an_open_sanctions_hit() {
+    let firm = ShopFixture::new();
+    let orders = [firm.order("#1", &[("LAMP", 1)])];
+    let list = encode_base64(format!("Name,Programme\n{},TEST\n", firm.shop.name).as_bytes());
+    firm.call(json!({ "call": "sanctions-import", "file": "denied.csv", "content": list }));
+    let reply = ship(&firm, &orders, false);
+    assert_eq!(reply["shipped"], json!([]));
+    assert!(reply["problems"].to_string().contains("sanctions clear"), "{reply}");
+    let hit = firm.call(json!({ "call": "sanctions-screen", "names": [firm.shop.name] }))["hits"][0]["id"].take();
+    firm.call(json!({ "call": "sanctions-clear", "hit": hit, "note": "Our own shop" }));
+    assert_eq!(ship(&firm, &orders, false)["shipped"], json!(orders));
 }
 
 #[test]

@@ -143,26 +143,23 @@ fn a_confirmation_links_a_published_page_and_names_no_other_order() {
         order
     });
     firm.call(json!({ "call": "parcels-ship", "orders": orders }));
-    let confirm = |asks: bool| {
-        firm.call(json!({ "call": "parcels-confirmation", "orders": orders, "carrier": "DHL", "ask_key": asks, "links": true }))
-    };
-    let first_row = || lines(&confirm(false)["files"][0]["file"]).remove(1);
+    let confirm = || firm.call(json!({ "call": "parcels-confirmation", "orders": orders, "carrier": "DHL" }));
+    let first_row = || lines(&confirm()["files"][0]["file"]).remove(1);
     firm.call(json!({ "call": "parcels-site-save", "base_url": "https://luma.example" }));
     assert!(!first_row().contains("https"), "the link would be dead");
     firm.call(json!({ "call": "parcels-pages", "out": firm.folder.0.join("site") }));
     let token = firm.read(&orders[0]).sale.page_token;
     assert!(first_row().ends_with(&format!(",https://luma.example/t/{token}.html")));
 
-    let for_scripts = firm.call(json!({ "call": "parcels-confirmation", "orders": orders, "carrier": "DHL" }));
-    assert!(lines(&for_scripts["files"][0]["file"])[0].ends_with("Ship Date"));
+    let unlinked =
+        firm.call(json!({ "call": "parcels-confirmation", "orders": orders, "carrier": "DHL", "links": false }));
+    assert!(lines(&unlinked["files"][0]["file"])[0].ends_with("Ship Date"));
 
     let mut shop = json!(firm.shop);
     shop["platform"] = json!("woocommerce");
     firm.call(json!({ "call": "shop-save", "shop": shop }));
-    assert_eq!(confirm(true)["files"], json!([]));
-    assert_eq!(confirm(true)["questions"][0]["id"], "1003");
-    assert_eq!(confirm(false)["problems"][0]["number"], "1001");
-    assert!(first_row().starts_with("1011,DHL,YT261003"));
+    assert_eq!(confirm()["files"], json!([]));
+    assert_eq!(confirm()["questions"][0]["id"], "1003");
     for (key, row) in [("number", "1001,DHL,YT261001"), ("id", "1003,DHL,YT261001")] {
         shop["confirm_by"] = json!(key);
         firm.call(json!({ "call": "shop-save", "shop": shop }));

@@ -97,13 +97,33 @@ fn set(shop: &ShopFixture, about: &Subject, name: &str, value: &str) {
 }
 
 pub(super) fn write(shop: &ShopFixture, orders: &[Subject], mode: &str) -> Value {
-    shop.call(json!({ "call": "parcels-declare", "orders": orders, "mode": mode, "archive": false }))
+    shop.call(json!({ "call": "parcels-declare", "orders": orders, "mode": mode, "archive": false, "export_day": "2027-03-02" }))
 }
 
 fn declare(shop: &ShopFixture, orders: &[Subject], mode: &str) -> Value {
     let reply = write(shop, orders, mode);
     shop.call(json!({ "call": "parcels-declare-saved", "written": reply["written"] }));
     reply
+}
+
+#[test]
+fn a_list_states_the_day_of_export_that_was_given() {
+    let shop = ShopFixture::new();
+    let orders = ship(&shop, &[shop.sale("#1", &[("LAMP", 1)])]);
+    fill_gaps(&shop);
+    let undated = json!({ "call": "parcels-declare", "orders": orders, "mode": "new", "archive": false });
+    let refusal = shop.app.call(undated).unwrap_err();
+    assert_eq!(
+        [&refusal["code"], &refusal["field"]],
+        ["declaration.export-day", "export_day"]
+    );
+    let reply = write(&shop, &orders, "new");
+    let mut files = reply["files"].as_array().unwrap().iter();
+    let list = files
+        .find(|file| file["name"].as_str().unwrap().starts_with("CEB603"))
+        .unwrap();
+    let list = base::convert::decode_base64(list["content"].as_str().unwrap(), "").unwrap();
+    assert!(String::from_utf8(list).unwrap().contains("<ceb:ieDate>20270302<"));
 }
 
 #[test]

@@ -184,10 +184,6 @@ fn goods_that_have_left_are_not_shipped_again_unannounced() {
     );
 
     let orders = json!([firm.order("#3", &[("LAMP", 97)]), firm.order("#4", &[("LAMP", 1)])]);
-    let scripted = firm.call(json!({ "call": "parcels-ship-preview", "orders": orders }));
-    assert_eq!(scripted["shipped"], orders);
-    assert_eq!(scripted["warnings"][0]["order"], orders[1]);
-    assert!(scripted["warnings"].to_string().contains("LAMP may be out of stock"));
     let plan = json!({ "number": "S-2", "consignor": sale["seller"], "consignee": sale["buyer"],
         "legs": [{ "from": place("Ningbo", "CNNBO"), "to": hamburg, "mode": "vessel" }] });
     sign(app, json!({ "kind": "logistics.shipment-planned.1", "body": plan }));
@@ -195,7 +191,7 @@ fn goods_that_have_left_are_not_shipped_again_unannounced() {
     let preview =
         firm.call(json!({ "call": "import-preview", "name": "p.csv", "file": file, "as": "packing", "mapping": null }));
     assert!(preview.to_string().contains("import.unknown-packed"), "{preview}");
-    let reply = firm.call(json!({ "call": "parcels-ship", "orders": orders, "deduct_unknown": true }));
+    let reply = firm.call(json!({ "call": "parcels-ship", "orders": orders }));
     assert_eq!(reply["shipped"], json!([orders[0]]));
     assert_eq!(reply["shortages"][0]["lot_unknown"]["value"], 3);
     assert_eq!(lamps(app), json!([3, 3, 3]));

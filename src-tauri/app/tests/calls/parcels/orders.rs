@@ -181,6 +181,8 @@ fn edits_of_the_same_state_merge_and_a_conflict_holds_the_parcel() {
     );
     assert_eq!((is_on_home(), ship()), (true, 0));
     firm.call(json!({ "call": "parcel-edit", "order": order, "changes": {} }));
+    let version = firm.call(json!({ "call": "parcel", "order": order }))["refund"]["version"].take();
+    firm.call(json!({ "call": "parcel-refund-assign", "order": order, "version": version, "lines": [] }));
     assert_eq!((is_on_home(), ship()), (false, 1));
 
     for number in ["YT260001", "YT260001", "YT260002"] {

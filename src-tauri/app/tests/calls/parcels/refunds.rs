@@ -26,7 +26,7 @@ fn import_of(firm: &ShopFixture, day: &str, listed_lamps: u32, refunded: u32) {
 }
 
 fn ship(firm: &ShopFixture) -> Value {
-    firm.call(json!({ "call": "parcels-ship", "orders": [order(&firm.app, "#1")], "ask_refunds": true }))
+    firm.call(json!({ "call": "parcels-ship", "orders": [order(&firm.app, "#1")] }))
 }
 
 /// Asserts the amount and the proposed pieces, and returns the call that answers with these lines.

@@ -197,7 +197,7 @@ pub(crate) fn default_particulars(
         producer: us,
         office: String::new(),
         border: String::new(),
-        leaves: day_in_china(workspace.clock.now()),
+        leaves: None,
         transport: Mode::Rail,
         by_post: None,
         port: String::new(),
@@ -224,7 +224,7 @@ pub(crate) fn default_particulars(
     };
     let mut particulars = Particulars {
         at: workspace.clock.now(),
-        leaves: day_in_china(leaves.unwrap_or_else(|| workspace.clock.now())),
+        leaves: leaves.map(day_in_china),
         transport: leg.map_or(saved.transport, |leg| leg.mode),
         by_post: None,
         models: declared.map(goods).collect(),

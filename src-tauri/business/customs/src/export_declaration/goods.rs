@@ -16,7 +16,6 @@ use std::collections::BTreeMap;
 use systems::customs::records::Regime;
 use systems::shared::places;
 use systems::view::ProductView;
-use workspace::context::is_strict;
 
 /// Characters of a cell, as the messages limit name and elements.
 const MAX_CHARS: usize = 250;
@@ -28,7 +27,6 @@ pub(super) struct Row {
     proposed: Cells,
     /// The cells that the records of the shipment lack.
     pub(super) lacking: Vec<C>,
-    is_origin_assumed: bool,
     stored: Option<ProductDeclaration>,
     basis: String,
     hs: Option<String>,
@@ -69,18 +67,12 @@ impl Row {
         }
         cells.extend(typed.into_iter().flatten().map(|(cell, text)| (*cell, tidy(text))));
         cells.retain(|cell, _| !matches!(cell, C::Net | C::Origin) || known.lacking.contains(cell));
-        // Released scripts rely on this default.
-        let is_origin_assumed = !is_strict() && cells.get(&C::Origin).is_some_and(String::is_empty);
-        if is_origin_assumed {
-            cells.insert(C::Origin, "CN".to_owned());
-        }
         normalise(&mut cells, boxes);
         shown.cells = cells;
         Self {
             shown,
             proposed,
             lacking: known.lacking,
-            is_origin_assumed,
             stored: known.stored,
             basis,
             hs: product.hs.clone(),
@@ -123,11 +115,6 @@ impl Row {
                 _ => C::SecondUnit,
             };
             issues.problems.push(UserError::from(error).at(&field(cell)));
-        }
-        if self.is_origin_assumed {
-            issues
-                .warnings
-                .push(ErrorCode::DeclarationOriginAssumed.at(&field(C::Origin)));
         }
         let code = self.cell(C::Code);
         let other = |hs: &&String| is_digits(code, 10..=10) && !code.starts_with(hs.as_str());

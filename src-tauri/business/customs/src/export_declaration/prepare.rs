@@ -15,6 +15,7 @@ use crate::cases::source::{self, Line};
 use crate::cases::trade_documents::{BorderSide, Cargo, DETAILS_FIELD, declaration_document, details_of};
 use crate::cases::types::{AssumedGoods, FilingDraft};
 use crate::cases::{ceb, codes, draft, units};
+use crate::trade_documents::NO_TRANSPORT_DOCUMENT;
 use crate::trade_documents::{DeclarationDocument, DeclaredLine, Persons, TradeDocuments};
 use crate::valuation::{Terms, Valuation};
 use ::goods::supply_chain::products::articles::units_fit;
@@ -320,12 +321,11 @@ impl Sources<'_> {
             }
         }
         let declaration = &mut draft.body["declaration"];
-        // A filing must name a transport document; general trade is often drafted before the carrier has issued one.
         let waybill = self.cargo.documents.waybill.as_ref();
         let document = waybill.and_then(|waybill| waybill.number.as_ref());
         let document = document.or(details.boxes.get(&B::Bill));
-        let stand_in = (self.regime == Regime::Cn0110).then_some(&self.cargo.shipment.number);
-        declaration["transport_document"] = json!(document.or(stand_in));
+        let not_issued = (self.regime == Regime::Cn0110).then_some(NO_TRANSPORT_DOCUMENT);
+        declaration["transport_document"] = json!(document.map(String::as_str).or(not_issued));
         declaration["packages"] = json!(count(text_of(&details.boxes, B::Packages)));
         declaration["gross_grams"] = json!(gross);
         let cells = details.cells_by_product();

@@ -18,6 +18,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::subject_of;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
+use workspace::signing::sanctions;
 use workspace::signing::types::SigningEffect;
 
 /// The firms and documents to which a record promises or moves goods or money. None for any other record, such as one
@@ -108,7 +109,7 @@ pub fn add_concerned(
     subjects.iter().try_for_each(|subject| firms.add(pending, subject))
 }
 
-/// A warning for each name with an open hit. It never blocks signing.
+/// A warning for each name with an open hit.
 pub(crate) fn sanctions_warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     if concerned(signing.payload, signing.private).is_none() {
         return Ok(Vec::new());
@@ -129,9 +130,14 @@ pub fn batch_warnings(workspace: &Workspace, changes: &[(Payload, PrivateValues)
     Ok(open_hit_warnings(screening))
 }
 
+/// Like [`sanctions_warnings`], for one firm.
+pub fn firm_warnings(workspace: &Workspace, firm: &Subject) -> Result<Vec<SigningEffect>> {
+    screen_firms(workspace, |firms, pending| firms.add(pending, firm)).map(open_hit_warnings)
+}
+
 fn open_hit_warnings(screening: SanctionsScreening) -> Vec<SigningEffect> {
     let warning = |hit: SanctionsHit| {
-        effect_message("consequence.sanctions-hit", [])
+        effect_message(sanctions::HIT, [])
             .with_value("screened", hit.name)
             .with_value("listed", hit.listed)
             .with_value("list", hit.list)

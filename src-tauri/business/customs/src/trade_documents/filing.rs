@@ -10,6 +10,10 @@ use systems::marketplace::records::Identifiers;
 use systems::shared::goods::Quantity;
 use systems::shared::money::{Prices, minor_digits};
 
+/// What a filing states until the carrier has issued the transport document. The rules allow no empty text, and general
+/// trade is often drafted before then.
+pub const NO_TRANSPORT_DOCUMENT: &str = "-";
+
 impl From<&Declaration> for DeclarationDocument {
     fn from(body: &Declaration) -> Self {
         Self::from_json(&json!(body))
@@ -23,7 +27,8 @@ impl DeclarationDocument {
         let lines = body.get("lines").and_then(Value::as_array);
         Self {
             regime: read_member(body, "regime"),
-            transport_document: read_member(body, "transport_document"),
+            transport_document: read_member::<String>(body, "transport_document")
+                .filter(|number| number != NO_TRANSPORT_DOCUMENT),
             gross: grams_as_kilograms(body, "gross_grams"),
             packages: read_member(body, "packages"),
             lines: lines.into_iter().flatten().enumerate().map(read_line).collect(),

@@ -9,6 +9,8 @@
 
 mod filing;
 
+pub use filing::NO_TRANSPORT_DOCUMENT;
+
 use crate::valuation::{Adjustment, Costs};
 use formats::day::Day;
 use formats::decimal::Decimal;

@@ -36,7 +36,7 @@ use workspace::records::details::Change;
 use workspace::records::submit::sign_all;
 use workspace::signing::correction::Correction;
 use workspace::signing::late_entry;
-use workspace::signing::review::sign_changes;
+use workspace::signing::review::sign_screened_changes;
 use workspace::signing::sign::{compose_all, find_problems};
 use workspace::signing::types::SignResult;
 
@@ -458,7 +458,7 @@ pub(super) fn sign(
     on_signed: &dyn Fn(SignResult) -> Result<()>,
 ) -> Result<Vec<RowProblem>> {
     let sign = |documents: &[Document]| {
-        let sign = || sign_changes(workspace, changes_of(workspace, documents)?);
+        let sign = || sign_screened_changes(workspace, changes_of(workspace, documents)?);
         match in_count(documents) {
             None => sign(),
             answer => late_entry::answering(answer, sign),
@@ -492,7 +492,7 @@ fn sign_follow_ups(workspace: &Workspace, signed: &[Document]) -> Result<()> {
         changes.extend(build(workspace)?);
     }
     if !changes.is_empty() {
-        sign_changes(workspace, changes)?;
+        sign_screened_changes(workspace, changes)?;
     }
     let orders: Vec<Subject> = signed.iter().filter_map(|document| document.to_align.clone()).collect();
     consumers::align(workspace, &orders)

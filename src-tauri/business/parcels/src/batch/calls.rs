@@ -1,7 +1,6 @@
 //! The calls of `batch`.
 
 use super::numbers::NumberOptions;
-use super::ship::ShipOptions;
 use super::types::{
     FurtherParcels, NumberedParcels, ParcelNumberEntry, ParcelPart, ShippedParcels, ShopConfirmations, UnshippedParcels,
 };
@@ -10,7 +9,6 @@ use base::error::Result;
 use ledger::Subject;
 use trade::consumers::{self, types::ShopLine};
 use workspace::calls;
-use workspace::context::is_opted_in;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 
@@ -24,26 +22,13 @@ calls!(
         /// As if a lot were recorded for what is short.
         #[ts(optional)]
         make_lots: Option<bool>,
-        /// What has left with its lot unknown is not free.
-        #[ts(optional)]
-        deduct_unknown: Option<bool>,
-        /// Leave out orders until it is known what their refund was for.
-        #[ts(optional)]
-        ask_refunds: Option<bool>,
-        /// Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
-        #[ts(optional)]
-        skip_doubtful: Option<bool>,
     ) -> Result<ShippedParcels> {
-        let options = ShipOptions {
-            make_lots: make_lots == Some(true),
-            deduct_unknown: is_opted_in(deduct_unknown),
-            ask_refunds: is_opted_in(ask_refunds),
-            skip_doubtful: is_opted_in(skip_doubtful),
-        };
-        super::ship::preview(workspace, &orders, options)
+        super::ship::preview(workspace, &orders, make_lots == Some(true))
     }
 
-    /// Pack and sign a parcel for each paid, unshipped order, from the oldest lots.
+    /// Pack and sign a parcel for each paid, unshipped order, from the oldest lots. It takes no goods that have expired,
+    /// may be recalled or have left with their lot unknown, and leaves out an order until `parcel-refund-assign` has said
+    /// what its refund was for.
     fn parcels_ship(
         workspace: &Workspace,
         /// The orders.
@@ -52,23 +37,8 @@ calls!(
         /// Record a lot for what is short.
         #[ts(optional)]
         make_lots: Option<bool>,
-        /// What has left with its lot unknown is not free.
-        #[ts(optional)]
-        deduct_unknown: Option<bool>,
-        /// Leave out orders until it is known what their refund was for.
-        #[ts(optional)]
-        ask_refunds: Option<bool>,
-        /// Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
-        #[ts(optional)]
-        skip_doubtful: Option<bool>,
     ) -> Result<ShippedParcels> {
-        let options = ShipOptions {
-            make_lots: make_lots == Some(true),
-            deduct_unknown: is_opted_in(deduct_unknown),
-            ask_refunds: is_opted_in(ask_refunds),
-            skip_doubtful: is_opted_in(skip_doubtful),
-        };
-        super::ship::ship_with(workspace, &orders, options)
+        super::ship::ship(workspace, &orders, make_lots == Some(true))
     }
 
     /// Void parcels that have not left, which puts their goods back into stock.
@@ -164,14 +134,10 @@ calls!(
         /// The carrier of parcels for which neither they nor their shop name one.
         #[ts(optional)]
         carrier: Option<String>,
-        /// Leave out a shop until it is known whether it finds orders by number or ID. Otherwise the ID is written,
-        /// unless it is another order's number.
-        #[ts(optional)]
-        ask_key: Option<bool>,
-        /// Add the links of published pages where the format allows; by default, once a website is connected.
+        /// Add the links of published pages where the format allows; by default true.
         #[ts(optional)]
         links: Option<bool>,
     ) -> Result<ShopConfirmations> {
-        super::confirmation::write(workspace, &orders, carrier.as_deref(), is_opted_in(ask_key), links)
+        super::confirmation::write(workspace, &orders, carrier.as_deref(), links.unwrap_or(true))
     }
 );

@@ -7,10 +7,8 @@ use super::types::{ShopConfirmation, ShopConfirmations, ShopKeyQuestion};
 use crate::page;
 use base::convert::saturating_u32;
 use base::error::Result;
-use base::i18n::translate;
 use base::replies::GeneratedFile;
 use goods::passport::online::types::PageState;
-use goods::passport::online::website;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use trade::consumers;
@@ -62,20 +60,16 @@ fn carrier_of<'a>(
     }
 }
 
-/// The order's ID, if the shop may read it as a number: its plug-in does so beside one that numbers the orders.
-fn doubtful_id<'a>(order: &'a ConsumerOrder, shop: &Shop) -> Option<&'a str> {
-    let sale = order.paid_sale();
-    let is_open = shop.platform == "woocommerce" && shop.confirm_by.is_none();
-    sale.platform_id
-        .as_deref()
-        .filter(|id| is_open && *id != sale.number.trim_start_matches('#'))
-}
-
+/// Open while the shop may read the order's ID as a number: its plug-in does so beside one that numbers the orders, and
+/// would then complete another customer's order.
 fn key_question(order: &ConsumerOrder, shop: &Shop) -> Option<ShopKeyQuestion> {
-    doubtful_id(order, shop).map(|id| ShopKeyQuestion {
+    let sale = order.paid_sale();
+    let id = sale.platform_id.as_ref()?;
+    let is_open = shop.platform == "woocommerce" && shop.confirm_by.is_none();
+    (is_open && id != sale.number.trim_start_matches('#')).then(|| ShopKeyQuestion {
         shop: shop.clone(),
-        number: order.paid_sale().number.clone(),
-        id: id.to_owned(),
+        number: sale.number.clone(),
+        id: id.clone(),
     })
 }
 
@@ -95,24 +89,6 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    /// Whether the row could complete another customer's order. If that is not known, it gets a warning.
-    fn refuses_id(&mut self, order: &ConsumerOrder, shop: &Shop) -> Result<bool> {
-        let Some(id) = doubtful_id(order, shop) else {
-            return Ok(false);
-        };
-        let others = consumers::by_number_in(&self.pending, &[(order.shop.clone(), shop.clone())], id)?;
-        let (list, key) = if others.is_empty() {
-            (&mut self.reply.warnings, "parcel-batch.key-unsure")
-        } else {
-            (&mut self.run.problems, "parcel-batch.key-taken")
-        };
-        list.push(problem(
-            order,
-            translate(self.run.language, key, &[("id", id), ("shop", &shop.code)]),
-        ));
-        Ok(!others.is_empty())
-    }
-
     /// Whether a later parcel will complete the order. Unshipped parts get a warning.
     fn is_partial(&mut self, order: &ConsumerOrder) -> Result<bool> {
         let mut open = other_parts(&self.pending, order)?;
@@ -135,7 +111,6 @@ impl Writer<'_> {
         for order in orders {
             match carrier_of(order, shop, carrier) {
                 Err(key) => self.run.skip(order, key),
-                Ok(_) if self.refuses_id(order, shop)? => {}
                 Ok(carrier) => parcels.push(ConfirmedParcel {
                     order,
                     carrier,
@@ -169,22 +144,21 @@ pub(super) fn write(
     workspace: &Workspace,
     orders: &[Subject],
     carrier: Option<&str>,
-    ask_key: bool,
-    links: Option<bool>,
+    has_links: bool,
 ) -> Result<ShopConfirmations> {
     let mut writer = Writer {
         run: Run::new(workspace)?,
         pending: PendingView::new(workspace),
         reply: ShopConfirmations::default(),
-        has_links: links.unwrap_or(website::on_labels(workspace)?.is_some()),
+        has_links,
     };
     let orders = writer.run.read(&writer.pending, orders)?;
     for partner in BTreeSet::from_iter(orders.iter().map(|order| &order.shop)) {
         let shop = consumers::shop(workspace, partner)?.unwrap_or_default();
         let own = Vec::from_iter(orders.iter().filter(|order| order.shop == *partner));
         match own.iter().find_map(|order| key_question(order, &shop)) {
-            Some(question) if ask_key => writer.reply.questions.push(question),
-            _ => writer.add_file(&shop, &own, carrier)?,
+            Some(question) => writer.reply.questions.push(question),
+            None => writer.add_file(&shop, &own, carrier)?,
         }
     }
     writer.reply.problems = writer.run.problems;

@@ -7,9 +7,9 @@ use crate::declare::route::{mixes_warehouses, packing_country};
 use crate::orders::refunds;
 use crate::papers::unprinted;
 use base::error::{ErrorCode, Result};
+use customs::sanctions::warnings::firm_warnings;
 use formats::decimal::Decimal;
 use goods::supply_chain::inventory::{items, without_lot};
-use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::origin::Origin;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +20,7 @@ use systems::{Payload, State};
 use trade::consumers::country_place;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use trade::packing::query::catalogue::Catalogue;
-use trade::packing::{Doubt, Stock, lot_records};
+use trade::packing::{Stock, lot_records};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, start_of};
 use workspace::query::names::{self, number_of};
@@ -30,18 +30,10 @@ use workspace::reads::if_here;
 use workspace::records::compose::{Composer, PrivateValues};
 use workspace::records::details::Change;
 use workspace::signing::review::sign_changes;
+use workspace::signing::sanctions;
 
 /// Characters of an order's number that begin that of a further shipment, which may have 60.
 const NUMBER_PREFIX: usize = 55;
-
-/// The choices of the calls that ship.
-#[derive(Clone, Copy, Default)]
-pub(super) struct ShipOptions {
-    pub(super) make_lots: bool,
-    pub(super) deduct_unknown: bool,
-    pub(super) ask_refunds: bool,
-    pub(super) skip_doubtful: bool,
-}
 
 /// Millionths of each product's unit.
 fn demand<'a>(orders: impl IntoIterator<Item = &'a ConsumerOrder>) -> BTreeMap<&'a Subject, i64> {
@@ -91,21 +83,31 @@ fn listed<'a>(subjects: impl IntoIterator<Item = &'a Subject>) -> String {
     formats::table::join_names(subjects.into_iter().map(number_of))
 }
 
+/// Why nothing is shipped for a shop, if it has an open sanctions hit.
+fn sanctions_reason(run: &Run<'_>, shop: &Subject) -> Result<Option<String>> {
+    let refusal = sanctions::require_no_hit(&firm_warnings(run.workspace, shop)?).err();
+    Ok(refusal.map(|error| error.message(run.language)))
+}
+
 /// The orders that need only stock. The others become problems.
 fn shippable(
     run: &mut Run<'_>,
     pending: &PendingView<'_>,
     orders: &[Subject],
-    options: ShipOptions,
     report: &mut ShippedParcels,
 ) -> Result<Vec<ConsumerOrder>> {
+    let orders = run.read(pending, orders)?;
+    let mut listed_shops = BTreeMap::new();
+    for shop in BTreeSet::from_iter(orders.iter().map(|order| &order.shop)) {
+        listed_shops.extend(sanctions_reason(run, shop)?.map(|reason| (shop.clone(), reason)));
+    }
     let mut ready = Vec::new();
-    for order in run.read(pending, orders)? {
+    for order in orders {
         if let Some(key) = obstacle(&order) {
             run.skip(&order, key);
-        } else if options.ask_refunds
-            && let Some(question) = refunds::question(pending, &order)?
-        {
+        } else if let Some(reason) = listed_shops.get(&order.shop) {
+            run.problems.push(problem(&order, reason.clone()));
+        } else if let Some(question) = refunds::question(pending, &order)? {
             run.skip(&order, "parcel-batch.refund-open");
             report.refunds.get_or_insert_default().push(question);
         } else {
@@ -113,19 +115,6 @@ fn shippable(
         }
     }
     Ok(ready)
-}
-
-/// What has left of these products with its lot unknown. A mere warning does not wait for a colleague's details.
-fn unknown_totals(
-    workspace: &Workspace,
-    needed: &BTreeMap<&Subject, i64>,
-    options: ShipOptions,
-) -> Result<BTreeMap<Subject, Quantity>> {
-    let totals = without_lot::totals(workspace, |product| needed.contains_key(product));
-    if options.deduct_unknown {
-        return totals;
-    }
-    Ok(if_here(totals)?.unwrap_or_default())
 }
 
 /// The parcels of a selection, of which nothing is signed yet.
@@ -141,18 +130,18 @@ struct Plan {
 }
 
 impl Plan {
-    fn make(run: &mut Run<'_>, orders: &[Subject], options: ShipOptions) -> Result<Self> {
+    fn make(run: &mut Run<'_>, orders: &[Subject], make_lots: bool) -> Result<Self> {
         let workspace = run.workspace;
         let mut catalogue = Catalogue::default();
         let pending = PendingView::new(workspace);
         let time = workspace.clock.now();
         let mut report = ShippedParcels::default();
-        let orders = shippable(run, &pending, orders, options, &mut report)?;
+        let orders = shippable(run, &pending, orders, &mut report)?;
         let needed = demand(&orders);
         for product in needed.keys() {
             catalogue.add_product(&pending, product)?;
         }
-        let (stock, mut blocked) = Stock::for_consumers(workspace, &mut catalogue, time, !options.skip_doubtful)?;
+        let (stock, mut blocked) = Stock::for_consumers(workspace, &mut catalogue, time)?;
         let zone = start_of(day_of(time))?.zone;
         let mut plan = Self {
             at: EventTime { time, zone },
@@ -166,17 +155,11 @@ impl Plan {
             report,
         };
         let mut origins = BTreeMap::new();
-        let gone = unknown_totals(workspace, &needed, options)?;
-        let mut on_shelf = BTreeMap::new();
+        let gone = without_lot::totals(workspace, |product| needed.contains_key(product))?;
         for (product, amount) in needed {
             let lot_unknown = gone.get(product);
             let departed = lot_unknown.map_or(0, |gone| gone.millionths_in(gone.unit));
-            let mut held_back = 0;
-            if options.deduct_unknown {
-                held_back = plan.stock.hold_back(product, departed);
-            } else if departed > 0 && plan.stock.held(product) > 0 {
-                on_shelf.insert(product.clone(), plan.stock.held(product) - departed);
-            }
+            let held_back = plan.stock.hold_back(product, departed);
             if amount > plan.stock.held(product) {
                 let origin = Origin::decide(&pending, product, None, None)?
                     .country()
@@ -188,7 +171,7 @@ impl Plan {
                     &blocked.remove(product).unwrap_or_default(),
                 );
                 shortage.lot_unknown = lot_unknown.filter(|_| held_back > 0).cloned();
-                let origin = origin.filter(|_| options.make_lots && shortage.can_make);
+                let origin = origin.filter(|_| make_lots && shortage.can_make);
                 origins.extend(origin.map(|origin| (product.clone(), origin)));
                 plan.report.shortages.push(shortage);
             }
@@ -202,7 +185,7 @@ impl Plan {
         }
         plan.make_lots(run, &origins)?;
         plan.mention_items(run)?;
-        plan.warn_of_stock(run, on_shelf)?;
+        plan.warn_of_mixed_warehouses(run)?;
         plan.report.concerns = goods::concerns::review::of_goods(workspace, &plan.goods_by_country());
         Ok(plan)
     }
@@ -229,38 +212,13 @@ impl Plan {
         packed
     }
 
-    /// Names the parcels that take a doubtful lot, or more than is `on_shelf` without the goods of unknown lot.
-    fn warn_of_stock(&mut self, run: &Run<'_>, mut on_shelf: BTreeMap<Subject, i64>) -> Result<()> {
+    fn warn_of_mixed_warehouses(&mut self, run: &Run<'_>) -> Result<()> {
         let pending = PendingView::new(run.workspace);
         for (order, contents) in &self.parcels {
-            let mut texts = BTreeSet::new();
             if mixes_warehouses(&pending, &self.home, contents)? {
-                texts.insert(run.text("parcel-customs.mixed-warehouses", &[]));
+                let text = run.text("parcel-customs.mixed-warehouses", &[]);
+                self.report.warnings.push(problem(order, text));
             }
-            for content in contents {
-                let key = match self.stock.doubt(&content.subject) {
-                    Some(Doubt::Expired) => "parcel-batch.takes-expired",
-                    Some(Doubt::Suspected) => "parcel-batch.takes-suspected",
-                    None => continue,
-                };
-                let number = carton_number(&pending, &content.subject)?;
-                texts.insert(run.text(key, &[("lot", number.as_str())]));
-            }
-            for (product, amount) in demand([order]) {
-                let Some(left) = on_shelf.get_mut(product) else {
-                    continue;
-                };
-                *left = left.saturating_sub(amount);
-                if *left < 0 {
-                    texts.insert(run.text(
-                        "parcel-batch.takes-unknown",
-                        &[("product", number_of(product).as_str())],
-                    ));
-                }
-            }
-            self.report
-                .warnings
-                .extend(texts.into_iter().map(|text| problem(order, text)));
         }
         Ok(())
     }
@@ -443,9 +401,9 @@ fn next_shipment(
     }
 }
 
-pub(super) fn preview(workspace: &Workspace, orders: &[Subject], options: ShipOptions) -> Result<ShippedParcels> {
+pub(super) fn preview(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Result<ShippedParcels> {
     let mut run = Run::new(workspace)?;
-    let plan = Plan::make(&mut run, orders, options)?;
+    let plan = Plan::make(&mut run, orders, make_lots)?;
     Ok(ShippedParcels {
         shipped: plan.parcels.into_iter().map(|(order, _)| order.order).collect(),
         problems: run.problems,
@@ -455,18 +413,10 @@ pub(super) fn preview(workspace: &Workspace, orders: &[Subject], options: ShipOp
 
 /// Ships those of the orders that are paid, unshipped and in stock.
 pub fn ship(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Result<ShippedParcels> {
-    let options = ShipOptions {
-        make_lots,
-        ..ShipOptions::default()
-    };
-    ship_with(workspace, orders, options)
-}
-
-pub(super) fn ship_with(workspace: &Workspace, orders: &[Subject], options: ShipOptions) -> Result<ShippedParcels> {
     let exclusive = workspace.extension::<Exclusive>();
     let _held = exclusive.0.lock();
     let mut run = Run::new(workspace)?;
-    let mut plan = Plan::make(&mut run, orders, options)?;
+    let mut plan = Plan::make(&mut run, orders, make_lots)?;
     let mut shipped = Vec::new();
     for lots in plan.new_lots.chunks(CHUNK) {
         sign_changes(workspace, lots.to_vec())?;

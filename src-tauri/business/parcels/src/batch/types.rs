@@ -50,7 +50,7 @@ pub struct ShippedParcels {
     pub shortages: Vec<ParcelShortage>,
     /// Of the orders that are partly in stock: the lines that are short.
     pub short_parts: Vec<ParcelPart>,
-    /// The questions of the orders that `ask_refunds` has left out.
+    /// The questions of the orders that are left out until `parcel-refund-assign` answers them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub refunds: Option<Vec<RefundQuestion>>,
@@ -165,12 +165,12 @@ pub struct ShopKeyQuestion {
 
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct ShopConfirmations {
-    /// The shops that `ask_key` has left out until their `confirm_by` is saved.
+    /// The shops that are left out until their `confirm_by` is saved.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<ShopKeyQuestion>>", optional)]
     pub questions: Vec<ShopKeyQuestion>,
     pub files: Vec<ShopConfirmation>,
-    /// The confirmed parcels whose order is shipped only in part, or may not be found by its ID.
+    /// The confirmed parcels whose order is shipped only in part.
     pub warnings: Vec<ParcelProblem>,
     pub problems: Vec<ParcelProblem>,
 }

@@ -7,6 +7,7 @@ use super::types::{
 use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::Done;
+use formats::day::Day;
 use ledger::Subject;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -33,8 +34,11 @@ calls!(
         mode: ParcelDeclareMode,
         /// Whether the files come in one ZIP archive.
         archive: bool,
+        /// The day on which the parcels leave China; required for 9610 lists.
+        #[ts(optional)]
+        export_day: Option<Day>,
     ) -> Result<ParcelDeclarations> {
-        super::declare(workspace, orders.as_deref(), mode, archive)
+        super::declare(workspace, orders.as_deref(), mode, archive, export_day)
     }
 
     /// Note parcels as declared, once their files are saved. After a failure it can be repeated.

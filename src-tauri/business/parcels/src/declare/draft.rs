@@ -13,6 +13,7 @@ use customs::messages::ceb::{self, Message, Part, Particulars};
 use customs::messages::eu::Element;
 use customs::packs::Packs;
 use customs::trade_documents::{DeclarationDocument, TradeDocuments};
+use formats::day::Day;
 use formats::list_file::Cell;
 use std::sync::Arc;
 
@@ -27,7 +28,8 @@ pub(super) const ALL_MESSAGES: [AnsweredMessage; 3] = [
 pub(super) enum Purpose {
     /// Makes every check, and keeps no file.
     Preview,
-    Files,
+    /// With the day on which the parcels leave China, which the 9610 lists need.
+    Files(Option<Day>),
 }
 
 /// One box's declaration at one border.

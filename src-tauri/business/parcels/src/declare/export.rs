@@ -60,6 +60,7 @@ pub(super) fn particulars(
     form: &mut Form<'_>,
     boxes: &BTreeMap<B, String>,
     parcel: &Parcel<'_>,
+    leaves: Option<Day>,
 ) -> Result<Particulars> {
     let firm = form.firm(ParcelEntryGroup::Export);
     let shop = parcel.shop_owner();
@@ -99,10 +100,9 @@ pub(super) fn particulars(
         BY_AIR,
         Rule::Choice(&["5", "6", "4", "3", "2"]),
     )?;
-    let at = form.pending.workspace.clock.now();
     let country = &parcel.order.sale.country;
     Ok(Particulars {
-        at,
+        at: form.pending.workspace.clock.now(),
         sender: party(us, code),
         exchange,
         platform: party(
@@ -114,8 +114,7 @@ pub(super) fn particulars(
         producer,
         office,
         border,
-        // Customs count days in Beijing time.
-        leaves: Day::from_time(at.plus_millis(8 * 3_600_000)),
+        leaves,
         transport: transport_mode(&mode),
         by_post: Some(mode == "6"),
         // The sender does not know a parcel's last port, so the country stands for it.

@@ -31,6 +31,7 @@ use base::error::{Result, UserError};
 use base::replies::GeneratedFile;
 use customs::messages::ceb;
 use draft::Purpose;
+use formats::day::Day;
 use trade::papers::set::zip_files;
 use types::{ParcelDeclarations, ParcelDeclareMode};
 use workspace::local::settings;
@@ -59,8 +60,9 @@ fn declare(
     orders: Option<&[String]>,
     mode: ParcelDeclareMode,
     is_archive: bool,
+    export_day: Option<Day>,
 ) -> Result<ParcelDeclarations> {
-    let output = run::run(workspace, orders, mode, Purpose::Files)?;
+    let output = run::run(workspace, orders, mode, Purpose::Files(export_day))?;
     let language = settings::language(&workspace.local_store)?;
     let time = file_time(workspace);
     let mut files = output.files;

@@ -56,6 +56,7 @@ pub(super) struct Output {
 struct Run<'a> {
     form: Form<'a>,
     mode: Mode,
+    purpose: Purpose,
     packs: &'a Packs,
     borders: &'a [Border],
     boxes: BTreeMap<DeclarationBox, String>,
@@ -112,6 +113,7 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode, 
     let mut run = Run {
         form,
         mode,
+        purpose,
         packs: &packs,
         borders,
         boxes,
@@ -140,7 +142,7 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode, 
             run.routes.insert(packed.lead.order.clone(), route);
             drafts.extend(run.add(packed, declared, uses.get(&packed.lead.numbers.tracking) > Some(&1))?);
         }
-        run.write(drafts, purpose)?;
+        run.write(drafts)?;
     }
     run.add_postal_entries(&consignments)?;
     run.add_dispatch_entry()?;
@@ -262,7 +264,8 @@ impl Run<'_> {
         Ok(drafts)
     }
 
-    fn write(&mut self, drafts: Vec<Draft<'_>>, purpose: Purpose) -> Result<()> {
+    fn write(&mut self, drafts: Vec<Draft<'_>>) -> Result<()> {
+        let purpose = self.purpose;
         let packs = self.packs;
         let language = self.form.language;
         let outcomes = read_each(&drafts, |draft| draft.write(packs, language, purpose))?;
@@ -473,7 +476,12 @@ impl Run<'_> {
         before: Option<&ParcelStated>,
         messages: &[AnsweredMessage],
     ) -> Result<Option<Content>> {
-        let particulars = export::particulars(&mut self.form, &self.boxes, parcel)?;
+        let leaves = match self.purpose {
+            // The checks need some day, and a preview keeps no message.
+            Purpose::Preview => Some(self.form.today),
+            Purpose::Files(export_day) => export_day,
+        };
+        let particulars = export::particulars(&mut self.form, &self.boxes, parcel, leaves)?;
         // Customs know a declared order by the number that it had then.
         let number = match before.and_then(|stated| stated.order.clone()) {
             Some(number) => number,
@@ -482,6 +490,9 @@ impl Run<'_> {
         let documents = export::documents(&mut self.form, parcel, &particulars, number, self.packs)?;
         if self.form.is_faulty {
             return Ok(None);
+        }
+        if leaves.is_none() {
+            return Err(ErrorCode::DeclarationExportDay.at("export_day"));
         }
         Ok(Some(Content::Export(Box::new(Export {
             documents,

@@ -64,7 +64,15 @@ calls!(
         /// That of a preview: nothing is signed if a shipment has changed since.
         #[ts(optional)]
         fingerprint: Option<String>,
+        /// Sign although the preview warns of a sanctions hit.
+        #[ts(optional)]
+        despite_sanctions: Option<bool>,
     ) -> Result<BulkResult> {
-        super::sign(workspace, &input, fingerprint.as_deref())
+        super::sign(
+            workspace,
+            &input,
+            fingerprint.as_deref(),
+            despite_sanctions == Some(true),
+        )
     }
 );

@@ -37,6 +37,7 @@ use workspace::records::details::Change;
 use workspace::records::private;
 use workspace::records::submit::{sign_all, submit_with_timeout};
 use workspace::signing::restatement::check_guarded;
+use workspace::signing::sanctions::require_no_hit;
 
 /// Shipments in one action. Lists show the changes of this many unconfirmed records.
 const MAX_SHIPMENTS: usize = 2_000;
@@ -238,16 +239,23 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
     })
 }
 
+impl Prepared {
+    fn changes(&self) -> Result<Vec<Change>> {
+        let mut changes = Vec::new();
+        for (_, (record, salted)) in &self.records {
+            let fields = salted
+                .iter()
+                .map(|(name, _, sealed)| (name.clone(), sealed["value"].clone()));
+            changes.push((Payload::parse(record.kind(), record.body_json())?, fields.collect()));
+        }
+        Ok(changes)
+    }
+}
+
 /// What an action would do to each shipment. Nothing is stored.
 pub(crate) fn preview(workspace: &Workspace, input: &BulkInput) -> Result<BulkPreview> {
     let prepared = prepare(workspace, input)?;
-    let mut changes: Vec<Change> = Vec::new();
-    for (_, (record, salted)) in prepared.records {
-        let fields = salted
-            .into_iter()
-            .map(|(name, _, sealed)| (name, sealed["value"].clone()));
-        changes.push((Payload::parse(record.kind(), record.body_json())?, fields.collect()));
-    }
+    let changes = prepared.changes()?;
     let sanctions = (workspace.systems.questions.sanctions_hits)(workspace, &changes)?;
     let payloads = Vec::from_iter(changes.into_iter().map(|(payload, _)| payload));
     Ok(BulkPreview {
@@ -259,10 +267,21 @@ pub(crate) fn preview(workspace: &Workspace, input: &BulkInput) -> Result<BulkPr
 }
 
 /// Signs the action for the shipments that allow it. With the fingerprint of a preview, it signs only what that showed.
-pub(crate) fn sign(workspace: &Workspace, input: &BulkInput, previewed: Option<&str>) -> Result<BulkResult> {
+pub(crate) fn sign(
+    workspace: &Workspace,
+    input: &BulkInput,
+    previewed: Option<&str>,
+    despite_sanctions: bool,
+) -> Result<BulkResult> {
     let mut prepared = prepare(workspace, input)?;
     if previewed.is_some_and(|previewed| previewed != prepared.fingerprint) {
         return Err(ErrorCode::BulkStale.into());
+    }
+    if !despite_sanctions {
+        require_no_hit(&(workspace.systems.questions.sanctions_hits)(
+            workspace,
+            &prepared.changes()?,
+        )?)?;
     }
     let (owners, (records, salted)): (Vec<usize>, (Vec<Record>, Vec<_>)) = prepared.records.into_iter().unzip();
     private::store_openings(workspace, &records, salted)?;

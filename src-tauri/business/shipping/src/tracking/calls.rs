@@ -1,9 +1,7 @@
 //! The calls of `tracking`.
 
 use super::problems;
-use super::query::status_log;
-use super::types::{ShipmentStatus, StatusProblems, StatusResolution};
-use base::convert;
+use super::types::{StatusProblems, StatusResolution};
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -28,14 +26,5 @@ calls!(
         resolution: StatusResolution,
     ) -> Result<StatusProblems> {
         problems::resolve(workspace, &ids, &resolution)
-    }
-
-    /// A shipment's reported statuses other than movements, oldest first.
-    fn status_log(
-        workspace: &Workspace,
-        /// The shipment.
-        shipment: String,
-    ) -> Result<Vec<ShipmentStatus>> {
-        status_log(workspace, &convert::parse_subject(&shipment)?)
     }
 );

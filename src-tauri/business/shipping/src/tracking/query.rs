@@ -8,41 +8,9 @@ use formats::status_words::StatusKind;
 use ledger::{Hash, Party, Subject};
 use systems::Payload;
 use systems::logistics::records::ExceptionCode;
-use workspace::open_ledger::Workspace;
 use workspace::query::timeline::DecodedRecord;
 use workspace::reads::if_here;
-use workspace::records::details::{DetailsReader, other_parties};
-
-/// Our statuses of a shipment and those that its other parties have shared, oldest first, without what its records say.
-/// Kinds that released programs do not know are [`StatusKind::Other`].
-pub fn status_log(workspace: &Workspace, shipment: &Subject) -> Result<Vec<ShipmentStatus>> {
-    use StatusKind::{Available, Booked, CarrierHeld, CarrierReleased, EmptyPickedUp, EmptyReturned, Returned, Rolled};
-    let mut reports = read_logs(
-        &DetailsReader::new(workspace)?,
-        shipment,
-        other_parties(workspace, shipment)?,
-    )?;
-    reports.retain(|report| !report.is_movement() && (report.is_actual() || report.kind() == StatusKind::Eta));
-    let mut statuses = Vec::from_iter(reports.into_iter().map(|report| report.status));
-    for status in &mut statuses {
-        if [
-            Available,
-            Booked,
-            CarrierHeld,
-            CarrierReleased,
-            EmptyPickedUp,
-            EmptyReturned,
-            Returned,
-            Rolled,
-        ]
-        .contains(&status.kind)
-        {
-            status.kind = StatusKind::Other;
-        }
-    }
-    statuses.dedup();
-    Ok(statuses)
-}
+use workspace::records::details::DetailsReader;
 
 /// Our log of a shipment merged with those of `others`, oldest first.
 pub(super) fn read_logs(reader: &DetailsReader<'_>, shipment: &Subject, others: Vec<Party>) -> Result<Vec<Report>> {

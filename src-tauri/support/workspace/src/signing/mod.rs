@@ -7,6 +7,7 @@ pub mod late_entry;
 mod repeats;
 pub mod restatement;
 pub mod review;
+pub mod sanctions;
 pub mod sign;
 pub mod types;
 pub mod versions;

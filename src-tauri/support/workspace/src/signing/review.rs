@@ -2,8 +2,8 @@
 
 use super::correction::{self, Correction};
 use super::sign::{compose_all, find_problems};
-use super::types::{CheckResult, Review, ReviewPrivateFields, ReviewRecord, SignResult};
-use super::{late_entry, repeats};
+use super::types::{CheckResult, Review, ReviewPrivateFields, ReviewRecord, SignResult, SigningEffect};
+use super::{late_entry, repeats, sanctions};
 use crate::attachments::attach::{self, ReviewAttachments};
 use crate::hooks::effects::effect_message;
 use crate::local::{contacts, drafts};
@@ -44,6 +44,8 @@ struct PreparedReview {
     is_sequence: bool,
     /// The salted private fields of each draft.
     salted: Vec<SaltedFields>,
+    /// The open sanctions hits of which the review warns.
+    sanctions_hits: Vec<SigningEffect>,
 }
 
 fn sign_drafts(
@@ -205,6 +207,17 @@ pub fn sign_changes(workspace: &Workspace, changes: Vec<Change>) -> Result<SignR
     sign(workspace, &review_changes(workspace, changes)?.review, None)
 }
 
+/// Like [`sign_changes`], for work whose own preview has warned of the sanctions hits.
+pub fn sign_screened_changes(workspace: &Workspace, changes: Vec<Change>) -> Result<SignResult> {
+    sign_open_review(
+        workspace,
+        &review_changes(workspace, changes)?.review,
+        None,
+        true,
+        |_| Ok(()),
+    )
+}
+
 /// Like [`review`], for a record signed with a recovery kit key.
 pub fn review_by_kit(workspace: &Workspace, kit: SecretKey, payload: &Payload) -> Result<Review> {
     prepare(workspace, Some(kit), std::slice::from_ref(payload), Vec::new(), &[])
@@ -248,7 +261,12 @@ pub(super) fn open(
 ) -> Result<Review> {
     let ids = batch.records.iter().flat_map(|record| record.id().as_bytes().to_vec());
     let ids: Vec<u8> = ids.collect();
+    let effects = batch.shown.iter().flat_map(|record| &record.consequences);
     let prepared = PreparedReview {
+        sanctions_hits: effects
+            .filter(|effect| effect.code == sanctions::HIT)
+            .cloned()
+            .collect(),
         drafts: batch.drafts,
         identity: workspace.identity(),
         kit,
@@ -337,13 +355,18 @@ fn review_record(
 
 /// Signs what was reviewed and submits it as one ordered batch.
 pub fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> Result<SignResult> {
-    sign_open_review(workspace, review, draft, |_| Ok(()))
+    sign_open_review(workspace, review, draft, false, |_| Ok(()))
 }
 
 /// Like [`sign`], for a caller who may get no answer and ask again.
-pub fn sign_repeatably(workspace: &Workspace, review: &str, draft: Option<&str>) -> Result<SignResult> {
+pub fn sign_repeatably(
+    workspace: &Workspace,
+    review: &str,
+    draft: Option<&str>,
+    despite_sanctions: bool,
+) -> Result<SignResult> {
     repeats::one_at_a_time(workspace, review, || {
-        sign_open_review(workspace, review, draft, |records| {
+        sign_open_review(workspace, review, draft, despite_sanctions, |records| {
             repeats::note(workspace, review, records)
         })
     })
@@ -360,13 +383,23 @@ fn sign_open_review(
     workspace: &Workspace,
     review: &str,
     draft: Option<&str>,
+    despite_sanctions: bool,
     before_submitting: impl FnOnce(&[Record]) -> Result<()>,
 ) -> Result<SignResult> {
     let Some(prepared) = take_review(workspace, review) else {
         return Err(repeats::gone(workspace, review)?);
     };
-    let signed = submit_reviewed(workspace, &prepared, draft, before_submitting);
-    if signed.as_ref().is_err_and(|error| error.retry) {
+    let unseen_hits = if despite_sanctions {
+        &[][..]
+    } else {
+        &prepared.sanctions_hits[..]
+    };
+    let signed = sanctions::require_no_hit(unseen_hits)
+        .and_then(|()| submit_reviewed(workspace, &prepared, draft, before_submitting));
+    if signed
+        .as_ref()
+        .is_err_and(|error| error.retry || error.code == ErrorCode::SanctionsOpenHit)
+    {
         // Another attempt signs the same bytes, which can count only once.
         workspace
             .extension::<OpenReviews>()

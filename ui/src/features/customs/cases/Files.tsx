@@ -59,7 +59,7 @@ function toParticulars(body: Body, models: string[], particulars: CebParticulars
     ...texts,
     ...body,
     ...post,
-    leaves: String(body.leaves ?? "").slice(0, 10),
+    leaves: String(body.leaves ?? "").slice(0, 10) || null,
     models: models.map((model) => model.trim()),
     at: particulars.at,
   } as unknown as CebParticulars;

@@ -35,7 +35,7 @@ export function SaveConfirmation(props: { orders: string[]; carrier: string }) {
   const write = useCallMutation<"parcels-confirmation">(({ files, questions }) => {
     if (!questions) saveFiles(files.map(({ file }) => file));
   });
-  const submit = () => write.mutate({ call: "parcels-confirmation", links: true, ...props });
+  const submit = () => write.mutate({ call: "parcels-confirmation", ...props });
   const question = write.data?.questions?.[0];
   return (
     <>

@@ -6,6 +6,8 @@ import type { ParcelDeclareMode } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, Hint, Paragraph, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
+import { DateField } from "../../../shared/form/DateField";
+import { parseDate } from "../../../shared/form/dates";
 import { useLocale } from "../../../shared/format/format";
 import { ConcernList } from "../../../shared/goods/Concerns";
 import { concernsAmong } from "../../../shared/goods/concernWarnings";
@@ -42,6 +44,9 @@ function useDeclaring(orders: string[]) {
 function Footer(props: ReturnType<typeof useDeclaring> & { orders: string[]; isReady: boolean }) {
   const { t } = useLocale();
   const { orders, isReady, mode, preview, saving, declaring, noting, save, isEdited } = props;
+  const [exportDay, setExportDay] = useState("");
+  const write = () =>
+    declaring.mutate({ call: "parcels-declare", orders, mode, archive: true, export_day: parseDate(exportDay)?.day });
   return (
     <div className="sr-stack sr-pinned-foot">
       <ErrorBanner error={saving.error ?? declaring.error ?? noting.error} />
@@ -50,13 +55,21 @@ function Footer(props: ReturnType<typeof useDeclaring> & { orders: string[]; isR
           <SecondaryButton onClick={() => noting.mutate(noting.variables)}>{t("common.again")}</SecondaryButton>
         </Banner>
       )}
+      {Boolean(preview.data?.exports) && (
+        <DateField
+          required
+          maw="14rem"
+          label={t("fields.ceb.leaves")}
+          value={exportDay}
+          onChange={setExportDay}
+          data-testid="parcels-export-day"
+        />
+      )}
       <ButtonRow>
         <Button
           disabled={!isEdited && !isReady && mode === "new"}
           loading={saving.isPending || declaring.isPending || noting.isPending || preview.isFetching}
-          onClick={() =>
-            isEdited ? save() : declaring.mutate({ call: "parcels-declare", orders, mode, archive: true })
-          }
+          onClick={() => (isEdited ? save() : write())}
           data-testid={isEdited ? "parcels-customs-save" : "parcels-declare-write"}
         >
           {t(isEdited ? "parcel-customs.save" : "parcel-customs.write")}

@@ -60,6 +60,7 @@ it("asks for what is missing, and declares only what is saved", async () => {
   expect(cell.getAttribute("aria-invalid")).not.toBe("true");
   fireEvent.click(screen.getByTestId("own-numbers"));
   fireEvent.click(screen.getByTestId("parcels-customs-save"));
+  fireEvent.change(await screen.findByTestId("parcels-export-day"), { target: { value: "2030-06-17" } });
   fireEvent.click(await screen.findByTestId("parcels-declare-write"));
   const failure = await screen.findByTestId("not-saved");
   expect(requestsOf(core, "parcels-declare-saved")).toEqual([]);
@@ -70,5 +71,5 @@ it("asks for what is missing, and declares only what is saved", async () => {
     { about: "goods", name: "free-value.EUR", value: "2" },
     { about: "goods", name: "manufacturer", value: "LAMP" },
   ]);
-  expect(requestsOf(core, "parcels-declare")).toMatchObject([{ orders, mode: "new" }]);
+  expect(requestsOf(core, "parcels-declare")).toMatchObject([{ orders, mode: "new", export_day: "2030-06-17" }]);
 });

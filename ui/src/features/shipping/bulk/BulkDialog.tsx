@@ -68,7 +68,11 @@ function useBulk(props: DialogProps, draft: BulkDraft, typed: BulkAction | undef
   const sign = () => {
     if (!isReady || !action) return;
     const onError = () => client.invalidateQueries({ queryKey: ["bulk-preview"] });
-    signer.mutate({ call: "bulk-sign", input: { shipments, action }, fingerprint: shown?.fingerprint }, { onError });
+    const despite_sanctions = Boolean(shown?.sanctions?.length) || undefined;
+    signer.mutate(
+      { call: "bulk-sign", input: { shipments, action }, fingerprint: shown?.fingerprint, despite_sanctions },
+      { onError },
+    );
   };
   const lines = typed && action ? all.data?.lines : undefined;
   const concerns = concernsAmong(shown?.concerns);

@@ -376,13 +376,21 @@ fn form_holds_one_twelve_and_fifty_items_with_long_names() {
     }
 }
 
+/// Sells and ships one lamp, with a waybill and a planned departure.
+fn ship_parcel(firm: &Factory, order: &str) -> String {
+    firm.sell(order, (1, 1), "DAP", &json!({ "freight": 450, "withdrawal": 14 }));
+    let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel",
+            "departs": "2099-01-05T04:00:00.000Z" });
+    firm.ship(
+        order,
+        (1, 1, 1),
+        &json!({ "bill_of_lading": format!("YT26{order}"), "legs": [leg] }),
+    )
+}
+
 #[test]
 fn parcel_is_declared_with_complete_messages() {
     let firm = Factory::alone(1);
-    let parcel = |order: &str| {
-        firm.sell(order, (1, 1), "DAP", &json!({ "freight": 450, "withdrawal": 14 }));
-        firm.ship(order, (1, 1, 1), &json!({ "bill_of_lading": format!("YT26{order}") }))
-    };
     let messages = |filing: &Value| {
         let reply = firm.call(json!({ "call": "ceb-export", "filing": filing, "particulars": null }));
         assert_eq!(reply["problems"], json!([]));
@@ -391,7 +399,7 @@ fn parcel_is_declared_with_complete_messages() {
         assert!(order.contains("unit>001<") && list.contains("unit>001<"));
         list
     };
-    let shipment = parcel("P1");
+    let shipment = ship_parcel(&firm, "P1");
     let mut input = json!({ "boxes": { "credit-code": CREDIT_CODE, "office": "3101", "exchange": "DXPENT0000012345",
         "carrier": "云途物流", "carrier-code": "4403980ABC" } });
     input["goods"][firm.product(0)] =
@@ -417,6 +425,7 @@ fn parcel_is_declared_with_complete_messages() {
     for element in [
         "tradeMode>9610<",
         "trafMode>6<",
+        "ieDate>20990105<",
         "ebpName>速卖通<",
         "ebpCode>无<",
         "portCode>3101<",
@@ -433,7 +442,7 @@ fn parcel_is_declared_with_complete_messages() {
     assert_boxes(&amendment, &json!({ "transport": "邮件运输(6)" }));
 
     // The platform is remembered; the next parcel goes by air express.
-    let bonded = parcel("P2");
+    let bonded = ship_parcel(&firm, "P2");
     let mut input = json!({ "regime": "cn1210" });
     let lacking = ["boxes.zone", "boxes.zone-code", "boxes.book", "goods.0.book-item"];
     assert_eq!(members(&firm.draft(&bonded, &input)["warnings"], "field"), lacking);
@@ -535,14 +544,16 @@ fn an_unpacked_part_shipment_declares_its_own_quantities() {
     input["boxes"]["packages"] = json!("40");
     input["boxes"]["package-kind"] = json!("纸箱");
     input["boxes"]["gross"] = json!("540");
-    assert!(
-        firm.draft(&shipment, &input)
-            .to_string()
-            .contains("declaration.origin-assumed")
+    let problem = firm.draft(&shipment, &input)["problems"][0].take();
+    assert_eq!(
+        [&problem["code"], &problem["field"]],
+        ["declaration.missing", "goods.0.origin"]
     );
     input["goods"][firm.product(0)]["origin"] = json!("CN");
     firm.declare(&shipment, &input);
     let amendment = firm.draft(&shipment, &json!({}));
+    // No B/L is issued yet, and the shipment's number is none.
+    assert_eq!(amendment["body"]["declaration"]["transport_document"], "-");
     assert_eq!(amendment["rows"][0]["quantity"], pieces(400));
     assert_eq!(amendment["private"]["values"]["lines"], json!([410_000]));
 }

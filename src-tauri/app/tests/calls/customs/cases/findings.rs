@@ -43,7 +43,7 @@ fn ship_and_draft(
     let from = place("Changchun", "CNCGC");
     let to = place("Duisburg", "DEDUI");
     let mut plan = json!({ "number": number, "consignor": us, "consignee": buyer,
-        "legs": [{ "from": from, "to": to, "mode": "rail" }] });
+        "legs": [{ "from": from, "to": to, "mode": "rail", "departs": trade.days_from_now(2) }] });
     if let Some(incoterm) = incoterm {
         let order = json!({ "number": number, "buyer": buyer, "seller": us,
             "lines": [{ "product": product, "quantity": pieces(20) }],
@@ -281,6 +281,12 @@ fn messages_have_statutory_units_and_fob_values() {
     assert_eq!(particulars["units"][0]["first"]["code"], "", "never guessed");
     particulars["units"][0]["first"] = json!({ "code": "015" });
     particulars["units"][0]["second"] = json!({ "code": "035" });
+    let mut undated = particulars.clone();
+    undated["leaves"].take();
+    assert_eq!(
+        ceb_export(&trade, &filing, &undated)["problems"][0]["field"],
+        "particulars.leaves"
+    );
     let exported = ceb_export(&trade, &filing, &particulars);
     assert_eq!(exported["problems"], json!([]));
     assert_eq!(

@@ -184,11 +184,14 @@ fn holds_etas_deliveries_and_other_statuses_become_their_records() {
         (&json!("delivered"), &json!([]))
     );
     assert_eq!(held["exceptions"].as_array().unwrap().len(), 1);
-    let log = call_ok(&app, json!({ "call": "status-log", "shipment": subject(&app, "S2") }));
-    assert_eq!(
-        [&log[0]["kind"], &log[0]["text"], &log[1]["kind"]],
-        ["transloaded", "换装完成", "released"]
-    );
+    let progress = call_ok(
+        &app,
+        json!({ "call": "shipment-progress", "shipment": subject(&app, "S2") }),
+    )
+    .to_string();
+    for logged in [r#""kind":"transloaded""#, "换装完成", r#""kind":"released""#] {
+        assert!(progress.contains(logged), "{logged}: {progress}");
+    }
     // The container is free again once S2 is delivered.
     let later = assert_imports(
         &app,

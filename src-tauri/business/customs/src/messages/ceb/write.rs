@@ -61,8 +61,8 @@ pub struct Particulars {
     pub office: String,
     /// Customs office where goods leave the country.
     pub border: String,
-    /// The day of departure.
-    pub leaves: Day,
+    /// The day of departure; none until it is recorded, planned or entered.
+    pub leaves: Option<Day>,
     /// The mode of transport.
     pub transport: Mode,
     /// Whether the goods go by post, which customs count as a mode of its own, whatever carries the mail.
@@ -451,7 +451,11 @@ fn border_values(particulars: &Particulars) -> Vec<Candidate> {
         ),
         ("POD", Some(particulars.port.clone()), "particulars.port".to_owned()),
         literal_candidate("ieFlag", "E"),
-        literal_candidate("ieDate", &particulars.leaves.to_string().replace('-', "")),
+        (
+            "ieDate",
+            particulars.leaves.map(|day| day.to_string().replace('-', "")),
+            "particulars.leaves".to_owned(),
+        ),
         literal_candidate("statisticsFlag", if particulars.simplified { "A" } else { "B" }),
         literal_candidate("trafMode", transport),
     ]);

@@ -48,12 +48,8 @@ impl Stock {
         workspace: &Workspace,
         catalogue: &mut Catalogue,
         time: Time,
-        takes_doubtful: bool,
     ) -> Result<(Self, BTreeMap<Subject, BTreeSet<String>>)> {
         let mut stock = Self::load(workspace, catalogue, time, day_of(time))?;
-        if takes_doubtful {
-            stock.admit_doubtful();
-        }
         let mut blocked = BTreeMap::new();
         let pending = PendingView::new(workspace);
         for product in catalogue.products() {
@@ -66,13 +62,8 @@ impl Stock {
             }
             lots.retain(|free| !unfit.contains(&free.lot));
             // Returns go first, since each is a stock of its own to count.
-            lots.make_contiguous().order_by_key(|free| {
-                (
-                    stock.admitted.get(&free.lot).copied(),
-                    free.priority,
-                    free.received_in.is_none(),
-                )
-            });
+            lots.make_contiguous()
+                .order_by_key(|free| (free.priority, free.received_in.is_none()));
             let left_out = all
                 .into_iter()
                 .map(|held| held.lot)
