@@ -69,6 +69,9 @@ pub(crate) struct NumbersArgs {
     /// Keep the statuses of a replaced number, since it was of the same parcel.
     #[arg(long, requires = "replace")]
     keep_statuses: bool,
+    /// Orders to one recipient that get the same number are in one box.
+    #[arg(long)]
+    share_box: bool,
     /// Also write the shops' confirmations of these orders into this folder.
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
@@ -364,7 +367,8 @@ pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {
     args.out.as_deref().map(make_folder).transpose()?;
     let mut reply = client.call(
         json!({ "call": "parcels-numbers", "entries": args.set, "content": content,
-        "carrier": args.carrier, "shop": args.shop, "replace": args.replace, "keep_statuses": args.keep_statuses }),
+        "carrier": args.carrier, "shop": args.shop, "replace": args.replace, "keep_statuses": args.keep_statuses,
+        "share_box": args.share_box }),
     )?;
     if let Some(folder) = &args.out {
         let confirmations = write_confirmations(context, &client, &reply["orders"], None, folder)?;
@@ -374,7 +378,9 @@ pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {
         append(&mut reply, &confirmations, "warnings");
     }
     let unchanged = text_field(&reply, "unchanged").parse().unwrap_or(0);
-    let hint = if reply["conflicts"] != 0 {
+    let hint = if reply["can_share_box"] == true {
+        Some("parcel-batch.hint-share-box")
+    } else if reply["conflicts"] != 0 {
         Some("parcel-batch.hint-replace")
     } else {
         (reply["has_statuses"] == true).then_some("parcel-batch.statuses-ended")

@@ -23,13 +23,30 @@ fn run(folder: &TempFolder, line: &str, code: i32) -> Output {
     output
 }
 
-#[test]
-fn expired_and_refunded_goods_are_not_shipped() {
+fn shop_with(orders: &str) -> TempFolder {
     let folder = TempFolder::new("parcels");
-    for (kind, sheet) in [("products", PRODUCTS), ("lots", LOTS), ("orders", ORDERS)] {
+    for (kind, sheet) in [("products", PRODUCTS), ("lots", LOTS), ("orders", orders)] {
         std::fs::write(folder.join("sheet.csv"), sheet).unwrap();
         run(&folder, &format!("import sheet.csv --as {kind}"), 0);
     }
+    folder
+}
+
+#[test]
+fn orders_share_a_tracking_number_only_when_told() {
+    let folder = shop_with(&ORDERS.replace("Bo,Weg 2", "Ada,Weg 1"));
+    let numbers = "parcels numbers --set #1=YT260001 --set #2=YT260001";
+    let asked = run(&folder, numbers, 1);
+    assert!(
+        String::from_utf8_lossy(&asked.stderr).contains("--share-box"),
+        "{asked:?}"
+    );
+    run(&folder, &format!("{numbers} --share-box"), 0);
+}
+
+#[test]
+fn expired_and_refunded_goods_are_not_shipped() {
+    let folder = shop_with(ORDERS);
     let first = run(&folder, "parcels ship --out papers", 1);
     assert!(
         String::from_utf8_lossy(&first.stdout).contains("Shipped: 0"),

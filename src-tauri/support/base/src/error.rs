@@ -893,6 +893,8 @@ error_codes! {
     TemperatureDamaged = "temperature.damaged",
     TemperatureLimits = "temperature.limits",
     TemperatureNoReadings = "temperature.no-readings",
+    TemperatureNoUnit = "temperature.no-unit",
+    TemperatureNoZone = "temperature.no-zone",
     TemperatureTooMany = "temperature.too-many",
     TemperatureTooManySeries = "temperature.too-many-series",
     TemperatureUnit = "temperature.unit",

@@ -15134,7 +15134,7 @@ name: string,
  */
 content: string, 
 /**
- * The offset of the logger's clock, such as `+08:00`; none: as the file says, or else that of the origin.
+ * The offset of the logger's clock, such as `+08:00`; needed for saving if the file states none.
  */
 zone?: string, 
 /**

@@ -414,7 +414,7 @@ fn edit_goods(clerk: &Machine, is_late: bool) {
         json!({ "about": { pick("en", "de"): [pick("Lamp", "Lampe")] }, "warnings": { "en": [pick("Hot", "Sharp")] } });
     clerk.call(json!({ "call": "passport-save", "product": product, "content": content, "picture": picture(is_late) }));
     let log = format!(
-        "Time,Temperature\n2025-03-04 00:00,{}\n2025-03-04 01:00,5.5\n",
+        "Time,Temperature (°C)\n2025-03-04 00:00,{}\n2025-03-04 01:00,5.5\n",
         pick("4.5", "6.5")
     );
     let file = json!({ "name": "log.csv", "content": encode_base64(log.as_bytes()), "zone": "+00:00" });

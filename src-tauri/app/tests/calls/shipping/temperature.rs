@@ -87,12 +87,30 @@ fn temperature_files_of_different_makers_give_the_same_readings() {
     }
 }
 
+#[test]
+fn a_zone_or_unit_that_a_file_lacks_is_asked_before_saving() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let shipment = plan(&app, "S1", &["Xi'an", "Duisburg"]);
+    let mut save = with_file("temperature-save", &shipment, "Time,Temperature\n2025-03-04 01:00,41\n");
+    for (field, answer) in [("zone", "+01:00"), ("unit", "fahrenheit")] {
+        assert_eq!(app.call(save.clone()).unwrap_err()["field"], field);
+        save["input"]["file"][field] = json!(answer);
+    }
+    call_ok(&app, save);
+    let page = call_ok(&app, json!({ "call": "temperature", "subject": shipment }));
+    assert_eq!(page["series"][0]["readings"], json!([[START, 500]]));
+}
+
 fn log(values: &[i32]) -> String {
     let line = |(n, value): (i64, &i32)| {
         let time = chrono::DateTime::from_timestamp(START + n * 600, 0).unwrap();
         format!("{},{value}\n", time.to_rfc3339())
     };
-    format!("Time,Temperature\n{}", (0..).zip(values).map(line).collect::<String>())
+    format!(
+        "Time,Temperature (°C)\n{}",
+        (0..).zip(values).map(line).collect::<String>()
+    )
 }
 
 #[test]
@@ -258,7 +276,9 @@ fn temperature_logs_are_understood_or_say_what_is_unclear() {
         &app,
         call("temperature-save", &case!("epcis-period.json").replace(":19,", ":5,")),
     );
-    call_ok(&app, call("temperature-save", case!("off-scale.csv")));
+    let mut off_scale = call("temperature-save", case!("off-scale.csv"));
+    off_scale["input"]["file"]["zone"] = json!("+08:00");
+    call_ok(&app, off_scale);
     assert_eq!(
         read(json!({ "call": "temperature", "subject": shipment })),
         "8h 5 24 ?1; 0h 5 70 12.5 5 !1-3 ?1"

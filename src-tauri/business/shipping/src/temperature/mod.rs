@@ -336,13 +336,26 @@ pub(crate) fn preview(workspace: &Workspace, input: &TemperatureInput) -> Result
     })
 }
 
+/// A preview proposes the zone and unit that a file lacks. Only the caller's word for them is signed.
+fn require_stated(file: &LoggerFile, report: &LoggerFileReport) -> Result<()> {
+    if report.zone_assumed {
+        return Err(ErrorCode::TemperatureNoZone.at("zone"));
+    }
+    if report.unit.is_some() && file.unit.is_none() {
+        return Err(ErrorCode::TemperatureNoUnit.at("unit"));
+    }
+    Ok(())
+}
+
 /// Signs what the input changes; nothing if it changes nothing.
 pub(crate) fn save(workspace: &Workspace, input: &TemperatureInput) -> Result<Option<SignResult>> {
     let shipment = parse_subject(&input.subject)?;
     let before = FirmData::read(workspace, &workspace.party(), &shipment)?;
     let mut after = before.clone();
     let mut changes = Vec::new();
-    apply(workspace, input, &mut after)?;
+    if let Some((report, file)) = apply(workspace, input, &mut after)?.zip(input.file.as_ref()) {
+        require_stated(file, &report)?;
+    }
     if let Some(limits) = after
         .limits
         .filter(|limits| *limits != before.limits.unwrap_or_default())

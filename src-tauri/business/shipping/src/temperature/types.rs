@@ -40,7 +40,7 @@ pub struct LoggerFile {
     pub name: String,
     /// Its content, base64.
     pub content: String,
-    /// The offset of the logger's clock, such as `+08:00`; none: as the file says, or else that of the origin.
+    /// The offset of the logger's clock, such as `+08:00`; needed for saving if the file states none.
     pub zone: Option<String>,
     /// The unit of readings for which the file states none, or none that is understood.
     pub unit: Option<TemperatureUnit>,

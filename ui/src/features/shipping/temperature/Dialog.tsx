@@ -119,6 +119,13 @@ function useInput(subject: string, page: TemperaturePage, busy: boolean) {
   return { input, conflicts, isValid, texts, setTexts, setFile, setRemove };
 }
 
+/** Saving confirms the zone and unit that the dialog proposes for the file. */
+function asShown(input: TemperatureInput, report?: LoggerFileReport | null): TemperatureInput {
+  if (!input.file || !report) return input;
+  const zone = report.zone_assumed && report.zone ? report.zone : input.file.zone;
+  return { ...input, file: { ...input.file, zone, unit: report.unit } };
+}
+
 export function TemperatureDialog(props: { subject: string; page: TemperaturePage; close(): void }) {
   const { t, f } = useLocale();
   const save = useRefreshingMutation<"temperature-save">();
@@ -127,18 +134,16 @@ export function TemperatureDialog(props: { subject: string; page: TemperaturePag
     props.page,
     save.isPending,
   );
-  const preview = useCall(
-    { call: "temperature-preview", input: useDebouncedValue(input, 200)[0] },
-    { keepPrevious: true },
-  );
+  const [settled] = useDebouncedValue(input, 200);
+  const preview = useCall({ call: "temperature-preview", input: settled }, { keepPrevious: true });
+  const shown = settled.file === input.file && !preview.isPlaceholderData ? preview.data?.file : undefined;
+  const submit = () =>
+    save.mutate({ call: "temperature-save", input: asShown(input, shown) }, { onSuccess: props.close });
   const page = preview.data ?? props.page;
   const names = f.list(page.readers.map(f.local));
   return (
     <Dialog opened onClose={props.close} title={t("temperature.title")} size={820} closeOnClickOutside={false}>
-      <SubmitForm
-        className="sr-temperature-form"
-        onSubmit={() => save.mutate({ call: "temperature-save", input }, { onSuccess: props.close })}
-      >
+      <SubmitForm className="sr-temperature-form" onSubmit={submit}>
         <FileDrop
           id="temperature-drop"
           title={input.file?.name ?? t("temperature.drop")}

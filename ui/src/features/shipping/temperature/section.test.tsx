@@ -59,7 +59,10 @@ it("saves a file with its limit, closes the dialog and prefills the exception", 
   const core = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
     open: shipmentDetail,
     temperature: () => page,
-    "temperature-preview": () => SAVED,
+    "temperature-preview": ({ input }) => ({
+      ...SAVED,
+      file: input.file ? { zone: "+08:00", zone_assumed: true, skipped: 0, unit: "celsius" } : null,
+    }),
     "temperature-save": () => {
       page = SAVED;
       return null;
@@ -69,9 +72,10 @@ it("saves a file with its limit, closes the dialog and prefills the exception", 
   await userEvent.click(screen.getByTestId("temperature-edit"));
   await userEvent.upload(await screen.findByTestId("temperature-drop-file"), new File(["x"], "log.csv"));
   await userEvent.type(screen.getByTestId("temperature-max"), "8,5");
+  await screen.findByTestId("temperature-unit");
   await userEvent.click(screen.getByTestId("temperature-save"));
   await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
-  const file = { name: "log.csv", content: "eA==" };
+  const file = { name: "log.csv", content: "eA==", zone: "+08:00", unit: "celsius" };
   expect(requestsOf(core, "temperature-save")[0]?.input).toMatchObject({ file, limits: SAVED.limits });
   await userEvent.click(await screen.findByTestId("temperature-raise"));
   expect(JSON.parse(parseRoute(window.location.hash).query.get("said") ?? "")).toMatchObject({
