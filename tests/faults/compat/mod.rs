@@ -2,6 +2,7 @@
 //! against it still work.
 
 mod credit;
+mod fifth_release;
 mod fourth_release;
 mod frozen_sets;
 mod goods;
