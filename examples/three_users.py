@@ -123,7 +123,7 @@ def main(program: str = "sealroad") -> None:
         buyer.set_up("Hansa Licht", "DE", "buyer")
         lot = record_origin(exporter, us)
         update_tracking(exporter, us)
-        evidence = exporter.call("export", {"subject": lot, "as": "evidence"})["content"]
+        evidence = exporter.call("export", {"subject": lot, "as": "evidence", "for": "full"})["content"]
         verify_provenance(buyer, evidence, exporter.call("export", {"as": "anchor"})["content"])
 
 

@@ -33,7 +33,7 @@ fn all_verifiers_accept_migrated_record() {
     let party = session["party"].as_str().unwrap().parse().unwrap();
     let subject = Subject::owned("product", &party, "P-1").unwrap().to_string();
     let export = |subject: Option<&str>, kind: &str| {
-        let file = call(json!({ "call": "export", "subject": subject, "record": null, "as": kind }));
+        let file = call(json!({ "call": "export", "subject": subject, "record": null, "as": kind, "for": "full" }));
         STANDARD.decode(file["content"].as_str().unwrap()).unwrap()
     };
     let evidence = export(Some(&subject), "evidence");

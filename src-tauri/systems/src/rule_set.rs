@@ -147,6 +147,9 @@ impl RuleSet {
         require(!answers_as_partner || self >= Self::Three, "shared.rule-set", "partner")?;
         let cites_movements = crate::logistics::records::cited_by(payload).is_some();
         require(!cites_movements || self >= Self::Four, "shared.rule-set", "cites")?;
+        if let Some(member) = unstated_making(payload.voided().unwrap_or(payload)) {
+            require(self >= Self::Six, "shared.rule-set", member)?;
+        }
         match self {
             Self::One => {
                 if let Payload::PartnerNamed(partner) = payload {
@@ -194,6 +197,16 @@ fn has_later_members(payload: &Payload) -> bool {
         Payload::Processed(processed) => processed.reservations.is_some(),
         Payload::PartnerNamed(partner) if partner.id.is_some() => true,
         other => profile_of(other).is_some_and(|profile| profile.visibility.is_some() || profile.contacts.is_some()),
+    }
+}
+
+/// The member by which a body leaves the day or place of a lot's making unstated.
+const fn unstated_making(payload: &Payload) -> Option<&'static str> {
+    match payload {
+        Payload::LotMade(made) if made.at.is_none() || made.counted.is_some() => Some("at"),
+        Payload::LotMade(made) if made.place.is_none() => Some("place"),
+        Payload::GoodsCorrected(correction) if correction.counted.is_some() => Some("counted"),
+        _ => None,
     }
 }
 

@@ -63,7 +63,7 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
         }
         State::Lot(lot) => {
             row.quantity = Some(Quantity::from_millionths(lot.left, lot.unit));
-            row.place = Some(places::localised_name(&lot.place));
+            row.place = lot.place.as_ref().map(places::localised_name);
             goods_row(&mut row, &lot.links, &lot.standing, lot.void, lookup);
         }
         State::Serial(serial) => {
@@ -129,7 +129,7 @@ fn mark_out_of_use(row: &mut Row, state: &State) {
 /// The names and UN/LOCODEs of the places in a state, as search terms.
 pub fn place_search_terms(state: &State) -> impl Iterator<Item = &str> {
     let stored: [Option<&StoredPlace>; 3] = match state {
-        State::Lot(lot) => [Some(&lot.place), None, None],
+        State::Lot(lot) => [lot.place.as_ref(), None, None],
         State::Serial(serial) => [Some(&serial.place), None, None],
         State::Shipment(shipment) => [
             Some(&shipment.origin),

@@ -275,6 +275,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
     calls.extend(market_calls(subject));
     let export = |form: &str| json!({ "call": "export", "subject": subject, "record": null, "as": form });
     calls.push(export("evidence"));
+    calls.push(json!({ "call": "export", "subject": subject, "as": "evidence", "for": "full" }));
     let paper = |paper: &str| json!({ "call": "paper", "paper": paper, "subject": subject, "language": "en" });
     let inspection = json!({ "kind": "supply-chain.inspected.1",
         "body": { "about": subject, "outcome": "passed", "at": now() } });

@@ -94,7 +94,7 @@ fn submit_recall(app: &App, about: &str, reason: &str) {
 fn export_evidence(app: &App, subject: &str) -> Value {
     let file = call_app(
         app,
-        json!({"call": "export", "subject": subject, "record": null, "as": "evidence"}),
+        json!({"call": "export", "subject": subject, "record": null, "as": "evidence", "for": "full"}),
     );
     let file = STANDARD.decode(file["content"].as_str().unwrap()).unwrap();
     serde_json::from_slice(&file).unwrap()

@@ -1,13 +1,13 @@
 //! Finds the audiences that a subject can be exported for, and the addressee of a document.
 
 use super::types::{AudienceChoices, AudienceParty};
-use base::convert::{any_language, parse_party, parse_subject};
+use base::convert::{any_language, parse_party};
 use base::error::{ErrorCode, Result};
 use goods::trace;
 use ledger::Subject;
 use ledger::disclosure::Audience;
 use systems::State;
-use systems::shared::goods::PartyRef;
+use systems::shared::goods::{LocalText, PartyRef};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::view_types::View;
@@ -15,7 +15,9 @@ use workspace::query::view_types::View;
 /// The audience that stands for evidence with every record, of form 1 or 2.
 const FULL: &str = "full";
 /// Types of which the public learns something.
-const PUBLIC_TYPES: [&str; 6] = ["product", "lot", "item", "shipment", "listing", "certificate"];
+const PUBLIC_TYPES: [&str; 7] = ["product", "lot", "item", "gs1", "shipment", "listing", "certificate"];
+/// Types that depend on no goods or deal, so that their full evidence shows nobody else's trade.
+const SELF_CONTAINED_TYPES: [&str; 4] = ["party", "partner", "event", "alliance"];
 /// Types that are part of a trade between firms.
 const DEAL_TYPES: [&str; 10] = [
     "shipment",
@@ -122,27 +124,24 @@ fn related_firms(workspace: &Workspace, subject: &Subject) -> Result<(Vec<PartyR
     Ok((firms, recipients))
 }
 
-/// The audiences that the export dialog offers.
-pub(crate) fn choices(workspace: &Workspace, subject: &str) -> Result<AudienceChoices> {
-    let subject = parse_subject(subject)?;
-    let (mut firms, recipients) = related_firms(workspace, &subject)?;
-    let is_goods = is_one_of(&["lot", "item"], &subject);
-    let public = is_one_of(&PUBLIC_TYPES, &subject);
+/// The audiences that a subject can be exported for, and the one that it has by default.
+pub(super) fn choices(workspace: &Workspace, subject: &Subject) -> Result<AudienceChoices> {
+    let (mut firms, recipients) = related_firms(workspace, subject)?;
+    let is_goods = is_one_of(&["lot", "item"], subject);
+    let public = is_one_of(&PUBLIC_TYPES, subject);
+    let us = PartyRef::Party(workspace.party());
     // Guessing among several customers could send one the shipments of another.
     let suggested = match firms.first().filter(|_| !is_goods || recipients == 1) {
         Some(firm) => names::id_of(firm),
         None if public => Audience::Public.to_string(),
-        None => FULL.to_owned(),
+        None if is_one_of(&SELF_CONTAINED_TYPES, subject) => FULL.to_owned(),
+        None => names::id_of(&us),
     };
-    if (is_goods || is_one_of(&DEAL_TYPES, &subject)) && subject.owner() != Some(workspace.party()) {
-        firms.push(PartyRef::Party(workspace.party()));
+    let is_theirs = (is_goods || is_one_of(&DEAL_TYPES, subject)) && subject.owner() != Some(workspace.party());
+    if is_theirs || suggested == names::id_of(&us) {
+        firms.push(us);
     }
-    let party = |who: &PartyRef| {
-        Ok(AudienceParty {
-            id: names::id_of(who),
-            name: names::display_name(workspace, who)?,
-        })
-    };
+    let party = |who: &PartyRef| describe(workspace, Some(&audience_of(who)));
     Ok(AudienceChoices {
         suggested,
         public,
@@ -155,8 +154,30 @@ pub(super) fn is_full(wanted: &str) -> bool {
     wanted == FULL
 }
 
+/// The audience of an export: the one that is wanted, or else the suggested one. None stands for `full`.
+pub(super) fn decide(workspace: &Workspace, subject: &Subject, wanted: Option<&str>) -> Result<Option<Audience>> {
+    let wanted = match wanted {
+        Some(wanted) => wanted.to_owned(),
+        None => choices(workspace, subject)?.suggested,
+    };
+    (!is_full(&wanted))
+        .then(|| resolve(workspace, subject, &wanted))
+        .transpose()
+}
+
+/// The id and name of an audience.
+pub(super) fn describe(workspace: &Workspace, audience: Option<&Audience>) -> Result<AudienceParty> {
+    let name = match audience {
+        Some(Audience::Party(party)) => names::display_name(workspace, &PartyRef::Party(*party))?,
+        Some(Audience::Partner(partner)) => names::display_name(workspace, &PartyRef::Partner(partner.clone()))?,
+        Some(Audience::Public) | None => LocalText::default(),
+    };
+    let id = audience.map_or_else(|| FULL.to_owned(), ToString::to_string);
+    Ok(AudienceParty { id, name })
+}
+
 /// Resolves `public`, or the id, partner number or name of ourselves or of a firm that has to do with the subject.
-pub(super) fn resolve(workspace: &Workspace, subject: &Subject, wanted: &str) -> Result<Audience> {
+fn resolve(workspace: &Workspace, subject: &Subject, wanted: &str) -> Result<Audience> {
     if workspace.confirmed_state(subject)?.is_none() && !workspace.node.is_withheld(subject)? {
         return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
     }

@@ -20,8 +20,8 @@ calls!(
         /// `evidence`, `epcis`, `credential`, `anchor`, `verifier`; for a record also `first-evidence` (if it was
         /// migrated) and `vc` (the record itself).
         r#as: String,
-        /// The audience of evidence, or of a subject's credential: `public`, `full`, or a party or partner by id or
-        /// name; none: `full`, or our own party if that is withheld.
+        /// The audience of evidence, of EPCIS events or of a subject's credential: `public`, `full`, or a party or
+        /// partner by id or name; none: the one that `audiences` suggests.
         #[ts(optional)]
         r#for: Option<String>,
     ) -> Result<ExportReply> {
@@ -42,12 +42,17 @@ calls!(
         super::partner_file::make(workspace, &about, &partner, bare == Some(true))
     }
 
-    /// List the audiences for which a subject can be exported.
+    /// List the audiences for which a subject or a record can be exported.
     fn audiences(
         workspace: &Workspace,
         /// The subject.
-        subject: String,
+        #[ts(optional)]
+        subject: Option<String>,
+        /// Or one record.
+        #[ts(optional)]
+        record: Option<String>,
     ) -> Result<AudienceChoices> {
+        let subject = super::subject_of(workspace, subject.as_deref(), record.as_deref())?;
         audience::choices(workspace, &subject)
     }
 

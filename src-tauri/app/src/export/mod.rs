@@ -22,9 +22,11 @@ use base::sort::IndirectSort;
 use disclosure::DisclosureScan;
 use goods::supply_chain::epcis;
 use goods::trace;
+use ledger::disclosure::{Audience, Disclosure};
 use ledger::{Hash, Opening, Subject};
 use node::BlobStore;
 use std::collections::BTreeSet;
+use systems::projection::AttestedFacts;
 use types::ExportReply;
 use workspace::open_ledger::Workspace;
 use workspace::query::disclosures;
@@ -37,40 +39,63 @@ use workspace::records::subjects::display_subject;
 /// The types of sealed details that are declared here.
 pub(crate) const DETAILS: &[Declaration] = &[Declaration::of::<partner_file::SentAdvice>()];
 
-/// Exports a subject or record, for an audience or else in full, and reports what the file discloses.
+/// Exports a subject or record, and reports what the file discloses. A format that reaches beyond the one thing that is
+/// named is made for the suggested audience, unless `wanted` names another.
 pub(crate) fn export(
     workspace: &Workspace,
     subject: Option<String>,
     record: Option<String>,
     kind: &str,
-    audience: Option<&str>,
+    wanted: Option<&str>,
 ) -> Result<ExportReply> {
-    if matches!(kind, "dcsa" | "efti") && audience.is_none_or(audience::is_full) {
+    if matches!(kind, "dcsa" | "efti") && wanted.is_none_or(audience::is_full) {
         return transport::export(workspace, subject.as_deref(), kind);
     }
-    if matches!(kind, "untp" | "untp-jose") && audience.is_none_or(|wanted| wanted == "public") {
+    if matches!(kind, "untp" | "untp-jose") && wanted.is_none_or(|wanted| wanted == "public") {
         return untp::export(workspace, subject.as_deref(), kind == "untp-jose");
     }
-    if let Some(schema) = epcis_xml::schema(kind).filter(|_| audience.is_none_or(audience::is_full)) {
-        let (name, json) = build_file(workspace, subject, record, "epcis")?;
-        return epcis_xml::export(workspace, &name, &json, schema);
+    let schema = epcis_xml::schema(kind);
+    let kind = if schema.is_some() { "epcis" } else { kind };
+    let has_audience = matches!(
+        (kind, &subject, &record),
+        ("evidence" | "first-evidence" | "epcis", ..) | ("credential" | "vc", Some(_), None)
+    );
+    let mut audience = None;
+    let mut made_for = None;
+    if has_audience {
+        let about = subject_of(workspace, subject.as_deref(), record.as_deref())?;
+        audience = audience::decide(workspace, &about, wanted)?.map(|audience| (about, audience));
+        made_for = Some(audience::describe(workspace, audience.as_ref().map(|(_, who)| who))?);
+    } else if wanted.is_some_and(|wanted| !audience::is_full(wanted)) {
+        return Err(ErrorCode::ExportAudienceFormat.at("for").with("value", kind));
     }
-    let (name, content) = match audience.filter(|wanted| !audience::is_full(wanted)) {
-        Some(wanted) => build_for_audience(workspace, (subject, record), kind, wanted)?,
-        None => match build_file(workspace, subject.clone(), record.clone(), kind) {
-            // Unless the full evidence was asked for by name, the most that our firm may see serves.
-            Err(error) if error.code == ErrorCode::NodeWithheld && audience.is_none() && kind == "evidence" => {
-                build_for_audience(workspace, (subject, record), kind, &workspace.party().to_string())?
-            }
-            built => built?,
-        },
+    let (name, content) = match audience {
+        Some((about, audience)) => build_for_audience(workspace, &about, record.as_deref(), kind, &audience)?,
+        None => build_file(workspace, subject, record, kind)?,
     };
+    if let Some(schema) = schema {
+        let reply = epcis_xml::export(workspace, &name, &content, schema)?;
+        return Ok(ExportReply { made_for, ..reply });
+    }
     let mut findings = DisclosureScan::default();
     // The anchor is the network's public genesis document.
     if !matches!(kind, "anchor" | "verifier") {
         findings.scan_json(&content);
     }
-    export_reply(workspace, name, &content, findings)
+    let reply = export_reply(workspace, name, &content, findings)?;
+    Ok(ExportReply { made_for, ..reply })
+}
+
+/// The subject that is named, or that of the record.
+fn subject_of(workspace: &Workspace, subject: Option<&str>, record: Option<&str>) -> Result<Subject> {
+    match (subject, record) {
+        (Some(subject), None) => parse_subject(subject),
+        (None, Some(record)) => {
+            let record = verified_record(workspace, record)?.stored.record;
+            Ok(display_subject(&record).cloned().ok_or(ErrorCode::BadRecord)?)
+        }
+        _ => Err(ErrorCode::ExportOne.at("subject")),
+    }
 }
 
 /// Wraps a file and its disclosure summary as a reply.
@@ -88,6 +113,7 @@ pub(crate) fn export_reply(
             size: saturating_u32(content.len() as u64),
         },
         disclosure: findings.finish(workspace)?,
+        made_for: None,
         addressee: None,
         evidence_omitted: None,
         revision: None,
@@ -99,32 +125,62 @@ pub(crate) fn export_reply(
 /// Builds the name and content of a file that holds only what one audience may see.
 fn build_for_audience(
     workspace: &Workspace,
-    about: (Option<String>, Option<String>),
+    subject: &Subject,
+    record: Option<&str>,
     kind: &str,
-    wanted: &str,
+    audience: &Audience,
 ) -> Result<(String, Vec<u8>)> {
-    let (subject, openings) = match (kind, about) {
-        ("evidence" | "credential" | "vc", (Some(subject), None)) => (parse_subject(&subject)?, Vec::new()),
-        ("evidence", (None, Some(record))) => {
-            let record = verified_record(workspace, &record)?.stored.record;
-            let subject = display_subject(&record).cloned().ok_or(ErrorCode::BadRecord)?;
-            (subject, held_openings(workspace, &record.id())?)
-        }
-        ("evidence", _) => return Err(ErrorCode::ExportOne.at("subject")),
-        _ => return Err(ErrorCode::ExportAudienceFormat.at("for").with("value", kind)),
+    // It was signed on another ledger, with all its records.
+    if kind == "first-evidence" {
+        return Err(ErrorCode::ExportAudienceFormat.at("for").with("value", kind));
+    }
+    // A solo ledger attests by itself, so nobody else would notice that it is damaged.
+    if !workspace.is_alliance()
+        && let Err(error) = verify_subject(workspace, subject)
+        && error.code == ErrorCode::ExportDoesNotHold
+    {
+        return Err(error);
+    }
+    let decoded = record.map(|record| verified_record(workspace, record)).transpose()?;
+    let openings = match &decoded {
+        Some(decoded) if kind == "evidence" => held_openings(workspace, &decoded.stored.record.id())?,
+        _ => Vec::new(),
     };
-    let audience = audience::resolve(workspace, &subject, wanted)?;
-    let file = disclosures::build(workspace, &subject, &audience, openings)?;
+    let file = disclosures::build(workspace, subject, audience, openings)?;
     Ok(match kind {
-        "evidence" => (file_name(&subject, "evidence.json"), file),
+        "evidence" => (file_name(subject, "evidence.json"), file),
+        "epcis" => {
+            let name = record.map_or_else(
+                || file_name(subject, "epcis.json"),
+                |record| short_file_name(record, "epcis.json"),
+            );
+            (name, disclosed_events(workspace, &file, decoded)?.into_bytes())
+        }
         _ => (
-            file_name(&subject, "vc.json"),
+            file_name(subject, "vc.json"),
             credential::for_disclosure(workspace, &file)?,
         ),
     })
 }
 
-/// Builds the file's name and content.
+/// The EPCIS events that evidence for an audience shows: those of one record, or else of all its goods and shipments.
+fn disclosed_events(workspace: &Workspace, evidence: &[u8], record: Option<DecodedRecord>) -> Result<String> {
+    let statement = Disclosure::parse(evidence).map_err(UserError::bad_reply)?.statement;
+    let records = if let Some(record) = record {
+        vec![record]
+    } else {
+        let facts = AttestedFacts::of(&statement).map_err(UserError::bad_reply)?;
+        let goods = facts.goods.into_iter().map(|one| one.subject);
+        let shipments = facts.shipments.into_iter().map(|one| one.subject);
+        records_of(
+            workspace,
+            goods.chain(shipments).chain([statement.about.clone()]).collect(),
+        )?
+    };
+    epcis::disclosed_document(workspace, records, &statement)
+}
+
+/// Builds the name and content of a file that withholds nothing.
 fn build_file(
     workspace: &Workspace,
     subject: Option<String>,
@@ -180,7 +236,7 @@ fn build_file(
                 credential::for_record(workspace, &decoded)?,
             )
         }
-        // Scripts read this as a plain record and without a passphrase, so the format must not change.
+        // The record itself, which needs no passphrase.
         ("vc", None, Some(record)) => {
             let decoded = verified_record(workspace, &record)?;
             (short_file_name(&record, "json"), decoded.stored.record.bytes().to_vec())
@@ -256,11 +312,16 @@ fn held_openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
     Ok(openings)
 }
 
-/// The records of a subject, its source goods and its shipments, oldest first and deduplicated.
+/// The records of a subject, its source goods and its shipments.
 fn related_records(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>> {
     let mut subjects = trace::origins(workspace, subject)?;
     subjects.push(subject.clone());
     subjects.extend(trace::shipments_containing(workspace, subject)?);
+    records_of(workspace, subjects)
+}
+
+/// The records of these subjects, oldest first and deduplicated.
+fn records_of(workspace: &Workspace, subjects: Vec<Subject>) -> Result<Vec<DecodedRecord>> {
     let mut seen = BTreeSet::new();
     let mut records = Vec::new();
     for subject in subjects {

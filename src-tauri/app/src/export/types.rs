@@ -16,6 +16,10 @@ pub struct ExportReply {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub disclosure: Option<Disclosure>,
+    /// Of evidence, EPCIS events and the credential of a subject: the audience that it was made for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub made_for: Option<AudienceParty>,
     /// Of a PDF: the firm for which its embedded evidence was made.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -49,12 +53,12 @@ pub struct AudienceChoices {
     pub parties: Vec<AudienceParty>,
 }
 
-/// A party or partner that evidence can be made for.
+/// An audience that evidence can be made for.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct AudienceParty {
-    /// A did:key, or the subject of a partner.
+    /// A did:key, the subject of a partner, `public` or `full`.
     pub id: String,
-    /// Its name.
+    /// The name of a party or partner; otherwise empty.
     pub name: LocalText,
 }
 

@@ -13,7 +13,6 @@ use goods::labels::address::{Address, LabelData};
 use goods::passport::did_web::{did_web, jose_key_id};
 use goods::serials::query::Made;
 use goods::serials::{self, find_goods};
-use goods::supply_chain::lots::stocktaking::Stocktaking;
 use goods::{labels, publications};
 use ledger::Subject;
 use ledger::disclosure::{Audience, Disclosure};
@@ -27,7 +26,6 @@ use systems::view::Row;
 use workspace::open_ledger::Workspace;
 use workspace::query::disclosed::recall_view;
 use workspace::query::disclosures;
-use workspace::query::pending::PendingView;
 
 const CONTEXT: [&str; 2] = [
     "https://www.w3.org/ns/credentials/v2",
@@ -155,7 +153,6 @@ fn product(workspace: &Workspace, target: &Target, all: &AttestedFacts, goods: &
     } else {
         (own_id(&target.lot, serial), (party.to_string(), english(&goods.maker)))
     };
-    let unstated = Stocktaking::of(&PendingView::new(workspace), &target.about)?;
     let heading = tariff::lookup(hs).map(|line| line.heading);
     let today = goods.as_of.map(|time| day_of(time).to_string());
     let numbered = certificates(all, facts).into_iter().zip(1..);
@@ -178,8 +175,8 @@ fn product(workspace: &Workspace, target: &Target, all: &AttestedFacts, goods: &
         }],
         "relatedParty": [{ "role": "brandOwner", "party": maker }],
         "relatedDocument": page,
-        "producedAtFacility": facility(goods, facts, &target.lot, unstated),
-        "productionDate": facts.at.as_ref().filter(|_| !unstated.day).map(|at| day_of_event(at).to_string()),
+        "producedAtFacility": facility(goods, facts, &target.lot),
+        "productionDate": facts.at.as_ref().map(|at| day_of_event(at).to_string()),
         "countryOfProduction": { "countryCode": origin, "countryName": country_name(origin).and_then(|name| name.en) },
         "performanceClaim": (!claims.is_empty()).then_some(claims),
         "characteristics": characteristics(goods, facts),
@@ -196,9 +193,9 @@ fn escape(text: &str) -> String {
 }
 
 /// The schema demands a facility. Public evidence gives the town, and not even that if a supplier made the goods.
-fn facility(goods: &DisclosedGoods, facts: &AttestedGoods, lot: &Subject, unstated: Stocktaking) -> Value {
+fn facility(goods: &DisclosedGoods, facts: &AttestedGoods, lot: &Subject) -> Value {
     let (id, name) = match (&facts.locode, lot.owner(), goods.place()) {
-        (Some(locode), Some(owner), Some(place)) if !unstated.place => (
+        (Some(locode), Some(owner), Some(place)) => (
             format!("urn:sealroad:site:{owner}:{locode}"),
             format!("{}, {}", english(&goods.maker), place.name),
         ),

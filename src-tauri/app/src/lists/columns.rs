@@ -480,8 +480,8 @@ impl Reader<'_> {
 
     fn lot(&self, subject: &Subject, row: &Row) -> Result<FieldEntries> {
         let left = ("left", row.quantity.as_ref().map(quantity_value));
-        let unstated = Stocktaking::of(self.pending, subject)?;
         let Some(View::Lot(lot)) = self.pending.view_with_outbox(subject)? else {
+            let unstated = Stocktaking::of(self.pending, subject)?;
             let place = row.place.as_ref().filter(|_| !unstated.place);
             let unit = row.quantity.as_ref().map(|held| ImportValue::Unit(held.unit));
             return Ok(vec![
@@ -502,8 +502,8 @@ impl Reader<'_> {
             ("quantity", Some(quantity_value(&lot.made))),
             left,
             ("unit", Some(ImportValue::Unit(lot.made.unit))),
-            ("made", (!unstated.day).then_some(ImportValue::Time(lot.at))),
-            ("place", (!unstated.place).then_some(ImportValue::Place(lot.place))),
+            ("made", lot.at.map(ImportValue::Time)),
+            ("place", lot.place.map(ImportValue::Place)),
             ("origin", lot.origin.and_then(text)),
             ("maker", maker.and_then(|maker| self.local(&maker.name))),
         ])

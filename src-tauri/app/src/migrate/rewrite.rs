@@ -101,12 +101,10 @@ pub(super) fn migrated_payload(
             if let Some(PartyRef::Partner(maker)) = &mut lot_made.maker {
                 *maker = map_subject(workspace, source, maker)?;
             }
-            if let Some((state, amount)) = lot(&lot_made.number) {
-                if reduce_quantity(&mut lot_made.quantity, &mut lot_made.net_grams, amount, true) {
-                    lot_made.serials = None;
-                }
-                lot_made.at.time = state.at;
-                apply_place_correction(&mut lot_made.place, state);
+            if let Some((_, amount)) = lot(&lot_made.number)
+                && reduce_quantity(&mut lot_made.quantity, &mut lot_made.net_grams, amount, true)
+            {
+                lot_made.serials = None;
             }
             lot_made.brought = Some(provenance);
         }
@@ -147,7 +145,7 @@ fn reduce_quantity(quantity: &mut Quantity, grams: &mut Option<i64>, amount: i64
 
 /// Applies a later correction of the lot's place, if any.
 fn apply_place_correction(place: &mut Place, state: &LotState) {
-    let known = &state.place;
+    let Some(known) = &state.place else { return };
     if (&place.name, &place.locode, &place.gln) != (&known.name, &known.locode, &known.gln) {
         *place = Place {
             name: known.name.clone(),

@@ -187,15 +187,18 @@ impl SourceLedger {
         Ok(())
     }
 
-    /// Gives a lot its corrected origin and supplier.
+    /// Gives a lot its corrected origin, supplier, time and place.
     fn correct_source(&self, subject: &Subject, payload: &mut Payload) -> Result<()> {
         let Some(lot) = self.lots.get(subject) else {
             return Ok(());
         };
         let later = timeline::history_of_kinds(&self.ledger, subject, &[KindId::GoodsCorrected])?;
-        let maker = Corrections::among(later.iter().map(|decoded| &decoded.payload)).maker(&lot.founded, payload);
-        if let (Payload::LotMade(made), Some(origin)) = (payload, &lot.origin) {
+        let corrections = Corrections::among(later.iter().map(|decoded| &decoded.payload));
+        let maker = corrections.maker(&lot.founded, payload);
+        let making = corrections.making(&lot.founded, payload);
+        if let (Payload::LotMade(made), Some(origin), Some(making)) = (payload, &lot.origin, making) {
             (made.origin, made.maker) = (origin.clone(), maker);
+            (made.at, made.counted, made.place) = (making.at(), making.counted(), making.place);
         }
         Ok(())
     }

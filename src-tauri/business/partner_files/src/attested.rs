@@ -6,7 +6,6 @@ use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use formats::status_words::StatusKind;
 use goods::supply_chain::lot_identity::attested_number;
-use goods::supply_chain::lots::stocktaking::Stocktaking;
 use goods::supply_chain::recalls::recall_types::{RecallStatus, RecallTerms};
 use goods::supply_chain::receiving::suppliers::StatedRecall;
 use ledger::disclosure::Disclosure;
@@ -314,8 +313,8 @@ impl Reader<'_> {
                 product: lot.product.as_ref().unwrap_or(&lot.subject).clone(),
                 quantity: content.quantity.clone()?,
                 origin: lot.origin.clone().unwrap_or_default(),
-                made: lot.at.clone()?,
-                counted: Stocktaking::attested(lot).day.then_some(true),
+                made: lot.booked()?.clone(),
+                counted: lot.at.is_none().then_some(true),
                 place: place(&shipment.origin),
                 serials: Vec::new(),
                 omitted_serials: None,

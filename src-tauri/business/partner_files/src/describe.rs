@@ -11,8 +11,7 @@ use formats::status_words::StatusKind;
 use goods::serials::query::{product_of, unit_of};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::expiry;
-use goods::supply_chain::lots::lot_records::LotRecords;
-use goods::supply_chain::lots::stocktaking::Stocktaking;
+use goods::supply_chain::lots::making;
 use goods::supply_chain::products::articles::shipped_product;
 use goods::supply_chain::receiving::suppliers::{Articles, Deliveries};
 use ledger::Subject;
@@ -448,17 +447,17 @@ fn lots(
         let (Some(State::Lot(state)), Some(product), Some(leg)) = (state.as_deref(), product, plan.legs.first()) else {
             return Err(ErrorCode::UnknownSubject.with("value", id));
         };
-        let made = LotRecords::read(pending, &id)?.map(|records| records.at);
+        let making = making::of(pending, &id)?;
         let lot = Lot {
             number: Some(carton_number(pending, &id)?).filter(|number| *number != names::number_of(&id)),
             expires: expiry::of(pending, &id)?.map(|day| day.to_string()),
-            counted: Stocktaking::of(pending, &id)?.day.then_some(true),
+            counted: making.as_ref().is_some_and(|one| !one.is_dated).then_some(true),
             id,
             shipment: shipment.clone(),
             product: shipped_product(pending, shipment, &content, &product)?,
             quantity: content.quantity,
             origin: state.origin.clone().unwrap_or_default(),
-            made: made.unwrap_or_else(|| EventTime {
+            made: making.map(|one| one.booked).unwrap_or_else(|| EventTime {
                 time: state.at,
                 zone: "+00:00".to_owned(),
             }),

@@ -24,7 +24,6 @@ use systems::shared::goods::{EventTime, Quantity};
 use systems::supply_chain::records::LotMade;
 use systems::supply_chain::state::LotState;
 use systems::{Payload, State};
-use workspace::context::is_strict;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -68,22 +67,29 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
                 .with("value", &origin),
         );
     }
-    intake.add(Payload::LotMade(LotMade {
+    let made = LotMade {
         number: new.number,
         product,
         quantity: quantity.clone(),
         net_grams: None,
-        place: lot.place.clone(),
+        place: Some(lot.place.clone()),
         // The sender's clock may be ahead of ours.
-        at: EventTime {
+        at: Some(EventTime {
             time: lot.made.time.min(workspace.clock.now()),
             zone: lot.made.zone.clone(),
-        },
+        }),
+        counted: None,
         origin,
         maker: Some(intake.sender.clone()),
         serials: None,
         brought: None,
-    }))?;
+    };
+    // A file has only the place where the shipment begins.
+    let unstated = Stocktaking {
+        day: lot.counted == Some(true),
+        place: true,
+    };
+    intake.plan.add(workspace, unstated.lot_records(workspace, made)?)?;
     if number != lot.carton_number() {
         new.changes
             .push(may_hold(workspace, &new.lot, [lot.carton_number()].into())?);
@@ -91,14 +97,6 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
     // The subject may have been that of a void lot with an expiry date.
     if expiry::of(&PendingView::new(workspace), &new.lot)? != lot.expiry()? {
         new.changes.push(expiry::change(&new.lot, lot.expiry()?));
-    }
-    if is_strict() {
-        // A file has only the place where the shipment begins.
-        let unstated = Stocktaking {
-            day: lot.counted == Some(true),
-            place: true,
-        };
-        new.changes.extend(unstated.change(workspace, &new.lot)?);
     }
     intake.plan.add(workspace, new.changes)?;
     Ok(new.lot)

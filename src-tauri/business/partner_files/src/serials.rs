@@ -7,6 +7,7 @@ use formats::serial_ranges::runs_of;
 use goods::serials::query::{product_of, unit_of};
 use goods::serials::shipped_query::shipped;
 use goods::supply_chain::lots::lot_records::LotRecords;
+use goods::supply_chain::lots::making::country_as_place;
 use goods::supply_chain::recalls::recall_types::RecallStatus;
 use goods::supply_chain::receiving::suppliers::{StatedRecall, delivered_lot, item_in};
 use ledger::Subject;
@@ -61,6 +62,8 @@ fn new_items(workspace: &Workspace, lot: &Subject, serials: &[String]) -> Result
         && state.left + state.singled == state.made
         && let Some(State::Product(defined)) = workspace.pending_state(&product)?.as_deref()
     {
+        let origin = country_as_place(state.origin.as_deref().unwrap_or_default());
+        let place = records.making.place.unwrap_or(origin);
         for serial in serials {
             if item_in(workspace, [lot], serial)?.is_none() {
                 let item = SerialMade {
@@ -68,8 +71,8 @@ fn new_items(workspace: &Workspace, lot: &Subject, serials: &[String]) -> Result
                     product: product.clone(),
                     gtin: defined.gtin.clone(),
                     lot: lot.clone(),
-                    place: records.place.clone(),
-                    at: records.at.clone(),
+                    place: place.clone(),
+                    at: records.making.booked.clone(),
                 };
                 changes.push((Payload::SerialMade(item), PrivateValues::new()));
             }

@@ -8,7 +8,7 @@ use crate::{CliContext, TempFolder, print_json, read_file};
 use ::partner_files::types::PartnerFileReport;
 use app::lifecycle::storage;
 use app::{ErrorCode, Result, UserError};
-use base::convert::{decode_base64, encode_base64};
+use base::convert::{decode_base64, encode_base64, in_language};
 use base::i18n::Language;
 use clap::Args;
 use import::files::types::ImportOptions;
@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::time::Duration;
+use systems::shared::goods::LocalText;
 
 /// Polling interval for the progress of a running import.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
@@ -181,8 +182,8 @@ pub(crate) struct ExportArgs {
     /// record.
     #[arg(long = "as", value_parser = ["evidence", "epcis", "epcis-xml", "epcis-xml-1.2", "credential", "vc", "customs-data", "dcsa", "efti", "untp", "untp-jose", "anchor"])]
     kind: Option<String>,
-    /// Whom evidence or a credential is for: `public`, or a party or partner by id or name. Suppliers and other customers
-    /// are then withheld. Defaults to `full`, which withholds nothing.
+    /// Whom evidence, EPCIS events or a credential are for: `public`, or a party or partner by id or name. Suppliers and
+    /// other customers are then withheld; `full` withholds nothing. Defaults to the one recipient, or else `public`.
     #[arg(long = "for", value_name = "AUDIENCE", conflicts_with = "anchor")]
     audience: Option<String>,
     /// Export the network's anchor instead.
@@ -479,14 +480,14 @@ pub(crate) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8> {
         client.ensure_ready(context, false)?;
     }
     if let Some(audience) = &export.audience {
-        // The keys sign the statement on a solo ledger, and the request to the validators otherwise.
+        // The names of partners are sealed.
         if audience != "full" {
             client.ensure_ready(context, false)?;
         }
         call["for"] = json!(audience);
     }
     let exported = match client.call(call.clone()) {
-        // A list of serial numbers is stored encrypted.
+        // The keys sign a statement for an audience, or the request for one, and open a list of serial numbers.
         Err(error) if error.code == ErrorCode::Locked => {
             client.ensure_ready(context, false)?;
             client.call(call)?
@@ -495,7 +496,21 @@ pub(crate) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8> {
     };
     let content = exported["content"].as_str().unwrap_or_default();
     context.save(&export.out, &decode_base64(content, "content")?)?;
+    print_audience(context, &exported["made_for"]);
     Ok(0)
+}
+
+fn print_audience(context: &CliContext, audience: &Value) {
+    match audience["id"].as_str() {
+        None => {}
+        Some("full") => context.print("terminal.written-for-full", &[]),
+        Some("public") => context.print("terminal.written-for-public", &[]),
+        Some(_) => {
+            let name: LocalText = base::json::from_value(audience["name"].clone()).unwrap_or_default();
+            let name = in_language(&name, context.language);
+            context.print("terminal.written-for-party", &[("name", name)]);
+        }
+    }
 }
 
 #[cfg(test)]

@@ -19,7 +19,7 @@ fn export_evidence(desktop: &NodeProcess) -> Value {
     let list = json!({ "call": "list", "table": "products", "text": "", "chip": "all", "sort": "number",
         "descending": false, "offset": 0, "limit": 1 });
     let subject = desktop.call(&list)["rows"][0]["subject"].clone();
-    let export = json!({ "call": "export", "subject": subject, "record": null, "as": "evidence" });
+    let export = json!({ "call": "export", "subject": subject, "record": null, "as": "evidence", "for": "full" });
     desktop.call(&export)["content"].clone()
 }
 

@@ -8,6 +8,7 @@ mod credit;
 mod customs;
 mod epcis;
 mod erasure;
+mod exports;
 mod feeds;
 mod help;
 mod labels;
@@ -149,20 +150,6 @@ fn verify_prints_recall_first() {
             row.get(0)
         })
         .unwrap();
-    let export = sealroad(&["export", "--subject", &lot, "--data", &data, "--out", &file]);
-    assert!(export.status.success(), "{export:?}");
-    for (language, expected) in [
-        ("en", ["RECALLED", "Serious risk", "Buttons come off", "Stop selling"]),
-        ("zh", ["已召回", "严重风险", "纽扣易脱落", "立即停止销售"]),
-    ] {
-        let output = sealroad(&["verify", &file, "--lang", language]);
-        let output = String::from_utf8(output.stdout).unwrap();
-        let mut lines = output.lines().map(str::trim_start);
-        for word in expected {
-            let line = lines.next().unwrap_or_default();
-            assert!(line.starts_with(word), "{word}: {output}");
-        }
-    }
     let export_for = |audience| {
         sealroad(&[
             "export",
@@ -176,6 +163,20 @@ fn verify_prints_recall_first() {
             &file,
         ])
     };
+    let export = export_for("full");
+    assert!(export.status.success(), "{export:?}");
+    for (language, expected) in [
+        ("en", ["RECALLED", "Serious risk", "Buttons come off", "Stop selling"]),
+        ("zh", ["已召回", "严重风险", "纽扣易脱落", "立即停止销售"]),
+    ] {
+        let output = sealroad(&["verify", &file, "--lang", language]);
+        let output = String::from_utf8(output.stdout).unwrap();
+        let mut lines = output.lines().map(str::trim_start);
+        for word in expected {
+            let line = lines.next().unwrap_or_default();
+            assert!(line.starts_with(word), "{word}: {output}");
+        }
+    }
     let export = export_for("public");
     assert!(export.status.success(), "{export:?}");
     let output = String::from_utf8(sealroad(&["verify", &file]).stdout).unwrap();

@@ -549,6 +549,7 @@ fn invalid_evidence_is_not_written() {
         "UPDATE subjects SET state = CAST(replace(CAST(state AS TEXT), 'Cover', 'Cower') AS BLOB) WHERE name LIKE 'product:%'",
     );
     assert_fails_with(&run(&export), &["fsck"]);
+    assert_fails_with(&run(&[&export[..], &["--for", "full"]].concat()), &["fsck"]);
     assert!(!Path::new(&out).exists());
 }
 

@@ -511,6 +511,7 @@ error_codes! {
     MaterialDiffers = "material.differs",
     MaterialIncomplete = "material.incomplete",
     MaterialMaker = "material.maker",
+    MaterialMaking = "material.making",
     MaterialNoStock = "material.no-stock",
     MaterialReceived = "material.received",
     MaterialShort = "material.short",

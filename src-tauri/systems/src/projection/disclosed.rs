@@ -143,7 +143,7 @@ impl DisclosedGoods {
     #[must_use]
     pub fn as_state(&self) -> Option<State> {
         let facts = self.facts.as_ref()?;
-        let at = facts.at.as_ref()?.time;
+        let at = facts.booked()?.time;
         let founded = Hash([0; 32]);
         let place = stored_place(facts.locode.as_ref());
         let links = [&facts.code, &facts.lot, &facts.product];
@@ -178,6 +178,7 @@ impl DisclosedGoods {
             _ => State::Lot(LotState {
                 at,
                 confirmed_by: None,
+                counted: facts.at.is_none(),
                 found_with: None,
                 founded,
                 items: 0,
@@ -188,7 +189,7 @@ impl DisclosedGoods {
                 net: None,
                 origin: facts.origin.clone(),
                 packed: 0,
-                place,
+                place: facts.locode.is_some().then_some(place),
                 processed: false,
                 remade: false,
                 scrapped: 0,
@@ -214,7 +215,7 @@ impl DisclosedGoods {
         if let Some(facts) = &self.facts {
             row.name = facts.name.clone();
             row.code = facts.code.as_ref().map(subject_number);
-            row.at = facts.at.as_ref().map(|at| at.time.to_string()).unwrap_or_default();
+            row.at = facts.booked().map(|at| at.time.to_string()).unwrap_or_default();
             let town = facts.locode.as_ref().map(|locode| stored_place(Some(locode)));
             row.place = town.as_ref().map(places::localised_name);
             row.mark_inspection(facts.inspections.first().map(|newest| newest.outcome));

@@ -3,6 +3,7 @@
 use crate::logistics::records::ExceptionCode;
 use crate::logistics::state::Stage;
 use crate::shared::goods::{EventTime, LocalText, Outcome, PartyRef, Quantity, Unit};
+use crate::supply_chain::making::{STOCKTAKING_TOPIC, read_mark};
 use crate::supply_chain::records::{CertificateReference, Hazard, RecallRemedy, SerialSeries};
 use ledger::disclosure::Statement;
 use ledger::{Hash, Party, Subject, Time};
@@ -33,12 +34,14 @@ pub struct AttestedFacts {
 }
 
 impl AttestedFacts {
-    /// Reads the facts of a statement.
+    /// Reads the facts of a statement, without a day or place of making that is marked as unstated.
     ///
     /// # Errors
     /// If they are of a form that this program does not know. They must then not be shown as free of recalls.
     pub fn of(statement: &Statement) -> Result<Self, serde_json::Error> {
-        Self::deserialize(&statement.facts)
+        let mut facts = Self::deserialize(&statement.facts)?;
+        facts.goods.iter_mut().for_each(AttestedGoods::apply_mark);
+        Ok(facts)
     }
 }
 
@@ -57,7 +60,7 @@ pub struct AttestedFirm {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(optional_fields)]
 pub struct AttestedGoods {
-    /// When a lot or item was made, after corrections.
+    /// When a lot or item was made, after corrections, if anybody has said.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at: Option<EventTime>,
     /// Third parties' certificates that name it, oldest first. Those of a product cover its lots.
@@ -66,6 +69,9 @@ pub struct AttestedGoods {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub code: Option<Subject>,
+    /// In place of `at`: when a lot was counted or received.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub counted: Option<EventTime>,
     /// A product's description.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub description: Option<LocalText>,
@@ -107,6 +113,25 @@ pub struct AttestedGoods {
     pub unit: Unit,
     /// A correction voided it: it was never made.
     pub void: bool,
+}
+
+impl AttestedGoods {
+    /// Removes the day and place of a lot that its mark declares unstated.
+    pub fn apply_mark(&mut self) {
+        let mut own = self.publications.iter().filter(|one| one.material.is_none());
+        let mark = own.find(|one| one.topic == STOCKTAKING_TOPIC);
+        let (is_day_unstated, is_place_unstated) = mark.map(|mark| read_mark(&mark.value)).unwrap_or_default();
+        if is_day_unstated && self.at.is_some() {
+            self.counted = self.at.take();
+        }
+        self.locode.take_if(|_| is_place_unstated);
+    }
+
+    /// When a lot or item entered the books.
+    #[must_use]
+    pub fn booked(&self) -> Option<&EventTime> {
+        self.at.as_ref().or(self.counted.as_ref())
+    }
 }
 
 /// Serial numbers of a lot.

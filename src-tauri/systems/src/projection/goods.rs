@@ -8,7 +8,8 @@ use crate::parties::records::Role;
 use crate::shared::context::{Entry, type_of};
 use crate::shared::corrections::Corrections;
 use crate::shared::facts::GoodsFacts;
-use crate::shared::goods::{EventTime, PartyRef, Place};
+use crate::shared::goods::{EventTime, PartyRef};
+use crate::supply_chain::making::Making;
 use crate::supply_chain::records::{Corrected, CorrectionReason};
 use crate::supply_chain::state::{GoodsStatus, first_link};
 use crate::{KindId, Payload, State};
@@ -100,8 +101,7 @@ impl GoodsHistory {
 
 /// Where, when and by which other firm a lot or item was made, after corrections.
 struct Production {
-    place: Place,
-    at: EventTime,
+    making: Making,
     supplier: Option<PartyRef>,
 }
 
@@ -190,7 +190,7 @@ impl Projector<'_> {
         let is_lot = type_of(subject) == "lot";
         let own_place = production
             .as_ref()
-            .map(|made| &made.place)
+            .and_then(|made| made.making.place.as_ref())
             .filter(|_| supplier.is_none());
         // An item's place is that of its lot, which alone knows whether a supplier made it.
         let own_place = own_place.filter(|_| is_lot);
@@ -206,9 +206,10 @@ impl Projector<'_> {
             materials.dedup();
         }
         Ok(AttestedGoods {
-            at: production.as_ref().map(|made| made.at.clone()),
+            at: production.as_ref().and_then(|made| made.making.at()),
             certificates: self.certificates(&history),
             code: first_link(&history.links, "gs1").cloned(),
+            counted: production.as_ref().and_then(|made| made.making.counted()),
             description: details.and_then(|details| details.description.clone()),
             hs: facts.hs.map(str::to_owned),
             inspections: self.inspections(subject, &history, supplier.as_ref())?,
@@ -233,18 +234,11 @@ impl Projector<'_> {
         let missing = || ProjectionError::Unreadable(format!("record {founded} is missing"));
         let made = self.source.record(&founded)?.ok_or_else(missing)?;
         self.reflect(made.height);
-        let maker =
-            Corrections::among(history.records.iter().map(|known| &known.payload)).maker(&founded, &made.payload);
-        let (place, at) = match &made.payload {
-            Payload::LotMade(record) => (&record.place, &record.at),
-            Payload::Processed(record) => (&record.place, &record.at),
-            Payload::SerialMade(record) => (&record.place, &record.at),
-            _ => return Ok(None),
-        };
-        let corrected = history.corrections(founded).filter_map(|one| one.place.as_ref());
-        Ok(Some(Production {
-            place: corrected.last().unwrap_or(place).clone(),
-            at: history.corrected_time(founded, at),
+        let corrections = Corrections::among(history.records.iter().map(|known| &known.payload));
+        let maker = corrections.maker(&founded, &made.payload);
+        // Every release must attest the same statement, so the mark of unstated members is left to its reader.
+        Ok(corrections.making(&founded, &made.payload).map(|making| Production {
+            making,
             supplier: maker.filter(|maker| *maker != PartyRef::Party(*made.record.party())),
         }))
     }

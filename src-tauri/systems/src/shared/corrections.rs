@@ -5,6 +5,7 @@
 use super::goods::{EventTime, PartyRef, Place};
 use super::void::voided_by;
 use crate::Payload;
+use crate::supply_chain::making::Making;
 use crate::supply_chain::records::CorrectionReason;
 use ledger::{Hash, Record, Subject};
 use std::borrow::Cow;
@@ -50,6 +51,8 @@ struct Correction {
     is_undone: bool,
     place: Option<Place>,
     at: Option<EventTime>,
+    /// Whether `at` is the time of a count.
+    is_counted: bool,
     origin: Option<String>,
     /// `Some(None)` if the owner made it after all.
     maker: Option<Option<PartyRef>>,
@@ -77,6 +80,8 @@ impl Corrections {
             sum.place = place.clone().or(sum.place.take());
             sum.at = at.clone().or(sum.at.take());
             if let Payload::GoodsCorrected(body) = payload {
+                sum.at = body.counted.clone().or(sum.at.take());
+                sum.is_counted = body.counted.is_some() || (sum.is_counted && body.at.is_none());
                 let owner = body.about.owner().map(PartyRef::Party);
                 sum.origin = body.origin.clone().or(sum.origin.take());
                 if body.maker.is_some() {
@@ -103,6 +108,20 @@ impl Corrections {
         )
     }
 
+    /// The corrected members of a record that makes goods, even if it is undone. [`Making::of`] says what they mean.
+    #[must_use]
+    pub fn making(&self, record: &Hash, payload: &Payload) -> Option<Making> {
+        let mut making = Making::in_record(payload)?;
+        if let Some(sum) = self.0.get(record) {
+            making.place = sum.place.clone().or(making.place);
+            if let Some(at) = &sum.at {
+                making.booked = at.clone();
+                making.is_dated = !sum.is_counted;
+            }
+        }
+        Some(making)
+    }
+
     /// The corrected maker of the lot that a record made, if it names one.
     #[must_use]
     pub fn maker(&self, record: &Hash, payload: &Payload) -> Option<PartyRef> {
@@ -126,7 +145,9 @@ impl Corrections {
             Payload::LotMade(body) => {
                 body.origin = sum.origin.as_ref().unwrap_or(&body.origin).clone();
                 body.maker = self.maker(record, payload);
-                (&mut body.place, &mut body.at)
+                let making = self.making(record, payload)?;
+                (body.at, body.counted, body.place) = (making.at(), making.counted(), making.place);
+                return Some(Cow::Owned(corrected));
             }
             Payload::SerialMade(body) => (&mut body.place, &mut body.at),
             Payload::Packed(body) => (&mut body.place, &mut body.at),

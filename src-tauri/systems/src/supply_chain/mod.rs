@@ -26,6 +26,7 @@
 
 pub mod captured;
 pub mod epcis;
+pub mod making;
 pub mod records;
 pub mod rules;
 pub mod state;

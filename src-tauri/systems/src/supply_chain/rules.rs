@@ -327,6 +327,13 @@ fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>)
         "supply-chain.correct-source",
         "maker",
     )?;
+    let may_be_counted = matches!(ctx.state(&record.about), Some(State::Lot(lot))
+        if lot.founded == record.record && !lot.has_inputs());
+    require(
+        may_be_counted || record.counted.is_none(),
+        "supply-chain.made-or-counted",
+        "counted",
+    )?;
     corrections::check_maker(record, ctx)?;
     let others = status.awaiting.iter().filter(|open| open.record != record.record);
     require(
@@ -457,6 +464,11 @@ pub const RULES: &[Rule] = &[
         "supply-chain.hs",
         "Six digits are the part of the tariff all countries share.",
         "WCO Harmonized System, HS 2022"
+    ),
+    rule!(
+        "supply-chain.made-or-counted",
+        "A lot enters the books once: when it was made or, if it has no inputs and nobody knows that, when it was counted.",
+        "protocol section 20"
     ),
     rule!(
         "supply-chain.mass-twice",

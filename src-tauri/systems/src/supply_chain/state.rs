@@ -5,7 +5,7 @@ use super::records::{AdjustmentReason, CorrectionReason, Hazard, LotMade, Proces
 use crate::shared::amendment::Version;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::{GoodsFacts, ProductFacts};
-use crate::shared::goods::{LocalText, Outcome, PartyRef, Quantity, Unit};
+use crate::shared::goods::{LocalText, Outcome, PartyRef, Place, Quantity, Unit};
 use crate::shared::state_parts::{Inspection, PendingConfirmation, StoredPlace, insert_link, subject_of};
 use crate::shared::stock;
 use crate::shared::subject_state::SubjectState;
@@ -94,11 +94,14 @@ pub struct ProductState {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LotState {
-    /// When it was made.
+    /// When it entered the books, which nothing may precede: when it was made, unless it is `counted`.
     pub at: Time,
     /// From rule set 3 on, the maker that has confirmed it.
     #[serde(default, skip_serializing_if = "is_default")]
     pub confirmed_by: Option<Party>,
+    /// From rule set 6 on: `at` is when it was counted or received, and nobody has stated when it was made.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub counted: bool,
     /// The lot of which it is a counted surplus. That is among `links`, but is no input.
     #[serde(default, skip_serializing_if = "is_default")]
     pub found_with: Option<Subject>,
@@ -121,8 +124,9 @@ pub struct LotState {
     pub origin: Option<String>,
     /// Packed into shipments.
     pub packed: i64,
-    /// Where it was made.
-    pub place: StoredPlace,
+    /// Where it was made, if its record says.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub place: Option<StoredPlace>,
     /// It is a processing output without an explained mass difference, so corrections may not increase it.
     pub processed: bool,
     /// It was made again after a void, perhaps with other links.
@@ -436,11 +440,12 @@ impl SubjectState for ProductState {
 }
 
 impl LotState {
-    fn new(meta: &RecordMeta<'_>, product: &Subject, quantity: &Quantity, at: Time, place: StoredPlace) -> Self {
+    fn new(meta: &RecordMeta<'_>, product: &Subject, quantity: &Quantity, at: Time, place: Option<&Place>) -> Self {
         let made = quantity.millionths().unwrap_or_default();
         Self {
             at,
             confirmed_by: None,
+            counted: false,
             found_with: None,
             founded: meta.id,
             items: 0,
@@ -451,7 +456,7 @@ impl LotState {
             net: None,
             origin: None,
             packed: 0,
-            place,
+            place: place.map(StoredPlace::from_place),
             processed: false,
             remade: false,
             scrapped: 0,
@@ -520,9 +525,10 @@ impl LotState {
             meta,
             &record.product,
             &record.quantity,
-            record.at.time,
-            StoredPlace::from_place(&record.place),
+            record.booked().map_or(Time::MIN, |booked| booked.time),
+            record.place.as_ref(),
         );
+        lot.counted = record.at.is_none();
         lot.net = record.net_grams.map(|grams| NetMass { grams, of: lot.made });
         lot.origin = Some(record.origin.clone());
         if let Some(maker) = &record.maker {
@@ -544,7 +550,7 @@ impl LotState {
             &output.product,
             &output.quantity,
             record.at.time,
-            StoredPlace::from_place(&record.place),
+            Some(&record.place),
         );
         lot.net = output.net_grams.map(|grams| NetMass { grams, of: lot.made });
         lot.processed = record.difference.is_none();
@@ -661,10 +667,11 @@ impl LotState {
             self.left = self.made - consumed;
         }
         if let Some(place) = &record.place {
-            self.place = StoredPlace::from_place(place);
+            self.place = Some(StoredPlace::from_place(place));
         }
-        if let Some(at) = &record.at {
-            self.at = at.time;
+        if let Some(booked) = record.at.as_ref().or(record.counted.as_ref()) {
+            self.at = booked.time;
+            self.counted = record.at.is_none();
         }
         if record.origin.is_some() {
             self.origin.clone_from(&record.origin);
@@ -699,7 +706,7 @@ impl SubjectState for LotState {
     }
 
     fn goods(&self) -> Option<GoodsFacts<'_>> {
-        let made_in = self.place.locode.as_deref().and_then(|code| code.get(..2));
+        let made_in = self.place.as_ref().and_then(|place| place.locode.as_deref()?.get(..2));
         Some(GoodsFacts::Lot {
             product: first_link(&self.links, "product"),
             origin: self.origin.as_deref().or(made_in),

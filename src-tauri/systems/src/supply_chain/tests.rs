@@ -88,6 +88,60 @@ fn scenario(title: &'static str, more: Vec<Step>) -> Scenario {
     Scenario(title, steps)
 }
 
+/// A lot of which nobody knows when and where it was made.
+fn counted_lot() -> Value {
+    json!({"number": "FOUND", "product": "product:@M:YARN", "quantity": amount(9, "KGM"), "counted": day(5), "origin": "CN"})
+}
+
+fn unstated_making() -> Scenario {
+    let rule = "supply-chain.made-or-counted";
+    let made = |label, body, rule| Step(label, "M", "supply-chain.lot-made", body, rule);
+    let corrected = |body, rule| Step("", "M", "supply-chain.corrected", body, rule);
+    let correction = |member, time| {
+        with_field(
+            correction_body("lot:@M:FOUND", "found", "incorrect-entry"),
+            member,
+            time,
+        )
+    };
+    let is = |at: &str, value| Step("", "", "is", json!({"of": "lot:@M:FOUND", "at": at, "is": value}), "");
+    let mut timeless = counted_lot();
+    timeless.as_object_mut().unwrap().remove("counted");
+    let steps = vec![
+        made("", timeless, rule),
+        made("", with_field(counted_lot(), "at", day(4)), rule),
+        made("found", counted_lot(), ""),
+        corrected(with_field(correction("counted", day(4)), "at", day(3)), rule),
+        corrected(correction("counted", day(4)), ""),
+        is("/counted", json!(true)),
+        is("/at", day(4)["time"].clone()),
+        corrected(correction("at", day(3)), ""),
+        is("/at", day(3)["time"].clone()),
+    ];
+    scenario("a making that nobody has stated", steps)
+}
+
+#[test]
+fn rule_set_5_demands_the_day_and_place_of_a_lot() {
+    let made = |body| Step("", "M", "supply-chain.lot-made", body, "shared.rule-set");
+    let mut placeless = lot_body("L", "YARN", amount(1, "KGM"));
+    placeless.as_object_mut().unwrap().remove("place");
+    let recount = with_field(
+        correction_body("lot:@M:YARN", "yarn", "incorrect-entry"),
+        "counted",
+        day(4),
+    );
+    let steps = vec![
+        made(with_field(counted_lot(), "place", place("CNXIA"))),
+        made(placeless),
+        Step("", "M", "supply-chain.corrected", recount, "shared.rule-set"),
+    ];
+    let world = World::with_rule_set(crate::RuleSet::Five);
+    let world = crate::testing::run_scenario_in(world, scenario("set 5", steps));
+    let state = serde_json::to_value(world.state("lot:@M:YARN")).unwrap();
+    assert!(state["place"].is_object() && state.get("counted").is_none(), "{state}");
+}
+
 fn malformed_records() -> Scenario {
     let made = |path: &str, value: Value, rule| {
         Step(
@@ -478,6 +532,7 @@ fn publication_scenario() -> Scenario {
 pub(crate) fn scenarios() -> Vec<Scenario> {
     vec![
         malformed_records(),
+        unstated_making(),
         serialised_items(),
         series_scenario(),
         processing_scenario(),

@@ -1,5 +1,6 @@
 //! Builds the views of products, lots and items from their states and records.
 
+use super::making::Making;
 use super::records::{CertificateReference, Hazard};
 use super::state::{GoodsStatus, first_link};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
@@ -69,10 +70,18 @@ pub struct LotView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub found_with: Option<String>,
-    /// Where it was made.
-    pub place: Place,
-    /// When.
-    pub at: EventTime,
+    /// Where it was made, if anybody has said.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub place: Option<Place>,
+    /// When it was made, if anybody has said.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub at: Option<EventTime>,
+    /// In place of `at`: when it was counted or received.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub counted: Option<EventTime>,
     /// Country of origin, when stated (processing outputs inherit nothing).
     pub origin: Option<String>,
     /// The party that created it.
@@ -216,20 +225,21 @@ pub fn lot_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'
         .iter()
         .find(|committed| committed.record.id() == state.founded)?;
     let unless_zero = |amount: i64| (amount != 0).then(|| Quantity::from_millionths(amount, state.unit));
-    let (place, at, inputs, difference) = match founding.payload {
-        Payload::LotMade(record) => (&record.place, &record.at, Vec::new(), None),
+    let (inputs, difference) = match founding.payload {
+        Payload::LotMade(_) => (Vec::new(), None),
         Payload::Processed(record) => {
             let inputs = record
                 .inputs
                 .iter()
                 .map(|input| amount_view(&input.lot, &input.quantity, founding))
                 .collect();
-            (&record.place, &record.at, inputs, record.difference.clone())
+            (inputs, record.difference.clone())
         }
         _ => return None,
     };
     let corrections = corrections_among(committed);
-    let (place, at) = corrections.place_and_time(&state.founded, place, at);
+    let history = committed.iter().map(|committed| committed.payload);
+    let making = Making::of(&state.founded, founding.payload, history)?;
     Some(LotView {
         subject: subject.to_string(),
         number: subject_number(subject),
@@ -241,8 +251,9 @@ pub fn lot_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'
         missing: unless_zero(state.missing),
         scrapped: unless_zero(state.scrapped),
         found_with: state.found_with.as_ref().map(ToString::to_string),
-        place,
-        at,
+        at: making.at(),
+        counted: making.counted(),
+        place: making.place,
         origin: state.origin.clone(),
         owner: subject_owner(subject),
         maker: corrections.maker(&state.founded, founding.payload),

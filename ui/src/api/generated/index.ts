@@ -425,6 +425,10 @@ export type AttestedGoods = {
  */
 at?: EventTime, 
 /**
+ * In place of `at`: when it was counted or received.
+ */
+counted?: EventTime, 
+/**
  * Third parties' certificates that name it, oldest first. Those of a product cover its lots.
  */
 certificates: Array<AttestedCertificate>, 
@@ -1870,7 +1874,11 @@ bare?: boolean, }
 /**
  * The subject.
  */
-subject: string, }
+subject?: string, 
+/**
+ * Or one record.
+ */
+record?: string, }
 | { "call": "paper", 
 /**
  * The type of document.
@@ -5992,19 +6000,15 @@ record: string,
 /**
  * Place of production.
  */
-place: Place, 
+place: Place | null, 
 /**
  * Time of production.
  */
-at: EventTime, 
+at: EventTime | null, 
 /**
  * Country of origin, as declared by its maker.
  */
-origin: string | null, 
-/**
- * If the time or place is that of a count, and not of production.
- */
-stocktaking?: Stocktaking, };
+origin: string | null, };
 
 export type CashReceiptDraft = { 
 /**
@@ -10710,6 +10714,10 @@ disclosure?: Disclosure,
  */
 addressee?: LocalText, 
 /**
+ * The audience that it was made for.
+ */
+made_for?: AudienceParty, 
+/**
  * Of a PDF: true if evidence was requested and could not be obtained.
  */
 evidence_omitted?: boolean, 
@@ -11856,6 +11864,10 @@ place?: Place,
  * The corrected time.
  */
 at?: EventTime, 
+/**
+ * In place of `at`: when it was counted or received.
+ */
+counted?: EventTime, 
 /**
  * The corrected country of origin, for a lot; from rule set 3 on.
  */
@@ -15268,11 +15280,15 @@ net_grams?: number,
 /**
  * Where.
  */
-place: Place, 
+place?: Place, 
 /**
  * When.
  */
-at: EventTime, 
+at?: EventTime, 
+/**
+ * In place of `at`: when it was counted or received.
+ */
+counted?: EventTime, 
 /**
  * Country of origin, ISO 3166-1 alpha-2 (not the country of dispatch).
  */
@@ -15405,11 +15421,15 @@ found_with?: string,
 /**
  * Where it was made.
  */
-place: Place, 
+place?: Place, 
 /**
  * When.
  */
-at: EventTime, 
+at?: EventTime, 
+/**
+ * In place of `at`: when it was counted or received.
+ */
+counted?: EventTime, 
 /**
  * Country of origin, when stated (processing outputs inherit nothing).
  */

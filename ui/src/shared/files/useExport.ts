@@ -14,8 +14,8 @@ export type ExportState = ReturnType<typeof useExport>;
 export const REPORTS: readonly PdfKind[] = ["penalties", "credit-report", "customs-case"];
 /** Export formats that take no subject or record; the core rejects an anchor request that names one. */
 const SUBJECTLESS_FORMATS = ["anchor", "verifier"];
-/** Export formats of a subject that are made for an audience. */
-const AUDIENCE_FORMATS = ["evidence", "credential"];
+/** Export formats that are made for an audience. */
+const AUDIENCE_FORMATS = ["evidence", "epcis", "epcis-xml", "epcis-xml-1.2"];
 
 /** A document shows all that it discloses, unless evidence is attached to it. */
 export function hiddenDisclosure(call: ExportCall, file: ExportReply | undefined) {
@@ -71,10 +71,13 @@ export function useExport(about: { subject?: string | null; record?: string | nu
   const run = (format: string) => {
     const { subject = null, record = null } = SUBJECTLESS_FORMATS.includes(format) ? {} : about;
     const call = { call: "export", subject, record, as: format } as const;
-    if (subject === null || !AUDIENCE_FORMATS.includes(format)) return request(call);
+    // It was signed on another ledger with all its records, which the dialog lists.
+    if (format === "first-evidence") return request({ ...call, for: "full" });
+    // The credential of a record holds only that record.
+    if (!AUDIENCE_FORMATS.includes(format) && (format !== "credential" || subject === null)) return request(call);
     reset();
     audiences.mutate(
-      { call: "audiences", subject },
+      subject === null ? { call: "audiences", record: record ?? undefined } : { call: "audiences", subject },
       { onSuccess: ({ suggested }) => mutation.mutate({ ...call, for: suggested }) },
     );
   };

@@ -8,7 +8,6 @@ import type {
   AttestedSummary,
   DisclosedGoods,
   Place,
-  Stocktaking,
 } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Facts, Paragraph, PlainList, Soft, Warning } from "../../components/Blocks";
@@ -92,8 +91,6 @@ export function DisclosedFacts(props: DisclosedFactsProps) {
   const place = useNamedPlace(props.goods);
   if (!facts) return null;
   const materials = facts.materials.map((one) => <Material key={JSON.stringify(one)} material={one} />);
-  const mark = facts.publications?.findLast(({ topic, material }) => topic === "stocktaking" && !material);
-  const unstated = (mark?.value ?? {}) as Partial<Stocktaking>;
   const isApproved = facts.certificates.length + facts.inspections.length > 0;
   return (
     <>
@@ -102,11 +99,9 @@ export function DisclosedFacts(props: DisclosedFactsProps) {
         items={[
           [t("disclosed.maker"), props.maker ?? f.local(maker)],
           ...(props.more ?? []),
-          [t("disclosed.place"), place && !unstated.place && f.town(place)],
-          [
-            t(unstated.day ? "stock.counted-on" : "goods.made-on"),
-            facts.at && <LocalTime key="at" time={facts.at} place={place} />,
-          ],
+          [t("disclosed.place"), place && f.town(place)],
+          [t("goods.made-on"), facts.at && <LocalTime key="at" time={facts.at} place={place} />],
+          [t("stock.counted-on"), facts.counted && <LocalTime key="counted" time={facts.counted} place={place} />],
           [t("disclosed.origin"), facts.origin && f.country(facts.origin)],
           [t("disclosed.materials"), materials.length > 0 && <PlainList key="m">{materials}</PlainList>],
           [t("fields.description"), f.local(facts.description)],

@@ -265,7 +265,7 @@ export function Timeline({
   );
 }
 
-/** A lot's record demands a place, even if nobody has stated one. */
+/** Up to rule set 5, a lot's record has a place even if nobody has stated one. */
 function withoutPlace(entry: TimelineEntry): TimelineEntry {
   if (entry.payload.kind !== "supply-chain.lot-made.1") return entry;
   const { place: _, ...body } = entry.payload.body;

@@ -108,6 +108,14 @@ export class EvidenceIndex {
     return valueAt((last ?? record).body, name);
   }
 
+  /** The corrected time of a record, and whether it is only that of a count of goods whose making nobody knows. */
+  correctedTime(record: LedgerRecord, subject: string): { readonly time: Json; readonly isCounted: boolean } {
+    const last = this.correctionsOf(record, subject).findLast(({ body }) => body.has("at") || body.has("counted"));
+    const counted = valueAt((last ?? record).body, "counted");
+    const isCounted = valueAt(counted, "time") !== null;
+    return { time: isCounted ? counted : valueAt((last ?? record).body, "at"), isCounted };
+  }
+
   private name(subject: string | undefined): LocalText | null {
     return asLocalText(this.state(subject, "name")) ?? this.openedNames.get(subject ?? "") ?? null;
   }

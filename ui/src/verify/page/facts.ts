@@ -40,6 +40,7 @@ function materialsOf(index: EvidenceIndex, lot: string) {
 function describeGoods(index: EvidenceIndex, subject: string, about: readonly string[]) {
   const type = typeOf(subject);
   const creation = type === "lot" ? index.creatingRecord(subject) : undefined;
+  const booked = creation && index.correctedTime(creation, subject);
   const made = (name: string) => (creation ? index.correctedMember(creation, subject, name) : null);
   return {
     subject,
@@ -49,7 +50,7 @@ function describeGoods(index: EvidenceIndex, subject: string, about: readonly st
     product: index.links(subject, "product")[0],
     lot: type === "item" ? index.links(subject, "lot")[0] : null,
     origin: index.state(subject, "origin"),
-    at: made("at"),
+    at: booked?.isCounted === false ? booked.time : null,
     locode: valueAt(made("place"), "locode"),
     quantity: { value: index.state(subject, "made"), scale: 6, unit: index.state(subject, "unit") },
     void: index.state(subject, "void"),

@@ -58,7 +58,8 @@ function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: string): J
   const spec = (record === index.creatingRecord(subject) ? CREATION_EVENTS : LATER_EVENTS).get(kindOf(record));
   const corrections = index.correctionsOf(record, subject);
   if (spec === undefined || index.isVoid(record, subject)) return null;
-  const at = asMoment(index.correctedMember(record, subject, "at"));
+  const { time, isCounted } = index.correctedTime(record, subject);
+  const at = asMoment(time);
   const actor = spec.actor === undefined ? null : index.correctedMember(record, subject, spec.actor);
   const isAuthor = actor === null || valueAt(actor, "party") === record.party;
   const author = index.partyName(record.party);
@@ -81,7 +82,8 @@ function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: string): J
   };
   if (kindOf(record) !== "supply-chain.lot-made") return event;
   const published = index.records(subject).filter((one) => kindOf(one).endsWith(".published"));
-  return asStated(event, stocktakingOf(published.map((one) => one.body)));
+  const { day, place: isPlaceUnstated } = stocktakingOf(published.map((one) => one.body));
+  return asStated(event, { day: day || isCounted, place: isPlaceUnstated });
 }
 
 function eventLabelKey({ what, variant }: EventSpec, { body }: LedgerRecord, packed: Json): string {

@@ -1,4 +1,5 @@
-// Reads which of a lot's day and place are those of a count, and not of its making (protocol, section 34).
+// Reads the mark that says which of a lot's day and place are those of a count, and not of its making (protocol,
+// section 34).
 
 import type { Json } from "../canonical";
 import { valueAt } from "./values";

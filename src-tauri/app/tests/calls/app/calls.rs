@@ -326,7 +326,7 @@ fn tour_reaches_delivery_and_evidence_verifies() {
     let item = list_table(&app, "items", "all")["rows"][0]["subject"].clone();
     let file = call_ok(
         &app,
-        json!({ "call": "export", "subject": item, "record": null, "as": "evidence" }),
+        json!({ "call": "export", "subject": item, "record": null, "as": "evidence", "for": "full" }),
     );
     let anchor = call_ok(
         &app,
@@ -412,7 +412,7 @@ fn exports_are_read_back_by_their_own_readers() {
     let bytes = |kind: &str| {
         let exported = call_ok(
             &app,
-            json!({ "call": "export", "subject": item, "record": null, "as": kind }),
+            json!({ "call": "export", "subject": item, "record": null, "as": kind, "for": "full" }),
         );
         base64::engine::general_purpose::STANDARD
             .decode(exported["content"].as_str().unwrap())

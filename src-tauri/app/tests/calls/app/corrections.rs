@@ -81,7 +81,7 @@ fn epcis_export_states_the_corrected_history() {
     let (firm, departed, arrived) = corrected_journey();
     let export = |subject: Option<String>, record: Option<&str>| {
         firm.app()
-            .call(json!({ "call": "export", "subject": subject, "record": record, "as": "epcis" }))
+            .call(json!({ "call": "export", "subject": subject, "record": record, "as": "epcis", "for": "full" }))
     };
     let events = |file: Value| -> Vec<String> {
         let bytes = decode_base64(file["content"].as_str().unwrap(), "").unwrap();

@@ -164,7 +164,7 @@ fn solo_goods_migrate_once_with_their_evidence() {
     assert_eq!(body["net_grams"], 693);
     let file = call_ok(
         &app,
-        json!({ "call": "export", "subject": null, "record": entry["id"], "as": "first-evidence" }),
+        json!({ "call": "export", "subject": null, "record": entry["id"], "as": "first-evidence", "for": "full" }),
     );
     let verdict = call_ok(
         &app,

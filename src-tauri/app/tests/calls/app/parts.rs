@@ -68,7 +68,7 @@ fn order_of_500_lines_is_one_document() {
     assert!(page["timeline"][0]["payload"] == payload);
     assert_eq!(page["view"]["lines"][499]["product"], lines[499]["product"]);
     assert_eq!(page["row"]["name"]["en"], "Thing (+499)");
-    let evidence = firm.call(json!({ "call": "export", "subject": order, "record": null, "as": "evidence" }));
+    let evidence = firm.call(json!({ "call": "export", "subject": order, "as": "evidence", "for": "full" }));
     let groups = evidence["disclosure"]["groups"].to_string();
     assert!(groups.contains("P-0"), "{groups}");
 }

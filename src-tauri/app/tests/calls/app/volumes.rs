@@ -43,7 +43,7 @@ fn problem(firm: &Machine, payload: &Value) -> Value {
 }
 
 fn exported(firm: &Machine, subject: &str, format: &str) -> String {
-    let file = firm.call(json!({ "call": "export", "subject": subject, "record": null, "as": format }));
+    let file = firm.call(json!({ "call": "export", "subject": subject, "record": null, "as": format, "for": "full" }));
     String::from_utf8(STANDARD.decode(file["content"].as_str().unwrap()).unwrap()).unwrap()
 }
 

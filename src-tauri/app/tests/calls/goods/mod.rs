@@ -7,6 +7,7 @@ mod crowded;
 mod dates;
 mod labels;
 mod loss;
+mod making;
 mod passport;
 mod read_model;
 mod sightings;

@@ -215,7 +215,7 @@ fn epcis_export_links_lot_to_shipment_departure() {
     maker.submit_event("logistics.departed", json!({ "shipment": first, "mode": "rail" }));
     let export = call_ok(
         &maker.0.app,
-        json!({ "call": "export", "subject": lot, "record": null, "as": "epcis" }),
+        json!({ "call": "export", "subject": lot, "record": null, "as": "epcis", "for": "full" }),
     );
     let document: Value =
         serde_json::from_slice(&STANDARD.decode(export["content"].as_str().unwrap()).unwrap()).unwrap();

@@ -246,7 +246,7 @@ fn event_with_ten_thousand_identifiers_is_stored_whole_and_once() {
     let subject = stored[0].subject.to_string();
     let page = call_ok(&app, json!({ "call": "open", "subject": subject }));
     assert!(page.to_string().len() < 50_000);
-    let export = json!({ "call": "export", "subject": subject, "record": null, "as": "epcis-xml-1.2" });
+    let export = json!({ "call": "export", "subject": subject, "record": null, "as": "epcis-xml-1.2", "for": "full" });
     let file = call_ok(&app, export);
     let xml = convert::decode_base64(file["content"].as_str().unwrap(), "content").unwrap();
     assert!(xml.starts_with(b"<?xml") && file["name"].as_str().unwrap().ends_with(".epcis.xml"));

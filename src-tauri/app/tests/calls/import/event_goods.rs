@@ -548,7 +548,7 @@ fn capture_assumes_no_origin() {
 
 fn export(firm: &Machine, number: &str) -> Vec<u8> {
     let file =
-        firm.call(json!({ "call": "export", "subject": firm.subject("lot", number), "record": null, "as": "epcis" }));
+        firm.call(json!({ "call": "export", "subject": firm.subject("lot", number), "as": "epcis", "for": "full" }));
     decode_base64(text(&file["content"]), "content").unwrap()
 }
 

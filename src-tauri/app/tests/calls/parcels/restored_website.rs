@@ -116,12 +116,11 @@ fn a_parcels_recall_stays_in_a_folder() {
 }
 
 #[test]
-fn the_window_asks_the_website_when_its_folder_was_lost_too() {
+fn publishing_asks_the_website_when_its_folder_was_lost_too() {
     let former = ShopFixture::new();
     let host = MockStore::start();
     let site = TestFolder::new();
-    let publish =
-        json!({ "call": "passport-publish", "subject": "LAMP-1", "base_url": host.base_url(), "guarded": true });
+    let publish = json!({ "call": "passport-publish", "subject": "LAMP-1", "base_url": host.base_url() });
     let backup = ask(&former, "backup");
     start_recall(&former, &former.subject("lot", "LAMP-1"));
     let mut into_folder = publish.clone();
@@ -173,12 +172,7 @@ fn home_offers_to_read_a_website_whose_folder_is_lost() {
 #[test]
 fn the_number_of_a_lost_recall_is_not_proposed_again() {
     use goods::supply_chain::recalls::recall_cases::next_number;
-    use workspace::context::{Strictness, with_strictness};
-    let next = |firm: &ShopFixture| {
-        with_strictness(Strictness::Strict, || {
-            next_number(&firm.app.workspace().unwrap()).unwrap()
-        })
-    };
+    let next = |firm: &ShopFixture| next_number(&firm.app.workspace().unwrap()).unwrap();
     let former = ShopFixture::new();
     let backup = ask(&former, "backup");
     let lost = next(&former);

@@ -189,7 +189,9 @@ fn verify_warns_of_an_imported_recall_that_an_older_file_lacks() {
     let shipment = ship(&mill, "M-1", &to_factory, &[("KQ-771", 300), ("KQ-772", 200)]);
     take(&factory, &send(&mill, &shipment, &to_factory));
     let passport = |lot: &str| mill.call(json!({ "call": "passport-file", "subject": lot }))["content"].take();
-    let full = |lot: &str| mill.call(json!({ "call": "export", "subject": lot, "as": "evidence" }))["content"].take();
+    let full = |lot: &str| {
+        mill.call(json!({ "call": "export", "subject": lot, "as": "evidence", "for": "full" }))["content"].take()
+    };
     let files = [
         passport(&faulty),
         full(&faulty),

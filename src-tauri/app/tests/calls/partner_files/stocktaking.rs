@@ -48,14 +48,14 @@ fn a_surplus_is_as_unknown_as_the_lot_with_which_it_was_found() {
         "value": { "day": true, "place": false }, "travels": false });
     maker.sign("supply-chain.published.1", mark, json!({}));
     let lines = json!([{ "lot": maker.subject("lot", "L"), "quantity": pieces(7) }]);
-    let count = json!({ "call": "review-stock-entry", "reason": "count", "lines": lines, "strict": true });
+    let count = json!({ "call": "review-stock-entry", "reason": "count", "lines": lines });
     sign(&maker, &maker.call(count));
     assert_eq!(mark_of(&maker, "L-S1"), json!({ "day": true, "place": false }));
 
     let on_hand = json!({ "call": "stock-on-hand", "subject": lamp });
     assert_eq!(maker.call(on_hand.clone())["totals"][0], pieces(22));
     let movements = maker.call(json!({ "call": "stock-movements", "subject": maker.subject("lot", "L") }));
-    let void = json!({ "call": "review-void", "record": movements["rows"][0]["record"], "strict": true });
+    let void = json!({ "call": "review-void", "record": movements["rows"][0]["record"] });
     sign(&maker, &maker.call(void));
     assert_eq!(maker.call(on_hand)["totals"][0], pieces(20));
 }

@@ -14,7 +14,6 @@ use crate::trade_documents::{DeclarationDocument, TradeDocuments};
 use crate::valuation::Valuation;
 use ::goods::badges::types::{Badge, BadgeGoods};
 use ::goods::labels::mentions;
-use ::goods::supply_chain::lots::stocktaking::Stocktaking;
 use ::goods::{badges, serials, trace};
 use base::convert::parse_subject;
 use base::error::Result;
@@ -436,7 +435,6 @@ pub(super) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<Ca
 
 /// Where and when a lot was made. A withheld lot has no record to show.
 fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>> {
-    let stocktaking = Stocktaking::of(&PendingView::new(workspace), lot)?.if_any();
     Ok(match views::confirmed_view(workspace, lot)? {
         Some(View::Lot(view)) => {
             goods::creating_record_id(&PendingView::new(workspace), lot)?.map(|record| CaseOrigin {
@@ -445,20 +443,16 @@ fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>
                 place: view.place,
                 at: view.at,
                 origin: view.origin,
-                stocktaking,
             })
         }
         Some(View::Disclosed(goods)) if lot.as_str().starts_with("lot:") => {
             let place = goods.place();
-            place.zip(goods.facts).and_then(|(place, facts)| {
-                Some(CaseOrigin {
-                    lot: lot.to_string(),
-                    record: String::new(),
-                    place,
-                    at: facts.at?,
-                    origin: facts.origin,
-                    stocktaking,
-                })
+            goods.facts.map(|facts| CaseOrigin {
+                lot: lot.to_string(),
+                record: String::new(),
+                place,
+                at: facts.at,
+                origin: facts.origin,
             })
         }
         _ => None,

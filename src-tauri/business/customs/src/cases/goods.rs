@@ -161,7 +161,7 @@ fn line_key(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<LineKey
     Ok(match pending.disclosure_or_view_with_outbox(goods)? {
         Some(View::Lot(lot)) => Some(LineKey {
             // Processed goods originate where they were processed.
-            origin: lot.origin.or_else(|| known_country(&lot.place)),
+            origin: lot.origin.or_else(|| known_country(lot.place.as_ref()?)),
             product: lot.product,
         }),
         Some(View::Disclosed(goods)) => goods.facts.and_then(|facts| {

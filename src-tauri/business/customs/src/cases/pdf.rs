@@ -60,13 +60,12 @@ pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<Cust
     for origin in case::lot_origins(workspace, &consignment)? {
         let record = parse_record_id(&origin.record);
         let lot = parse_subject(&origin.lot)?;
-        let unstated = origin.stocktaking.unwrap_or_default();
         lot_origins.push(Origin {
             name: names::row(workspace, &lot)?.name,
             lot: subject_number(&origin.lot)?,
             maker: manufacturer_name(workspace, &origin.lot)?,
-            place: (!unstated.place).then_some(origin.place),
-            at: (!unstated.day).then_some(days::end_of(days::day_of_event(&origin.at))?),
+            place: origin.place,
+            at: origin.at.map(|at| days::end_of(days::day_of_event(&at))).transpose()?,
             record,
         });
         source_records.extend(record.map(|record| (record, Vec::new())));

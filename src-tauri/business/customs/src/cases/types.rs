@@ -263,16 +263,12 @@ pub struct CaseOrigin {
     pub lot: String,
     /// RecordId of the production record; empty if the lot's records are withheld.
     pub record: String,
-    /// Place of production.
-    pub place: Place,
-    /// Time of production.
-    pub at: EventTime,
+    /// Place of production, if anybody has stated it.
+    pub place: Option<Place>,
+    /// Time of production, if anybody has stated it.
+    pub at: Option<EventTime>,
     /// Country of origin, as declared by its maker.
     pub origin: Option<String>,
-    /// If the time or place is that of a count, and not of production.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
-    pub stocktaking: Option<::goods::supply_chain::lots::stocktaking::Stocktaking>,
 }
 
 /// Messages for China's customs client.

@@ -93,6 +93,8 @@ pub struct Event {
     pub retraction: Option<Retraction>,
     /// The record that it was exported from.
     pub exported_from: Option<Hash>,
+    /// An export of ours first counts a lot with it, of whose making nobody knows.
+    pub opens_stock: bool,
     /// Its position in the order of capture.
     pub arrival: usize,
 }
@@ -131,6 +133,7 @@ impl Event {
             inputs: list(&summary.inputs, &summary.input_quantities),
             transformation: transformation.unwrap_or_else(|| subject.to_string()),
             retraction: extensions.get("errorDeclaration").map(Retraction::declared_by),
+            opens_stock: summary.biz_step.as_deref() == Some("stock_taking") && !described.is_empty(),
             exported_from: attribute(&extensions, "record").and_then(|id| id.parse().ok()),
             subject,
             arrival,
@@ -152,7 +155,7 @@ impl Event {
     }
 
     pub fn is_receipt(&self) -> bool {
-        self.step == "receiving"
+        self.step == "receiving" || self.opens_stock
     }
 
     pub(crate) fn all_goods(&self) -> impl Iterator<Item = &Goods> {

@@ -13,7 +13,6 @@ use serde_json::json;
 use std::collections::BTreeSet;
 use std::path::Path;
 use workspace::backup::{list_folder, restores};
-use workspace::context::is_guarded;
 use workspace::open_ledger::Workspace;
 
 /// The local store's namespace of the restore after which all pages of a folder were last read, by folder or by site.
@@ -155,9 +154,9 @@ pub struct PageGuard<'a> {
 }
 
 impl<'a> PageGuard<'a> {
-    /// Only the window asks the web, and only on a ledger that has lost blocks.
+    /// It asks the web only on a ledger that has lost blocks.
     pub fn new(workspace: &'a Workspace, base_url: &str) -> Result<Self> {
-        let asks_web = is_guarded() && !restores::lost_periods(workspace)?.is_empty();
+        let asks_web = !restores::lost_periods(workspace)?.is_empty();
         let public = asks_web.then(|| PublicSite::new(workspace, base_url).ok());
         Ok(Self {
             workspace,

@@ -39,7 +39,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
 
 pub(super) fn lot_facts(records: Option<&LotRecords>) -> TradeFacts {
     TradeFacts {
-        date: records.map(|records| day_of_event(&records.at).to_string()),
+        date: records.map(|records| day_of_event(&records.making.booked).to_string()),
         ..TradeFacts::default()
     }
 }

@@ -1,8 +1,12 @@
 //! Exports records as EPCIS 2.0 events (GS1, June 2022); imported events are passed through unchanged.
 
+mod audience;
+
 use super::lot_identity::carton_number;
 use super::lots::lot_numbers::qualified_number;
+use super::lots::making;
 use crate::serials;
+pub use audience::disclosed_document;
 use base::convert::any_language;
 use base::error::{ErrorCode, Result, UserError};
 use formats::gs1::label::escape;
@@ -12,6 +16,7 @@ use systems::logistics::records::{Package, Packed};
 use systems::shared::codes::normalise;
 use systems::shared::goods::{EventTime, Place, Quantity, Unit};
 use systems::supply_chain::epcis::parse;
+use systems::supply_chain::making::Making;
 use systems::supply_chain::records::{AdjustmentReason, Inspected, SerialMade, SeriesMade, StockAdjusted};
 use systems::view::Row;
 use systems::{Payload, State};
@@ -29,17 +34,28 @@ const PACKAGES_PER_EVENT: usize = 50;
 /// Serial numbers in one event of a series.
 const SERIALS_PER_EVENT: usize = 5_000;
 
-/// Builds a capture document from the corrected records that map to events, and validates it by parsing it back.
+/// Builds a capture document from the corrected records that map to events.
 pub fn capture_document(workspace: &Workspace, records: Vec<DecodedRecord>) -> Result<String> {
     let mut events = Vec::new();
     for decoded in &corrected::apply(workspace, records)? {
-        match &decoded.payload {
-            Payload::EventCaptured(foreign) => {
-                events.push(captured::whole(workspace, &decoded.stored.record.id(), foreign)?.text);
-            }
-            _ => events.extend(record_events(workspace, decoded)?.iter().map(Value::to_string)),
-        }
+        events.extend(event_texts(workspace, decoded)?);
     }
+    document(workspace, &events)
+}
+
+/// The events of a record with all that it states.
+fn event_texts(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<String>> {
+    Ok(match &decoded.payload {
+        Payload::EventCaptured(foreign) => vec![captured::whole(workspace, &decoded.stored.record.id(), foreign)?.text],
+        _ => record_events(workspace, decoded)?
+            .iter()
+            .map(Value::to_string)
+            .collect(),
+    })
+}
+
+/// Puts events into a capture document, and validates it by parsing it back.
+fn document(workspace: &Workspace, events: &[String]) -> Result<String> {
     if events.is_empty() {
         return Err(ErrorCode::ExportNoEvents.into());
     }
@@ -74,19 +90,10 @@ fn record_events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<V
     };
     Ok(match &decoded.payload {
         Payload::LotMade(made) => {
-            let lot = ExportedLot::of(workspace, &own("lot", &made.number)?, Some(&made.quantity))?;
-            let event = |lot: ExportedLot| {
-                let goods = json!({ "quantityList": [&lot.element] });
-                lot.describe(object_event(
-                    &record,
-                    "ADD",
-                    "commissioning",
-                    &made.at,
-                    Some(&made.place),
-                    goods,
-                ))
-            };
-            lot.map(event).into_iter().collect()
+            let subject = own("lot", &made.number)?;
+            let lot = ExportedLot::of(workspace, &subject, Some(&made.quantity))?;
+            let making = making::of(&PendingView::new(workspace), &subject)?;
+            Vec::from_iter(lot.zip(making).map(|(lot, making)| lot.first_event(&record, &making)))
         }
         Payload::SerialMade(made) => {
             let event = serial_event(decoded, made);
@@ -125,7 +132,9 @@ fn record_events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<V
         Payload::Packed(packed) => packing_events(workspace, &record, packed)?,
         Payload::StockAdjusted(entry) => Vec::from_iter(stock_event(workspace, &record, entry)?),
         Payload::Inspected(one) => vec![inspection_event(workspace, &record, one)?],
-        other => movement_event(&record, other).into_iter().collect(),
+        other => Vec::from_iter(
+            movement(other).map(|(shipment, step, at, place)| shipment_event(&record, shipment, step, at, place)),
+        ),
     })
 }
 
@@ -174,6 +183,25 @@ impl ExportedLot {
             product,
             gtin,
         }))
+    }
+
+    /// Its commissioning. If nobody has said when it was made, it was only observed when it was counted or received.
+    fn first_event(&self, record: &str, making: &Making) -> Value {
+        let goods = json!({ "quantityList": [&self.element] });
+        if making.is_dated {
+            let place = making.place.as_ref();
+            return self.describe(object_event(
+                record,
+                "ADD",
+                "commissioning",
+                &making.booked,
+                place,
+                goods,
+            ));
+        }
+        let mut event = object_event(record, "OBSERVE", "stock_taking", &making.booked, None, goods);
+        event["sealroad:goods"] = json!([self.description]);
+        event
     }
 
     /// Adds the lot to an event that commissions it or its units.
@@ -285,13 +313,13 @@ fn inspection_event(workspace: &Workspace, record: &str, one: &Inspected) -> Res
     ))
 }
 
-/// The event of a shipment movement.
-fn movement_event(record: &str, payload: &Payload) -> Option<Value> {
+/// The shipment, business step, time and place of a movement.
+fn movement(payload: &Payload) -> Option<(&Subject, &'static str, &EventTime, Option<&Place>)> {
     Some(match payload {
-        Payload::Departed(one) => shipment_event(record, &one.shipment, "departing", &one.at, Some(&one.place)),
-        Payload::Arrived(one) => shipment_event(record, &one.shipment, "arriving", &one.at, Some(&one.place)),
-        Payload::Delivered(one) => shipment_event(record, &one.shipment, "receiving", &one.at, Some(&one.place)),
-        Payload::HandoverAccepted(one) => shipment_event(record, &one.shipment, "accepting", &one.at, None),
+        Payload::Departed(one) => (&one.shipment, "departing", &one.at, Some(&one.place)),
+        Payload::Arrived(one) => (&one.shipment, "arriving", &one.at, Some(&one.place)),
+        Payload::Delivered(one) => (&one.shipment, "receiving", &one.at, Some(&one.place)),
+        Payload::HandoverAccepted(one) => (&one.shipment, "accepting", &one.at, None),
         _ => return None,
     })
 }

@@ -94,6 +94,16 @@ impl PageHooks for SupplyChain {
 }
 
 impl SigningHooks for SupplyChain {
+    /// A lot without a day of making is counted now.
+    fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
+        if let Payload::LotMade(lot) = payload
+            && lot.booked().is_none()
+        {
+            lot.counted = Some(lots::making::now(workspace)?);
+        }
+        Ok(None)
+    }
+
     fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         // The rules refuse a second item with a serial number, but do not look into series.
         if let Payload::SerialMade(item) = payload

@@ -267,7 +267,7 @@ fn trace_node(workspace: &Workspace, subject: &Subject, step: i32) -> Result<Tra
         day: None,
     };
     let (time, origin, place) = match workspace.confirmed_state(subject)?.as_deref() {
-        Some(State::Lot(lot)) => (lot.at, lot.origin.clone(), country_of(&lot.place)),
+        Some(State::Lot(lot)) => (lot.at, lot.origin.clone(), lot.place.as_ref().and_then(country_of)),
         Some(State::Serial(item)) => (item.at, None, country_of(&item.place)),
         Some(State::Shipment(shipment)) => {
             let transport = node.row.transport.as_ref();
@@ -291,7 +291,12 @@ fn trace_node(workspace: &Workspace, subject: &Subject, step: i32) -> Result<Tra
         firm.name = goods.maker;
     }
     let pending = workspace::query::pending::PendingView::new(workspace);
-    node.day = making::stated_day(&pending, subject, time, founding.as_ref())?.map(|day| day.to_string());
+    let day = match &founding {
+        Some(Payload::SerialMade(made)) => Some(making::local_day(Some(&made.at), time)),
+        _ if subject.type_name() == "item" => Some(making::local_day(None, time)),
+        _ => making::stated_day(&pending, subject)?,
+    };
+    node.day = day.map(|day| day.to_string());
     let named = match &founding {
         Some(Payload::Processed(step)) => step.place.country.clone(),
         Some(Payload::SerialMade(made)) => made.place.country.clone(),

@@ -17,6 +17,7 @@ use goods::events::resolver::Resolver;
 use goods::events::types::EventGoodsState::{Changed, Matched, New, Skipped, Voided};
 use goods::supply_chain::lots::lot_numbers::qualified_number;
 use goods::supply_chain::lots::origin::Origin;
+use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::codes::Gtin;
@@ -288,13 +289,19 @@ impl<'a> Planner<'a> {
             subject,
             line,
             transformations: lot.transformations.iter().copied().cloned().collect(),
+            // The event that receives or uses goods tells nothing of their making.
+            unstated: Stocktaking {
+                day: lot.is_bought_in,
+                place: lot.is_bought_in || first.place.is_none(),
+            },
             made: LotMade {
                 number,
                 product: product.subject,
                 quantity,
                 net_grams: None,
-                place,
-                at: first.at.clone(),
+                place: Some(place),
+                at: Some(first.at.clone()),
+                counted: None,
                 origin: origin.unwrap_or_default(),
                 maker: None,
                 serials: None,
@@ -378,8 +385,9 @@ impl<'a> Planner<'a> {
             maker: None,
             reason,
             quantity,
-            place: earlier.map(|first| self.place(first)),
-            at: earlier.map(|first| first.at.clone()),
+            place: earlier.filter(|_| state.place.is_some()).map(|first| self.place(first)),
+            at: earlier.filter(|_| !state.counted).map(|first| first.at.clone()),
+            counted: earlier.filter(|_| state.counted).map(|first| first.at.clone()),
             note: i18n::translate(self.plan.language, "mapping.correction-note", &[]),
         };
         self.plan

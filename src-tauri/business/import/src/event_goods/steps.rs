@@ -5,6 +5,7 @@ use base::i18n::{self, Language};
 use base::sort::IndirectSort;
 use goods::events::types::{EventGoodsLine, EventGoodsReport, EventGoodsState};
 use goods::serials::series::issue_list;
+use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::Subject;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,6 +50,7 @@ pub(super) struct NewLot {
     pub(super) transformations: BTreeSet<String>,
     /// Its record, unless a processing makes it, which needs no origin. An unknown origin is empty.
     pub(super) made: LotMade,
+    pub(super) unstated: Stocktaking,
 }
 
 /// A processing with the lots that it makes.
@@ -155,10 +157,10 @@ impl GoodsPlan {
             let made = lots.iter().filter(|lot| !processed.contains(&lot.subject));
             let (waiting, made): (Vec<&NewLot>, Vec<&NewLot>) = made.partition(|lot| lot.made.origin.is_empty());
             let mut steps = self.steps.clone();
-            steps.extend(
-                made.into_iter()
-                    .map(|lot| Step::new(Payload::LotMade(lot.made.clone()), lot.line)),
-            );
+            for lot in made {
+                let records = lot.unstated.lot_records(workspace, lot.made.clone())?;
+                steps.extend(records.into_iter().map(|(payload, _)| Step::new(payload, lot.line)));
+            }
             let first_run = steps.len();
             steps.extend(runs.iter().map(|run| Step {
                 payload: Payload::Processed(run.record.clone()),

@@ -316,13 +316,13 @@ impl Plan {
             .collect();
         let prefix = day_of(self.at.time).format("%y%m%d").to_string();
         let mut origin = |product: &Subject| Ok(origins.get(product).cloned().unwrap_or_default());
-        for (subject, lot) in self
+        for (_, lot) in self
             .stock
             .cover(run.workspace, needed, (&prefix, &mut origin, self.at.time))?
         {
             let place = country_place(&lot.origin);
             self.new_lots
-                .extend(lot_records(run.workspace, (&subject, &lot), &place, &self.at)?);
+                .extend(lot_records(run.workspace, &lot, &place, &self.at)?);
             if let Some(shortage) = self
                 .report
                 .shortages

@@ -176,7 +176,7 @@ fn origin_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Stri
         Some(State::Lot(lot)) => lot
             .origin
             .clone()
-            .or_else(|| lot.place.locode.as_ref()?.get(..2).map(str::to_owned)),
+            .or_else(|| lot.place.as_ref()?.locode.as_ref()?.get(..2).map(str::to_owned)),
         _ => match pending.disclosure_or_view_with_outbox(subject)? {
             Some(View::Disclosed(lot)) => lot.facts.and_then(|facts| facts.origin),
             _ => None,

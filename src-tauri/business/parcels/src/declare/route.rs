@@ -162,10 +162,14 @@ pub(super) fn eu_warehouse(pending: &PendingView<'_>, subject: &Subject) -> Resu
     let Some(State::Lot(lot)) = state.as_deref() else {
         return Ok(None);
     };
+    // Stock that was entered without a place lies with our firm.
+    let Some(place) = &lot.place else {
+        return Ok(Some(home_country(pending)?).filter(|home| is_in_eu(home)));
+    };
     let country = known_country(&Place {
-        name: lot.place.name.clone(),
+        name: place.name.clone(),
         country: None,
-        locode: lot.place.locode.clone(),
+        locode: place.locode.clone(),
         gln: None,
         point: None,
     });

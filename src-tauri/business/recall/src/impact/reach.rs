@@ -7,7 +7,6 @@ use base::error::Result;
 use goods::events::links::EventLinks;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use systems::Payload;
 use systems::shared::context::type_of;
 use systems::supply_chain::state::LotState;
 use workspace::query::parallel::read_each;
@@ -17,8 +16,6 @@ pub(super) struct ReachedLot {
     pub(super) tier: u32,
     /// None for another firm's lot without a disclosure.
     pub(super) state: Option<LotState>,
-    /// The record that made it, if we may read that.
-    pub(super) founding: Option<Payload>,
     /// False if only `items` are affected.
     pub(super) is_whole: bool,
     /// Its affected items.
@@ -47,12 +44,9 @@ impl Reach {
             }
             return Ok(None);
         }
-        let founding = state.as_ref().map(|lot| snapshot.founding(subject, lot));
-        let founding = founding.transpose()?.flatten();
         Ok(Some(self.lots.entry(subject.clone()).or_insert(ReachedLot {
             tier,
             state,
-            founding,
             is_whole: true,
             items: Vec::new(),
         })))

@@ -435,12 +435,11 @@ impl<'a> Report<'a> {
         }
         self.sums.add(&goods, lot.tier, unit, parts);
         let at_stage = |stage| quantity(at.get(&stage).copied().unwrap_or_default());
-        let made = state.map(|state| making::stated_day(&self.pending, subject, state.at, lot.founding.as_ref()));
         Ok(Some(ImpactLot {
             goods,
             own,
             tier: lot.tier,
-            made: made.transpose()?.flatten().map(|day| day.to_string()),
+            made: making::stated_day(&self.pending, subject)?.map(|day| day.to_string()),
             whole: lot.is_whole,
             quantity: quantity(at.values().copied().fold(used + written_off, i64::saturating_add)),
             stock: at_stage(ImpactStage::Stock),

@@ -166,10 +166,11 @@ impl Conditions {
     }
 
     /// `place` is that of a lot's record.
-    fn meets_site(&self, place: &StoredPlace, unstated: Stocktaking) -> Meets {
+    fn meets_site(&self, place: Option<&StoredPlace>, unstated: Stocktaking) -> Meets {
         match &self.site {
-            Some(site) if !is_site(place, site) && unstated.place => Meets::Unknown,
-            Some(site) => is_site(place, site).into(),
+            Some(site) if place.is_some_and(|place| is_site(place, site)) => Meets::Yes,
+            Some(_) if unstated.place => Meets::Unknown,
+            Some(_) => Meets::No,
             None => Meets::Yes,
         }
     }
@@ -187,17 +188,16 @@ impl Conditions {
             return Ok(Meets::Yes);
         }
         let lot = snapshot.lot(subject)?;
-        let unstated = Stocktaking::of(&PendingView::new(snapshot.workspace), subject)?;
+        let making = making::of(&PendingView::new(snapshot.workspace), subject)?;
+        let unstated = making.as_ref().map(Stocktaking::from).unwrap_or_default();
         // Of a lot without a disclosure neither place nor day is known, and so neither rules it out.
         let by_site = lot
             .as_ref()
-            .map_or(Meets::Yes, |lot| self.meets_site(&lot.place, unstated));
+            .map_or(Meets::Yes, |lot| self.meets_site(lot.place.as_ref(), unstated));
         if by_site == Meets::No {
             return Ok(Meets::No);
         }
-        let founding = lot.as_ref().map(|lot| snapshot.founding(subject, lot));
-        let founding = founding.transpose()?.flatten();
-        let made = lot.as_ref().map(|lot| making::made_on(lot.at, founding.as_ref()));
+        let made = making.map(|making| node::calendar::day_of_event(&making.booked));
         let named = LotRecords::read(&PendingView::new(snapshot.workspace), subject)?.and_then(|records| records.maker);
         let maker = named.or_else(|| making::maker(subject, None));
         let maker = maker.map(|who| names::resolve(snapshot.workspace, &who)).transpose()?;

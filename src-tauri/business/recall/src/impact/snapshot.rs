@@ -18,7 +18,6 @@ use systems::{Entry, KindId, Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, rows, twins};
 use workspace::records::parts;
-use workspace::records::subjects::parse_payload;
 
 /// The ledger as it will be once the outbox is confirmed.
 pub(super) struct Snapshot<'a> {
@@ -147,18 +146,6 @@ impl<'a> Snapshot<'a> {
             found.retain(|subject| !self.pending.get(subject).is_some_and(is_void));
         }
         Ok(found)
-    }
-
-    /// The record that made a lot, with all its inputs; none if the lot is withheld.
-    pub(super) fn founding(&self, subject: &Subject, lot: &LotState) -> Result<Option<Payload>> {
-        let confirmed = self.workspace.node.creation(subject)?.into_iter();
-        let waiting = self.waiting.get(subject).into_iter().flatten().cloned();
-        let mut records = confirmed.map(|stored| stored.record).chain(waiting);
-        let founding = records.find(|record| record.id() == lot.founded);
-        let payload = founding.as_ref().and_then(parse_payload);
-        payload
-            .map(|payload| parts::join(self.workspace, payload, &[]))
-            .transpose()
     }
 
     /// A subject's standing records of one kind with their authors, oldest first; closing records are not joined.

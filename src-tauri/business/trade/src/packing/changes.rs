@@ -28,7 +28,6 @@ use systems::logistics::records::{Package, Packed, ShipmentPlanned};
 use systems::shared::goods::{EventTime, PartyRef, Place};
 use systems::supply_chain::records::LotMade;
 use systems::{Payload, State};
-use workspace::context::is_strict;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -146,29 +145,21 @@ fn plan_record(
 }
 
 /// The records of a lot for goods that are packed here and now, and were not in the books.
-pub fn lot_records(
-    workspace: &Workspace,
-    (subject, lot): (&Subject, &LotToMake),
-    place: &Place,
-    at: &EventTime,
-) -> Result<Vec<Change>> {
-    let mut changes = vec![public(Payload::LotMade(LotMade {
+pub fn lot_records(workspace: &Workspace, lot: &LotToMake, place: &Place, at: &EventTime) -> Result<Vec<Change>> {
+    let made = LotMade {
         number: lot.number.clone(),
         product: lot.product.clone(),
         quantity: lot.quantity.clone(),
         net_grams: None,
-        place: place.clone(),
-        at: at.clone(),
+        place: Some(place.clone()),
+        at: Some(at.clone()),
+        counted: None,
         origin: lot.origin.clone(),
         maker: None,
         serials: None,
         brought: None,
-    }))];
-    // Released scripts find the records of a packing by their positions.
-    if is_strict() {
-        changes.extend(Stocktaking::WHOLE.change(workspace, subject)?);
-    }
-    Ok(changes)
+    };
+    Stocktaking::WHOLE.lot_records(workspace, made)
 }
 
 /// Where and when goods are packed unless the input says: as the packing that this replaces, by the departure, or now.
@@ -371,9 +362,7 @@ pub(super) fn pack(
         origin.country().map(str::to_owned).ok_or_else(unknown)
     };
     for (lot, made) in stock.cover(workspace, demand(cartons), (&prefix, &mut origin_of, at.time))? {
-        planned
-            .changes
-            .extend(lot_records(workspace, (&lot, &made), &place, &at)?);
+        planned.changes.extend(lot_records(workspace, &made, &place, &at)?);
         (target.catalogue).add_goods(lot, made.product.clone(), Some(made.origin.clone()));
         planned.left_out.extend(younger_lot(&pending, &made.product, made_by)?);
         planned.made.push(made);

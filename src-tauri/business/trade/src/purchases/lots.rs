@@ -21,12 +21,10 @@ use systems::Payload;
 use systems::shared::goods::{EventTime, Quantity};
 use systems::shared::stock::uses;
 use systems::supply_chain::records::LotMade;
-use workspace::context::is_strict;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
-use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::signing::correction::{Correction, Step};
 
@@ -113,12 +111,10 @@ impl Booking<'_> {
             };
             return Err(used_refusal(workspace, &Stock::new(lot, None), &line.number, &gone)?);
         }
-        let made = self.entry.made.as_ref().unwrap_or(self.at);
-        if Some(made) != before.made.as_ref().or_else(|| self.delivery.arrived()) {
-            redate_lot(workspace, self.plan, lot, made.clone())?;
-        }
         let mark = Stocktaking::of(&PendingView::new(workspace), lot)?;
-        if mark.if_any().is_some() && self.entry.made != before.made {
+        let is_restated = self.entry.made != before.made;
+        if is_restated || (self.entry.made.is_none() && Some(self.at) != self.delivery.arrived()) {
+            redate_lot(workspace, self.plan, lot, self.entry.made.clone(), self.at.clone())?;
             let day = self.entry.made.is_none();
             self.changes.extend(Stocktaking { day, ..mark }.change(workspace, lot)?);
         }
@@ -166,21 +162,19 @@ impl Booking<'_> {
             product: article.our_product.clone(),
             quantity: article.quantity(received),
             net_grams: None,
-            place: view.legs.first().ok_or(ErrorCode::BadRecord)?.from.clone(),
-            at: self.entry.made.as_ref().unwrap_or(self.at).clone(),
+            place: Some(view.legs.first().ok_or(ErrorCode::BadRecord)?.from.clone()),
+            at: Some(self.entry.made.as_ref().unwrap_or(self.at).clone()),
+            counted: None,
             origin: origin.ok_or_else(|| ErrorCode::PurchaseOrigin.at("origin").with("value", &number))?,
             maker: Some(view.consignor),
             serials: None,
             brought: None,
         };
-        self.changes.push((Payload::LotMade(made), PrivateValues::new()));
+        self.changes.extend(self.stocktaking().lot_records(workspace, made)?);
         self.changes.extend(new.changes);
         // The subject may have been that of a void lot with an expiry date.
         if expiry::of(&pending, &new.lot)? != expires {
             self.changes.push(expiry::change(&new.lot, expires));
-        }
-        if is_strict() {
-            self.changes.extend(self.stocktaking().change(workspace, &new.lot)?);
         }
         if self.supplier_numbers(line).is_empty() {
             self.changes.push(may_hold(workspace, &new.lot, BTreeSet::new())?);

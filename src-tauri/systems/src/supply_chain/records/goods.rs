@@ -4,7 +4,7 @@ use super::parse_gtin;
 use crate::rule_set::deserialize_later_member;
 use crate::shared::amendment::{Amendable, Lifecycle};
 use crate::shared::check;
-use crate::shared::context::{AccessSet, Result, require};
+use crate::shared::context::{AccessSet, Result, Violation, require};
 use crate::shared::goods::{EventTime, LocalText, PartyRef, Place, Quantity, Unit};
 use crate::shared::provenance::Provenance;
 use crate::shared::record_body::{RecordBody, encode_part, own_subject, parse_subject};
@@ -120,10 +120,27 @@ pub struct LotMade {
     /// Net mass of the whole lot in grams, when the quantity is not a mass; lets the mass balance of processing be checked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub net_grams: Option<i64>,
-    /// Where.
-    pub place: Place,
-    /// When.
-    pub at: EventTime,
+    /// Where it was made. From rule set 6 on it is left out if nobody knows.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    pub place: Option<Place>,
+    /// When it was made. From rule set 6 on it is left out if nobody knows.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    pub at: Option<EventTime>,
+    /// In place of `at`: when it was counted or received. The composer sets it to now if both are left out.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    pub counted: Option<EventTime>,
     /// Country of origin, ISO 3166-1 alpha-2 (not the country of dispatch).
     pub origin: String,
     /// The maker, if not the author; the record is then entered on its behalf.
@@ -135,6 +152,14 @@ pub struct LotMade {
     /// Provenance, if it was migrated from another ledger.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub brought: Option<Provenance>,
+}
+
+impl LotMade {
+    /// When it enters the books. A valid record has that.
+    #[must_use]
+    pub fn booked(&self) -> Option<&EventTime> {
+        self.at.as_ref().or(self.counted.as_ref())
+    }
 }
 
 impl RecordBody for LotMade {
@@ -150,8 +175,14 @@ impl RecordBody for LotMade {
                 "net_grams",
             )?;
         }
-        check::place(&self.place, "place")?;
-        check::event_time(&self.at, "at")?;
+        if let Some(place) = &self.place {
+            check::place(place, "place")?;
+        }
+        match (&self.at, &self.counted) {
+            (Some(at), None) => check::event_time(at, "at")?,
+            (None, Some(counted)) => check::event_time(counted, "counted")?,
+            _ => return Err(Violation::new("supply-chain.made-or-counted", "at")),
+        }
         check::country(&self.origin, "origin")?;
         if let Some(maker) = &self.maker {
             check::party_ref(maker, "maker")?;
@@ -177,7 +208,7 @@ impl RecordBody for LotMade {
     }
 
     fn event_time(&self) -> Option<&EventTime> {
-        Some(&self.at)
+        self.booked()
     }
 
     fn provenance(&self) -> Option<&Provenance> {

@@ -152,6 +152,13 @@ pub struct Corrected {
     /// The corrected time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at: Option<EventTime>,
+    /// In place of `at`: when a lot was counted or received whose day of making nobody knows; from rule set 6 on.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    pub counted: Option<EventTime>,
     /// The corrected country of origin, for a lot; from rule set 3 on.
     #[serde(
         default,
@@ -179,7 +186,8 @@ impl Corrected {
     /// Whether it gives any new value.
     #[must_use]
     pub const fn has_values(&self) -> bool {
-        self.quantity.is_some() || self.place.is_some() || self.at.is_some() || self.has_source()
+        let has_time = self.at.is_some() || self.counted.is_some();
+        self.quantity.is_some() || self.place.is_some() || has_time || self.has_source()
     }
 }
 
@@ -194,6 +202,10 @@ impl RecordBody for Corrected {
         }
         if let Some(at) = &self.at {
             check::event_time(at, "at")?;
+        }
+        if let Some(counted) = &self.counted {
+            require(self.at.is_none(), "supply-chain.made-or-counted", "counted")?;
+            check::event_time(counted, "counted")?;
         }
         if let Some(origin) = &self.origin {
             check::country(origin, "origin")?;
@@ -212,7 +224,7 @@ impl RecordBody for Corrected {
     }
 
     fn event_time(&self) -> Option<&EventTime> {
-        self.at.as_ref()
+        self.at.as_ref().or(self.counted.as_ref())
     }
 
     /// Only the original of a withdrawn inspection tells who has confirmed it.

@@ -214,10 +214,10 @@ export function OriginSteps(props: { file: CaseFile; filing: string }) {
           <li key={one.lot} className="sr-line">
             <SubjectLink id={one.lot} names={names} />
             <ConcernChips filing={props.filing} goods={one.lot} />
-            {!one.stocktaking?.place && <span>{f.place(one.place)}</span>}
+            {one.place && <span>{f.place(one.place)}</span>}
             {one.origin && <span>{f.country(one.origin)}</span>}
-            {one.stocktaking?.day && <span>{t("stock.counted-on")}</span>}
-            {one.record ? <Link href={recordUrl(one.record)}>{f.eventDay(one.at)}</Link> : f.eventDay(one.at)}
+            {one.at &&
+              (one.record ? <Link href={recordUrl(one.record)}>{f.eventDay(one.at)}</Link> : f.eventDay(one.at))}
           </li>
         ))}
       </ol>

@@ -59,9 +59,10 @@ function useCurrentPlace(row: Row): string | null {
   return row.shipment && f.localPart(f.local(row.place));
 }
 
-function LotFacts({ view, detail: { row, names, stocktaking } }: { view: LotView; detail: Detail }) {
+function LotFacts({ view, detail: { row, names } }: { view: LotView; detail: Detail }) {
   const { t, f } = useLocale();
   const currentPlace = useCurrentPlace(row);
+  const booked = view.at ?? view.counted;
   const inputs = [...new Set(view.inputs.map((input) => input.subject))];
   return (
     <Facts
@@ -73,12 +74,14 @@ function LotFacts({ view, detail: { row, names, stocktaking } }: { view: LotView
         [t("goods.now"), currentPlace],
         [t("goods.went-with"), row.shipment && <SubjectLink key="s" id={row.shipment} names={names} />],
         [t("goods.from"), inputs.length > 0 && <SubjectLinks key="i" ids={inputs} names={names} />],
-        [t("goods.made-at"), view.origin && !stocktaking?.place && f.localPart(f.place(view.place))],
+        [t("goods.made-at"), view.origin && view.place && f.localPart(f.place(view.place))],
         [
-          t(stocktaking?.day ? "stock.counted-on" : "goods.made-on"),
-          <time key="t" title={view.at.time}>
-            <LocalTime time={view.at} place={view.place} />
-          </time>,
+          t(view.at ? "goods.made-on" : "stock.counted-on"),
+          booked && (
+            <time key="t" title={booked.time}>
+              <LocalTime time={booked} place={view.place} />
+            </time>
+          ),
         ],
         [t("columns.owner"), <SubjectLink key="o" id={view.owner} names={names} />],
         [t("goods.maker"), view.maker && <PartyLink who={view.maker} names={names} />],

@@ -7,7 +7,7 @@ import { useLocale } from "../../../shared/format/format";
 import { ExpiryDate } from "../../../shared/goods/ExpiryDate";
 import { useSession } from "../../../shared/session/session";
 
-export function GoodsFigures({ detail: { view, row, expires, stocktaking } }: { detail: Detail }) {
+export function GoodsFigures({ detail: { view, row, expires } }: { detail: Detail }) {
   const { t, f } = useLocale();
   const stock = useCall({ call: "stock-on-hand", subject: row.subject, offset: 0 }).data;
   const isOurs = row.subject.startsWith(`${row.type}:${useSession().party}:`);
@@ -25,8 +25,8 @@ export function GoodsFigures({ detail: { view, row, expires, stocktaking } }: { 
         sum(t("stock.gone-of-product"), isHeldLot && gone?.value ? [gone] : undefined, "refused"),
         sum(t("stock.recalled"), stock?.recalled, "refused"),
         sum(t("stock.places.in-transit"), stock?.under_way),
-        lot && !stocktaking?.day && { label: t("goods.made"), value: f.quantity(lot.made) },
-        lot && !lot.origin && { label: t("goods.made-at"), value: f.localPart(f.place(lot.place)) },
+        lot?.at && { label: t("goods.made"), value: f.quantity(lot.made) },
+        lot?.place && !lot.origin && { label: t("goods.made-at"), value: f.localPart(f.place(lot.place)) },
         lot?.origin && { label: t("fields.origin"), value: `${f.country(lot.origin)} (${lot.origin})` },
         lot && expires && { label: t("fields.expires"), value: <ExpiryDate expires={expires} /> },
       ]}

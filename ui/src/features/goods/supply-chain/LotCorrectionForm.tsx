@@ -1,6 +1,6 @@
 // The form that corrects a lot. It sends only what the user has changed, so that a colleague's correction stays.
 
-import type { Detail, LotDetails, LotView, Stocktaking } from "../../../api/generated";
+import type { Detail, LotDetails, LotView } from "../../../api/generated";
 import { useSubject } from "../../../api/hooks";
 import { ButtonRow } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
@@ -22,14 +22,14 @@ const MAKER: Field = { path: "maker", type: "who", optional: true };
 const COUNTED_AT: Field = { path: "counted_at", type: "when", label: "stock.counted-on" };
 
 /** A day or place of production that nobody has stated stays empty, until the user states it. */
-const fieldsOf = (lot: LotView, unstated?: Stocktaking): Field[] => [
+const fieldsOf = (lot: LotView): Field[] => [
   NUMBER,
   PRODUCT_WITH_UNIT,
   { ...QUANTITY, label: "goods.made" },
   { path: "origin", type: "country", optional: lot.origin === null },
-  { path: "place", type: "place", site: true, optional: unstated?.place, label: "goods.made-at" },
-  { ...AT, optional: unstated?.day, label: "goods.made-on" },
-  ...(unstated?.day ? [COUNTED_AT] : []),
+  { path: "place", type: "place", site: true, optional: !lot.place, label: "goods.made-at" },
+  { ...AT, optional: !lot.at, label: "goods.made-on" },
+  ...(lot.at ? [] : [COUNTED_AT]),
   { path: "expires", type: "day", optional: true },
   ...(lot.inputs.length > 0 ? [] : [MAKER]),
   { path: "note", type: "text", optional: true, wide: true, label: "stock.public-reason" },
@@ -54,11 +54,8 @@ const comparable = (body: Body, { path, type }: Field) =>
 function CorrectionForm(props: { page: FormPageProps; detail: Detail; lot: LotView; saved?: FormValues }) {
   const { page, detail, lot } = props;
   const { t } = useLocale();
-  const fields = fieldsOf(lot, detail.stocktaking);
-  const making = {
-    ...(detail.stocktaking?.day && { at: null, counted_at: lot.at }),
-    ...(detail.stocktaking?.place && { place: null }),
-  };
+  const fields = fieldsOf(lot);
+  const making = { at: lot.at ?? null, place: lot.place ?? null, counted_at: lot.counted };
   const current = () =>
     toFormValues(fields, { ...lot, ...making, quantity: lot.made, expires: detail.expires } as unknown as Body);
   const state = useCallForm(page.form.kind, { about: lot.subject }, page.draft, () =>

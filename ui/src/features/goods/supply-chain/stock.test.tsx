@@ -106,7 +106,15 @@ it("sends only the changed origin of a lot", async () => {
   expect(requestsOf(transport, "review-lot-correction")[0]?.details).toEqual({ origin: "VN" });
 });
 
-const UNSTATED = { stocktaking: { day: true, place: true } };
+const UNSTATED = {
+  stocktaking: { day: true, place: true },
+  view: {
+    ...lotDetail(lot).view,
+    at: undefined,
+    place: undefined,
+    counted: { time: "2026-10-01T02:00:00.000Z", zone: "+08:00" },
+  },
+};
 
 it.each(["counted_at", "at"])("keeps a lot's day in stock and its day of production apart: %s", async (field) => {
   const transport = openLot([], {}, UNSTATED);

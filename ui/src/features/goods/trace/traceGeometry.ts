@@ -22,8 +22,7 @@ const pointKey = (at: { lat: number; lon: number }) => `${at.lat.toFixed(1)} ${a
 /** A subject's start and end: the place of manufacture for goods, the first and farthest stop for a shipment. */
 function endpointsOf(detail: Detail): { from: Place; to: Place } | null {
   const { view } = detail;
-  if (detail.stocktaking?.place) return null;
-  if (view.type === "lot" || view.type === "item") return { from: view.place, to: view.place };
+  if (view.type === "lot" || view.type === "item") return view.place ? { from: view.place, to: view.place } : null;
   const made = view.type === "disclosed" && disclosedPlace(view);
   if (made) return { from: made, to: made };
   if (view.type !== "shipment") return null;
@@ -101,7 +100,7 @@ export function traceGeometry(
         addLine(stopPoints[n] ?? null, point, n + 1 <= farthestIndex, false, stops[n + 1]?.mode === "vessel");
       });
     } else if (view.type === "lot" || view.type === "item") {
-      if (detail.stocktaking?.place || !addPoint(view.place, unsure.has(subject) ? "unsure" : "done")) missing += 1;
+      if (!view.place || !addPoint(view.place, unsure.has(subject) ? "unsure" : "done")) missing += 1;
     }
   }
   for (const edge of trace.edges) {

@@ -26,7 +26,7 @@ pub(super) fn verify_externally(credentials: &[Value]) -> Vec<bool> {
 }
 
 fn export_call(subject: &Value, record: &Value, form: &str) -> Value {
-    json!({ "call": "export", "subject": subject, "record": record, "as": form })
+    json!({ "call": "export", "subject": subject, "record": record, "as": form, "for": "full" })
 }
 
 pub(super) fn exported_bytes(app: &App, call: Value) -> Vec<u8> {

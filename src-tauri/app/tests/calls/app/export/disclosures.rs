@@ -27,7 +27,7 @@ fn disclosure_lines(disclosure: &Value) -> Vec<String> {
 }
 
 fn export_disclosure(trade: &TradeFixture, subject: &str, form: &str) -> Vec<String> {
-    let call = json!({ "call": "export", "subject": subject, "record": null, "as": form });
+    let call = json!({ "call": "export", "subject": subject, "as": form, "for": "full" });
     disclosure_lines(&call_ok(&trade.app, call)["disclosure"])
 }
 
@@ -98,7 +98,7 @@ fn disclosure_matches_content_of_each_format() {
             "{audience}"
         );
     }
-    let opened = json!({ "call": "export", "subject": null, "record": record, "as": "evidence" });
+    let opened = json!({ "call": "export", "record": record, "as": "evidence", "for": "full" });
     assert_eq!(
         disclosure_lines(&call_ok(&trade.app, opened)["disclosure"])
             .last()
@@ -143,10 +143,70 @@ fn export_for_an_audience_names_no_other_customer() {
     for (form, audience, code) in [
         ("evidence", stranger.as_str(), "export-audience-unrelated"),
         ("evidence", "Nobody Ltd.", "export-audience-unrelated"),
-        ("epcis", "public", "export-audience-format"),
+        ("dcsa", "public", "export-audience-format"),
     ] {
         assert_eq!(call_error_code(&trade.app, call(form, audience)), code);
     }
+}
+
+fn text_of(reply: &Value) -> String {
+    let content = base::convert::decode_base64(reply["content"].as_str().unwrap(), "content");
+    String::from_utf8(content.unwrap()).unwrap()
+}
+
+#[test]
+fn by_default_no_format_names_a_supplier_or_another_customer() {
+    let trade = TradeFixture::new();
+    let (product, _) = create_goods(&trade);
+    let seller = &trade.seller;
+    let profile =
+        json!({ "name": { "en": "Hidden Mill" }, "country": "CN", "identifiers": [], "roles": ["manufacturer"] });
+    let mill = json!({ "number": "MILL", "profile": profile });
+    trade.submit(seller, "parties.partner-named", mill, json!({}));
+    let made = json!({ "number": "BOUGHT", "product": product, "quantity": pieces(4711), "origin": "CN", "at": trade.now(),
+        "place": place("Nantong", "CNNTG"), "maker": { "partner": TradeFixture::subject("partner", seller, "MILL") } });
+    let making = trade.submit(seller, "supply-chain.lot-made", made, json!({}));
+    let lot = TradeFixture::subject("lot", seller, "BOUGHT");
+    let customer = entered_order_body(&trade, &product)["buyer"].clone();
+    let ours = ship(&trade, &lot, "OURS-1", &customer);
+    ship(&trade, &lot, "OTHER-2", &json!({ "party": trade.buyer }));
+    let secrets = [
+        ":MILL",
+        "OTHER-2",
+        "CNNTG",
+        "\"value\":4711",
+        "\"quantity\":4711",
+        ">4711<",
+    ];
+    let forms = ["evidence", "credential", "vc", "epcis", "epcis-xml", "epcis-xml-1.2"];
+    let of_subjects = [(&ours, customer["partner"].clone()), (&lot, json!("public"))]
+        .into_iter()
+        .flat_map(|(subject, who)| forms.map(|form| (json!({ "subject": subject, "as": form }), who.clone())));
+    let of_record = ["evidence", "epcis"].map(|form| (json!({ "record": making, "as": form }), json!("public")));
+    for (mut call, audience) in of_subjects.chain(of_record) {
+        call["call"] = json!("export");
+        let reply = call_ok(&trade.app, call.clone());
+        let text = text_of(&reply);
+        assert!(text.contains("BOUGHT"), "{call}: {text}");
+        assert_eq!(text.contains("OURS-1"), audience != "public", "{call}: {text}");
+        assert_eq!(secrets.iter().find(|one| text.contains(**one)), None, "{call}: {text}");
+        assert_eq!(reply["made_for"]["id"], audience, "{call}");
+    }
+    let events = |audience: &Value| {
+        let call = json!({ "call": "export", "subject": lot, "as": "epcis", "for": audience });
+        text_of(&call_ok(&trade.app, call))
+    };
+    let theirs = events(&customer["partner"]);
+    assert!(
+        theirs.contains("OURS-1") && theirs.contains("\"quantity\":10"),
+        "{theirs}"
+    );
+    assert_eq!(secrets.iter().find(|one| theirs.contains(**one)), None, "{theirs}");
+    let full = events(&json!("full"));
+    assert!(
+        ["OTHER-2", "CNNTG", "4711"].iter().all(|one| full.contains(one)),
+        "{full}"
+    );
 }
 
 #[test]
@@ -157,7 +217,7 @@ fn item_evidence_lists_every_firm_whose_address_it_contains() {
     let item = &list_table(&app, "items", "all")["rows"][0]["subject"];
     let exported = call_ok(
         &app,
-        json!({ "call": "export", "subject": item, "record": null, "as": "evidence" }),
+        json!({ "call": "export", "subject": item, "as": "evidence", "for": "full" }),
     );
     let file = base64::engine::general_purpose::STANDARD.decode(exported["content"].as_str().unwrap());
     let file: Value = serde_json::from_slice(&file.unwrap()).unwrap();

@@ -150,7 +150,7 @@ fn trade_after_a_wrong_date(scratch: &Path, days_ahead: i64) {
     assert_eq!(sheet["due"], day_of(made.plus_millis(3 * DAY_MILLIS)).to_string());
     assert!(!list_table(firm.app(), "orders", "all").to_string().contains(&wrong_day));
     let paper = firm.call(json!({ "call": "paper", "paper": "invoice", "subject": invoice, "language": "en+zh" }));
-    let evidence = firm.call(json!({ "call": "export", "subject": invoice, "record": null, "as": "evidence" }));
+    let evidence = firm.call(json!({ "call": "export", "subject": invoice, "as": "evidence", "for": "full" }));
     let verdict = firm.call(json!({ "call": "verify", "file": evidence["content"] }));
     assert_eq!(verdict["report"]["verdict"], "accepted");
     assert_true_dates_are_shown(&firm);

@@ -45,7 +45,7 @@ fn event_subject(app: &App, hash: &str) -> String {
 fn export_epcis(app: &App, subject: &str) -> Vec<u8> {
     let reply = call_ok(
         app,
-        json!({ "call": "export", "subject": subject, "record": null, "as": "epcis" }),
+        json!({ "call": "export", "subject": subject, "record": null, "as": "epcis", "for": "full" }),
     );
     STANDARD.decode(reply["content"].as_str().unwrap()).unwrap()
 }
@@ -217,7 +217,7 @@ fn event_is_stored_once_and_shown_in_full() {
     assert_eq!(seen["report"]["refused"][0]["code"], "shared.already-exists");
     assert_eq!(seen["report"]["already_imported"], Value::Null);
     let nothing =
-        json!({ "call": "export", "subject": subject.replace("event:", "lot:"), "record": null, "as": "epcis" });
+        json!({ "call": "export", "subject": subject.replace("event:", "lot:"), "as": "epcis", "for": "full" });
     assert_eq!(call_error_code(&app, nothing), "export-no-events");
 }
 

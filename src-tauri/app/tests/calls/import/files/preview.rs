@@ -384,7 +384,7 @@ fn error_declaration_withdraws_imported_event() {
         assert_eq!(detail["row"]["status"], "withdrawn");
         let made = call_ok(
             &app,
-            json!({ "call": "export", "subject": subject, "record": null, "as": "epcis" }),
+            json!({ "call": "export", "subject": subject, "record": null, "as": "epcis", "for": "full" }),
         );
         let exported: Value =
             serde_json::from_slice(&STANDARD.decode(made["content"].as_str().unwrap()).unwrap()).unwrap();

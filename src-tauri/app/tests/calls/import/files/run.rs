@@ -129,7 +129,7 @@ fn private_columns_become_commitments_with_stored_openings() {
     assert!(!record["text"].as_str().unwrap().contains("12.5"));
     let exported = call_ok(
         &app,
-        json!({ "call": "export", "subject": null, "record": planned["id"], "as": "evidence" }),
+        json!({ "call": "export", "subject": null, "record": planned["id"], "as": "evidence", "for": "full" }),
     );
     let verdict = call_ok(
         &app,
@@ -335,7 +335,7 @@ fn file_of_another_kind_is_identified() {
     let own = |subject: Value, form: &str| {
         let exported = call_ok(
             &app,
-            json!({ "call": "export", "subject": subject, "record": null, "as": form }),
+            json!({ "call": "export", "subject": subject, "record": null, "as": form, "for": "full" }),
         );
         STANDARD.decode(exported["content"].as_str().unwrap()).unwrap()
     };

@@ -180,7 +180,7 @@ fn assert_evidence_holds_with_a_mandate_table(main: &Machine) {
     assert_eq!(import_shipment(main, "S1", "Rhine Home"), json!([]));
     main.wait_until_sent();
     let shipment = main.subject("shipment", "S1");
-    let file = main.call(json!({ "call": "export", "subject": shipment, "record": null, "as": "evidence" }));
+    let file = main.call(json!({ "call": "export", "subject": shipment, "as": "evidence", "for": "full" }));
     let evidence = decode_base64(file["content"].as_str().unwrap(), "").unwrap();
     assert!(String::from_utf8(evidence).unwrap().contains("scopes"));
     let verdict = main.call(json!({ "call": "verify", "file": file["content"] }));

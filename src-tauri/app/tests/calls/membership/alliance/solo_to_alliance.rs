@@ -48,7 +48,7 @@ fn opened_ledger_keeps_its_identity_and_evidence() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let record = define_product(&app, "P-1");
-    let export = json!({ "call": "export", "subject": null, "record": record, "as": "evidence" });
+    let export = json!({ "call": "export", "subject": null, "record": record, "as": "evidence", "for": "full" });
     let before = call_ok(&app, export);
     let solo_page = network_page(&app);
     assert_eq!(call_error_code(&app, open_to_others_call("here")), "bad-address");

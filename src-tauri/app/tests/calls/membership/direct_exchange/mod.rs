@@ -315,7 +315,7 @@ fn cached_evidence_proves_subject_to_new_peer_offline() {
     lane.stop_validator();
     let made = call_ok(
         &lane.seller,
-        json!({ "call": "export", "subject": shipment, "as": "evidence" }),
+        json!({ "call": "export", "subject": shipment, "as": "evidence", "for": "full" }),
     );
     let verdict = call_ok(
         &lane.seller,

@@ -298,7 +298,10 @@ fn sample_parties_read_only_their_own_private_fields() {
     for (party, reads) in [(buyer, true), (seller, true), (carrier, false)] {
         step_into(party);
         let entry = call_ok(&app, json!({ "call": "record", "id": record }))["entry"].clone();
-        let exported = call_ok(&app, json!({ "call": "export", "record": record, "as": "evidence" }));
+        let exported = call_ok(
+            &app,
+            json!({ "call": "export", "record": record, "as": "evidence", "for": "full" }),
+        );
         let evidence = STANDARD.decode(exported["content"].as_str().unwrap()).unwrap();
         assert_eq!(String::from_utf8(evidence).unwrap().contains(PRICE), reads);
         if reads {

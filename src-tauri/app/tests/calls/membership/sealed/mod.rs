@@ -62,7 +62,7 @@ fn erase(firm: &Machine, subject: &str, contact: Option<&str>) -> Value {
 }
 
 fn evidence(firm: &Machine, subject: &str) -> Value {
-    let export = json!({ "call": "export", "subject": subject, "record": null, "as": "evidence" });
+    let export = json!({ "call": "export", "subject": subject, "record": null, "as": "evidence", "for": "full" });
     firm.wait_until(&export, "evidence", |_| true)["content"].clone()
 }
 

@@ -30,7 +30,7 @@ fn printed_note(trade: &TradeFixture, subject: &str) -> Option<String> {
 /// Returns whether the record's evidence, which reveals every disclosable field, contains the internal note and the
 /// partner note.
 fn notes_in_evidence(trade: &TradeFixture, record: &Value) -> [bool; 2] {
-    let call = json!({ "call": "export", "subject": null, "record": record, "as": "evidence" });
+    let call = json!({ "call": "export", "subject": null, "record": record, "as": "evidence", "for": "full" });
     let file = STANDARD.decode(call_ok(&trade.app, call)["content"].as_str().unwrap());
     let file = String::from_utf8(file.unwrap()).unwrap();
     [INTERNAL_NOTE, PARTNER_NOTE].map(|note| file.contains(note))

@@ -8,7 +8,7 @@ use crate::supply_chain::lot_identity::{self, NewDelivery, carton_number, new_de
 use crate::supply_chain::lots::expiry;
 use crate::supply_chain::lots::lot_records::LotRecords;
 use crate::supply_chain::lots::making::country_of;
-use crate::supply_chain::lots::stocktaking::Stocktaking;
+use crate::supply_chain::lots::stocktaking::{Stocktaking, dated};
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use ledger::{Hash, Subject};
@@ -27,7 +27,7 @@ use workspace::signing::correction::{Correction, Step};
 use workspace::signing::types::{Correcting, Review};
 
 /// What is true of a lot. What is left out or is the same stays.
-#[derive(Clone, Debug, Deserialize, TS)]
+#[derive(Clone, Debug, Default, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(optional_fields)]
 pub struct LotDetails {
@@ -60,6 +60,7 @@ pub(in crate::supply_chain) fn blank(about: &Subject, record: Hash, reason: Opti
         quantity: None,
         place: None,
         at: None,
+        counted: None,
         origin: None,
         maker: None,
         note: reason.map_or_else(|| notes().join(" / "), str::to_owned),
@@ -68,6 +69,12 @@ pub(in crate::supply_chain) fn blank(about: &Subject, record: Hash, reason: Opti
 
 fn records_of(workspace: &Workspace, lot: &Subject) -> Result<LotRecords> {
     LotRecords::read(&PendingView::new(workspace), lot)?.ok_or_else(|| ErrorCode::SharedVoidAuthor.into())
+}
+
+fn set<T: Clone>(target: &mut T, value: Option<&T>) {
+    if let Some(value) = value {
+        target.clone_from(value);
+    }
 }
 
 /// Sets a quantity and scales its mass.
@@ -93,7 +100,10 @@ pub(super) fn current_making(workspace: &Workspace, lot: &Subject) -> Result<Pay
                 &mut made.net_grams,
                 Quantity::from_millionths(state.made, state.unit),
             );
-            (made.place, made.at, made.maker) = (records.place, records.at, records.maker);
+            made.at = records.recorded.at();
+            made.counted = records.recorded.counted();
+            made.place = records.recorded.place;
+            made.maker = records.maker;
             made.origin = state.origin.unwrap_or_default();
         }
         Payload::Processed(step) => {
@@ -106,7 +116,8 @@ pub(super) fn current_making(workspace: &Workspace, lot: &Subject) -> Result<Pay
                 );
             }
             step.outputs.retain(|output| output.quantity.value > 0);
-            (step.place, step.at) = (records.place, records.at);
+            step.at = records.recorded.booked;
+            set(&mut step.place, records.recorded.place.as_ref());
         }
         _ => {}
     }
@@ -115,15 +126,15 @@ pub(super) fn current_making(workspace: &Workspace, lot: &Subject) -> Result<Pay
 
 /// The making of a lot with these details, but for the origin of a processed one.
 fn replaced_making(workspace: &Workspace, lot: &Subject, details: &LotDetails) -> Result<Payload> {
-    fn set<T: Clone>(target: &mut T, value: Option<&T>) {
-        if let Some(value) = value {
-            target.clone_from(value);
-        }
-    }
     let mut making = current_making(workspace, lot)?;
-    let (number, product, quantity, grams, place, at) = match &mut making {
+    let (number, product, quantity, grams) = match &mut making {
         Payload::LotMade(made) => {
             set(&mut made.origin, details.origin.as_ref());
+            made.place = details.place.clone().or(made.place.take());
+            if details.at.is_some() {
+                made.at.clone_from(&details.at);
+                made.counted = None;
+            }
             made.maker = details
                 .maker
                 .clone()
@@ -134,11 +145,11 @@ fn replaced_making(workspace: &Workspace, lot: &Subject, details: &LotDetails) -
                 &mut made.product,
                 &mut made.quantity,
                 &mut made.net_grams,
-                &mut made.place,
-                &mut made.at,
             )
         }
         Payload::Processed(step) => {
+            set(&mut step.place, details.place.as_ref());
+            set(&mut step.at, details.at.as_ref());
             let output = step.outputs.iter_mut().find(|output| output.number == number_of(lot));
             let output = output.ok_or(ErrorCode::SharedVoidAgain)?;
             (
@@ -146,16 +157,12 @@ fn replaced_making(workspace: &Workspace, lot: &Subject, details: &LotDetails) -
                 &mut output.product,
                 &mut output.quantity,
                 &mut output.net_grams,
-                &mut step.place,
-                &mut step.at,
             )
         }
         _ => return Err(ErrorCode::BadRecord.into()),
     };
     set(number, details.number.as_ref());
     set(product, details.product.as_ref());
-    set(place, details.place.as_ref());
-    set(at, details.at.as_ref());
     if let Some(new) = &details.quantity {
         set_quantity(quantity, grams, new.clone());
     }
@@ -176,12 +183,20 @@ fn difference(
         quantity: details
             .quantity
             .filter(|quantity| quantity.millionths() != Some(state.made)),
-        place: details.place.filter(|place| *place != records.place),
-        at: details.at.filter(|at| *at != records.at),
+        place: details
+            .place
+            .filter(|place| Some(place) != records.recorded.place.as_ref()),
         origin: details.origin.filter(|origin| Some(origin) != state.origin.as_ref()),
         maker: details.maker.filter(|named| *named != maker),
         ..blank(lot, state.founded, reason)
     };
+    if let Some(booked) = details.at.as_ref().or(details.counted_at.as_ref()) {
+        let is_dated = details.at.is_some();
+        let is_new = *booked != records.recorded.booked || (is_dated && !records.recorded.is_dated);
+        if is_new {
+            corrected = dated(workspace, corrected, booked.clone(), is_dated);
+        }
+    }
     // A supplier that has confirmed another origin is asked again.
     if corrected.origin.is_some() && state.standing.awaiting.iter().all(|open| open.record != state.founded) {
         corrected.maker = corrected.maker.or(records.maker);
@@ -207,16 +222,21 @@ fn add_correction(workspace: &Workspace, correction: &mut Correction, corrected:
     add(workspace, correction, Payload::GoodsCorrected(corrected))
 }
 
-/// Adds the step that gives a lot this time of making, unless it has it.
-pub fn redate_lot(workspace: &Workspace, correction: &mut Correction, lot: &Subject, at: EventTime) -> Result<()> {
-    if records_of(workspace, lot)?.at == at {
-        return Ok(());
-    }
-    let corrected = Corrected {
-        at: Some(at),
-        ..blank(lot, lot_state(workspace, lot)?.founded, None)
+/// Adds the step that gives a lot this time of making, or else this time of arrival, unless it has it.
+pub fn redate_lot(
+    workspace: &Workspace,
+    correction: &mut Correction,
+    lot: &Subject,
+    made: Option<EventTime>,
+    arrived: EventTime,
+) -> Result<()> {
+    let details = LotDetails {
+        at: made,
+        counted_at: Some(arrived),
+        ..LotDetails::default()
     };
-    add_correction(workspace, correction, corrected)
+    difference(workspace, lot, details, None)?
+        .map_or(Ok(()), |corrected| add_correction(workspace, correction, corrected))
 }
 
 /// Adds the steps that give a lot this quantity and origin, unless it has them.
@@ -228,15 +248,9 @@ pub fn restate_lot(
     origin: Option<String>,
 ) -> Result<()> {
     let details = LotDetails {
-        number: None,
-        product: None,
         quantity,
         origin,
-        maker: None,
-        place: None,
-        at: None,
-        counted_at: None,
-        expires: None,
+        ..LotDetails::default()
     };
     difference(workspace, lot, details, None)?
         .map_or(Ok(()), |corrected| add_correction(workspace, correction, corrected))
@@ -349,7 +363,6 @@ pub(crate) fn review(
     let mut mark = Stocktaking::of(&PendingView::new(workspace), lot)?;
     mark.day = details.at.is_none() && (mark.day || details.counted_at.is_some());
     mark.place &= details.place.is_none();
-    details.at = details.at.take().or_else(|| details.counted_at.take());
     let (mut correction, lot) = if is_replaced {
         replace(workspace, lot, &mut details, reason)?
     } else {
@@ -377,7 +390,8 @@ fn stated_values(workspace: &Workspace, mut values: Corrected, payload: Payload)
         Payload::LotMade(made) => {
             (values.quantity, values.origin) = (Some(made.quantity), Some(made.origin));
             values.maker = made.maker.or(Some(PartyRef::Party(workspace.party())));
-            (Some(made.place), Some(made.at))
+            values.counted = made.counted;
+            (made.place, made.at)
         }
         Payload::Processed(step) => {
             let output = step
@@ -416,6 +430,12 @@ pub(super) fn take_back(
     }
     let empty = blank(&wrong.about, wrong.record, correction.reason());
     let mut values = stated_values(workspace, empty, corrected.payload);
+    let is_dated = values.at.is_some();
+    let mut time = values
+        .at
+        .take()
+        .or(values.counted.take())
+        .map(|booked| (booked, is_dated));
     let mut is_later = false;
     for decoded in history::standing(&PendingView::new(workspace), &wrong.about, &[KindId::GoodsCorrected])? {
         let is_wrong = decoded.stored.record.id() == original.record.id();
@@ -424,11 +444,19 @@ pub(super) fn take_back(
         {
             restore(&mut values.quantity, next.quantity, is_wrong, is_later);
             restore(&mut values.place, next.place, is_wrong, is_later);
-            restore(&mut values.at, next.at, is_wrong, is_later);
+            let stated = next
+                .at
+                .clone()
+                .or(next.counted)
+                .map(|booked| (booked, next.at.is_some()));
+            restore(&mut time, stated, is_wrong, is_later);
             restore(&mut values.origin, next.origin, is_wrong, is_later);
             restore(&mut values.maker, next.maker, is_wrong, is_later);
         }
         is_later |= is_wrong;
+    }
+    if let Some((booked, is_dated)) = time {
+        values = dated(workspace, values, booked, is_dated);
     }
     if values.has_values() {
         add_correction(workspace, correction, values)

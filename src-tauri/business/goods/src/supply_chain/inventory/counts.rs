@@ -6,7 +6,7 @@
 use super::booking::{booking_day, closing_time, shifted};
 use super::stock::product_of;
 use crate::supply_chain::lot_identity::carton_number;
-use crate::supply_chain::lots::lot_records::LotRecords;
+use crate::supply_chain::lots::making;
 use crate::supply_chain::lots::stocktaking::Stocktaking;
 use crate::supply_chain::products::articles::stock_product;
 use crate::supply_chain::receiving::receipts::withheld;
@@ -21,7 +21,6 @@ use systems::shared::stock::{goods_stock_subject, received};
 use systems::supply_chain::records::{AdjustmentReason, LotMade, StockAdjusted};
 use systems::supply_chain::state::LotState;
 use systems::{KindId, Payload, State};
-use workspace::context::is_strict;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{start_of, today};
 use workspace::query::names::number_of;
@@ -36,6 +35,37 @@ use workspace::signing::correction::Correction;
 const SCRAP_LEAD_MILLIS: i64 = 1_000;
 /// Code points of a lot's number that its surplus lots repeat.
 const STEM_CHARS: usize = 54;
+
+/// A new lot for goods that were found with another.
+struct SurplusLot {
+    lot: Subject,
+    making: Vec<Change>,
+    /// It follows the entry, since the rules accept only a surplus lot without further records.
+    mark: Vec<Change>,
+}
+
+/// The entry of a count, with the records to sign before and after it.
+struct Adjustment {
+    before: Vec<Change>,
+    entry: StockAdjusted,
+    after: Vec<Change>,
+}
+
+impl Adjustment {
+    fn with_totals(mut self, counted: i64, booked: i64) -> Self {
+        let unit = self.entry.change.unit;
+        self.entry.counted = Some(Quantity::from_millionths(counted, unit));
+        self.entry.booked = Some(Quantity::from_millionths(booked, unit));
+        self
+    }
+
+    fn changes(self, private: PrivateValues) -> Vec<Change> {
+        let mut changes = self.before;
+        changes.push((Payload::StockAdjusted(self.entry), private));
+        changes.extend(self.after);
+        changes
+    }
+}
 
 /// What we hold of a lot that we made, or of one delivery of it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -221,20 +251,20 @@ impl Stock {
         })
     }
 
-    /// The lot for a surplus. Two devices choose the same number, so only one of them books it.
-    fn surplus_lot(&self, workspace: &Workspace, amount: i64, at: &EventTime) -> Result<(Subject, LotMade)> {
+    /// The lot for a surplus, whose making is that of this lot. Two devices choose the same number, so only one of them
+    /// books it.
+    fn surplus_lot(&self, workspace: &Workspace, amount: i64, at: &EventTime) -> Result<SurplusLot> {
         let state = lot_state(workspace, &self.lot)?;
         let number = carton_number(&PendingView::new(workspace), &self.lot)?;
         let unknown = || ErrorCode::StockSurplusUnknown.with("value", &number);
-        let place = match workspace.node.disclosed_goods(&self.lot)? {
-            Some(goods) => goods.place(),
-            None => LotRecords::read(&PendingView::new(workspace), &self.lot)?.map(|records| records.place),
-        };
-        let place = place.ok_or_else(unknown)?;
-        let origin = state
-            .origin
-            .clone()
-            .or_else(|| crate::supply_chain::lots::making::country_of(&place));
+        let pending = PendingView::new(workspace);
+        let making = making::of(&pending, &self.lot)?.ok_or_else(unknown)?;
+        let made_in = making.place.as_ref().and_then(making::country_of);
+        let origin = state.origin.clone().or(made_in).ok_or_else(unknown)?;
+        let mut product = product_of(&state).ok_or_else(unknown)?.clone();
+        if let Some(shipment) = &self.received_in {
+            product = stock_product(&pending, shipment, &self.lot, &product)?;
+        }
         let stem = number.chars().take(STEM_CHARS).collect::<String>();
         let mut suffix = 0_u32;
         loop {
@@ -244,17 +274,29 @@ impl Stock {
             if workspace.pending_state(&lot)?.is_none() {
                 let made = LotMade {
                     number,
-                    product: product_of(&state).ok_or_else(unknown)?.clone(),
+                    product,
                     quantity: Quantity::from_millionths(amount, state.unit),
                     net_grams: None,
-                    place,
-                    at: at.clone(),
-                    origin: origin.ok_or_else(unknown)?,
+                    place: Some(
+                        making
+                            .place
+                            .clone()
+                            .unwrap_or_else(|| making::country_as_place(&origin)),
+                    ),
+                    // The goods are as old as their lot, and the rules let no entry precede a making.
+                    at: Some(EventTime {
+                        time: state.at.plus_millis(1).min(at.time),
+                        zone: at.zone.clone(),
+                    }),
+                    counted: None,
+                    origin,
                     maker: None,
                     serials: None,
                     brought: None,
                 };
-                return Ok((lot, made));
+                let mut making = Stocktaking::from(&making).lot_records(workspace, made)?;
+                let mark = making.split_off(1);
+                return Ok(SurplusLot { lot, making, mark });
             }
         }
     }
@@ -276,21 +318,23 @@ impl Stock {
         if change == amount {
             return Ok(vec![Payload::StockAdjusted(entry)]);
         }
-        let (lot, made) = self.surplus_lot(workspace, amount - change, &at)?;
+        let SurplusLot { lot, making, mark } = self.surplus_lot(workspace, amount - change, &at)?;
         (entry.surplus, entry.on_hand) = (Some(lot), None);
-        Ok(vec![Payload::LotMade(made), Payload::StockAdjusted(entry)])
+        let adjustment = Adjustment {
+            before: making,
+            entry,
+            after: mark,
+        };
+        let changes = adjustment.changes(PrivateValues::new());
+        Ok(changes.into_iter().map(|(payload, _)| payload).collect())
     }
 
-    /// The entry that changes [`Self::total`], and the records to sign before it. A shortage comes off the surplus lots first.
-    fn adjustment(
-        &self,
-        workspace: &Workspace,
-        mut change: i64,
-        at: &EventTime,
-    ) -> Result<(Vec<Change>, StockAdjusted)> {
+    /// The records that change [`Self::total`]. A shortage comes off the surplus lots first.
+    fn adjustment(&self, workspace: &Workspace, mut change: i64, at: &EventTime) -> Result<Adjustment> {
         let state = lot_state(workspace, &self.lot)?;
         let mut changes = Vec::new();
         let mut surplus = None;
+        let mut after = Vec::new();
         for (lot, left) in self.surplus_lots(workspace)?.into_iter().rev() {
             let share = change.clamp(-left, 0);
             if share < 0 && lot_state(workspace, &lot)?.at <= at.time {
@@ -301,13 +345,9 @@ impl Stock {
         }
         let room = self.room(&state);
         if change > room {
-            let (lot, mut made) = self.surplus_lot(workspace, change - room, at)?;
-            // The goods are as old as their lot, and the rules let no entry precede a making.
-            made.at.time = state.at.plus_millis(1).min(at.time);
-            if let Some(shipment) = &self.received_in {
-                made.product = stock_product(&PendingView::new(workspace), shipment, &self.lot, &made.product)?;
-            }
-            changes.push((Payload::LotMade(made), PrivateValues::new()));
+            let SurplusLot { lot, making, mark } = self.surplus_lot(workspace, change - room, at)?;
+            changes.extend(making);
+            after = mark;
             change = room;
             surplus = Some(lot);
         }
@@ -315,18 +355,11 @@ impl Stock {
         // The first record keeps a count from being booked twice; a refusal after it would leave half a count.
         entry.on_hand = entry.on_hand.filter(|_| changes.is_empty());
         entry.surplus = surplus;
-        Ok((changes, entry))
-    }
-
-    /// An entry's record, then the mark of its surplus lot. The rules accept only a surplus lot without further records.
-    fn book(&self, workspace: &Workspace, entry: StockAdjusted, private: PrivateValues) -> Result<Vec<Change>> {
-        let surplus = entry.surplus.clone().filter(|_| is_strict());
-        let mut changes = vec![(Payload::StockAdjusted(entry), private)];
-        if let Some(lot) = surplus {
-            let unstated = Stocktaking::of(&PendingView::new(workspace), &self.lot)?;
-            changes.extend(unstated.change(workspace, &lot)?);
-        }
-        Ok(changes)
+        Ok(Adjustment {
+            before: changes,
+            entry,
+            after,
+        })
     }
 
     /// The records that count the deliveries of one lot now, or on a past `day` after which they have not moved; none
@@ -350,11 +383,12 @@ impl Stock {
                     Some(day) => stock.time_on(workspace, day, AdjustmentReason::Count)?,
                     None => stock.next_time(workspace)?,
                 };
-                let (before, mut entry) = stock.adjustment(workspace, share, &at)?;
-                entry.counted = Some(Quantity::from_millionths(booked + share, entry.change.unit));
-                entry.booked = Some(Quantity::from_millionths(booked, entry.change.unit));
-                changes.extend(before);
-                changes.extend(stock.book(workspace, entry, PrivateValues::new())?);
+                let adjustment = stock.adjustment(workspace, share, &at)?;
+                changes.extend(
+                    adjustment
+                        .with_totals(booked + share, booked)
+                        .changes(PrivateValues::new()),
+                );
                 difference -= share;
             }
         }
@@ -369,10 +403,10 @@ impl Stock {
         count: &Count,
         private: &PrivateValues,
     ) -> Result<()> {
-        let (mut changes, mut entry) = self.adjustment(workspace, count.difference(), &count.at)?;
-        entry.counted = Some(Quantity::from_millionths(count.counted, entry.change.unit));
-        entry.booked = Some(Quantity::from_millionths(count.booked, entry.change.unit));
-        changes.extend(self.book(workspace, entry, private.clone())?);
+        let adjustment = self.adjustment(workspace, count.difference(), &count.at)?;
+        let changes = adjustment
+            .with_totals(count.counted, count.booked)
+            .changes(private.clone());
         steps.add(workspace, changes).map(drop)
     }
 
@@ -384,10 +418,12 @@ impl Stock {
         change: i64,
         at: &EventTime,
     ) -> Result<()> {
-        let (mut changes, entry) = self.adjustment(workspace, change, at)?;
-        if entry.taken() != 0 || entry.surplus.is_some() {
-            changes.extend(self.book(workspace, entry, PrivateValues::new())?);
-        }
+        let adjustment = self.adjustment(workspace, change, at)?;
+        let changes = if adjustment.entry.taken() != 0 || adjustment.entry.surplus.is_some() {
+            adjustment.changes(PrivateValues::new())
+        } else {
+            adjustment.before
+        };
         steps.add(workspace, changes).map(drop)
     }
 

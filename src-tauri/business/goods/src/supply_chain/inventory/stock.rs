@@ -267,7 +267,7 @@ pub(crate) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: O
     let number = &derivation.row.number;
     // A lot that was made again still comes before its counts.
     let signed = records.map_or(lot.at, |records| records.founding.stored.record.claimed().min(lot.at));
-    let made_on = records.map_or_else(|| day_of(lot.at), |records| booking_day(&records.at));
+    let made_on = records.map_or_else(|| day_of(lot.at), |records| booking_day(&records.making.booked));
     let made = records
         .and_then(|records| first_quantity(number, &records.founding.payload))
         .unwrap_or(lot.made - lot.missing - lot.scrapped);

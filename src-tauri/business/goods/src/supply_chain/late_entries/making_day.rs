@@ -1,14 +1,14 @@
 //! Lets an entry take a delivery that came after it. The rules let nothing precede the making of a lot, and a receipt
-//! without a day of making states its own. An earlier delivery of the same lot shows that the goods are older.
+//! without a day of making is booked on its own day. An earlier delivery of the same lot shows that the goods are older.
 
 use crate::supply_chain::corrections::details::blank;
 use crate::supply_chain::inventory::counts::{Stock, lot_state};
 use crate::supply_chain::inventory::shelves;
+use crate::supply_chain::lots::stocktaking::dated;
 use crate::supply_chain::receiving::receipts;
 use base::error::Result;
 use systems::Payload;
 use systems::shared::goods::EventTime;
-use systems::supply_chain::records::Corrected;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
@@ -30,9 +30,6 @@ pub fn correction(workspace: &Workspace, stock: &Stock, at: &EventTime) -> Resul
     for other in shelves::deliveries(workspace, stock)? {
         made.time = made.time.min(lot_state(workspace, &other.lot)?.at);
     }
-    let corrected = Corrected {
-        at: Some(made),
-        ..blank(&stock.lot, state.founded, None)
-    };
+    let corrected = dated(workspace, blank(&stock.lot, state.founded, None), made, !state.counted);
     Ok(Some((Payload::GoodsCorrected(corrected), PrivateValues::new())))
 }

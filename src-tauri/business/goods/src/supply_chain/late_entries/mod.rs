@@ -127,7 +127,7 @@ pub fn next_count_day(workspace: &Workspace, build: impl FnOnce() -> Result<Vec<
 /// The day on which a record says that goods were made or moved.
 fn stated_day(payload: &Payload) -> Option<NaiveDate> {
     Some(booking_day(match payload {
-        Payload::LotMade(made) => &made.at,
+        Payload::LotMade(made) => made.booked()?,
         Payload::Packed(packed) => &packed.at,
         Payload::Processed(step) => &step.at,
         Payload::Delivered(delivered) => &delivered.at,

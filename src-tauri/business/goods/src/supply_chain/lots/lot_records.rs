@@ -4,7 +4,8 @@ use crate::history;
 use base::error::Result;
 use ledger::{Subject, Time};
 use systems::shared::corrections::Corrections;
-use systems::shared::goods::{EventTime, PartyRef, Place};
+use systems::shared::goods::PartyRef;
+use systems::supply_chain::making::Making;
 use systems::{KindId, Payload, State};
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::{self, DecodedRecord};
@@ -24,14 +25,14 @@ pub(crate) fn first_booked(pending: &PendingView<'_>, output: &Subject, signed: 
 
 /// The making of a lot, with unconfirmed records applied.
 pub struct LotRecords {
-    /// Where it was made, after corrections.
-    pub place: Place,
-    /// When it was made, after corrections.
-    pub at: EventTime,
+    /// When and where it was made, as far as anybody has said.
+    pub making: Making,
+    /// The same as its record has it after corrections, whatever a mark says of that.
+    pub(crate) recorded: Making,
     /// The supplier that made it, after corrections.
     pub maker: Option<PartyRef>,
     pub(crate) founding: DecodedRecord,
-    /// Its corrections, inspections, counts and scrap, oldest first.
+    /// Its corrections, inspections, counts, scrap and publications, oldest first.
     pub(crate) later: Vec<DecodedRecord>,
     corrections: Corrections,
 }
@@ -52,22 +53,27 @@ impl LotRecords {
         let Some(founding) = unconfirmed.or(confirmed) else {
             return Ok(None);
         };
-        let (place, at) = match &founding.payload {
-            Payload::LotMade(made) => (&made.place, &made.at),
-            Payload::Processed(step) if lot.owner() == Some(*founding.stored.record.party()) => (&step.place, &step.at),
-            _ => return Ok(None),
+        if lot.owner() != Some(*founding.stored.record.party()) {
+            return Ok(None);
+        }
+        let kinds = [
+            KindId::GoodsCorrected,
+            KindId::Inspected,
+            KindId::Published,
+            KindId::StockAdjusted,
+        ];
+        let later = history::standing(pending, lot, &kinds)?;
+        let id = founding.stored.record.id();
+        let payloads = later.iter().map(|decoded| &decoded.payload);
+        let corrections = Corrections::among(payloads.clone());
+        let making = Making::of(&id, &founding.payload, payloads);
+        let Some((making, recorded)) = making.zip(corrections.making(&id, &founding.payload)) else {
+            return Ok(None);
         };
-        let later = history::standing(
-            pending,
-            lot,
-            &[KindId::GoodsCorrected, KindId::Inspected, KindId::StockAdjusted],
-        )?;
-        let corrections = Corrections::among(later.iter().map(|decoded| &decoded.payload));
-        let (place, at) = corrections.place_and_time(&founding.stored.record.id(), place, at);
         Ok(Some(Self {
-            place,
-            at,
-            maker: corrections.maker(&founding.stored.record.id(), &founding.payload),
+            making,
+            recorded,
+            maker: corrections.maker(&id, &founding.payload),
             founding,
             later,
             corrections,

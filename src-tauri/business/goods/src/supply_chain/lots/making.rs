@@ -1,12 +1,17 @@
-//! Reads by whom and on which day goods were made, from their state and the record that made them.
+//! Reads by whom, when and where goods were made.
 
-use super::stocktaking::Stocktaking;
+use super::lot_records::LotRecords;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Subject, Time};
 use node::calendar::{day_of, day_of_event};
 use systems::Payload;
+use systems::projection::AttestedGoods;
 use systems::shared::goods::{EventTime, PartyRef, Place};
+use systems::shared::places::country_name;
+use systems::supply_chain::making::Making;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{start_of, today};
 use workspace::query::pending::PendingView;
 
 /// The day of an event where it happened. `time` is that of the state, which a correction may have changed.
@@ -16,25 +21,30 @@ pub fn local_day(event: Option<&EventTime>, time: Time) -> NaiveDate {
     day_of_event(&EventTime { time, zone })
 }
 
-/// The day on which a lot or item was made. `founding` is absent for withheld goods.
-pub fn made_on(time: Time, founding: Option<&Payload>) -> NaiveDate {
-    let event = match founding {
-        Some(Payload::LotMade(made)) => Some(&made.at),
-        Some(Payload::Processed(step)) => Some(&step.at),
-        Some(Payload::SerialMade(made)) => Some(&made.at),
-        _ => None,
+/// When and where a lot was made, as far as anybody has said; from its disclosure if its records are withheld. None for
+/// other subjects, and for a lot of which nothing has arrived.
+pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Making>> {
+    if lot.type_name() != "lot" {
+        return Ok(None);
+    }
+    let Some(mut goods) = pending.workspace.node.disclosed_goods(lot)? else {
+        return Ok(LotRecords::read(pending, lot)?.map(|records| records.making));
     };
-    local_day(event, time)
+    // Releases up to 0.4.0 have stored disclosures without regard to the mark.
+    goods.facts.iter_mut().for_each(AttestedGoods::apply_mark);
+    Ok(goods.facts.as_ref().and_then(|facts| {
+        Some(Making {
+            booked: facts.booked()?.clone(),
+            is_dated: facts.at.is_some(),
+            place: goods.place().filter(|_| facts.locode.is_some()),
+        })
+    }))
 }
 
-/// Like [`made_on`]; none if the record has only the day of a count.
-pub fn stated_day(
-    pending: &PendingView<'_>,
-    goods: &Subject,
-    time: Time,
-    founding: Option<&Payload>,
-) -> Result<Option<NaiveDate>> {
-    Ok((!Stocktaking::of(pending, goods)?.day).then(|| made_on(time, founding)))
+/// The day on which a lot was made, if anybody has said.
+pub fn stated_day(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>> {
+    let at = of(pending, lot)?.and_then(|making| making.at());
+    Ok(at.as_ref().map(day_of_event))
 }
 
 /// The firm on whose behalf goods were entered, or else their owner.
@@ -50,4 +60,26 @@ pub fn maker(goods: &Subject, founding: Option<&Payload>) -> Option<PartyRef> {
 pub(crate) fn country_of(place: &Place) -> Option<String> {
     let coded = place.locode.as_deref().and_then(|locode| locode.get(..2));
     coded.or(place.country.as_deref()).map(str::to_owned)
+}
+
+/// The place of goods of which only the country of origin is known.
+#[must_use]
+pub fn country_as_place(origin: &str) -> Place {
+    Place {
+        name: country_name(origin)
+            .and_then(|name| name.en)
+            .unwrap_or_else(|| origin.to_owned()),
+        country: Some(origin.to_owned()),
+        locode: None,
+        gln: None,
+        point: None,
+    }
+}
+
+/// The present time, in our firm's zone.
+pub(crate) fn now(workspace: &Workspace) -> Result<EventTime> {
+    Ok(EventTime {
+        time: workspace.clock.now(),
+        zone: start_of(today(workspace))?.zone,
+    })
 }

@@ -3,6 +3,7 @@
 mod from_stock;
 
 use super::expiry;
+use super::making::{self, country_as_place};
 use super::stocktaking::Stocktaking;
 use crate::supply_chain::inventory::counts::Stock;
 use crate::supply_chain::lot_identity::entered_lot;
@@ -16,8 +17,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
-use systems::shared::goods::{LocalText, Quantity};
-use systems::shared::places::country_name;
+use systems::shared::goods::{EventTime, LocalText, PartyRef, Quantity};
 use systems::supply_chain::records::{CorrectionReason, LotMade, Processed};
 use systems::supply_chain::state::LotState;
 use systems::{Payload, State};
@@ -53,7 +53,8 @@ pub struct LotMaterial {
 /// The records that precede the lot.
 struct Batch<'a> {
     workspace: &'a Workspace,
-    lot: &'a LotMade,
+    /// When the lot enters the books.
+    at: EventTime,
     changes: Vec<Change>,
     /// The products and suppliers that the batch creates, by type, spelling and country.
     created: BTreeMap<(&'static str, String, Option<String>), Subject>,
@@ -72,17 +73,17 @@ pub(crate) fn review_lot(
     expires: Option<&str>,
 ) -> Result<Review> {
     let (number, numbering) = entered_lot(workspace, lot)?;
-    let lot = &LotMade { number, ..lot.clone() };
+    let mut lot = LotMade { number, ..lot.clone() };
     let mut batch = Batch {
         workspace,
-        lot,
+        at: lot.booked().cloned().map_or_else(|| making::now(workspace), Ok)?,
         changes: Vec::new(),
         created: BTreeMap::new(),
         taken: BTreeMap::new(),
         warnings: Vec::new(),
     };
-    let lot = &batch.after_materials(materials)?;
-    batch.lot = lot;
+    batch.at = batch.after_materials(materials)?;
+    lot.at = lot.at.map(|_| batch.at.clone());
     let mut inputs = Vec::new();
     // The row of each input.
     let mut rows = Vec::new();
@@ -103,16 +104,10 @@ pub(crate) fn review_lot(
     if inputs.is_empty() {
         batch.add("supply-chain.lot-made.1", json!(lot))?;
     } else {
-        // A processed lot is ours, and originates where it was processed.
-        if lot.maker.is_some() || lot.place.country.as_ref().is_some_and(|country| *country != lot.origin) {
-            return Err(ErrorCode::MaterialMaker.into());
-        }
-        let mut place = lot.place.clone();
-        place.country = Some(lot.origin.clone());
-        let output = json!({ "number": lot.number, "product": lot.product, "quantity": lot.quantity });
-        let body = json!({ "inputs": inputs, "outputs": [output], "place": place, "at": lot.at,
-            "difference": difference });
-        batch.add("supply-chain.processed.1", body)?;
+        batch.add(
+            "supply-chain.processed.1",
+            processing(&lot, &inputs, difference.as_deref())?,
+        )?;
     }
     batch.changes.extend(numbering);
     if let Ok(subject) = Subject::owned("lot", &workspace.party(), &lot.number) {
@@ -138,6 +133,18 @@ pub(crate) fn review_lot(
         .iter()
         .find_map(|problem| shortage(problem, materials, &rows));
     shortage.map_or(Ok(review), Err)
+}
+
+/// The body that makes a lot from its inputs. Such a lot is ours, and originates where it was processed.
+fn processing(lot: &LotMade, inputs: &[Value], difference: Option<&str>) -> Result<Value> {
+    let at = lot.at.as_ref().ok_or_else(|| ErrorCode::MaterialMaking.at("at"))?;
+    let mut place = lot.place.clone().ok_or_else(|| ErrorCode::MaterialMaking.at("place"))?;
+    if lot.maker.is_some() || place.country.as_ref().is_some_and(|country| *country != lot.origin) {
+        return Err(ErrorCode::MaterialMaker.into());
+    }
+    place.country = Some(lot.origin.clone());
+    let output = json!({ "number": lot.number, "product": lot.product, "quantity": lot.quantity });
+    Ok(json!({ "inputs": inputs, "outputs": [output], "place": place, "at": at, "difference": difference }))
 }
 
 /// Reviews a processing with the expiry dates of its outputs, by their numbers.
@@ -223,13 +230,25 @@ impl Batch<'_> {
         let origin = typed(material.origin.as_ref()).ok_or_else(|| missing("origin"))?;
         let product = self.product(name.ok_or_else(|| missing("material"))?, quantity)?;
         let supplier = typed(material.supplier.as_ref()).map(|name| self.supplier(name, origin));
-        let maker = supplier.transpose()?.map(|partner| json!({ "partner": partner }));
-        // Of the place where bought goods were made, only the country is known.
-        let country = country_name(origin).and_then(|name| name.en);
-        let place = json!({ "name": country.as_deref().unwrap_or(origin), "country": origin });
-        let body = json!({ "number": number, "product": product, "quantity": quantity, "place": place,
-            "at": self.lot.at, "origin": origin, "maker": maker });
-        self.add("supply-chain.lot-made.1", body)?;
+        let made = LotMade {
+            number: number.to_owned(),
+            product,
+            quantity: quantity.clone(),
+            net_grams: None,
+            place: Some(country_as_place(origin)),
+            at: Some(self.at.clone()),
+            counted: None,
+            origin: origin.to_owned(),
+            maker: supplier.transpose()?.map(PartyRef::Partner),
+            serials: None,
+            brought: None,
+        };
+        // Of the making of bought goods, only the country is known.
+        let unstated = Stocktaking {
+            day: true,
+            place: false,
+        };
+        self.changes.extend(unstated.lot_records(self.workspace, made)?);
         Ok(lot)
     }
 

@@ -1,23 +1,28 @@
-//! Marks the day and place of a lot that are not those of its making.
+//! Signs lots of whose making nobody knows the day or the place, such as goods that were found in stock or received.
 //!
-//! A lot's record demands both. Of goods that were only found in stock or received, they are those of that count. The
-//! mark is a publication, so that passports and buyers read it too.
+//! From rule set 6 on, the lot's record leaves out what nobody has stated. Under rule set 5 it must have both, so it takes
+//! those of the count, and a mark says so. The mark is a publication, so that passports and buyers read it too.
 
+use super::lot_records::LotRecords;
+use super::making;
 use crate::publications::{self, Publication};
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
-use systems::projection::AttestedGoods;
+use systems::shared::goods::EventTime;
+use systems::supply_chain::making::{Making, STOCKTAKING_TOPIC};
+use systems::supply_chain::records::{Corrected, LotMade};
 use systems::view::Row;
-use systems::{KindId, RuleSet};
+use systems::{KindId, Payload, RuleSet};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
 use workspace::records::details::{Change, Merge};
 use workspace::signing::sign::may_sign;
 
-/// Which members of a lot's record tell of a count, and not of its making.
+/// What nobody has stated of the making of a lot.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct Stocktaking {
     /// Nobody has stated when it was made.
@@ -27,36 +32,48 @@ pub struct Stocktaking {
 }
 
 impl Publication for Stocktaking {
-    const TOPIC: &'static str = "stocktaking";
+    const TOPIC: &'static str = STOCKTAKING_TOPIC;
     const MERGE: Merge = Merge::Latest;
+}
+
+impl From<&Making> for Stocktaking {
+    fn from(making: &Making) -> Self {
+        Self {
+            day: !making.is_dated,
+            place: making.place.is_none(),
+        }
+    }
 }
 
 /// Until a lot is shipped, its row has the place of its record. Removes that unless it is known to have been stated.
 pub fn hide_unstated_place(pending: &PendingView<'_>, row: &mut Row) {
-    if row.r#type == "lot" && row.shipment.is_none() {
-        let mark = parse_subject(&row.subject).and_then(|lot| Stocktaking::of(pending, &lot));
-        row.place = row.place.take().filter(|_| mark.is_ok_and(|mark| !mark.place));
+    if row.r#type == "lot" && row.shipment.is_none() && row.place.is_some() {
+        let unstated = parse_subject(&row.subject).and_then(|lot| Stocktaking::of(pending, &lot));
+        row.place = row.place.take().filter(|_| unstated.is_ok_and(|one| !one.place));
     }
+}
+
+fn can_leave_out(workspace: &Workspace) -> bool {
+    workspace.node.rule_status().current >= RuleSet::Six
+}
+
+/// Gives the correction of a lot the time of its making, or else that of its count.
+pub(crate) fn dated(workspace: &Workspace, mut corrected: Corrected, booked: EventTime, is_dated: bool) -> Corrected {
+    if is_dated || !can_leave_out(workspace) {
+        corrected.at = Some(booked);
+    } else {
+        corrected.counted = Some(booked);
+    }
+    corrected
 }
 
 impl Stocktaking {
     /// That of goods of whose making nothing is known.
     pub const WHOLE: Self = Self { day: true, place: true };
 
-    /// The mark of a lot, with unconfirmed records applied. Other subjects have none.
+    /// That of a lot, with unconfirmed records applied. Other subjects lack nothing.
     pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Self> {
-        if lot.type_name() != "lot" {
-            return Ok(Self::default());
-        }
-        Ok(publications::of_lot(pending, lot)?.unwrap_or_default())
-    }
-
-    /// The mark of a lot in a statement.
-    #[must_use]
-    pub fn attested(lot: &AttestedGoods) -> Self {
-        let mut own = lot.publications.iter().filter(|one| one.material.is_none());
-        let mark = own.find_map(publications::attested::<Self>);
-        mark.map(|(_, mark)| mark).unwrap_or_default()
+        Ok(making::of(pending, lot)?.as_ref().map(Self::from).unwrap_or_default())
     }
 
     /// None if the making is known.
@@ -65,12 +82,38 @@ impl Stocktaking {
         (self.day || self.place).then_some(self)
     }
 
-    /// The record that gives one of our lots this mark. None if it has that, or if rules or mandate allow none.
+    /// The record of a new lot, then its mark if it needs one. Where nobody has stated them, `made` has the time and the
+    /// place of the count.
+    pub fn lot_records(self, workspace: &Workspace, mut made: LotMade) -> Result<Vec<Change>> {
+        let mut mark = self;
+        if can_leave_out(workspace) {
+            made.counted = made.at.take_if(|_| self.day).or(made.counted);
+            made.place.take_if(|_| self.place);
+            mark = Self::default();
+        }
+        // The rules refuse a number that makes no subject.
+        let lot = Subject::owned("lot", &workspace.party(), &made.number).ok();
+        let mark = lot.map(|lot| mark.publish(workspace, &lot)).transpose()?.flatten();
+        let record = (Payload::LotMade(made), PrivateValues::new());
+        Ok([record].into_iter().chain(mark).collect())
+    }
+
+    /// The mark that one of our lots needs beside its corrected record, so that this is what it leaves unstated.
     pub fn change(self, workspace: &Workspace, lot: &Subject) -> Result<Option<Change>> {
+        let records = LotRecords::read(&PendingView::new(workspace), lot)?;
+        let left_out = records.map(|one| Self::from(&one.recorded)).unwrap_or_default();
+        let mark = Self {
+            day: self.day && !left_out.day,
+            place: self.place && !left_out.place,
+        };
+        mark.publish(workspace, lot)
+    }
+
+    /// The record that gives a lot this mark. None if it has that, or if our mandate allows none.
+    fn publish(self, workspace: &Workspace, lot: &Subject) -> Result<Option<Change>> {
         // The subject of a new lot may have been that of a void one with a mark.
-        let is_due = Self::of(&PendingView::new(workspace), lot)? != self
-            && workspace.node.rule_status().current >= RuleSet::Two
-            && may_sign(workspace, KindId::Published)?;
+        let present: Self = publications::of_lot(&PendingView::new(workspace), lot)?.unwrap_or_default();
+        let is_due = present != self && may_sign(workspace, KindId::Published)?;
         Ok(is_due.then(|| publications::change(lot, "", self.if_any().as_ref())))
     }
 }

@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use workspace::backup::restores;
-use workspace::context::is_guarded;
 use workspace::open_ledger::Workspace;
 use workspace::query::{numbering, timeline};
 use workspace::records::details::{self, Change, Details, Merge};
@@ -209,7 +208,6 @@ pub fn next_number(workspace: &Workspace) -> Result<String> {
     // Nobody is asked for the last recall after a restore, so the restore's letters stay for the rest of its year.
     if let Ok(new_year) = format!("{year}-01-01T00:00:00.000Z").parse()
         && let Some(letters) = restores::letters_since(workspace, new_year)?
-        && is_guarded()
         && !numbering::has_letter(&stem, &letters)
     {
         stem = format!("{stem}{letters}-");

@@ -25,7 +25,6 @@ use goods::supply_chain::lots::origin::confirm;
 use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::parties::records::Role;
 use systems::shared::goods::{EventTime, PartyRef, Place, Quantity};
 use systems::supply_chain::records::LotMade;
@@ -36,7 +35,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{days, names};
-use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
 /// Characters of a product's number in that of its stock without a lot number, which may have 60.
@@ -150,7 +148,7 @@ fn read_goods(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Option<Lis
     })
 }
 
-/// The record demands a day and a place. Those that the rows leave out are marked as the stocktaking's.
+/// The day and the place that the rows leave out stay unstated.
 fn new_lot(
     context: &mut Context<'_>,
     group: &mut RowGroup<'_>,
@@ -204,12 +202,13 @@ fn new_lot(
         product: product.subject.clone(),
         quantity: quantity.clone(),
         net_grams: None,
-        at: start_of_day(
+        at: Some(start_of_day(
             making.day.or(making.counted_on).unwrap_or(context.today),
             &place,
             context.workspace.clock.now(),
-        ),
-        place,
+        )),
+        counted: None,
+        place: Some(place),
         origin: origin.country,
         maker: maker.as_ref().map(|maker| maker.who.clone()),
         serials: None,
@@ -415,12 +414,11 @@ struct NewLot {
 impl NewLot {
     /// `label` begins the note on an expiry date that names no day.
     fn changes(&self, workspace: &Workspace, label: &str) -> Result<Vec<Change>> {
-        let mut changes: Vec<Change> = vec![(Payload::LotMade(self.record.clone()), PrivateValues::new())];
+        let mut changes = self.stocktaking.lot_records(workspace, self.record.clone())?;
         // The rules refuse a number that makes no subject.
         let Ok(subject) = Subject::owned("lot", &workspace.party(), &self.record.number) else {
             return Ok(changes);
         };
-        changes.extend(self.stocktaking.change(workspace, &subject)?);
         match &self.best_before {
             Some(BestBefore::Day(day)) => changes.push(expiry::change(&subject, Some(*day))),
             Some(BestBefore::Unread(text)) => {
@@ -533,12 +531,13 @@ fn other_values(
     maker: Option<Firm>,
 ) -> Vec<(&'static str, String)> {
     let mut kept = Vec::new();
-    let made = days::day_of_event(&stored.at);
-    if day.is_some_and(|day| day != made) {
-        kept.push(("made", made.to_string()));
+    let made = stored.at.as_ref().map(days::day_of_event);
+    if day.is_some() && day != made {
+        kept.push(("made", made.map(|day| day.to_string()).unwrap_or_default()));
     }
-    if place.is_some_and(|place| !legs::same_place(&place, &stored.place)) {
-        kept.push(("place", stored.place.name.clone()));
+    let made_in = stored.place.as_ref();
+    if place.is_some_and(|place| made_in.is_none_or(|stored| !legs::same_place(&place, stored))) {
+        kept.push(("place", made_in.map(|place| place.name.clone()).unwrap_or_default()));
     }
     if origin.is_some() && origin != stored.origin {
         kept.push(("origin", stored.origin.clone().unwrap_or_default()));

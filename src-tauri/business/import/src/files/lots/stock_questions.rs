@@ -69,8 +69,9 @@ impl<'a> Counts<'a> {
         }
         // The check of the document reports why it cannot be built.
         for (payload, _) in build(context.workspace).into_iter().flatten() {
-            if let Payload::LotMade(lot) = payload {
-                let day = booking_day(&lot.at);
+            if let Payload::LotMade(lot) = payload
+                && let Some(day) = lot.booked().map(booking_day)
+            {
                 return Ok(day < context.today && !self.model.counted_since(Some(&lot.product), day)?.is_empty());
             }
         }

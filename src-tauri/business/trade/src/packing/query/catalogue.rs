@@ -39,7 +39,9 @@ pub(crate) fn lot_origin(pending: &PendingView<'_>, lot: &Subject, state: &State
         Some(GoodsFacts::Lot {
             origin: Some(origin), ..
         }) => Some(origin.to_owned()),
-        Some(GoodsFacts::Lot { .. }) => LotRecords::read(pending, lot)?.and_then(|made| known_country(&made.place)),
+        Some(GoodsFacts::Lot { .. }) => {
+            LotRecords::read(pending, lot)?.and_then(|made| known_country(&made.making.place?))
+        }
         _ => None,
     })
 }

@@ -183,9 +183,10 @@ fn document_of_immediately_confirmed_record_is_delivered() {
     let got = wait_for_document(&lane.carrier, "cmr.pdf", "it comes", is_downloaded);
     assert_eq!(saved_content(&lane.carrier, &got), bytes);
     // The record's evidence names the document; the content stays with its readers.
+    let carrier = lane.carrier.workspace().unwrap().party();
     let exported = call_ok(
         &lane.carrier,
-        json!({ "call": "export", "record": offer, "as": "evidence" }),
+        json!({ "call": "export", "record": offer, "as": "evidence", "for": carrier }),
     );
     let verdict = call_ok(
         &lane.carrier,

@@ -14,8 +14,7 @@ use base::error::{ErrorCode, Result};
 use ledger::Time;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use systems::shared::goods::{Quantity, Unit};
-use systems::supply_chain::records::LotMade;
+use systems::shared::goods::{EventTime, Quantity, Unit};
 use workspace::hooks::effects::effect_message;
 use workspace::query::pending::PendingView;
 use workspace::signing::late_entry;
@@ -23,22 +22,22 @@ use workspace::signing::late_entry;
 const MINUTE_MILLIS: i64 = 60_000;
 
 impl Batch<'_> {
-    /// The lot, not older than the materials that came in its minute. A form states no seconds.
-    pub(super) fn after_materials(&self, materials: &[LotMaterial]) -> Result<LotMade> {
-        let mut lot = self.lot.clone();
-        if lot.at.time.millis() % MINUTE_MILLIS != 0 {
-            return Ok(lot);
+    /// The time of the lot, not before that of the materials that came in its minute. A form states no seconds.
+    pub(super) fn after_materials(&self, materials: &[LotMaterial]) -> Result<EventTime> {
+        let mut at = self.at.clone();
+        if at.time.millis() % MINUTE_MILLIS != 0 {
+            return Ok(at);
         }
-        let end = lot.at.time.plus_millis(MINUTE_MILLIS - 1);
+        let end = at.time.plus_millis(MINUTE_MILLIS - 1);
         for (row, material) in materials.iter().enumerate() {
             let found = self.candidates(material, end);
             for one in found.map_err(|error| error.at(&format!("materials.{row}.quantity")))? {
                 if one.priority.made <= end {
-                    lot.at.time = lot.at.time.max(one.priority.made);
+                    at.time = at.time.max(one.priority.made);
                 }
             }
         }
-        Ok(lot)
+        Ok(at)
     }
 
     /// The stocks that a row may mean. None if it describes a purchase, or a product that we do not have.
@@ -52,7 +51,7 @@ impl Batch<'_> {
         };
         let Some(product) = product else { return Ok(Vec::new()) };
         let pending = PendingView::new(self.workspace);
-        let at = &self.lot.at;
+        let at = &self.at;
         let mut found = Vec::new();
         for one in picking::candidates(self.workspace, &[product].into(), time, booking_day(at))? {
             let is_meant = match number {
@@ -73,7 +72,7 @@ impl Batch<'_> {
     pub(super) fn pick(&mut self, material: &LotMaterial, quantity: &Quantity) -> Result<Option<Vec<Value>>> {
         let number = typed(material.number.as_ref());
         let wanted = quantity.millionths().unwrap_or_default();
-        let mut candidates = self.candidates(material, self.lot.at.time)?;
+        let mut candidates = self.candidates(material, self.at.time)?;
         candidates.retain(|one| units_fit(one.unit, quantity.unit));
         let named = number
             .map(|number| self.own("lot", number))
@@ -125,7 +124,7 @@ impl Batch<'_> {
         }
         for (stock, _) in picked.keys() {
             self.changes
-                .extend(making_day::correction(self.workspace, stock, &self.lot.at)?);
+                .extend(making_day::correction(self.workspace, stock, &self.at)?);
         }
         let inputs = picked.into_iter().map(|((stock, unit), amount)| {
             let quantity = Quantity::from_millionths(amount, unit);
