@@ -12,6 +12,7 @@ use base::convert::{decode_base64, encode_base64, in_language};
 use base::i18n::Language;
 use clap::Args;
 use import::files::types::ImportOptions;
+use node::NodeError;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -488,7 +489,7 @@ pub(crate) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8> {
     }
     let exported = match client.call(call.clone()) {
         // The keys sign a statement for an audience, or the request for one, and open a list of serial numbers.
-        Err(error) if error.code == ErrorCode::Locked => {
+        Err(error) if error.code == ErrorCode::Locked || error.code == NodeError::NoAttestingKey.code() => {
             client.ensure_ready(context, false)?;
             client.call(call)?
         }

@@ -3,6 +3,7 @@
 use super::files::run::import;
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::pdf::read_pages;
+use crate::testing::trade::place;
 use crate::testing::{TestFolder, app_with_firm, call_error_code};
 use ::import::files::epcis::capture;
 use base::convert::{decode_base64, encode_base64};
@@ -296,7 +297,7 @@ fn a_recall_of_single_items_follows_shipping_events() {
     let view = lot(&firm, "L1");
     for serial in ["1", "2", "3"] {
         let item = json!({ "serial": serial, "gtin": LAMP, "product": view["product"], "lot": view["subject"],
-            "place": view["place"], "at": { "time": "2026-01-02T00:00:00.000Z", "zone": "+08:00" } });
+            "place": place("Ningbo", "CNNBO"), "at": { "time": "2026-01-02T00:00:00.000Z", "zone": "+08:00" } });
         firm.sign("supply-chain.serial-made.1", item, json!({}));
     }
     take(&firm, &[moved(5, "shipping", json!({ "epcList": lamps(1..=2) }), SHOP)]);
@@ -349,7 +350,8 @@ fn an_input_that_is_reported_late_is_gone_and_using_it_again_warns() {
     assert_eq!(firm.call(total)["value"], 30);
     for count in [60, 61] {
         let quantity = json!({ "value": count, "scale": 0, "unit": "H87" });
-        let body = json!({ "inputs": [{ "lot": view["subject"], "quantity": quantity }], "place": view["place"],
+        let body = json!({ "inputs": [{ "lot": view["subject"], "quantity": quantity }],
+            "place": place("Ningbo", "CNNBO"),
             "outputs": [{ "number": "L2", "product": lot(&firm, "L1")["product"], "quantity": quantity }],
             "at": { "time": "2026-01-09T00:00:00.000Z", "zone": "+08:00" } });
         let payloads = json!([{ "kind": "supply-chain.processed.1", "body": body }]);
