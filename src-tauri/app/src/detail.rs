@@ -20,7 +20,7 @@ use systems::projection::DisclosedGoods;
 use systems::shared::goods::PartyRef;
 use systems::shared::state_parts::PendingConfirmation;
 use systems::view::Row;
-use systems::{KindId, RuleSet, State};
+use systems::{KindId, State};
 use trade::billing;
 use ts_rs::TS;
 use workspace::hooks::system::{AvailableAction, PendingAction, Viewer};
@@ -318,8 +318,7 @@ fn allowed_actions(
         is_owner: subject.owner() == Some(us),
         lookups,
     };
-    let too_early = (workspace.node.rule_status().current < RuleSet::Two).then_some("shared.rule-set");
-    let amend = amendment::amendment_kind(state).map(|kind| (kind, viewer.non_owner_refusal().or(too_early)));
+    let amend = amendment::amendment_kind(state).map(|kind| (kind, viewer.non_owner_refusal()));
     let list = hooks::available_actions(view, &viewer);
     let awaits_us = |open: &PendingConfirmation| match (&open.who, view) {
         // Orders are entered only on behalf of partners; the party linked to the partner confirms.

@@ -321,8 +321,9 @@ function cannedWebsiteReply(request: Call): unknown {
 function cannedKeysReply(request: Call): unknown {
   switch (request.call) {
     case "passport":
+    return null;
     case "opinions":
-      return null;
+      return { tally: null, current: true, own: null, order: null };
     case "shops":
     case "edit-conflicts":
     case "similar-partners":

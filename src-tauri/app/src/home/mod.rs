@@ -100,6 +100,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         grants::add_home_entries(workspace, home),
         parties::home::add_expiring_keys(workspace, now, home),
         parties::home::add_recovery_tasks(workspace, home),
+        membership::alliance::upgrade::add_home_entry(workspace, home),
         damaged::add_home_entries(workspace, home),
         crate::moving::request::add_home_entry(workspace, home),
         add_drafts(workspace, home),

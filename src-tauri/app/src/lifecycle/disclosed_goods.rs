@@ -14,7 +14,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Weak;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::{Duration, Instant};
-use systems::RuleSet;
 use systems::projection::{AttestedFacts, DisclosedGoods};
 use workspace::open_ledger::Workspace;
 use workspace::query::{disclosed, disclosures};
@@ -56,7 +55,7 @@ pub(super) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
 /// Puts the stored disclosures back into rebuilt views before the first call, which would find no such goods in stock
 /// or in a recall. The thread comes too late for that, and does not run while the keys are locked.
 pub(super) fn restore_on_open(workspace: &Workspace) -> Result<()> {
-    if !needs_disclosures(workspace)? {
+    if !workspace.node.is_light()? {
         return Ok(());
     }
     let withheld = withheld_goods(workspace)?;
@@ -64,10 +63,6 @@ pub(super) fn restore_on_open(workspace: &Workspace) -> Result<()> {
         return Ok(());
     }
     Refresher::default().update_rows(workspace, &withheld, &Audience::Party(workspace.party()))
-}
-
-fn needs_disclosures(workspace: &Workspace) -> Result<bool> {
-    Ok(workspace.node.rule_status().current >= RuleSet::Two && workspace.node.is_light()?)
 }
 
 fn withheld_goods(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
@@ -139,7 +134,7 @@ fn announce(workspace: &Workspace, changed: &BTreeSet<Subject>) {
 
 impl Refresher {
     fn step(&mut self, workspace: &Workspace) -> Result<()> {
-        if !needs_disclosures(workspace)? {
+        if !workspace.node.is_light()? {
             return Ok(());
         }
         let audience = Audience::Party(workspace.party());

@@ -159,7 +159,7 @@ pub(crate) fn set_up(
 pub(super) fn create_own_ledger(app: &App, name: &str, profile: Profile, lock: KeyLock) -> Result<()> {
     let mut stage = lock_first_run(app)?;
     compose::check_profile(&profile)?;
-    identifiers::check_new(&profile, &[], systems::RuleSet::NEWEST)?;
+    identifiers::check_new(&profile, &[])?;
     let founding = NewLedger {
         name,
         lock,

@@ -20,7 +20,7 @@ use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::projection::AttestedSeries;
 use systems::view::Row;
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::recalls;
 use workspace::records::details::{self, Change};
@@ -44,10 +44,10 @@ struct Missing<'a> {
 }
 
 impl<'a> Missing<'a> {
-    /// `None` unless the goods are here. Rule set 1 has no place for any of this.
+    /// `None` unless the goods are here.
     fn of(workspace: &'a Workspace, source: &'a SourceLedger, old: &'a Subject) -> Result<Option<Self>> {
         let new = rewrite::map_subject(workspace, source, old)?;
-        if workspace.node.rule_status().current < RuleSet::Two || workspace.pending_state(&new)?.is_none() {
+        if workspace.pending_state(&new)?.is_none() {
             return Ok(None);
         }
         // A lot that was entered here by hand may only share its number.
@@ -330,8 +330,7 @@ fn leave_behind(
 
 /// Takes over the base URL, and lets the domain go on vouching for the pages of the old ledger.
 fn carry_site(workspace: &Workspace, old_ledger: &Workspace) -> Result<usize> {
-    let base_url = labels::address::base_url(old_ledger)?;
-    let Some(base_url) = base_url.filter(|_| workspace.node.rule_status().current >= RuleSet::Two) else {
+    let Some(base_url) = labels::address::base_url(old_ledger)? else {
         return Ok(0);
     };
     let us = Subject::party(&workspace.party());

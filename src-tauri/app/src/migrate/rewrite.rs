@@ -4,12 +4,12 @@
 use super::source::{CreationRecord, SourceLedger};
 use base::error::{ErrorCode, Result};
 use ledger::{Party, Subject};
+use systems::Payload;
 use systems::parties::records::{PartnerNamed, Visibility};
 use systems::shared::amendment::Amendable as _;
 use systems::shared::goods::{PartyRef, Place, Quantity};
 use systems::shared::provenance::Provenance;
 use systems::supply_chain::state::LotState;
-use systems::{Payload, RuleSet};
 use workspace::open_ledger::Workspace;
 use workspace::query::timeline;
 
@@ -28,14 +28,14 @@ pub(super) fn map_subject(workspace: &Workspace, source: &SourceLedger, old: &Su
     mapped.ok_or_else(|| ErrorCode::BadSubject.at("subject").with("value", old))
 }
 
-/// A partner for the target ledger: sealed, unless the rules lack that or its number is there in clear already.
+/// A partner for the target ledger: sealed, unless its number is there in clear already.
 fn migrated_partner(workspace: &Workspace, source: &SourceLedger, old: &Subject) -> Result<Option<PartnerNamed>> {
     let Some(mut partner) = source.partners.get(old).cloned() else {
         return Ok(None);
     };
     let clear = Subject::owned("partner", &workspace.party(), &partner.number).ok();
     let clear = clear.map(|clear| workspace.node.pending_entry(&clear)).transpose()?;
-    if clear.flatten().is_some() || workspace.node.rule_status().current < RuleSet::Two {
+    if clear.flatten().is_some() {
         partner.id = None;
     } else {
         partner.profile.visibility = Some(Visibility::Unlisted);

@@ -14,6 +14,7 @@ use workspace::keys;
 use workspace::open_ledger::Workspace;
 use workspace::query::{days, names};
 use workspace::records::subjects::{display_subject, parse_payload};
+use workspace::signing::outdated_rules::OLDEST_FOR_BUSINESS;
 
 impl From<UserError> for MoveObstacle {
     fn from(why: UserError) -> Self {
@@ -103,7 +104,7 @@ fn compare_for<'a>(old: &'a Workspace, invitation: &Invitation) -> Result<Compar
         (network == old.node.network(), ErrorCode::MoveSameNetwork),
         // Without a checkpoint, only the validators can tell.
         (
-            invitation.checkpoint.is_some() && invitation.rules < Some(3),
+            invitation.checkpoint.is_some() && invitation.rules < Some(OLDEST_FOR_BUSINESS.number()),
             ErrorCode::MoveRules,
         ),
     ];
@@ -114,7 +115,7 @@ fn compare_for<'a>(old: &'a Workspace, invitation: &Invitation) -> Result<Compar
     let stated = RuleSet::ALL
         .into_iter()
         .find(|set| Some(set.number()) == invitation.rules);
-    let rules = stated.unwrap_or(RuleSet::NEWEST).max(RuleSet::Three);
+    let rules = stated.unwrap_or(RuleSet::NEWEST).max(OLDEST_FOR_BUSINESS);
     Comparison::run(old, network, rules, None, None)
 }
 

@@ -17,10 +17,11 @@ use node::{
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
-use systems::{RuleSet, State};
+use systems::State;
 use workspace::keys::{DECRYPTION_KEY, NODE_KEY};
 use workspace::open_ledger::Workspace;
 use workspace::records::submit::sign_all;
+use workspace::signing::outdated_rules::OLDEST_FOR_BUSINESS;
 
 /// Records in the outbox at a time; each submission replays it.
 const BATCH_RECORDS: usize = 200;
@@ -151,7 +152,7 @@ impl Transfer {
         let applications = self.network.applications();
         if applicant.is_granted(&self.node)? {
             applications.set_own(None);
-            return if self.node.rule_status().current >= RuleSet::Three {
+            return if self.node.rule_status().current >= OLDEST_FOR_BUSINESS {
                 Ok(MoveStage::Copying)
             } else {
                 Err(ErrorCode::MoveRules.into())

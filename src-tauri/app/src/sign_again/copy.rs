@@ -4,7 +4,6 @@ use super::original::Original;
 use super::references::{Successors, update_fields};
 use super::{dates, proof};
 use base::error::{ErrorCode, Result};
-use chrono::NaiveDate;
 use ledger::{Commitment, Hash, Record, Subject, Time};
 use std::collections::BTreeSet;
 use systems::{Payload, ValidatedPayload, Violation};
@@ -17,8 +16,6 @@ pub(super) struct Replacement<'a> {
     pub(super) original: &'a Original,
     pub(super) record: Record,
     pub(super) fields: SaltedFields,
-    /// The day to which its deadline had to move.
-    pub(super) date: Option<NaiveDate>,
 }
 
 /// Makes replacements in order, each on top of those before it.
@@ -27,22 +24,17 @@ pub(super) struct Copier<'a> {
     composer: Composer<'a>,
     successors: Successors,
     copies: BTreeSet<Hash>,
-    entered: BTreeSet<&'a Subject>,
     /// The same for all, because a recall and its case are matched by their claimed time.
     now: Time,
 }
 
 impl<'a> Copier<'a> {
-    pub(super) fn new(workspace: &'a Workspace, originals: &'a [Original], successors: &Successors) -> Self {
-        let entries = originals
-            .iter()
-            .filter(|original| matches!(original.payload, Payload::OrderEntered(_)));
+    pub(super) fn new(workspace: &'a Workspace, successors: &Successors) -> Self {
         Self {
             workspace,
             composer: Composer::new(workspace),
             successors: successors.clone(),
             copies: BTreeSet::new(),
-            entered: entries.flat_map(|original| original.record().seen().keys()).collect(),
             now: workspace.clock.now(),
         }
     }
@@ -78,7 +70,7 @@ impl<'a> Copier<'a> {
         // The original of such a record was held back, and could count only on the namesake.
         let is_renumbered = body != old.body_json();
         let mut payload = Payload::parse(old.kind(), &self.successors.update(&body))?;
-        let date = dates::adjust(workspace, &self.composer, &self.entered, original, &mut payload)?;
+        dates::keep_invoice_date(&self.composer, original, &mut payload)?;
         let mut fields = update_fields(&original.fields, |json| {
             self.successors.update(&self.successors.numbers.update(json, old))
         })?;
@@ -121,7 +113,6 @@ impl<'a> Copier<'a> {
             original,
             record,
             fields,
-            date,
         })
     }
 }

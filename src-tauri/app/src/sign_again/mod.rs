@@ -162,7 +162,6 @@ fn sign_round(workspace: &Workspace, ids: Option<Vec<String>>, options: Options)
             kind: original.record().kind().without_form().to_string(),
             subject: names::row(workspace, &topic(original.record())?)?,
             new_number: replacement.and_then(|_| successors.numbers.new_number(original)),
-            new_date: replacement.and_then(|new| new.date).map(|day| day.to_string()),
             problem: problems.remove(&original.id()),
         });
     }

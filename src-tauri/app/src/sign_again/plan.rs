@@ -26,7 +26,7 @@ pub(super) fn replacements<'a>(
     loop {
         hold_back_parts(originals, problems);
         let known = problems.len();
-        let mut copier = Copier::new(workspace, originals, successors);
+        let mut copier = Copier::new(workspace, successors);
         let mut replacements = Vec::new();
         for original in originals {
             let replacement = match original.needs.iter().any(|id| problems.contains_key(id)) {

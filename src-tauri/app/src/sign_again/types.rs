@@ -21,8 +21,6 @@ pub struct SignedAgainLine {
     pub kind: String,
     /// Table row of what it is about.
     pub subject: Row,
-    /// Before rule set 3: the later day on which an invoice is now due, or a quotation expires.
-    pub new_date: Option<String>,
     /// Its new number, if its own was taken.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

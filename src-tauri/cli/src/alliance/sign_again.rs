@@ -44,9 +44,6 @@ pub(crate) fn run(context: &CliContext, args: &SignAgainArgs) -> Result<u8> {
             if let Some(number) = &line.new_number {
                 outln!("  {}", context.translate("desks.new-number", &[("number", number)]));
             }
-            if let Some(day) = &line.new_date {
-                outln!("  {}", context.translate("desks.new-date", &[("day", day)]));
-            }
         }
         let key = if args.dry_run {
             "terminal.sign-again-preview"

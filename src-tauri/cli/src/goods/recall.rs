@@ -184,6 +184,10 @@ pub(crate) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
             }
             let prepared = client.call(json!({ "call": "recall-review", "scope": scope, "terms": terms }))?;
             client.call(json!({ "call": "sign", "review": prepared["review"]["review"], "draft": null }))?;
+            if prepared["id"].is_null() {
+                context.eprint("recall.without-case", &[]);
+                return print_output(&impact, args.json, |impact| print_impact(context, impact));
+            }
             read_case(&prepared["id"])?
         }
     };

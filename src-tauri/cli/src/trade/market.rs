@@ -53,7 +53,7 @@ impl About {
         }
     }
 
-    fn opinions(&self, client: &Client) -> Result<Option<OpinionsPage>> {
+    fn opinions(&self, client: &Client) -> Result<OpinionsPage> {
         client.call_as(json!({ "call": "opinions", "about": self.subject() }))
     }
 }
@@ -63,12 +63,12 @@ pub(crate) fn run(context: &CliContext, command: &MarketCommand) -> Result<u8> {
     match command {
         MarketCommand::Opinions(about) => {
             let page = about.opinions(&Client::open_readable(context)?)?;
-            print_output(&page, about.json, |page| print_opinions(context, page.as_ref()))
+            print_output(&page, about.json, |page| print_opinions(context, page))
         }
         MarketCommand::State { about, stance, text } => {
             let client = Client::open_unlocked(context)?;
             let mut body = json!({ "about": about.subject(), "stance": stance });
-            let order = about.opinions(&client)?.and_then(|page| page.order);
+            let order = about.opinions(&client)?.order;
             if let Some(order) = order.filter(|_| matches!(stance.as_str(), "flag" | "endorse")) {
                 body["order"] = json!(order);
             }
@@ -99,11 +99,11 @@ pub(crate) fn run(context: &CliContext, command: &MarketCommand) -> Result<u8> {
     }
 }
 
-fn print_opinions(context: &CliContext, page: Option<&OpinionsPage>) {
-    if page.is_none_or(|page| !page.current) {
+fn print_opinions(context: &CliContext, page: &OpinionsPage) {
+    if !page.current {
         context.print("buyers.not-current", &[]);
     }
-    let Some(tally) = page.and_then(|page| page.tally.as_ref()) else {
+    let Some(tally) = &page.tally else {
         return;
     };
     let local = |text: &LocalText| in_language(text, context.language).to_owned();

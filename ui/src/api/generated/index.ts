@@ -1773,9 +1773,9 @@ place: Place, } } | { "places": Array<Place> } | { "stage": Stage };
 
 export type BuyerRatings = { 
 /**
- * Operators, and buyers that an operator other than the seller vouches for as traders. Null before rule set 4.
+ * Operators, and buyers that an operator other than the seller vouches for as traders.
  */
-vouched: StarAverage | null, 
+vouched: StarAverage, 
 /**
  * All other buyers.
  */
@@ -12477,10 +12477,7 @@ own_value: Money | null,
  * One for each called clause.
  */
 calls: Array<CalledClause>, 
-/**
- * Whether payments can be recorded: from rule set 4 on.
- */
-has_payments: boolean, };
+ };
 
 export type GuaranteeStage = "offered" | "declined" | "standing" | "released";
 
@@ -13848,7 +13845,7 @@ standing: IssuerStanding,
  */
 vouched_by: Array<LocalText>, };
 
-export type IssuerStanding = "vouched" | "vouched-by-owner" | "not-vouched" | "owner" | "needs-rule-set" | "unknown";
+export type IssuerStanding = "vouched" | "vouched-by-owner" | "not-vouched" | "owner" |  "unknown";
 
 export type Journey = { 
 /**
@@ -19405,10 +19402,6 @@ undisclosed?: boolean, };
 
 export type PartyVouching = { 
 /**
- * Whether the network's rule set has vouching.
- */
-available: boolean, 
-/**
  * Whether we are an operator, and the member is another firm.
  */
 may_vouch: boolean, 
@@ -21551,9 +21544,9 @@ export type RecallRemedy = "repair" | "replacement" | "refund";
 
 export type RecallReview = { 
 /**
- * The id that it will have.
+ * The id that it will have; null under rule set 1, which keeps no case with letters and progress.
  */
-id: string, 
+id: string | null, 
 /**
  * Its records.
  */
@@ -22376,7 +22369,7 @@ export type Replies = {
 "customer-account": CustomerAccount,
 "bank-accounts": Array<OwnBankAccount>,
 "bank-account-review": Review,
-"opinions": OpinionsPage | null,
+"opinions": OpinionsPage,
 "tender-orders": Array<TenderOrder>,
 "tender-export": GeneratedFile,
 "pledge-totals": PledgeTotals | null,
@@ -25413,10 +25406,6 @@ kind: string,
  * Table row of what it is about.
  */
 subject: Row, 
-/**
- * Before rule set 3: the later day on which an invoice is now due, or a quotation expires.
- */
-new_date: string | null, 
 /**
  * Its new number, if its own was taken.
  */

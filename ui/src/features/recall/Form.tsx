@@ -230,10 +230,10 @@ function RecallForm(props: FormPageProps & { templates: RecallTemplate[] }) {
   );
 }
 
-/** Under rule set 1, and to resubmit a rejected record, the record's plain form is used. */
+/** To resubmit a rejected record, the record's plain form is used. */
 export function RecallFormPage(props: FormPageProps) {
   const templates = useCall({ call: "recall-templates" });
   const isResubmitted = props.resubmits || (props.savedDraft as StoredDraft | null)?.again;
-  if (isResubmitted || templates.error?.code === "recall.rule-set") return <DeclaredFormPage {...props} />;
+  if (isResubmitted) return <DeclaredFormPage {...props} />;
   return templates.data ? <RecallForm {...props} templates={templates.data} /> : <QueryStatus query={templates} />;
 }

@@ -78,8 +78,9 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
   const { t } = useLocale();
   const { id, review, holdings } = props.prepared;
   const signed = review.records.at(-1)?.private?.fields.recall_case as { terms: RecallTerms } | undefined;
-  const hasConsumers = addressees(holdings).some((holder) => holder.is_shop);
-  const needsLetters = addressees(holdings).some((holder) => !holder.is_shop && !holder.has_app);
+  const reached = id ? addressees(holdings) : [];
+  const hasConsumers = reached.some((holder) => holder.is_shop);
+  const needsLetters = reached.some((holder) => !holder.is_shop && !holder.has_app);
   const [savesMailing, setSavesMailing] = useState(hasConsumers);
   const [savesLetters, setSavesLetters] = useState(needsLetters);
   const save = [savesLetters && "letters", savesMailing && "mailing"].filter(Boolean).join(",");
@@ -89,6 +90,7 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
       <h2>{t("recall.title")}</h2>
       {signed && <TermsFacts terms={signed.terms} everyLanguage />}
       {signed && <ContactWarning terms={signed.terms} />}
+      {!id && <Warning>{t("recall.without-case")}</Warning>}
       <Hint>{t("recall.public")}</Hint>
       <PassportWarnings review={review} />
       {needsLetters && (
@@ -113,7 +115,6 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
       <AffectedLots holdings={holdings} />
     </article>
   );
-  return (
-    <ReviewScreen {...props} {...{ review, summary, query }} kind={RECALL_KIND} names={{}} after={["recall", id]} />
-  );
+  const after = id ? ["recall", id] : ["goods", "recalls"];
+  return <ReviewScreen {...props} {...{ review, summary, query, after }} kind={RECALL_KIND} names={{}} />;
 }

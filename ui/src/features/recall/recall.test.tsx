@@ -130,11 +130,16 @@ it("reviews in the user's language first, and saves letters and mailing once on 
   expect(location.hash).toBe("#/recall/1");
 });
 
-it("falls back to the record's form under rule set 1", async () => {
-  const refuse = () => Promise.reject({ code: "recall.rule-set", field: null, values: {}, retry: false });
-  renderPage(READY_SESSION, FORM_URL, { "recall-templates": refuse });
-  expect(await screen.findByTestId("field-hazard")).toBeVisible();
-  expect(screen.queryByTestId("recall-impact")).toBeNull();
+it("signs a recall without a case under rule set 1, and offers no letters", async () => {
+  const prepared = { ...replies["recall-review"](), id: null };
+  const sign = () => ({ records: [] }) as never;
+  renderPage(READY_SESSION, FORM_URL, { ...replies, "recall-review": () => prepared, sign });
+  await userEvent.click(await screen.findByRole("radio", { name: "Fire or overheating" }));
+  await userEvent.click(screen.getByTestId("review"));
+  expect(await screen.findByTestId("recall-summary")).toHaveTextContent("inform the holders yourself");
+  expect(screen.queryByRole("checkbox", { name: /letters/i })).toBeNull();
+  await userEvent.click(screen.getByTestId("sign"));
+  await expect.poll(() => location.hash).toBe("#/goods/recalls");
 });
 
 it("passes a notice on with our contact instead of the supplier's", async () => {

@@ -176,20 +176,6 @@ describe("attaching", () => {
     expect(requestsOf(transport, "document-attach")).toHaveLength(2);
   });
 
-  it("reports at review a party that cannot read documents", async () => {
-    const user = userEvent.setup();
-    const refuse = () => {
-      throw { code: "documents.no-reading-key", field: null, values: { value: "Hafen" }, retry: false };
-    };
-    renderPage(freshSession, FORM_URL, { review: refuse });
-    await attachFiles(pdfFile("a.pdf"));
-    await screen.findByTestId("attached");
-    await user.click(screen.getByTestId("review"));
-    expect(
-      await screen.findByText(/Hafen cannot read attachments: its connection card has no reading key/),
-    ).toBeVisible();
-  });
-
   it("shows attachments and their readers in the review", async () => {
     const user = userEvent.setup();
     const documents = [{ name: "a.pdf", media_type: "application/pdf", size: 2048, readers: [{ en: "Hafen" }] }];

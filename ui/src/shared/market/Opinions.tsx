@@ -27,7 +27,7 @@ export function useHasMarket(): boolean {
   return shared || sample;
 }
 
-/** The opinions of a subject; none on a firm's own ledger and under rule set 1. */
+/** The opinions of a subject; none on a firm's own ledger. */
 export function useOpinions(about: string): OpinionsPage | undefined {
   return useCall({ call: "opinions", about }, { enabled: useHasMarket() }).data ?? undefined;
 }

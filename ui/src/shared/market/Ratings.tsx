@@ -11,14 +11,12 @@ interface RatingGroup {
   leads: boolean;
 }
 
-/** Buyers are called unvouched only where operators can vouch, and once that is known. */
+/** Buyers are called unvouched only once that is known. */
 function groupsOf({ vouched, others, is_provisional }: BuyerRatings): RatingGroup[] {
-  const groups: RatingGroup[] = vouched
-    ? [
-        { name: "vouched", stars: vouched, leads: true },
-        { name: is_provisional ? "buyers" : "unvouched", stars: others, leads: false },
-      ]
-    : [{ name: "buyers", stars: others, leads: true }];
+  const groups: RatingGroup[] = [
+    { name: "vouched", stars: vouched, leads: true },
+    { name: is_provisional ? "buyers" : "unvouched", stars: others, leads: false },
+  ];
   return groups.filter(({ stars }) => stars.buyers > 0);
 }
 

@@ -3,14 +3,12 @@
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product_payload};
 use base::convert::{decode_base64, encode_base64};
-use finance::credit::report::complete_report;
 use ledger::credit_proof::{Binding, CreditProof, ScoreRole};
 use ledger::{Hash, Subject};
 use node::NodeError;
 use serde_json::{Value, json};
+use systems::State;
 use systems::alliance::state::MemberStatus;
-use systems::credit::score::AsOf;
-use systems::{RuleSet, State};
 
 const FAR_FUTURE: &str = "2099-01-01T00:00:00.000Z";
 
@@ -202,49 +200,6 @@ fn member_proves_its_true_score_and_nobody_else_can() {
         });
     }
     assert_eq!(call_error_code(firm.app(), prove(200, &bank.party)), "proof.refused");
-}
-
-#[test]
-fn report_and_proof_from_set_4_are_unchanged_after_the_switch_to_set_5() {
-    let network = TestNetwork::under(1, RuleSet::Four);
-    let operator = &network.validators[0];
-    let firm = network.join("Firm", "DE", "buyer");
-    let supplier = network.join("Supplier", "CN", "exporter");
-    let score = earn_score(&firm, &supplier, operator);
-    let credit = json!({ "call": "credit", "about": firm.party });
-    let before = firm.call(credit.clone())["report"].take();
-    assert_eq!(before["buyer"]["score"]["model"], "score-2");
-    let as_of = AsOf {
-        height: before["height"].as_u64().unwrap(),
-        time: before["time"].as_str().unwrap().parse().unwrap(),
-    };
-    let calculate = || {
-        let report = complete_report(
-            &operator.app().workspace().unwrap(),
-            &firm.party.parse().unwrap(),
-            as_of,
-        );
-        serde_json::to_string(&report.unwrap()).unwrap()
-    };
-    let bytes = calculate();
-    let made = firm.call(prove(score, &supplier.party));
-    let checked = supplier.call(check(&made, &json!({})));
-    assert_eq!(checked["holds"], true);
-
-    operator.call(json!({ "call": "approve-rules" }));
-    trade(&firm, &supplier, "PO-3");
-    firm.wait_until(&credit, "the new model counts", |page| {
-        page["report"]["buyer"]["score"]["model"] == "score-3"
-    });
-    assert_eq!(calculate(), bytes);
-    assert_eq!(serde_json::from_str::<Value>(&bytes).unwrap(), before);
-    assert_eq!(supplier.call(check(&made, &json!({}))), checked);
-    let model = |made: &Value| {
-        let bytes = decode_base64(made["file"]["content"].as_str().unwrap(), "file").unwrap();
-        CreditProof::parse(&bytes).unwrap().statement.model
-    };
-    let later = firm.call(prove(200, &supplier.party));
-    assert_eq!([model(&made), model(&later)], ["score-2", "score-3"]);
 }
 
 #[test]

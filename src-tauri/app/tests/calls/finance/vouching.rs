@@ -4,7 +4,6 @@ use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::product_payload;
 use crate::testing::trade::{pieces, place};
 use serde_json::{Value, json};
-use systems::RuleSet;
 
 const FAR_FUTURE: &str = "2099-01-01T00:00:00.000Z";
 
@@ -101,27 +100,4 @@ fn vouching_rates_a_members_partners_but_not_the_operator() {
     });
     network.vote(&seller.party, "suspended");
     newcomer.wait_until(&vouchers, "the suspension", |reply| reply["trader"] == json!([]));
-}
-
-#[test]
-fn rule_set_3_keeps_the_first_model_and_has_no_vouching() {
-    let network = TestNetwork::under(1, RuleSet::Three);
-    let operator = &network.validators[0];
-    let seller = network.join("Jilin Textiles", "CN", "manufacturer");
-    define_product(&seller);
-    buy(operator, &seller, "A");
-    let report = operator.call(json!({ "call": "credit", "about": operator.party }))["report"].take();
-    let score = &report["buyer"]["score"];
-    assert_eq!((&score["model"], score.get("summary")), (&json!("score-1"), None));
-    assert_eq!(
-        score["parts"][1]["reason"]["en"],
-        "Promises kept to partners that no outsider bears out; they count once these have traded with others: 2"
-    );
-    let shown = operator.call(json!({ "call": "credit-reworded", "report": report }));
-    assert_eq!(shown["buyer"]["score"]["summary"]["unrated"], "no-operator-trade");
-
-    let body = json!({ "party": seller.party, "trader": true, "inspector": false });
-    let payloads = json!([{ "kind": "alliance.member-vouched.1", "body": body }]);
-    let review = operator.call(json!({ "call": "review", "payloads": payloads }));
-    assert_eq!(review["problems"][0]["code"], "shared.rule-set");
 }

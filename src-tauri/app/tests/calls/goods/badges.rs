@@ -5,7 +5,6 @@ use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, test_profile};
 use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
-use systems::RuleSet;
 
 const STANDARD: &str = "EN 60335-2-15";
 
@@ -137,17 +136,6 @@ fn a_stranger_reads_what_was_signed_and_trusts_only_vouched_inspectors() {
     vouch(operator, &laboratory, false);
     await_claims(&stranger, &listing, &unvouched);
     await_listings(&stranger, &json!({ "certified": "safety" }), 0);
-}
-
-#[test]
-fn a_badge_says_that_rule_set_3_has_no_vouching() {
-    let network = TestNetwork::under(1, RuleSet::Three);
-    let operator = &network.validators[0];
-    let seller = network.join("Kettles", "CN", "exporter");
-    define_kettle(&seller);
-    let report = operator.call(badges(&certify(operator, &seller, "C-1")));
-    assert_eq!(verdict(&report["badges"][0]), json!(["valid", "needs-rule-set", false]));
-    assert_eq!(report["badges"][0]["valid_until"], "2099-12-31");
 }
 
 #[test]

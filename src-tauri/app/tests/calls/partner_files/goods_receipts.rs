@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::testing::network::TestNetwork;
-use systems::RuleSet;
 
 /// A purchase of 100 lamps, which come as 60 of lot YA and 40 of lot YB.
 struct Purchase {
@@ -386,18 +385,6 @@ fn acknowledging_a_members_invoice_names_what_is_missing() {
 fn a_lot_that_gets_another_product_stays_on_its_receipt() {
     Purchase::typed().change_product("YB");
     Purchase::by_file().change_product("YB");
-}
-
-#[test]
-fn under_set_3_a_members_goods_await_their_delivery() {
-    let network = TestNetwork::under(1, RuleSet::Three);
-    let (purchase, _seller) = Purchase::from_member(&network, "FOB", &place("Ningbo", "CNNBO"));
-    assert!(has_effect(
-        &purchase.receive(&[("YA", 60, 0), ("YB", 20, 0)]),
-        "needs-set-4"
-    ));
-    assert_eq!(purchase.books(), [0, 0, 80]);
-    assert_eq!(purchase.receipts()[0]["status"], "awaiting-delivery");
 }
 
 #[test]

@@ -3,7 +3,6 @@
 use super::*;
 use crate::testing::network::TestNetwork;
 use ledger::DAY_MILLIS;
-use systems::RuleSet;
 
 /// A purchase of 100 lamps of lot YB.
 struct Bought {
@@ -311,32 +310,8 @@ fn purchase_by_file() {
 }
 
 #[test]
-fn purchase_from_a_member_awaits_its_delivery_under_set_3() {
-    let network = TestNetwork::under(1, RuleSet::Three);
-    let seller = network.join("Ningbo Lamps", "CN", "exporter");
-    let bought = Bought::from_member(&seller, network.join("Rhein Import", "DE", "buyer"));
-    assert_eq!(bought.places(), [0, 0, 0, 100]);
-    bought.receive();
-    assert_eq!(bought.places(), [0, 10, 70, 0]);
-    assert_eq!(
-        bought.refusal(bought.leaving("review-supplier-return", 10, 0)),
-        "stock.return-awaiting"
-    );
-    let port = place("Hamburg", "DEHAM");
-    let arrived = json!({ "shipment": bought.delivery, "place": port, "at": now(&seller), "mode": "vessel" });
-    seller.sign("logistics.arrived.1", arrived, json!({}));
-    let delivered = json!({ "shipment": bought.delivery, "place": port, "at": now(&seller), "packages": 1 });
-    seller.sign("logistics.delivered.1", delivered, json!({}));
-    let stock = json!({ "call": "stock-on-hand", "subject": bought.lot });
-    bought
-        .buyer
-        .wait_until(&stock, "the delivery", |stock| stock["totals"][0] == pieces(70));
-    bought.sell_return_and_scrap(Some(&seller));
-}
-
-#[test]
-fn purchase_from_a_member_is_usable_once_received_under_set_4() {
-    let network = TestNetwork::under(1, RuleSet::Four);
+fn purchase_from_a_member_is_usable_once_received() {
+    let network = TestNetwork::new(1);
     let seller = network.join("Ningbo Lamps", "CN", "exporter");
     let bought = Bought::from_member(&seller, network.join("Rhein Import", "DE", "buyer"));
     bought.buyer.sign(
@@ -395,7 +370,7 @@ fn a_shortage_that_was_counted_before_the_receipt_is_deducted_once() {
 
 #[test]
 fn home_names_rejected_and_missing_goods_that_a_key_for_logistics_has_packed() {
-    let network = TestNetwork::under(1, RuleSet::Four);
+    let network = TestNetwork::new(1);
     let seller = network.join("Ningbo Lamps", "CN", "exporter");
     let typed = Bought::typed_by(network.join("Main Import", "DE", "buyer"));
     make(&typed.buyer, "YC", &typed.buyer.subject("product", "LAMP"), 50);

@@ -3,7 +3,6 @@
 use super::buyers::{buy, list_lamp};
 use crate::testing::network::{Machine, TestNetwork};
 use serde_json::{Value, json};
-use systems::RuleSet;
 
 /// Buys from the seller and reviews that order.
 fn review(buyer: &Machine, seller: &Machine, number: &str, stars: u8) {
@@ -82,16 +81,4 @@ fn a_later_review_replaces_a_mistaken_one_and_the_sellers_word_counts_nothing() 
         let figures = wait_for_stars(reader, &listing, 2, &average(0, 0), &average(50, 1));
         assert_eq!(figures["rating"], 30);
     }
-}
-
-#[test]
-fn rule_set_3_rates_by_all_buyers() {
-    let network = TestNetwork::under(1, RuleSet::Three);
-    let operator = &network.validators[0];
-    let seller = network.join("Lamps", "DE", "exporter");
-    let listing = list_lamp(&seller);
-    review(operator, &seller, "A", 4);
-    wait_for_stars(&seller, &listing, 1, &Value::Null, &average(40, 1));
-    assert_eq!(best(&seller, Some(4)), [listing]);
-    assert!(best(&seller, Some(5)).is_empty());
 }

@@ -19,13 +19,13 @@ use formats::decimal::Decimal;
 use ledger::{Hash, Party, Subject};
 use node::RowQuery;
 use serde_json::{Value, json};
+use systems::Payload;
 use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
 use systems::marketplace::records::Identifiers;
 use systems::parties::records::Role;
 use systems::shared::goods::{LocalText, PartyRef, Quantity};
 use systems::shared::money::Prices;
-use systems::{Payload, RuleSet};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -91,7 +91,7 @@ pub(crate) fn prefill(
     let packs = rule_files::packs(workspace)?;
     let regime = match regime {
         Some(regime) => regime,
-        None => default_regime(workspace, &packs, &cargo, side, sold_to_consumers(workspace, &cargo)?),
+        None => default_regime(&packs, &cargo, side, sold_to_consumers(workspace, &cargo)?),
     };
     let pending = PendingView::new(workspace);
     let decoded = pending.history(&parse_subject(shipment)?)?;
@@ -163,7 +163,7 @@ fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool> {
     Ok(!cargo.shipment_orders.is_empty())
 }
 
-fn default_regime(workspace: &Workspace, packs: &Packs, cargo: &Cargo, side: BorderSide, consumers: bool) -> Regime {
+fn default_regime(packs: &Packs, cargo: &Cargo, side: BorderSide, consumers: bool) -> Regime {
     let orders = &cargo.documents.orders;
     let euros = orders.iter().all(|order| order.currency.as_deref() == Some("EUR"));
     let worth: Option<Decimal> = orders.iter().map(|order| order.goods).sum();
@@ -175,7 +175,6 @@ fn default_regime(workspace: &Workspace, packs: &Packs, cargo: &Cargo, side: Bor
     };
     match side {
         BorderSide::China if consumers => Regime::Cn9610,
-        BorderSide::China if workspace.node.rule_status().current < RuleSet::Two => Regime::Cn9710,
         BorderSide::China => Regime::Cn0110,
         BorderSide::Europe if consumers && euros && worth.is_some_and(low) => Regime::EuH7,
         BorderSide::Europe => Regime::EuH1,

@@ -16,7 +16,7 @@ pub mod types;
 
 use crate::cases::trade_documents::{BorderSide, Cargo};
 use crate::cases::types::FilingDraft;
-use crate::cases::{case, ceb, draft, filings, rule_files};
+use crate::cases::{case, draft, filings, rule_files};
 use crate::checks;
 use crate::messages::ceb::known_units;
 use crate::trade_documents::TradeDocuments;
@@ -29,9 +29,9 @@ use base::sort::IndirectSort;
 use formats::day::Day;
 use ledger::Subject;
 use prepare::prepare;
-use systems::customs::records::{FilingAmended, FilingMade, Regime};
+use systems::Payload;
+use systems::customs::records::{FilingAmended, FilingMade};
 use systems::customs::view::FilingStatus;
-use systems::{Payload, RuleSet};
 use types::{DeclarationDraft, DeclarationForm, DeclarationFormat, DeclarationInput};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -128,15 +128,8 @@ impl Prepared {
         Ok((subject.to_string(), (payload, self.draft.private.clone())))
     }
 
-    /// The records that remember the input. Rule set 1 has none, so only the particulars of the messages are saved.
+    /// The records that remember the input.
     pub(crate) fn remember(&self, workspace: &Workspace) -> Result<Vec<Change>> {
-        if workspace.node.rule_status().current < RuleSet::Two {
-            if self.draft.regime != Regime::Cn0110 {
-                let particulars = ceb::default_particulars(workspace, &self.cargo, &self.documents)?;
-                ceb::save_particulars(workspace, &particulars)?;
-            }
-            return Ok(Vec::new());
-        }
         let mut changes = Vec::new();
         if let Some((consignor, boxes)) = &self.head.changed {
             changes.push(details::change(workspace, consignor, boxes)?);

@@ -26,7 +26,6 @@ use formats::decimal::Decimal;
 use formats::gazetteer::known_country;
 use ledger::Subject;
 use serde_json::{Value, json};
-use systems::RuleSet;
 use systems::customs::records::Regime;
 use systems::customs::view::{FilingStatus, FilingView};
 use systems::shared::goods::Quantity;
@@ -129,11 +128,6 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &Declaration
     let reason = input.reason.as_deref().unwrap_or_default().trim().to_owned();
     if amends.is_some() && reason.is_empty() {
         issues.problems.push(ErrorCode::DeclarationMissing.at("reason"));
-    }
-    if draft.regime.needs_set_2() && workspace.node.rule_status().current < RuleSet::Two {
-        issues
-            .problems
-            .insert(0, UserError::relayed("shared.rule-set").at("regime"));
     }
     Ok(Prepared {
         draft,

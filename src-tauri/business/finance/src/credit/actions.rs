@@ -6,7 +6,7 @@ use systems::contracts::view::ContractStage;
 use systems::credit::view::{FinanceStage, GuaranteeStage, InquiryStage};
 use systems::marketplace::view::InvoiceStatus;
 use systems::view::{ContractView, FinanceView, GuaranteeView, InquiryView, InvoiceView};
-use systems::{KindId, RuleSet, State};
+use systems::{KindId, State};
 use workspace::hooks::system::{AvailableAction, HomeColumn, HomeNote, PendingAction, Viewer};
 use workspace::query::pending::PendingView;
 
@@ -79,7 +79,7 @@ pub(crate) fn guarantee_actions(view: &GuaranteeView, us: &Party) -> Vec<Availab
 }
 
 /// The actions available to us on a financing request.
-pub(crate) fn finance_actions(view: &FinanceView, us: &Party, rules: RuleSet) -> Vec<AvailableAction> {
+pub(crate) fn finance_actions(view: &FinanceView, us: &Party) -> Vec<AvailableAction> {
     use FinanceStage::{Asked, Drawn, Pledged, Sent};
     let us = us.to_string();
     let drawn = KindId::FinanceDrawn;
@@ -95,8 +95,7 @@ pub(crate) fn finance_actions(view: &FinanceView, us: &Party, rules: RuleSet) ->
             return vec![(KindId::FinanceAccepted, lapsed.or(none)), (ended, None)];
         }
         (Asked, false) if view.lenders.contains(&us) && !view.declined.contains(&us) => {
-            let too_early = (rules < RuleSet::Two).then_some("shared.rule-set");
-            return vec![(KindId::FinanceOffered, lapsed), (KindId::FinanceDeclined, too_early)];
+            return vec![(KindId::FinanceOffered, lapsed), (KindId::FinanceDeclined, None)];
         }
         (Pledged, true) => vec![drawn, ended],
         (Sent, true) => vec![drawn],

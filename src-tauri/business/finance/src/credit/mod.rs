@@ -50,7 +50,7 @@ impl PageHooks for Credit {
             View::Contract(view) => actions::contract_actions(view, us),
             View::Inquiry(view) => actions::inquiry_actions(view, us),
             View::Guarantee(view) => actions::guarantee_actions(view, us),
-            View::Finance(view) => actions::finance_actions(view, us, viewer.workspace.node.rule_status().current),
+            View::Finance(view) => actions::finance_actions(view, us),
             _ => Vec::new(),
         }
     }

@@ -16,7 +16,6 @@ use ledger::credit_proof::{Binding, ScoreRole};
 use ledger::limits::{CREDIT_PROOF_TEXT, MAX_SCORE};
 use ledger::{Hash, Subject};
 use node::NodeError;
-use systems::RuleSet;
 use systems::credit::records::Purpose;
 use types::{CreditProofCheck, CreditProofFile, CreditProofTerms};
 use workspace::device;
@@ -57,15 +56,11 @@ fn prove(workspace: &Workspace, terms: &CreditProofTerms) -> Result<(Vec<u8>, Cr
     if binding.verifier.is_empty() {
         return Err(ErrorCode::ProofNoVerifier.at("verifier"));
     }
-    // An applicant does not know the network's rule set yet.
     if workspace
         .confirmed_state(&Subject::party(&workspace.party()))?
         .is_none()
     {
         return Err(ErrorCode::ProofRefused.into());
-    }
-    if workspace.node.rule_status().current < RuleSet::Two {
-        return Err(UserError::relayed("shared.rule-set"));
     }
     if workspace.is_locked() {
         return Err(ErrorCode::Locked.into());

@@ -10,7 +10,7 @@ use ledger::Subject;
 use print::values;
 use systems::credit::records::{LoanStep, LoanUpdated};
 use systems::shared::money::Money;
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use trade::billing::query::invoice::AMOUNT_FIELD;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::traits::CorrectionHooks;
@@ -29,7 +29,6 @@ pub struct LendingCorrections;
 impl CorrectionHooks for LendingCorrections {
     fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
         match &original.payload {
-            _ if !has_voids(workspace) => return Ok(()),
             Payload::LoanUpdated(record) if record.step.is_voidable() => {}
             Payload::LoanProposed(proposal) if proposal.is_one_sided() => {}
             _ => return Ok(()),
@@ -48,12 +47,6 @@ impl CorrectionHooks for LendingCorrections {
             Payload::LoanProposed(_) => LoanStep::Cancelled,
             Payload::LoanUpdated(record) if record.step == LoanStep::Accepted => LoanStep::Cancelled,
             Payload::LoanUpdated(record) if record.step == LoanStep::Defaulted => LoanStep::DefaultWithdrawn,
-            Payload::LoanUpdated(record) if record.share.is_some() && !has_voids(workspace) => {
-                return match enter(workspace, correction, original, record, -1) {
-                    Err(error) if error.code == ErrorCode::BillingAmount => Err(ErrorCode::CorrectRuleSet.into()),
-                    entered => entered.map(|()| true),
-                };
-            }
             Payload::LoanUpdated(_) | Payload::FinanceDrawn(_) | Payload::FinanceRepaid(_) => {
                 return add_void(workspace, correction, original).map(|()| true);
             }
@@ -71,7 +64,7 @@ impl CorrectionHooks for LendingCorrections {
         for later in correction.voided.clone().iter().rev() {
             if let Payload::LoanUpdated(record) = &later.payload
                 && Some(later.record.id()) != correction.target
-                && let Err(error) = enter(workspace, correction, later, record, 1)
+                && let Err(error) = enter(workspace, correction, later, record)
             {
                 return Err(later.in_the_way(workspace, error)?);
             }
@@ -100,10 +93,6 @@ impl CorrectionHooks for LendingCorrections {
             effect_message("consequence.loan-corrected", [("paid", paid), ("open", open)])
         })))
     }
-}
-
-fn has_voids(workspace: &Workspace) -> bool {
-    workspace.node.rule_status().current >= RuleSet::Three
 }
 
 /// The loan of the step that the user has chosen.
@@ -139,20 +128,14 @@ fn add_void(workspace: &Workspace, correction: &mut Correction, original: &Step)
 }
 
 /// Enters a step again, or with `sign` -1 its opposite, which is how rule set 2 takes a repayment back.
-fn enter(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    step: &Step,
-    record: &LoanUpdated,
-    sign: i64,
-) -> Result<()> {
+fn enter(workspace: &Workspace, correction: &mut Correction, step: &Step, record: &LoanUpdated) -> Result<()> {
     let input = LoanStepInput {
         loan: record.loan.to_string(),
         step: record.step,
         amount: step
             .private
             .get(AMOUNT_FIELD)
-            .and_then(|money| money["amount"].as_i64()?.checked_mul(sign)),
+            .and_then(|money| money["amount"].as_i64()),
         day: record.at.as_ref().map(|at| days::day_of_event(at).to_string()),
         note: step
             .private

@@ -12,7 +12,7 @@ use systems::grants::grant_subject;
 use systems::grants::records::GrantGiven;
 use systems::shared::goods::PartyRef;
 use systems::view::FinanceView;
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -41,9 +41,7 @@ impl<'a> Sharing<'a> {
             subjects: BTreeMap::new(),
             expiries: Vec::new(),
         };
-        let has_grants =
-            pending.workspace.is_alliance() && pending.workspace.node.rule_status().current >= RuleSet::Two;
-        let Some(seller) = invoice.owner().filter(|_| has_grants) else {
+        let Some(seller) = invoice.owner().filter(|_| pending.workspace.is_alliance()) else {
             return Ok(sharing);
         };
         for order in invoiced_orders(pending, invoice)? {

@@ -3,9 +3,9 @@
 use super::types::{Badge, Issuer, IssuerStanding};
 use base::error::Result;
 use ledger::{Party, Subject};
+use systems::State;
 use systems::alliance::vouching::VouchedRole;
 use systems::shared::goods::{LocalText, PartyRef};
-use systems::{RuleSet, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::display_name;
 use workspace::query::vouching::vouchers;
@@ -29,8 +29,6 @@ pub fn issuer(workspace: &Workspace, party: &Party, owners: &[Party]) -> Result<
     }
     if owners.contains(party) {
         issuer.standing = IssuerStanding::Owner;
-    } else if workspace.node.rule_status().current < RuleSet::Four {
-        issuer.standing = IssuerStanding::NeedsRuleSet;
     } else if let Some(operators) = vouchers(workspace, party, VouchedRole::Inspector)? {
         for operator in operators.iter().filter(|operator| !owners.contains(operator)) {
             issuer

@@ -18,8 +18,6 @@ pub enum IssuerStanding {
     NotVouched,
     /// The goods are its own.
     Owner,
-    /// The ledger's rule set has no vouching.
-    NeedsRuleSet,
     /// The issuer is not disclosed, or this computer has yet to learn who vouches for it.
     Unknown,
 }

@@ -27,9 +27,9 @@ use ledger::{Hash, Subject, ids};
 use render::layout::ProductLabel;
 use render::stock::Stock;
 use render::symbol::{Code, Elements, element_string};
+use systems::State;
 use systems::shared::context::type_of;
 use systems::supply_chain::records::MAX_SERIALS;
-use systems::{RuleSet, State};
 use types::{LabelDrawing, LabelFile, LabelFormat, LabelRequest, LabelSymbol};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -265,14 +265,11 @@ fn remember(workspace: &Workspace, template: &Template, new_secret: Option<&Code
             .map(|one| details::change(workspace, goods, one))
             .transpose()?,
     );
-    // Rule set 1 has no sealed details; labels without hidden codes need none.
-    if workspace.node.rule_status().current >= RuleSet::Two {
-        if let Some(url) = &template.base_url {
-            changes.extend(address::base_url_change(workspace, url)?);
-        }
-        if !serials::query::is_labelled(workspace, goods)? {
-            changes.push(details::change(workspace, goods, &Labelled {})?);
-        }
+    if let Some(url) = &template.base_url {
+        changes.extend(address::base_url_change(workspace, url)?);
+    }
+    if !serials::query::is_labelled(workspace, goods)? {
+        changes.push(details::change(workspace, goods, &Labelled {})?);
     }
     if changes.is_empty() {
         Ok(())

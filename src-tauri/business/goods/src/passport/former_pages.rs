@@ -8,15 +8,15 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::LocalText;
-use systems::{Payload, RuleSet};
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::records::private::read_private_field;
 use workspace::signing::review::sign_changes;
 
-/// The local store's namespace for the pages under rule set 1, which has no sealed details.
+/// The local store's namespace for the pages that were stored under rule set 1, which has no sealed details.
 const LOCAL_PAGES: &str = "passport-pages-left-behind";
 /// The size from which a further record is begun.
 const BATCH_BYTES: usize = 200_000;
@@ -94,11 +94,6 @@ pub fn save(workspace: &Workspace, old_ledger: &Workspace, mut pages: Pages) -> 
                 page.old_recalls.insert(recall.clone(), texts.clone());
             }
         }
-    }
-    if workspace.node.rule_status().current < RuleSet::Two {
-        store.put_all(LOCAL_PAGES, pages.into_iter().map(|(lot, page)| (lot, json!(page))))?;
-        *workspace.extension::<Cache>().0.lock() = None;
-        return Ok(0);
     }
     let local: BTreeSet<String> = store.list(LOCAL_PAGES)?.into_iter().map(|(lot, ..)| lot).collect();
     pages.retain(|lot, page| known.get(lot) != Some(&*page) || local.contains(lot));

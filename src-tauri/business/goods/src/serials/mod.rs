@@ -26,7 +26,7 @@ use std::collections::HashSet;
 use systems::shared::context::type_of;
 use systems::supply_chain::records::{MAX_SERIAL_LENGTH, SerialRange, SerialSeries, serial_id};
 use systems::supply_chain::state::LotState;
-use systems::{KindId, RuleSet, State};
+use systems::{KindId, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::numbering;
 use workspace::reads::if_here;
@@ -101,7 +101,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
     }
     let in_series: u64 = page.series.iter().map(|line| u64::from(line.count)).sum();
     page.serials = saturating_u32(in_series + state.items);
-    page.can_issue = is_ours && workspace.node.rule_status().current >= RuleSet::Two;
+    page.can_issue = is_ours;
     let gone = match labels::former::read(workspace, &goods) {
         Err(error) if error.code == ErrorCode::DetailsNotHere => None,
         past => Some(past?.units_gone),

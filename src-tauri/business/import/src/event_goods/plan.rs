@@ -20,12 +20,12 @@ use goods::supply_chain::lots::origin::Origin;
 use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
 use systems::shared::codes::Gtin;
 use systems::shared::goods::{LocalText, Place, Quantity, Unit};
 use systems::supply_chain::records::{Corrected, CorrectionReason, LotMade, ProductDefined};
 use systems::supply_chain::state::LotState;
 use systems::view::Row;
-use systems::{Payload, RuleSet};
 use workspace::open_ledger::Workspace;
 use workspace::query::views;
 use workspace::reads::Lookups;
@@ -427,9 +427,7 @@ impl<'a> Planner<'a> {
             .as_ref()
             .filter(|_| self.chosen_lots.contains(&lot.name.id));
         self.plan.lines[line].option = key.map(|gtin| format!("lot.{gtin}"));
-        if self.workspace.node.rule_status().current < RuleSet::Two {
-            self.plan.skip(line, "shared.rule-set");
-        } else if !matches!(unit, Unit::H87 | Unit::PR | Unit::SET) {
+        if !matches!(unit, Unit::H87 | Unit::PR | Unit::SET) {
             self.plan.skip(line, "supply-chain.piece-unit");
         } else {
             self.plan.add_series(subject.clone(), serials, line, lot_line);

@@ -17,7 +17,7 @@ use workspace::hooks;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::{Composer, PrivateValues};
 use workspace::records::submit::sign_all;
-use workspace::signing::restatement::check_guarded;
+use workspace::roles::guard::check_with_role;
 use workspace::signing::review::sign_changes;
 
 /// Lines that a report lists in each state.
@@ -319,7 +319,7 @@ fn find_problems(workspace: &Workspace, steps: &[Step]) -> Result<Vec<Option<Use
         }));
     }
     let records = sign_all(workspace, &identity, &drafts)?;
-    let mut outcomes = check_guarded(workspace, &records)?.into_iter();
+    let mut outcomes = check_with_role(workspace, &records)?.into_iter();
     let mut start = 0;
     let problem = |count: Result<usize>| -> Result<Option<UserError>> {
         let count = match count {

@@ -245,7 +245,6 @@ pub fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport> {
     let importer = Importer {
         party,
         today: NaiveDate::default(),
-        seals_addresses: true,
         answers: Answers::default(),
     };
     let mapping = column_values::standalone_mapping(sheet, &table);
@@ -591,7 +590,6 @@ fn current_importer(workspace: &Workspace, file: &ImportFile) -> Result<Importer
     Ok(Importer {
         party,
         today: workspace::query::days::today(workspace),
-        seals_addresses: workspace.node.rule_status().current >= systems::RuleSet::Two,
         answers: file.answers.clone(),
     })
 }

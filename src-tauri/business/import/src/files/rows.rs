@@ -127,8 +127,6 @@ pub(crate) struct Importer {
     pub(crate) party: Party,
     /// The day of the import.
     pub(crate) today: NaiveDate,
-    /// Whether a street address in a place goes into a private field.
-    pub(crate) seals_addresses: bool,
     pub(crate) answers: Answers,
 }
 
@@ -172,7 +170,6 @@ pub(super) struct SheetReader<'a> {
     /// The columns without a header.
     nameless: Vec<usize>,
     eta_is_due: bool,
-    seals_addresses: bool,
     reads_hidden: bool,
 }
 
@@ -200,7 +197,6 @@ impl<'a> SheetReader<'a> {
                 .collect(),
             columns,
             eta_is_due: is_shipments && options.eta_only != Some(true) && lacks_agreed_date(mapping),
-            seals_addresses: is_shipments && importer.seals_addresses,
             reads_hidden: options.hidden_rows == Some(true),
         }
     }
@@ -234,10 +230,8 @@ impl<'a> SheetReader<'a> {
             let is_eta = self.eta_is_due && cell.field == "due";
             row.apply_correction(if is_eta { "eta" } else { &cell.field }, &cell.value);
         }
-        if self.seals_addresses {
-            row.seal_addresses();
-        }
         if self.sheet == SheetKind::Shipments {
+            row.seal_addresses();
             row.fill_ends_from_ports();
         }
         row

@@ -23,7 +23,7 @@ use systems::alliance::state::is_operator;
 use systems::alliance::view;
 use systems::alliance::vouching::VouchedRole;
 use systems::shared::goods::LocalText;
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::timeline::{self, DecodedRecord};
@@ -326,11 +326,10 @@ pub(crate) fn current_invitation(workspace: &Workspace, for_device: bool) -> Res
     let mut invitation = Invitation::load(&workspace.path)?.ok_or(ErrorCode::NotInAnAlliance)?;
     invitation.checkpoint = latest_checkpoint(workspace)?;
     invitation.open = is_open(workspace, &invitation)?;
-    // Earlier versions refuse unknown members, and can join only under set 1.
     let rules = workspace.node.rule_status().current;
     // The checkpoint's block is stored a moment before the node reports its height.
     let has_block = invitation.checkpoint.is_some() || workspace.height() > 0;
-    invitation.rules = (has_block && rules > RuleSet::One).then(|| rules.number());
+    invitation.rules = has_block.then(|| rules.number());
     if for_device {
         let party = workspace.party();
         let name = any_language(&names::party_name(workspace, &party)?).to_owned();

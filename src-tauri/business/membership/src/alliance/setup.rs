@@ -233,8 +233,7 @@ pub fn join_with_offer(
 fn check_profile_for(profile: &Profile, invitation: &Invitation) -> Result<()> {
     compose::check_profile(profile)?;
     let rules = invitation.trusted_state()?.header().map(|header| header.rules);
-    let set = rules.as_ref().and_then(systems::RuleSet::from_hash);
-    identifiers::check_new(profile, &[], set.unwrap_or(systems::RuleSet::NEWEST))?;
+    identifiers::check_new(profile, &[])?;
     if profile.is_unlisted() && rules == Some(systems::RuleSet::One.hash()) {
         Err(ErrorCode::UnlistedTooEarly.at("profile.visibility"))
     } else {

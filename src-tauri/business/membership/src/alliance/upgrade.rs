@@ -7,7 +7,10 @@ use base::error::{ErrorCode, Result};
 use base::logging::warn_on_error;
 use systems::RuleSet;
 use workspace::backup;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
+use workspace::signing::outdated_rules;
 
 /// Upgrades a solo ledger at start-up. If that fails, it keeps its rule set and the network page offers the upgrade.
 pub fn on_start(workspace: &Workspace) {
@@ -32,6 +35,16 @@ pub(crate) fn approve(workspace: &Workspace) -> Result<()> {
         backup::write(workspace, &workspace.path)?;
     }
     Ok(workspace.node.approve_rules(RuleSet::NEWEST)?)
+}
+
+/// Says on Home who must approve, while business is paused.
+pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    if outdated_rules::is_outdated(workspace) {
+        let mut entry = home_entry("rules-outdated", None, None, &[]);
+        entry.values = outdated_rules::refusal(workspace)?.values;
+        home.now.insert(0, entry);
+    }
+    Ok(())
 }
 
 fn runs_validator(workspace: &Workspace) -> Result<bool> {

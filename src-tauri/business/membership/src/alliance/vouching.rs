@@ -4,7 +4,6 @@ use super::page::party_name;
 use base::error::{ErrorCode, Result};
 use ledger::Party;
 use serde::Serialize;
-use systems::RuleSet;
 use systems::alliance::state::is_operator;
 use systems::alliance::vouching::VouchedRole;
 use systems::shared::goods::LocalText;
@@ -15,8 +14,6 @@ use workspace::query::vouching::vouchers;
 /// The operators whose word for a member counts now.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct PartyVouching {
-    /// Whether the network's rule set has vouching.
-    pub available: bool,
     /// Whether we are an operator, and the member is another firm.
     pub may_vouch: bool,
     /// As a trading member; null while a light desktop waits for the answer.
@@ -40,7 +37,6 @@ pub(super) fn party_vouching(workspace: &Workspace, party: &str) -> Result<Party
     let us = workspace.party();
     let set = super::validators::current_validators(&workspace.node)?;
     Ok(PartyVouching {
-        available: workspace.node.rule_status().current >= RuleSet::Four,
         may_vouch: member != us && is_operator(&us, &set),
         trader: operators(workspace, &member, VouchedRole::Trader)?,
         inspector: operators(workspace, &member, VouchedRole::Inspector)?,

@@ -2,7 +2,6 @@
 
 pub mod calls;
 mod derive;
-mod lost_rights;
 mod request;
 pub mod types;
 
@@ -34,15 +33,11 @@ pub struct Consents;
 
 impl DerivationHooks for Consents {
     fn derived_types(&self) -> &'static [&'static str] {
-        &["consent", "order", "lot", "item"]
+        &["consent"]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        if derivation.subject.type_name() == "consent" {
-            derive::derive(derivation)
-        } else {
-            lost_rights::derive(derivation)
-        }
+        derive::derive(derivation)
     }
 }
 

@@ -7,10 +7,10 @@ use base::error::{Result, UserError};
 use ledger::{DAY_MILLIS, Record, Subject, Time};
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::State;
 use systems::grants::{grant_reader, grant_subject, is_grantable};
 use systems::shared::goods::PartyRef;
 use systems::view::{GrantView, grants_view};
-use systems::{RuleSet, State};
 use workspace::hooks::home_entries::entry_with_party;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
@@ -36,7 +36,7 @@ pub(crate) fn grants_page(workspace: &Workspace) -> Result<GrantsPage> {
         }
     }
     Ok(GrantsPage {
-        available: workspace.is_alliance() && workspace.node.rule_status().current >= RuleSet::Two,
+        available: workspace.is_alliance(),
         given: into_lines(workspace, given)?,
         received: into_lines(workspace, received)?,
     })

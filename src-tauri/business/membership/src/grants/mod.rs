@@ -14,7 +14,7 @@ use ledger::{Party, Record, Subject, Time};
 use lists::grants_page;
 use std::collections::BTreeSet;
 use systems::grants::is_grantable;
-use systems::{KindId, Payload, RuleSet};
+use systems::{KindId, Payload};
 use workspace::hooks::system::{AvailableAction, SigningContext};
 use workspace::hooks::traits::{DerivationHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
@@ -81,8 +81,7 @@ fn parties_to(workspace: &Workspace, subject: &Subject) -> Result<BTreeSet<Party
 /// The action that shares a subject, if we are a party to it and there is anybody to share it with.
 pub fn share_action(workspace: &Workspace, subject: &Subject) -> Result<Option<AvailableAction>> {
     let is_party = || parties_to(workspace, subject).map(|parties| parties.contains(&workspace.party()));
-    let too_early = (workspace.node.rule_status().current < RuleSet::Two).then_some("shared.rule-set");
-    Ok((workspace.is_alliance() && is_grantable(subject) && is_party()?).then_some((KindId::GrantGiven, too_early)))
+    Ok((workspace.is_alliance() && is_grantable(subject) && is_party()?).then_some((KindId::GrantGiven, None)))
 }
 
 /// Parses the last day of a grant, `2027-03-31`, as that day's last moment in this machine's time zone.

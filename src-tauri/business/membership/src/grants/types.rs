@@ -9,7 +9,7 @@ use ts_rs::TS;
 /// Our firm's grants. Each list has those in force first, and then the newest first.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct GrantsPage {
-    /// Whether grants can be given: this is an alliance under rule set 2 or later.
+    /// Whether grants can be given: this is an alliance.
     pub available: bool,
     /// What we share with other firms.
     pub given: Vec<GrantLine>,

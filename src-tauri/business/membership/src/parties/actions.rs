@@ -1,6 +1,6 @@
 //! The available actions on parties and partners.
 
-use systems::{KindId, RuleSet};
+use systems::KindId;
 use workspace::hooks::system::{AvailableAction, Viewer};
 use workspace::query::view_types::View;
 
@@ -15,10 +15,9 @@ pub(super) fn available_actions(view: &View, viewer: &Viewer<'_>) -> Vec<Availab
         ],
         View::Partner(partner) => {
             let linked = partner.party.is_some().then_some("parties.already-linked");
-            let too_early = (viewer.workspace.node.rule_status().current < RuleSet::Three).then_some("shared.rule-set");
             vec![
                 (KindId::PartnerLinked, owner_only.or(linked)),
-                (KindId::PartnerMerged, owner_only.or(too_early)),
+                (KindId::PartnerMerged, owner_only),
             ]
         }
         _ => Vec::new(),

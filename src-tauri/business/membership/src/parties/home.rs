@@ -5,7 +5,6 @@ use super::{kit, mandates};
 use crate::colleagues::invitations;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Time};
-use systems::RuleSet;
 use systems::parties::state::{Mandate, PartyState};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
@@ -75,13 +74,8 @@ fn add_few_grants(workspace: &Workspace, firm: &PartyState, home: &mut Home) -> 
     let rules = workspace.node.rule_status().current;
     let left = invitations::left(workspace, firm, rules)?;
     if left <= FEW_GRANTS {
-        let code = if rules < RuleSet::Four {
-            "grants-need-upgrade"
-        } else {
-            "key-grants-few"
-        };
         home.watch
-            .push(home_entry(code, None, None, &[("left", left.to_string())]));
+            .push(home_entry("key-grants-few", None, None, &[("left", left.to_string())]));
     }
     Ok(())
 }

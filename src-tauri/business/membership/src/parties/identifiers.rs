@@ -1,27 +1,24 @@
 //! Checks the identifiers that a user enters. Those that a profile already has pass, so that it stays editable.
 
 use base::error::{ErrorCode, Result};
+use systems::Payload;
 use systems::parties::records::{Identifier, IdentifierScheme, Profile};
 use systems::parties::sealed::profile_of;
 use systems::shared::codes::is_eori;
-use systems::{Payload, RuleSet};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::records::compose::profile_error;
 
-/// Why a well-formed identifier cannot be entered under these rules.
-pub fn refusal(identifier: &Identifier, rules: RuleSet) -> Option<ErrorCode> {
-    match identifier.scheme {
-        IdentifierScheme::Eori if !is_eori(&identifier.value) => Some(ErrorCode::EoriCountry),
-        _ => (rules < RuleSet::Three && identifier.needs_set_3()).then_some(ErrorCode::VatTooEarly),
-    }
+/// Why a well-formed identifier cannot be entered.
+pub fn refusal(identifier: &Identifier) -> Option<ErrorCode> {
+    (identifier.scheme == IdentifierScheme::Eori && !is_eori(&identifier.value)).then_some(ErrorCode::EoriCountry)
 }
 
 /// Checks the identifiers of a well-formed profile, except the `stored` ones.
-pub fn check_new(profile: &Profile, stored: &[Identifier], rules: RuleSet) -> Result<()> {
+pub fn check_new(profile: &Profile, stored: &[Identifier]) -> Result<()> {
     for (index, identifier) in profile.identifiers.iter().enumerate() {
-        if let Some(code) = refusal(identifier, rules).filter(|_| !stored.contains(identifier)) {
+        if let Some(code) = refusal(identifier).filter(|_| !stored.contains(identifier)) {
             return Err(code
                 .at(&format!("profile.identifiers.{index}.value"))
                 .with("value", &identifier.value));
@@ -46,5 +43,5 @@ pub(super) fn check_payload(workspace: &Workspace, payload: &Payload) -> Result<
             stored.extend(firm.profile.identifiers);
         }
     }
-    check_new(profile, &stored, workspace.node.rule_status().current)
+    check_new(profile, &stored)
 }

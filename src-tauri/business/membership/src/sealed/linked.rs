@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::plan::plan_of;
 use systems::parties::introductions::Introduction;
 use systems::shared::goods::PartyRef;
-use systems::{KindId, Payload, RuleSet, State};
+use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, parties, rows, timeline};
 use workspace::records::subjects::parse_payload;
@@ -23,8 +23,7 @@ const MAX_MAIL_BYTES: usize = 48 * 1024;
 
 /// Sends what our own among these confirmed records call for.
 pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()> {
-    let has_mailbox = workspace.node.rule_status().current >= RuleSet::Two;
-    let Some(network) = workspace.network().filter(|_| has_mailbox) else {
+    let Some(network) = workspace.network() else {
         return Ok(());
     };
     let mut needs: BTreeMap<Subject, Vec<Introduction>> = BTreeMap::new();

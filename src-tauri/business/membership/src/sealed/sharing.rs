@@ -8,7 +8,6 @@ use node::{Network, PrivateValue};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::RuleSet;
 use systems::parties::introductions::{Introduction, introductions};
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD};
 use workspace::open_ledger::Workspace;
@@ -110,8 +109,6 @@ pub(super) fn send_all(
         return Ok(());
     }
     let pending = PendingVersions::load(workspace, &[])?;
-    // Under rule set 1 the validators may have no mailbox.
-    let can_send = workspace.node.rule_status().current >= RuleSet::Two;
     for (subject, introductions) in needs {
         let before = load_readers(workspace, subject)?;
         let mut readers = before.clone();
@@ -119,7 +116,7 @@ pub(super) fn send_all(
             readers.entry(introduction.reader).or_default().contacts |= introduction.contacts;
         }
         let mut due = Vec::new();
-        if can_send && !readers.is_empty() {
+        if !readers.is_empty() {
             let newest = pending.versions(workspace, subject)?.pop();
             if let Some((record, _)) = newest {
                 due = mark_as_sent(workspace, &record, &mut readers)?;

@@ -56,15 +56,6 @@ const MAX_GOODS: usize = 8_000;
 const MAX_CONTACT_CHARS: usize = 300;
 const MAX_NOTE_CHARS: usize = 1_000;
 
-/// Sealed details need rule set 2.
-fn require_rule_set(workspace: &Workspace) -> Result<()> {
-    if workspace.node.rule_status().current < RuleSet::Two {
-        Err(ErrorCode::RecallRuleSet.into())
-    } else {
-        Ok(())
-    }
-}
-
 /// A text on one line, as signed values need it.
 fn one_line(text: &str, field: &str, most: usize) -> Result<String> {
     let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -154,7 +145,6 @@ pub(crate) fn review(
     terms: &RecallTerms,
     notice: Option<&str>,
 ) -> Result<RecallReview> {
-    require_rule_set(workspace)?;
     let impact = if let Some(id) = notice {
         if let Some(case) = recall_cases::find(workspace, id)? {
             return Err(ErrorCode::RecallPassedOn.with("value", case.details.number));
@@ -189,12 +179,25 @@ pub(crate) fn review(
         }
         None => refuse_repeat(workspace, &scope, &terms)?,
     }
+    // Rule set 1 knows neither these members nor the sealed details that hold a case.
+    let has_case = workspace.node.rule_status().current > RuleSet::One;
+    if !has_case {
+        terms.remedies.clear();
+        terms.contact.clear();
+    }
     // A dealer has no goods of its own to name, and its texts must meet the same rules.
     let us = workspace.party();
     let example = parse_subject(&format!("lot:{}:1", workspace.party()))?;
     recalled(&[example], &terms).access_set(&us)?;
     let records = goods.chunks(GOODS_PER_RECORD).map(|about| recalled(about, &terms));
     let mut changes: Vec<Change> = records.map(|payload| (payload, PrivateValues::new())).collect();
+    if !has_case {
+        return Ok(RecallReview {
+            id: None,
+            review: review_changes(workspace, changes)?,
+            holdings,
+        });
+    }
     let details = CaseDetails {
         id: hex::encode(node::random::<16>()?),
         number: recall_cases::next_number(workspace)?,
@@ -207,7 +210,7 @@ pub(crate) fn review(
     };
     changes.push(recall_cases::change(workspace, &details)?);
     Ok(RecallReview {
-        id: details.id,
+        id: Some(details.id),
         review: review_changes(workspace, changes)?,
         holdings,
     })

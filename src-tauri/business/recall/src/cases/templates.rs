@@ -31,7 +31,6 @@ fn message(key: &str) -> LocalText {
 
 /// The terms to propose for each risk, with the contact of our last recall, or the one that our shops share.
 pub(crate) fn templates(workspace: &Workspace) -> Result<Vec<RecallTemplate>> {
-    super::require_rule_set(workspace)?;
     let last = recall_cases::all(workspace)?.pop();
     let shops = if_here(trade::consumers::shops(workspace))?.unwrap_or_default();
     let mut of_shops = BTreeSet::from_iter(shops.into_iter().filter_map(|(_, shop)| shop.contact));

@@ -139,8 +139,8 @@ impl RecallHoldings {
 /// A recall that is ready to be signed.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct RecallReview {
-    /// The id that it will have.
-    pub id: String,
+    /// The id that it will have; null under rule set 1, which keeps no case with letters and progress.
+    pub id: Option<String>,
     /// Its records.
     pub review: Review,
     /// Who has how much.

@@ -36,8 +36,8 @@ use workspace::records::compose::{Composer, PrivateValues, SaltedFields};
 use workspace::records::details::Change;
 use workspace::records::private;
 use workspace::records::submit::{sign_all, submit_with_timeout};
-use workspace::signing::restatement::check_guarded;
 use workspace::signing::sanctions::require_no_hit;
+use workspace::roles::guard::check_with_role;
 
 /// Shipments in one action. Lists show the changes of this many unconfirmed records.
 const MAX_SHIPMENTS: usize = 2_000;
@@ -221,7 +221,7 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
     }
     let (drafts, salted): (Vec<_>, Vec<_>) = drafts.into_iter().unzip();
     let records = sign_all(workspace, &identity, &drafts)?;
-    for (index, outcome) in owners.iter().zip(check_guarded(workspace, &records)?) {
+    for (index, outcome) in owners.iter().zip(check_with_role(workspace, &records)?) {
         if let Err(violation) = outcome {
             pass_over(&mut lines, *index, violation.into());
         }

@@ -9,13 +9,13 @@ use formats::gazetteer::is_same_place;
 use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
 use systems::logistics::plan::plan_of;
-use systems::logistics::records::{Corrected, CorrectionReason, HandoverEnded, Restored};
+use systems::logistics::records::Restored;
 use systems::shared::amendment::{Amendment, Lifecycle};
 use systems::shared::reservation::{Release, bound_by};
 use systems::shared::stock::{counting_stock, uses};
 use systems::shared::void::Void;
 use systems::view::Stage;
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -25,7 +25,7 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::subjects::{creating_record, parse_payload};
 use workspace::signing::correction::{Correction, Step};
 
-/// Code points of the reason in an amendment or at the end of an offer.
+/// Code points of the reason in an amendment.
 const MAX_REASON: usize = 500;
 
 /// Takes back the records that cannot stand without the original.
@@ -216,7 +216,7 @@ pub(super) fn original(workspace: &Workspace, correction: &mut Correction, origi
     if history.state.stage == Stage::Cancelled && matches!(original.payload, Payload::ShipmentPlanned(_)) {
         return Ok(true);
     }
-    if let Some(payload) = substitute_for_void(workspace, correction, original, &history)? {
+    if let Some(payload) = cancellation(workspace, correction, original, &history)? {
         correction.add(workspace, vec![(payload, PrivateValues::new())])?;
         return Ok(true);
     }
@@ -250,16 +250,17 @@ fn release_reservations(workspace: &Workspace, correction: &mut Correction, void
     Ok(())
 }
 
-/// The record to sign in place of a void: a cancellation, so that the shipment can be restored, or what rule sets 1
-/// and 2 have instead of voids.
-fn substitute_for_void(
+/// The cancellation that takes the place of a plan's void, so that the shipment can be restored.
+fn cancellation(
     workspace: &Workspace,
     correction: &Correction,
     original: &Step,
     history: &History,
 ) -> Result<Option<Payload>> {
-    let shipment = history.subject.clone();
-    let record = original.record.id();
+    let first = match &original.payload {
+        Payload::ShipmentPlanned(first) if history.state.tells.is_empty() => first,
+        _ => return Ok(None),
+    };
     let reason: String = match correction.reason() {
         Some(reason) => reason.chars().take(MAX_REASON).collect(),
         None => translate(
@@ -268,30 +269,10 @@ fn substitute_for_void(
             &[],
         ),
     };
-    Ok(match &original.payload {
-        Payload::ShipmentPlanned(first) if history.state.tells.is_empty() => {
-            let newest = history.records.iter().rev().find_map(|(_, payload)| plan_of(payload));
-            let mut amendment = Amendment::following(history.state.version, newest.unwrap_or(first).clone());
-            (amendment.lifecycle, amendment.reason) = (Lifecycle::Cancelled, Some(reason));
-            Some(Payload::ShipmentAmended(amendment))
-        }
-        _ if workspace.node.rule_status().current >= RuleSet::Three => None,
-        Payload::Departed(_) | Payload::Arrived(_) => Some(Payload::ShipmentCorrected(Corrected {
-            shipment,
-            record,
-            reason: CorrectionReason::DidNotOccur,
-            place: None,
-            at: None,
-            note: reason,
-            cites: None,
-        })),
-        Payload::HandoverOffered(_) => Some(Payload::HandoverEnded(HandoverEnded {
-            shipment,
-            offer: record,
-            reason,
-        })),
-        _ => None,
-    })
+    let newest = history.records.iter().rev().find_map(|(_, payload)| plan_of(payload));
+    let mut amendment = Amendment::following(history.state.version, newest.unwrap_or(first).clone());
+    (amendment.lifecycle, amendment.reason) = (Lifecycle::Cancelled, Some(reason));
+    Ok(Some(Payload::ShipmentAmended(amendment)))
 }
 
 fn void_receipt(workspace: &Workspace, correction: &mut Correction, mut void: Void) -> Result<()> {

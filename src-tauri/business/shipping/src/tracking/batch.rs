@@ -22,7 +22,7 @@ use workspace::records::compose::{Composer, SaltedFields, Signer};
 use workspace::records::details::{self, Change};
 use workspace::records::private;
 use workspace::records::submit::submit_with_timeout;
-use workspace::signing::restatement::check_guarded;
+use workspace::roles::guard::check_with_role;
 
 /// Rules that refuse an event for its own time or place. Any other also refuses the later events of its kind.
 const OWN_FAULTS: [&str; 3] = ["logistics.time-order", "logistics.elsewhere", "logistics.destination"];
@@ -91,7 +91,7 @@ pub(super) fn run(
         open.iter_mut().try_for_each(|work| work.draft(&mut round))?;
         let drafted = open.iter().flat_map(|work| &work.drafted);
         let records: Vec<Record> = drafted.map(|one| one.record.clone()).collect();
-        let mut outcomes = check_guarded(workspace, &records)?.into_iter();
+        let mut outcomes = check_with_role(workspace, &records)?.into_iter();
         for work in open {
             let own: Vec<_> = outcomes.by_ref().take(work.drafted.len()).collect();
             let refused = own

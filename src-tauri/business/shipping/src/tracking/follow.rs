@@ -138,9 +138,7 @@ impl<S: Sink> Intake<'_, S> {
         let Some(container) = report.container.clone().filter(|container| !known.contains(container)) else {
             return Ok(None);
         };
-        let can_add = self.is_ours()
-            && self.setting.has_set_2
-            && systems::shared::codes::ContainerNumber::parse(&container).is_ok();
+        let can_add = self.is_ours() && systems::shared::codes::ContainerNumber::parse(&container).is_ok();
         if known.is_empty() && !(can_add && is_further) {
             report.container = None;
         } else if can_add && (is_further || self.overwrite) {
@@ -198,7 +196,7 @@ impl<S: Sink> Intake<'_, S> {
 
     /// Signs the movements that the log proves and the ledger lacks.
     pub(crate) fn fill_gaps(&mut self) -> Result<()> {
-        if !self.setting.has_set_2 || self.lacks_cargo() {
+        if self.lacks_cargo() {
             return Ok(());
         }
         self.journey.find_port();
@@ -352,7 +350,7 @@ impl<S: Sink> Intake<'_, S> {
         let before = self.before;
         let is_changed =
             journey.log != before.log || (!journey.is_overland() && journey.movements.len() != before.movements.len());
-        if !is_changed || !self.is_ours() || !self.setting.has_set_2 {
+        if !is_changed || !self.is_ours() {
             return Ok(());
         }
         let mut containers = walk::all(journey);

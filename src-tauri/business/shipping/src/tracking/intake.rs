@@ -290,9 +290,6 @@ impl<'a, S: Sink> Intake<'a, S> {
 
     /// The rules move no shipment without packages, so its movements wait in the log.
     fn await_cargo(&mut self, report: Report) -> Result<Taken> {
-        if !self.setting.has_set_2 {
-            return Ok(Taken::conflict(ErrorCode::StatusNoCargo, None, false));
-        }
         self.log(Report {
             awaits_cargo: true,
             ..report
@@ -348,7 +345,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         if self.lacks_cargo() {
             return self.await_cargo(report);
         }
-        let is_shared_end = self.setting.has_set_2 && self.journey.is_shared_end(&report);
+        let is_shared_end = self.journey.is_shared_end(&report);
         if !is_shared_end && self.replace_stand_in(&report)? {
             return self.log(report);
         }
@@ -364,7 +361,7 @@ impl<'a, S: Sink> Intake<'a, S> {
             .take_if(|_| is_other_vessel && !journey.is_overland() && journey.logged().any(is_later_vessel));
         let loses_vessel = is_other_vessel && (signed.conveyance.is_none() || report.kind() == StatusKind::Arrived);
         let loses_role = report.role.is_some() && journey.stops().into_iter().all(|stop| !report.is_at(Some(stop)));
-        let is_lossy = self.setting.has_set_2 && !journey.is_overland() && (loses_vessel || loses_role);
+        let is_lossy = !journey.is_overland() && (loses_vessel || loses_role);
         let is_partial = self.is_partial(&report);
         let is_untold = |step: &Step| step.is_told_by(&report) && !journey.logged().any(|known| step.is_told_by(known));
         let is_of_log = |step: &Step| report.is_like(&step.status) && journey.is_logged(step);
@@ -389,10 +386,8 @@ impl<'a, S: Sink> Intake<'a, S> {
     fn departure(&mut self, report: Report) -> Result<Taken> {
         let taken = self.movement(report.clone())?;
         let journey = &self.journey;
-        let may_release = journey.is_overland()
-            && self.is_ours()
-            && self.setting.has_set_2
-            && (report.container.is_some() || journey.units().len() == 1);
+        let may_release =
+            journey.is_overland() && self.is_ours() && (report.container.is_some() || journey.units().len() == 1);
         if !may_release || journey.holds.is_empty() || !matches!(taken, Taken::New(_)) {
             return Ok(taken);
         }
@@ -456,7 +451,7 @@ impl<'a, S: Sink> Intake<'a, S> {
         match self.case(&report).movement() {
             _ if is_partial && self.journey.delivery().is_some() => return Ok(Taken::Repeat(None)),
             _ if is_partial => {}
-            Verdict::Sign(_) if self.setting.has_set_2 && !(is_end && self.is_at_end(&report)) => {}
+            Verdict::Sign(_) if !(is_end && self.is_at_end(&report)) => {}
             Verdict::Conflict(ErrorCode::StatusUndone, ..) if self.overwrite && !self.is_at_end(&report) => {
                 self.journey.undone.clear()
             }
@@ -485,9 +480,6 @@ impl<'a, S: Sink> Intake<'a, S> {
 
     fn release(&mut self, report: Report) -> Result<Taken> {
         let verdict = self.case(&report).release();
-        if !self.setting.has_set_2 {
-            return self.carry_out(verdict, report);
-        }
         // The record that ends a hold has no time.
         let taken = self.log(report)?;
         if let Verdict::Sign(record) = verdict

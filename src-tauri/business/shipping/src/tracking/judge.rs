@@ -13,12 +13,12 @@ use formats::status_words::StatusKind;
 use ledger::{Party, Time};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
+use systems::Payload;
 use systems::logistics::records::{
     Arrived, Corrected, CorrectionReason, Delivered, Departed, ExceptionCode, ExceptionRaised, ExceptionResolved,
 };
 use systems::shared::amendment::Amendment;
 use systems::shared::goods::{EventTime, Mode, Place};
-use systems::{Payload, RuleSet};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 
@@ -36,8 +36,6 @@ pub(super) enum Verdict {
 pub(crate) struct Setting {
     pub(super) us: Party,
     pub(crate) now: Time,
-    /// The rules know reported movements and sealed details.
-    pub(super) has_set_2: bool,
     /// The note of a record whose source gives no words.
     pub(super) note: String,
     /// See [`unknown_ports::remembered`].
@@ -49,7 +47,6 @@ impl Setting {
         Ok(Self {
             us: workspace.party(),
             now: workspace.clock.now(),
-            has_set_2: workspace.node.rule_status().current >= RuleSet::Two,
             note: i18n::translate(settings::language(&workspace.local_store)?, "tracking.note", &[]),
             discharge_places: unknown_ports::remembered(workspace)?,
         })
@@ -179,7 +176,7 @@ impl Case<'_> {
 
     pub(super) fn movement_record(&self, place: Place, at: EventTime, mode: Mode) -> Payload {
         let shipment = self.journey.subject.clone();
-        let reported = self.setting.has_set_2.then_some(true);
+        let reported = Some(true);
         match self.status.kind {
             StatusKind::Departed => Payload::Departed(Departed {
                 shipment,
@@ -254,7 +251,7 @@ impl Case<'_> {
                 known.kind() == StatusKind::Released && (open.status.at.time..at).contains(&known.time())
             };
             let is_further = !self.status.has_authority_of(&open.status) || journey.logged().any(is_lifted);
-            return if is_others(open) || (is_further && self.setting.has_set_2) {
+            return if is_others(open) || is_further {
                 Verdict::Log
             } else {
                 Verdict::Repeat
@@ -293,12 +290,7 @@ impl Case<'_> {
     pub(super) fn release(&self) -> Verdict {
         let ends = |hold: &Step| hold.status.at.time <= self.status.at.time || self.is_then(&hold.status);
         match self.journey.holds.iter().find(|(hold, is_open)| *is_open && ends(hold)) {
-            // Without a log, the exception stands for its own hold alone.
-            Some((hold, _)) if !self.setting.has_set_2 && !self.status.releases(hold.status.text.as_ref()) => {
-                Verdict::Repeat
-            }
             Some((hold, _)) => sign(self.resolution(hold)),
-            None if !self.setting.has_set_2 && !self.journey.holds.is_empty() => Verdict::Repeat,
             None => Verdict::Log,
         }
     }

@@ -9,11 +9,11 @@ use base::sort::IndirectSort;
 use formats::gazetteer::is_same_place;
 use formats::status_words::StatusKind;
 use ledger::{Subject, Time};
+use systems::State;
 use systems::shared::goods::Place;
 use systems::shared::places::localised_name;
 use systems::shared::state_parts::StoredPlace;
 use systems::view::{Row, Stage};
-use systems::{RuleSet, State};
 use workspace::query::pending::PendingView;
 use workspace::reads::{Lookups, if_here, or_mark_row};
 use workspace::records::details::DetailsReader;
@@ -48,9 +48,7 @@ impl<'a> Positions<'a> {
         let State::Shipment(state) = &*entry.state else {
             return None;
         };
-        // Under rule set 1 no departure could follow from there.
-        let has_reports = pending.workspace.node.rule_status().current >= RuleSet::Two;
-        if !has_reports || !matches!(state.stage, Stage::AtPlace | Stage::UnderWay) {
+        if !matches!(state.stage, Stage::AtPlace | Stage::UnderWay) {
             return None;
         }
         let mut others = systems::access::parties(shipment, &entry.state, &|other: &Subject| {

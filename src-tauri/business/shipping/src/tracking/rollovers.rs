@@ -90,7 +90,7 @@ impl<S: Sink> Intake<'_, S> {
                 && !journey.is_haulage(report)
         };
         let is_booked = journey.conveyances.iter().any(|(name, _)| report.is_on(name.as_ref()));
-        if journey.main_mode() != Mode::Vessel || !boards(report) || is_booked || !self.setting.has_set_2 {
+        if journey.main_mode() != Mode::Vessel || !boards(report) || is_booked {
             return Ok(());
         }
         let reports = journey.reports();

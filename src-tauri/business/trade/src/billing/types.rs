@@ -475,8 +475,6 @@ pub struct InvoiceSheet {
 pub(crate) struct SetOffFacts {
     /// Unconfirmed set-offs whose report was cited for another amount. The rules let no record cite it again.
     pub(crate) displaced: Vec<PaymentLine>,
-    /// Whether a confirmation itself names a set-off, which shows that the seller's release knows them.
-    pub(crate) is_named_by_seller: bool,
     /// Whether this device cannot read a reported payment, which may be a set-off.
     pub(crate) has_unread_report: bool,
 }

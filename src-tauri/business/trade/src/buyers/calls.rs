@@ -9,12 +9,12 @@ use workspace::open_ledger::Workspace;
 use workspace::signing::types::Review;
 
 calls!(
-    /// The flags and endorsements of a seller or a listing; null under rule set 1.
+    /// The flags and endorsements of a seller or a listing.
     fn opinions(
         workspace: &Workspace,
         /// A party or a listing.
         about: String,
-    ) -> Result<Option<OpinionsPage>> {
+    ) -> Result<OpinionsPage> {
         super::opinions(workspace, &about)
     }
 

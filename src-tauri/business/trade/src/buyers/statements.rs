@@ -8,9 +8,9 @@ use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use node::MarketStatement;
 use serde_json::json;
+use systems::State;
 use systems::marketplace::records::{OpinionStance, opinion_subject};
 use systems::marketplace::view::PledgeTotals;
-use systems::{RuleSet, State};
 use workspace::open_ledger::Workspace;
 
 /// The local store's namespace; its keys are the subjects that statements are about.
@@ -34,8 +34,8 @@ fn statement(workspace: &Workspace, about: &Subject) -> Result<(Option<MarketSta
     Ok((Some(fresh), true))
 }
 
-/// The opinions of a seller or a listing; none under rule set 1.
-pub(crate) fn opinions(workspace: &Workspace, about: &str) -> Result<Option<OpinionsPage>> {
+/// The opinions of a seller or a listing.
+pub(crate) fn opinions(workspace: &Workspace, about: &str) -> Result<OpinionsPage> {
     let about = parse_subject(about)?;
     let state = workspace.pending_state(&about)?;
     let (seller, product) = match (about.owner(), state.as_deref()) {
@@ -43,13 +43,10 @@ pub(crate) fn opinions(workspace: &Workspace, about: &str) -> Result<Option<Opin
         (Some(seller), Some(State::Listing(listing))) => (seller, listing.offered_product()),
         _ => return Err(ErrorCode::UnknownSubject.at("about").with("value", &about)),
     };
-    if workspace.node.rule_status().current < RuleSet::Two {
-        return Ok(None);
-    }
     let own = workspace.pending_state(&opinion_subject(&workspace.party(), &about)?)?;
     let (statement, current) = statement(workspace, &about)?;
     let purchase = PURCHASE.first(workspace, &purchase_key(&seller, product.map(Subject::as_str)))?;
-    Ok(Some(OpinionsPage {
+    Ok(OpinionsPage {
         tally: match statement {
             Some(MarketStatement::Opinions(tally)) => Some(*tally),
             _ => None,
@@ -60,7 +57,7 @@ pub(crate) fn opinions(workspace: &Workspace, about: &str) -> Result<Option<Opin
             _ => None,
         },
         order: purchase.map(|order| order.to_string()),
-    }))
+    })
 }
 
 /// The totals of a group order: the last known ones if the validators give none now.

@@ -12,12 +12,11 @@ use systems::view::{ContractView, OrderView};
 use workspace::hooks::system::{AvailableAction, HomeColumn, PendingAction};
 
 /// The action of offering a contract on an order, while one can still be concluded.
-pub(crate) fn order_actions(view: &OrderView, us: &Party, has_set_2: bool) -> Vec<AvailableAction> {
+pub(crate) fn order_actions(view: &OrderView, us: &Party) -> Vec<AvailableAction> {
     let sides = [&view.buyer, &view.seller];
     let bound = sides.contains(&&PartyRef::Party(*us)) && sides.iter().all(|side| matches!(side, PartyRef::Party(_)));
     let is_open = matches!(view.stage, OrderStage::Ordered | OrderStage::Agreed);
-    let in_time = is_open && (has_set_2 || view.shipments.is_empty());
-    if bound && in_time && view.contract.is_none() {
+    if bound && is_open && view.contract.is_none() {
         vec![(KindId::ContractOffered, None)]
     } else {
         Vec::new()
@@ -25,7 +24,7 @@ pub(crate) fn order_actions(view: &OrderView, us: &Party, has_set_2: bool) -> Ve
 }
 
 /// The actions available to us on a contract.
-pub(crate) fn contract_actions(view: &ContractView, us: &Party, has_set_2: bool) -> Vec<AvailableAction> {
+pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<AvailableAction> {
     let named = |clause: &ClauseView| clause.clause.when == Condition::Failed { inspector: *us };
     let inspects = view.stage == ContractStage::Binding && view.clauses.iter().any(named);
     let mut actions: Vec<AvailableAction> = Vec::from_iter(inspects.then_some((KindId::Inspected, None)));
@@ -33,10 +32,9 @@ pub(crate) fn contract_actions(view: &ContractView, us: &Party, has_set_2: bool)
     if us != view.buyer && us != view.seller {
         return actions;
     }
-    let too_early = (!has_set_2).then_some("shared.rule-set");
     if view.stage == ContractStage::Offered {
         let first = match (view.owner == us, view.outdated) {
-            (true, Some(_)) => (KindId::FactsStated, too_early),
+            (true, Some(_)) => (KindId::FactsStated, None),
             (true, None) => (KindId::ContractAccepted, Some("contracts.own-offer")),
             (false, outdated) => (KindId::ContractAccepted, outdated.map(|_| "contracts.too-late")),
         };
@@ -54,7 +52,7 @@ pub(crate) fn contract_actions(view: &ContractView, us: &Party, has_set_2: bool)
     }
     if view.stage != ContractStage::Declined {
         actions.extend(view.amendment.iter().map(|_| (KindId::AmendmentAnswered, None)));
-        actions.push((KindId::AmendmentOffered, too_early));
+        actions.push((KindId::AmendmentOffered, None));
     }
     actions
 }

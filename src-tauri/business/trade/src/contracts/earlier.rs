@@ -6,7 +6,7 @@ use ledger::Subject;
 use systems::contracts::earlier::replay;
 use systems::contracts::records::{ContractAccepted, ContractOffered, EarlierFacts, FactsStated};
 use systems::contracts::state::ContractState;
-use systems::{CommittedRecord, Payload, RuleSet, State};
+use systems::{CommittedRecord, Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
@@ -22,8 +22,7 @@ fn replay_order(
     count: usize,
 ) -> Result<Option<(ContractState, EarlierFacts)>> {
     let pending = PendingView::new(workspace);
-    let has_set_2 = workspace.node.rule_status().current >= RuleSet::Two;
-    let Some(found) = pending.find_with_pending_deals(&offer.order)?.filter(|_| has_set_2) else {
+    let Some(found) = pending.find_with_pending_deals(&offer.order)? else {
         return Ok(None);
     };
     let whole = Lookups::run(|lookups| {

@@ -23,7 +23,7 @@ use clauses::{clause_templates, clause_text};
 use disputes::contestable_entries;
 use ledger::Record;
 use replay::replay;
-use systems::{Payload, RuleSet};
+use systems::Payload;
 use workspace::hooks::system::{AvailableAction, PendingAction, SigningContext, Viewer};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
@@ -55,10 +55,9 @@ impl PageHooks for Contracts {
     }
 
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
-        let has_set_2 = || viewer.workspace.node.rule_status().current >= RuleSet::Two;
         match view {
-            View::Order(view) => actions::order_actions(view, &viewer.us, has_set_2()),
-            View::Contract(view) => actions::contract_actions(view, &viewer.us, has_set_2()),
+            View::Order(view) => actions::order_actions(view, &viewer.us),
+            View::Contract(view) => actions::contract_actions(view, &viewer.us),
             View::Dispute(view) => disputes::actions(view, &viewer.us),
             _ => Vec::new(),
         }
@@ -82,10 +81,7 @@ impl SigningHooks for Contracts {
     }
 
     fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
-        match payload {
-            Payload::ObligationMet(met) => set_off::check_met(workspace, met),
-            _ => earlier::check_acceptance(workspace, payload),
-        }
+        earlier::check_acceptance(workspace, payload)
     }
 
     fn unread_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {

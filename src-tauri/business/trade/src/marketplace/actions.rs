@@ -12,9 +12,8 @@ use systems::marketplace::view::{InvoiceStatus, OpenChangeView, ReturnStatus};
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::view::ProductView;
 use systems::view::{CertificateView, InvoiceView, ListingView, OrderView, ReviewView};
-use systems::{KindId, RuleSet, State};
+use systems::{KindId, State};
 use workspace::hooks::system::{AvailableAction, PendingAction, Viewer};
-use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 
 /// Whether `us` acts for `side`: it is that side, or it is the other side and `side` is a partner without a key.
@@ -25,12 +24,6 @@ fn acts_for(us: &Party, side: &PartyRef, other: &PartyRef) -> bool {
 
 const fn is_keyless(side: &PartyRef) -> bool {
     matches!(side, PartyRef::Partner(_))
-}
-
-/// The action that quotes to a partner or to another firm.
-pub(crate) fn quotation_action(workspace: &Workspace) -> AvailableAction {
-    let is_early = workspace.node.rule_status().current < RuleSet::Two;
-    (KindId::QuotationIssued, is_early.then_some("shared.rule-set"))
 }
 
 /// The actions available to `us` on an order.
@@ -169,15 +162,13 @@ pub(crate) fn linked_payer_action(viewer: &Viewer<'_>, view: &InvoiceView) -> Op
         .value(viewer.workspace.confirmed_state(partner))?
         .linked_party()?;
     let is_open = view.standing != InvoiceStatus::Settled && view.owed != Some(true);
-    let is_early = viewer.workspace.node.rule_status().current < RuleSet::Three;
-    (linked == viewer.us && is_open).then_some((KindId::InvoiceAnswered, is_early.then_some("shared.rule-set")))
+    (linked == viewer.us && is_open).then_some((KindId::InvoiceAnswered, None))
 }
 
 /// The seller's credit note on an invoice.
-pub(crate) fn credit_action(workspace: &Workspace, view: &InvoiceView, us: &Party) -> Option<AvailableAction> {
-    let is_early = workspace.node.rule_status().current < RuleSet::Two;
+pub(crate) fn credit_action(view: &InvoiceView, us: &Party) -> Option<AvailableAction> {
     let is_pledged = view.lender.is_some() && view.standing != InvoiceStatus::Settled;
-    let refusal = (is_early.then_some("shared.rule-set")).or(is_pledged.then_some("marketplace.credit-pledged"));
+    let refusal = is_pledged.then_some("marketplace.credit-pledged");
     (view.seller == us.to_string() && !view.void).then_some((KindId::Credited, refusal))
 }
 

@@ -4,16 +4,11 @@ use base::error::{Result, UserError};
 use ledger::{Subject, Time};
 use std::sync::Arc;
 use systems::marketplace::records::{Invoiced, PaymentPeriod};
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 
 /// The rule against an expired offer.
 pub const OFFER_OVER: &str = "marketplace.offer-over";
-
-/// Whether the rules count an invoice's payment period from its own date.
-pub fn invoices_are_dated(workspace: &Workspace) -> bool {
-    workspace.node.rule_status().current >= RuleSet::Three
-}
 
 /// The longest payment period of an invoice's orders, from `start`.
 pub fn payment_period(
@@ -34,7 +29,6 @@ pub fn payment_period(
 pub(super) fn date_invoice(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
     if let Payload::Invoiced(invoice) = payload
         && invoice.payment_period.is_none()
-        && invoices_are_dated(workspace)
     {
         invoice.payment_period =
             payment_period(invoice, workspace.clock.now(), |order| workspace.pending_state(order))?;

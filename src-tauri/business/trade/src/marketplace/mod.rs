@@ -24,8 +24,8 @@ use crate::sales::types::CustomerTerms;
 use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{Hash, Record, Subject};
-use systems::Payload;
 use systems::view::Row;
+use systems::{KindId, Payload};
 use unread_amount::{incomplete_balance_warning, unread_amount_error};
 use workspace::hooks::system::{AvailableAction, PendingAction, SigningContext, Viewer};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
@@ -80,15 +80,15 @@ impl PageHooks for Marketplace {
         let us = &viewer.us;
         match view {
             View::Product(view) => Vec::from_iter(actions::product_action(view, viewer.is_owner)),
-            View::Partner(_) if viewer.is_owner => vec![actions::quotation_action(viewer.workspace)],
-            View::Party(_) if !viewer.is_owner => vec![actions::quotation_action(viewer.workspace)],
+            View::Partner(_) if viewer.is_owner => vec![(KindId::QuotationIssued, None)],
+            View::Party(_) if !viewer.is_owner => vec![(KindId::QuotationIssued, None)],
             View::Listing(view) => actions::listing_actions(viewer, view),
             View::Certificate(view) => actions::certificate_actions(view, us),
             View::Review(view) => actions::review_actions(view, us),
             View::Tender(view) => buyers::tender_actions(view, us),
             View::Order(view) => actions::order_actions(view, us),
             View::Invoice(view) => {
-                let credit = actions::credit_action(viewer.workspace, view, us);
+                let credit = actions::credit_action(view, us);
                 actions::invoice_actions(viewer, view)
                     .into_iter()
                     .chain(credit)

@@ -4,7 +4,7 @@ use crate::billing::query::invoice::AMOUNT_FIELD;
 use base::error::Result;
 use systems::marketplace::records::PaymentConfirmed;
 use systems::shared::goods::PartyRef;
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
@@ -31,7 +31,6 @@ pub(super) fn restore_payment(workspace: &Workspace, payload: &mut Payload) -> R
 /// Names the seller's partner entry in the answer to an invoice that is addressed to one.
 pub(super) fn name_partner(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
     if let Payload::InvoiceAnswered(answer) = payload
-        && workspace.node.rule_status().current >= RuleSet::Three
         && let Some(State::Invoice(invoice)) = workspace.pending_state(&answer.invoice)?.as_deref()
         && let PartyRef::Partner(partner) = &invoice.payer
     {

@@ -11,7 +11,7 @@ use std::collections::btree_map::Entry;
 use systems::alliance::state::is_operator;
 use systems::alliance::vouching::VouchedRole;
 use systems::marketplace::state::ListingState;
-use systems::{KindId, Payload, RuleSet};
+use systems::{KindId, Payload};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::{timeline, vouching};
@@ -33,8 +33,8 @@ pub struct StarAverage {
 /// A listing's stars, from the latest confirmed review of each buyer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct BuyerRatings {
-    /// Operators, and buyers that an operator other than the seller vouches for as traders. Null before rule set 4.
-    pub vouched: Option<StarAverage>,
+    /// Operators, and buyers that an operator other than the seller vouches for as traders.
+    pub vouched: StarAverage,
     /// All other buyers.
     pub others: StarAverage,
     /// This computer has yet to learn who vouches for some of `others`.
@@ -51,9 +51,9 @@ impl StarAverage {
 }
 
 impl BuyerRatings {
-    /// Where operators can vouch, other buyers do not lift a listing over the bar.
+    /// Buyers that nobody vouches for do not lift a listing over the bar.
     pub fn reaches(&self, stars: u8) -> bool {
-        self.vouched.unwrap_or(self.others).rating >= u32::from(stars) * 10
+        self.vouched.rating >= u32::from(stars) * 10
     }
 
     /// Other buyers only decide between listings that the vouched ones rate alike.
@@ -85,7 +85,6 @@ pub(super) fn derive(derivation: &Derivation<'_>, listing: &ListingState) -> Res
 pub struct RatingReader<'a> {
     workspace: &'a Workspace,
     operators: ValidatorSet,
-    has_vouching: bool,
     /// `None` while a light desktop waits for the answer.
     vouchers: BTreeMap<Party, Option<Vec<Party>>>,
 }
@@ -95,7 +94,6 @@ impl<'a> RatingReader<'a> {
         Ok(Self {
             workspace,
             operators: workspace.node.validators_of(workspace.height())?,
-            has_vouching: workspace.node.rule_status().current >= RuleSet::Four,
             vouchers: BTreeMap::new(),
         })
     }
@@ -134,7 +132,7 @@ impl<'a> RatingReader<'a> {
             }
         }
         Ok(BuyerRatings {
-            vouched: self.has_vouching.then(|| StarAverage::of(&vouched)),
+            vouched: StarAverage::of(&vouched),
             others: StarAverage::of(&others),
             is_provisional,
         })
@@ -142,7 +140,7 @@ impl<'a> RatingReader<'a> {
 
     /// `None` while it is unknown.
     fn is_vouched(&mut self, buyer: Party, seller: Option<Party>) -> Result<Option<bool>> {
-        if self.has_vouching && is_operator(&buyer, &self.operators) {
+        if is_operator(&buyer, &self.operators) {
             return Ok(Some(true));
         }
         let vouchers = match self.vouchers.entry(buyer) {

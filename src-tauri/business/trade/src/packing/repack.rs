@@ -11,7 +11,6 @@ use super::types::PackingInput;
 use crate::billing::query::invoices_of_shipment;
 use base::error::{ErrorCode, Result};
 use goods::serials::shipped_query::ShippedSerials;
-use systems::RuleSet;
 use workspace::open_ledger::Workspace;
 use workspace::records::details;
 use workspace::signing::correction::Correction;
@@ -39,7 +38,6 @@ pub(super) fn is_needed(
     // Only a correction takes the invoice along.
     let outdates_invoice = !added.is_empty()
         && existing.last_packing().is_some()
-        && workspace.node.rule_status().current >= RuleSet::Three
         && !invoices_of_shipment(workspace, &target.subject)?.is_empty();
     Ok(target.is_moved || !is_whole || is_repacked || outdates_invoice)
 }

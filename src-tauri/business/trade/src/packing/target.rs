@@ -9,13 +9,13 @@ use base::error::{ErrorCode, Result, UserError};
 use goods::conformity::query::own_products;
 use ledger::{Hash, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
 use systems::logistics::records::{Cargo, Package, ShipmentPlanned};
 use systems::logistics::view::{MovementView, Stage};
 use systems::marketplace::state::OrderStage;
 use systems::shared::amendment::Amendment;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::view::{OrderView, ShipmentView};
-use systems::{Payload, RuleSet};
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment::initial_amendment;
 use workspace::query::names::{self, number_of};
@@ -100,9 +100,6 @@ impl Target {
     }
 
     pub(super) fn load(workspace: &Workspace, subject: &Subject, orders: Option<&[Subject]>) -> Result<Self> {
-        if workspace.node.rule_status().current < RuleSet::Two {
-            return Err(UserError::relayed("shared.rule-set"));
-        }
         let pending = PendingView::new(workspace);
         let us = workspace.party();
         let mut target = match pending.view_with_pending_deals(subject)? {

@@ -16,7 +16,7 @@ use ledger::{Hash, Subject};
 use serde_json::json;
 use systems::marketplace::records::Paid;
 use systems::marketplace::view::InvoiceStatus;
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
@@ -176,7 +176,7 @@ fn void_report(reader: &Reader<'_>, correction: &mut Correction, invoice: &Subje
     let state = reader.pending.state_with_outbox(invoice)?;
     let is_unconfirmed =
         matches!(state.as_deref(), Some(State::Invoice(state)) if !state.settled && state.paid.contains(report));
-    if !is_unconfirmed || workspace.node.rule_status().current < RuleSet::Three {
+    if !is_unconfirmed {
         return Ok(false);
     }
     match correction.take_back(workspace, report) {

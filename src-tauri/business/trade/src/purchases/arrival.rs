@@ -14,7 +14,7 @@ use systems::logistics::state::ShipmentState;
 use systems::marketplace::records::Delivery;
 use systems::shared::goods::{EventTime, Mode, PartyRef, Place};
 use systems::view::Stage;
-use systems::{KindId, Payload, RuleSet, State};
+use systems::{KindId, Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::keys;
 use workspace::open_ledger::Workspace;
@@ -122,12 +122,11 @@ pub(super) fn add_shipment(
     packages: u32,
 ) -> Result<Subject> {
     let shipment = next_shipment(workspace, purchase)?;
-    let has_cargo = workspace.node.rule_status().current >= RuleSet::Two;
     let sides = [purchase.view.seller.clone(), purchase.view.buyer.clone()];
     let leg = route(workspace, sides.each_ref(), purchase.view.delivery.as_ref())?;
     let planned = ShipmentPlanned {
         orders: Some(vec![purchase.subject.clone()]),
-        cargo: has_cargo.then(|| cargo(&purchase.subject, packages)),
+        cargo: Some(cargo(&purchase.subject, packages)),
         ..plain_plan(number_of(&shipment), sides, leg)
     };
     add(workspace, plan, vec![Payload::ShipmentPlanned(planned)])?;
@@ -200,9 +199,7 @@ pub(super) fn deliver(
 
 /// The sentence that says why we cannot open the stock of an undelivered shipment, if we cannot.
 pub(super) fn obstacle(workspace: &Workspace, shipment: &Subject, state: &ShipmentState) -> Option<&'static str> {
-    if workspace.node.rule_status().current < RuleSet::Four {
-        Some("consequence.purchase-needs-set-4")
-    } else if state.consignee != PartyRef::Party(workspace.party()) {
+    if state.consignee != PartyRef::Party(workspace.party()) {
         Some("consequence.purchase-awaits-delivery")
     } else if state.has_left_sender(shipment) {
         None

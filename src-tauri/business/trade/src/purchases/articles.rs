@@ -8,7 +8,6 @@ use goods::supply_chain::products::catalog::{self, Catalog, CatalogProduct};
 use ledger::{Party, Subject};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::RuleSet;
 use systems::shared::goods::PartyRef;
 use ts_rs::TS;
 use workspace::hooks::effects::effect_message;
@@ -156,7 +155,7 @@ pub(crate) fn translate(workspace: &Workspace, input: &mut OrderInput, chosen: &
             continue;
         };
         let is_new = !article.is_remembered || article.theirs.as_ref() != Some(theirs);
-        if is_new && workspace.node.rule_status().current >= RuleSet::Two {
+        if is_new {
             require_free(workspace, theirs, &article.ours, &named)?;
             translation
                 .changes

@@ -12,7 +12,7 @@ use goods::supply_chain::receiving::receipts::{self, Receipt};
 use ledger::Subject;
 use systems::shared::goods::Quantity;
 use systems::view::Stage;
-use systems::{KindId, Payload, RuleSet};
+use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -21,10 +21,9 @@ use workspace::records::details;
 use workspace::signing::correction::Correction;
 use workspace::signing::types::Review;
 
-/// Whether the rule set and this key allow the details by which stock follows a receipt.
+/// Whether this key may sign the details by which stock follows a receipt.
 pub(super) fn may_book(workspace: &Workspace) -> Result<bool> {
-    let has_details = workspace.node.rule_status().current >= RuleSet::Two;
-    Ok(has_details && arrival::may_sign(workspace, KindId::SupplyChainAnnotated)?)
+    arrival::may_sign(workspace, KindId::SupplyChainAnnotated)
 }
 
 /// The refusal of lines that accept less of a lot than has been taken from it.
@@ -103,8 +102,7 @@ fn clear_dates(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery
     let Some(count) = purchase.counts.get(&delivery.shipment) else {
         return Ok(());
     };
-    let has_voids = workspace.node.rule_status().current >= RuleSet::Three;
-    if purchase.is_from_member() || !purchase.view.returns.is_empty() || !has_voids {
+    if purchase.is_from_member() || !purchase.view.returns.is_empty() {
         explain(plan, "consequence.purchase-day-stays", &delivery.shipment);
         return Ok(());
     }

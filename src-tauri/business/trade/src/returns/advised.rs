@@ -4,7 +4,7 @@ use super::from_customer::{add_delivery, add_goods, deliver, returned_in, return
 use super::shipment::set_goods;
 use crate::packing::query::orders_of;
 use crate::purchases::arrival::shipment_state;
-use crate::sales::change::{add_step, has_set_3};
+use crate::sales::change::add_step;
 use crate::sales::order::load_order;
 use crate::sales::types::OrderStep;
 use base::error::{ErrorCode, Result};
@@ -103,7 +103,7 @@ pub fn book(
     }
     let delivered = delivered_orders(workspace, goods)?;
     set_goods(workspace, steps, shipment, goods, at)?;
-    for order in delivered.iter().filter(|_| has_set_3(workspace)) {
+    for order in &delivered {
         add_step(workspace, steps, order, OrderStep::Close)?;
     }
     steps.add(

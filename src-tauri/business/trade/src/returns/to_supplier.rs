@@ -10,10 +10,10 @@ use goods::supply_chain::late_entries::missed_since;
 use goods::supply_chain::receiving::receipts;
 use goods::supply_chain::receiving::rejected::{self, Disposal};
 use ledger::Subject;
+use systems::State;
 use systems::logistics::records::Content;
 use systems::shared::goods::{EventTime, Quantity};
 use systems::view::OrderView;
-use systems::{RuleSet, State};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{parse_day, start_of, today};
@@ -197,9 +197,6 @@ pub(super) fn review_scrap(
     lines: Option<Vec<SupplierReturnLine>>,
     day: Option<&str>,
 ) -> Result<Review> {
-    if workspace.node.rule_status().current < RuleSet::Three {
-        return Err(ErrorCode::StockRuleSet.into());
-    }
     let goods = leaving(workspace, &load_purchase(workspace, order)?, lines, day)?;
     let earliest = time_on(workspace, day, &goods)?;
     let mut steps = Correction::begin(None)?;

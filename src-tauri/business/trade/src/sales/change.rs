@@ -15,11 +15,11 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
+use systems::Payload;
 use systems::marketplace::records::{Change, ChangeAnswered, ChangeOffered, Declined, Line, Periods};
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
-use systems::{Payload, RuleSet};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -33,10 +33,6 @@ const MAX_ORDERS: usize = 100;
 
 pub(super) const fn has_keyless_side(order: &OrderView) -> bool {
     matches!(order.buyer, PartyRef::Partner(_)) || matches!(order.seller, PartyRef::Partner(_))
-}
-
-pub(crate) fn has_set_3(workspace: &Workspace) -> bool {
-    workspace.node.rule_status().current >= RuleSet::Three
 }
 
 fn reason_note(correction: &Correction) -> PrivateValues {
@@ -70,9 +66,6 @@ pub(crate) fn propose(
     change: Change,
     private: PrivateValues,
 ) -> Result<()> {
-    if change.needs_set_3() && !has_set_3(workspace) {
-        return Err(ErrorCode::CorrectRuleSet.into());
-    }
     let order = parse_subject(&view.subject)?;
     let offer = Payload::ChangeOffered(ChangeOffered {
         order: order.clone(),

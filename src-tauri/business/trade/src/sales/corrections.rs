@@ -1,6 +1,6 @@
 //! Takes back the records of orders, and says what a correction means for each order that it changes.
 
-use super::change::{add_step, answer, has_keyless_side, has_set_3, require_no_money, require_no_shipment};
+use super::change::{add_step, answer, has_keyless_side, require_no_money, require_no_shipment};
 use super::order::{load_order, other_side};
 use super::query::order_calculation;
 use super::return_voids;
@@ -108,7 +108,7 @@ fn take_back_order(workspace: &Workspace, correction: &mut Correction, original:
     require_no_shipment(workspace, &view)?;
     let is_creation = matches!(&original.payload, Payload::OrderEntered(entered) if entered.quotation.is_none());
     match view.stage {
-        _ if is_creation && !had_money && has_keyless_side(&view) && has_set_3(workspace) => {
+        _ if is_creation && !had_money && has_keyless_side(&view) => {
             correction.add_void(workspace, Void::of(&original.record)?)
         }
         OrderStage::Cancelled | OrderStage::Declined => Ok(()),

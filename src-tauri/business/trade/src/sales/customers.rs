@@ -18,7 +18,6 @@ use formats::incoterms::names_origin;
 use ledger::Subject;
 use node::RowQuery;
 use std::collections::BTreeMap;
-use systems::RuleSet;
 use systems::shared::goods::PartyRef;
 use systems::shared::order_terms::Incoterm;
 use workspace::open_ledger::Workspace;
@@ -171,9 +170,6 @@ fn customer_of(workspace: &Workspace, input: &OrderInput) -> Result<Option<Party
 }
 
 fn remembered_terms(workspace: &Workspace, party: &PartyRef, input: &OrderInput) -> Result<Option<Change>> {
-    if !has_details(workspace) {
-        return Ok(None);
-    }
     let known = customer_terms(workspace, party)?.unwrap_or_default();
     let old = known.clone();
     let new = input.terms.clone().unwrap_or_default();
@@ -243,11 +239,6 @@ fn with_address(known: Option<Vec<NamedAddress>>, used: Option<NamedAddress>) ->
     let new = used.filter(|used| !addresses.contains(used) && addresses.len() < MAX_ADDRESSES);
     addresses.extend(new);
     Some(addresses).filter(|addresses| !addresses.is_empty())
-}
-
-/// Sealed details need rule set 2.
-fn has_details(workspace: &Workspace) -> bool {
-    workspace.node.rule_status().current >= RuleSet::Two
 }
 
 /// Replaces our terms for a party or partner.

@@ -1,6 +1,6 @@
 //! Finds and checks what a customer without a key sends back.
 
-use super::change::{add_step, has_set_3};
+use super::change::add_step;
 use super::order::{load_order, missing};
 use super::types::{OrderStep, ReturnableLot};
 use crate::billing::billed::Goods;
@@ -203,7 +203,7 @@ pub(super) fn review(
     };
     shipment::book(workspace, &mut steps, back)?;
     // That status rests on what its shipments hold, so the order would otherwise await the returned goods again.
-    if let Some(view) = view.filter(|_| status == "delivered" && has_set_3(workspace)) {
+    if let Some(view) = view.filter(|_| status == "delivered") {
         add_step(workspace, &mut steps, &view, OrderStep::Close)?;
     }
     steps.review(workspace)

@@ -9,7 +9,7 @@ use crate::query::names;
 use crate::reads::{Lookups, discard_if_damaged};
 use crate::records::compose::{PrivateValues, SaltedFields, commit_private_fields, record_openings};
 use crate::records::documents::{attachment_index, decrypt, decryption_key};
-use base::convert::{any_language, decode_base64, saturating_u32};
+use base::convert::{decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use base::replies::Done;
 use ledger::sealing::SealError;
@@ -21,8 +21,8 @@ use node::{
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use systems::Payload;
 use systems::shared::goods::PartyRef;
-use systems::{Payload, RuleSet};
 
 /// Local store namespace of form attachments, keyed by id.
 const ATTACHMENTS_NAMESPACE: &str = "attached";
@@ -217,7 +217,7 @@ fn as_party(who: &PartyRef) -> Option<Party> {
 }
 
 /// The readers of a record's attachments and their keys: ours and those of all the counterparty's contact cards. Other
-/// devices get the content key through the mailbox, which validators may lack under rule set 1.
+/// devices get the content key through the mailbox.
 fn attachment_readers(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<(Vec<Party>, Vec<[u8; 32]>)> {
     let is_of_dispute = matches!(
         payload,
@@ -243,23 +243,8 @@ fn attachment_readers(workspace: &Workspace, us: &Party, payload: &Payload) -> R
     }
     let other = counterparty(workspace, us, payload)?.ok_or(ErrorCode::DocumentsOneSided)?;
     let cards = contacts::contact_cards(workspace)?;
-    let named = |code: ErrorCode| -> Result<UserError> {
-        let name = names::contact_name(workspace, &cards, &other)?;
-        Ok(UserError::new(code).with("value", any_language(&name)))
-    };
-    let their_cards: Vec<_> = cards.iter().filter(|card| card.party == other).collect();
-    let needs_card = workspace.node.rule_status().current < RuleSet::Two;
-    if needs_card && their_cards.is_empty() {
-        return Err(named(ErrorCode::DocumentsNoCard)?);
-    }
-    let mut keys: BTreeSet<[u8; 32]> = their_cards
-        .iter()
-        .filter_map(|card| card.reading)
-        .map(|key| key.0)
-        .collect();
-    if needs_card && keys.is_empty() {
-        return Err(named(ErrorCode::DocumentsNoReadingKey)?);
-    }
+    let theirs = cards.iter().filter(|card| card.party == other);
+    let mut keys: BTreeSet<[u8; 32]> = theirs.filter_map(|card| card.reading).map(|key| key.0).collect();
     keys.insert(decryption_key(workspace)?.public());
     let parties: BTreeSet<Party> = [*us, other].into();
     Ok((parties.into_iter().collect(), keys.into_iter().collect()))

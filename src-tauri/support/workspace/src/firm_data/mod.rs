@@ -16,7 +16,6 @@ use node::{Input, JournalPosition};
 use parking_lot::Mutex;
 use serde_json::Value;
 use std::collections::BTreeMap;
-use systems::RuleSet;
 
 /// The scope that every computer of a firm reads.
 pub const EVERYONE: &str = "parties";
@@ -103,9 +102,6 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
         return Ok(());
     }
     numbering::remember_letter(workspace)?;
-    if workspace.node.rule_status().current < RuleSet::Two {
-        return Ok(());
-    }
     time_zone::share(workspace)?;
     let progress = workspace.extension::<Mutex<Progress>>();
     let mut progress = progress.lock();

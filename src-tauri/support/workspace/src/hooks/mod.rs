@@ -19,8 +19,8 @@ use effects::{effect_message, party_effect};
 use ledger::{Party, Record};
 use questions::Questions;
 use system::{AvailableAction, HomeNote, PendingAction, SigningContext, Viewer};
+use systems::Payload;
 use systems::shared::void::Remedy;
-use systems::{Payload, RuleSet};
 use traits::{CorrectionHooks, DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
 
 /// All that a lower crate can reach of the higher ones. `app` fills it in, each list in the order of asking.
@@ -153,9 +153,7 @@ pub(crate) fn sign_preview(
         .review
         .iter()
         .find_map(|system| system.correction_hint(payload));
-    let can_be_voided = payload.kind_id().remedy() == Remedy::Void
-        && payload.annotation().is_none()
-        && workspace.node.rule_status().current >= RuleSet::Three;
+    let can_be_voided = payload.kind_id().remedy() == Remedy::Void && payload.annotation().is_none();
     let hint = can_be_voided.then_some("consequence.voidable").or(hint);
     let hint = payload.void().map(|_| "consequence.void").or(hint);
     let general = match payload.kind_id().remedy() {

@@ -3,16 +3,12 @@
 use crate::open_ledger::Workspace;
 use base::error::Result;
 use ledger::{Party, Subject};
-use systems::RuleSet;
 use systems::alliance::vouching::VouchedRole;
 
 /// The operators whose word for a member counts now, sorted. `None` while a light desktop waits for the answer, which
 /// this requests.
 pub fn vouchers(workspace: &Workspace, member: &Party, role: VouchedRole) -> Result<Option<Vec<Party>>> {
     let node = &workspace.node;
-    if node.rule_status().current < RuleSet::Four {
-        return Ok(Some(Vec::new()));
-    }
     if node.is_light()? {
         let subject = Subject::member(member);
         let synced = node.synced_height(&subject)?;

@@ -332,6 +332,7 @@ pub fn record_openings(record: Hash, salted: SaltedFields) -> Vec<Opening> {
 
 /// Signs with the current identity's key, holding the keystore lock while it lives.
 pub struct Signer<'a> {
+    workspace: &'a Workspace,
     keys: MutexGuard<'a, Option<Keystore>>,
     name: String,
 }
@@ -340,6 +341,7 @@ impl<'a> Signer<'a> {
     /// Locks the keystore for signing as `identity`.
     pub fn new(workspace: &'a Workspace, identity: &Identity) -> Self {
         Self {
+            workspace,
             keys: workspace.keys(),
             name: identity.key.clone(),
         }
@@ -351,8 +353,9 @@ impl<'a> Signer<'a> {
         keys.get(&self.name).ok_or_else(|| UserError::new(ErrorCode::NoKey))
     }
 
-    /// Signs a draft.
+    /// Signs a draft, unless the ledger's rule set is too old for it.
     pub fn sign(&self, draft: RecordDraft) -> Result<Record> {
+        crate::signing::outdated_rules::require_allowed(self.workspace, &draft)?;
         draft
             .sign(self.key()?)
             .map_err(|error| ErrorCode::BadRecord.with("what", error))

@@ -17,8 +17,8 @@ use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Record};
 use node::PlannedRecords;
 use std::collections::BTreeSet;
+use systems::Payload;
 use systems::shared::void::Void;
-use systems::{Payload, RuleSet};
 
 /// Code points of a reason.
 const MAX_REASON: usize = 1_000;
@@ -156,9 +156,6 @@ impl Correction {
     pub fn add_void(&mut self, workspace: &Workspace, mut void: Void) -> Result<()> {
         if !void.is_defined() {
             return Err(ErrorCode::SharedVoidKind.into());
-        }
-        if workspace.node.rule_status().current < RuleSet::Three {
-            return Err(ErrorCode::CorrectRuleSet.into());
         }
         let note = self
             .reason

@@ -23,8 +23,8 @@ use ledger::{Hash, Party, Record, RecordDraft, SecretKey};
 use node::PrivateValue;
 use parking_lot::Mutex;
 use std::collections::BTreeSet;
+use systems::Payload;
 use systems::parties::sealed;
-use systems::{Payload, RuleSet};
 
 /// Maximum open reviews; older ones are no longer on screen and are evicted.
 const MAX_OPEN_REVIEWS: usize = 16;
@@ -93,9 +93,8 @@ impl Batch {
 
     /// Makes each record refer to the one before it.
     pub(super) fn sign_in_sequence(&mut self, workspace: &Workspace, mut previous: Option<Hash>) -> Result<()> {
-        let may_refer = workspace.node.rule_status().current >= RuleSet::Three;
         for draft in &mut self.drafts {
-            draft.refers.extend(previous.filter(|_| may_refer));
+            draft.refers.extend(previous);
             draft.refers.sort();
             draft.refers.dedup();
             self.records
@@ -532,7 +531,5 @@ fn is_out_of_reach(workspace: &Workspace, party: &Party, record: &Record) -> Res
     let Some(network) = workspace.network() else {
         return Ok(false);
     };
-    // Under rule set 1 the validators may have no mailbox, and so never answer.
-    let expects_answer = workspace.node.rule_status().current >= systems::RuleSet::Two;
-    Ok(!(network.has_reading_device(party, record.kind().system())?).unwrap_or(expects_answer))
+    Ok(!(network.has_reading_device(party, record.kind().system())?).unwrap_or(true))
 }

@@ -1,6 +1,5 @@
 //! Composes, validates and signs payloads, with the private fields and checks that the business systems add.
 
-use super::restatement::check_guarded;
 use super::types::SignResult;
 use crate::hooks;
 use crate::open_ledger::{Identity, Workspace};
@@ -8,6 +7,7 @@ use crate::records::compose::{Composer, PrivateValues, SaltedFields};
 use crate::records::subjects::parse_payload;
 use crate::records::submit::{sign_all, signed_from_receipts, submit_with_timeout, take_receipts};
 use crate::records::{parts, private};
+use crate::roles::guard::check_with_role;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Kind, Record, RecordDraft, Subject};
 use systems::{KindId, Payload, State};
@@ -61,7 +61,7 @@ pub fn compose_all(
 /// Validates records in order, each against the state left by the earlier ones. Includes the checks that
 /// the business systems add to the rules. A document in parts counts as one record and has its first problem.
 pub fn find_problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<UserError>> {
-    let checked = check_guarded(workspace, records)?;
+    let checked = check_with_role(workspace, records)?;
     let many = parts::documents(records).count() > 1;
     let mut problems = Vec::new();
     let mut checked = checked.into_iter();

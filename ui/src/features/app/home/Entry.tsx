@@ -54,7 +54,7 @@ const ENTRY_LINKS: Record<string, string> = {
   "parcel-pages-recall": routeUrl(["parcels"], { pages: "1" }),
   "parcel-pages-outdated": routeUrl(["parcels"], { pages: "1" }),
   "mailbox-full": routeUrl(["network"]),
-  "grants-need-upgrade": routeUrl(["network"]),
+  "rules-outdated": routeUrl(["network"]),
   "import-undoing": routeUrl(["import"]),
   "import-misread": routeUrl(["import", "readings"]),
   "feeds-readings": routeUrl(["import", "readings"], { new: "1" }),

@@ -138,7 +138,7 @@ function ProofForm() {
   );
 }
 
-/** Offered where grants are: a proof too needs other operators' validators, and rule set 2. */
+/** Offered where grants are: a proof too needs other operators' validators. */
 export function ProveButton() {
   const { t } = useLocale();
   const [open, setOpen] = useState(false);

@@ -19,7 +19,7 @@ interface CallsProps {
   names: SubjectNames;
 }
 
-interface DebtProps extends CallsProps {
+interface DebtProps extends Omit<CallsProps, "sheet"> {
   clause: number;
   debt: GuaranteeDebt;
   payer: string;
@@ -29,7 +29,7 @@ interface DebtProps extends CallsProps {
 
 const isOpen = (debt: GuaranteeDebt) => (debt.open?.amount ?? debt.share) > 0;
 
-function Debt({ view, sheet, names, clause, debt, payer, payee, isOwed }: DebtProps) {
+function Debt({ view, names, clause, debt, payer, payee, isOwed }: DebtProps) {
   const { t, f } = useLocale();
   const { open, reported, confirmed, step } = debt;
   const sides = { payer: nameOf(payer, names, f.language), payee: nameOf(payee, names, f.language) };
@@ -44,8 +44,7 @@ function Debt({ view, sheet, names, clause, debt, payer, payee, isOwed }: DebtPr
         ]}
       />
       {debt.is_estimate && <Warning role="status">{t("credit.debt.estimate")}</Warning>}
-      {isOwed && !sheet.has_payments && <Hint>{t("credit.debt.rule-set")}</Hint>}
-      {step && sheet.has_payments && (
+      {step && (
         <WhenUnlocked>
           <ButtonRow>
             <Button

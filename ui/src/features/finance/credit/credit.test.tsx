@@ -510,7 +510,7 @@ describe("guarantee", () => {
     const euros = (amount: number) => ({ amount, currency: "EUR" });
     const claim = { share: 300, open: euros(30_000), reported: euros(12_345), confirmed: null, step: "received" };
     const calls = [{ clause: 0, value: euros(1_000_000), claim, is_closed: false, recourse: null }];
-    const guarantee = () => ({ own_value: null, calls, has_payments: true });
+    const guarantee = () => ({ own_value: null, calls });
     const transport = renderPage(freshSession, subjectUrl(GUARANTEE), { open, guarantee });
     expect(await screen.findByTestId("calls")).toHaveTextContent(/300\.00Payable.*Reported by Silk Bank.*123\.45/);
     expect(screen.getByTestId("cap")).toHaveTextContent(/Limit 10%.*Called 3% \(EUR.300\.00\)Remaining 7%/);

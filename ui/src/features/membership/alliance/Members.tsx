@@ -11,10 +11,6 @@ import { StateChip } from "../../../shared/subject/State";
 import { NetworkTable } from "./NetworkTable";
 import { usePartyName } from "./names";
 
-const VOUCHING_RULE_SET = 4;
-
-export const hasVouching = (page: NetworkPage) => page.rules.current >= VOUCHING_RULE_SET;
-
 function MemberVouchers({
   member,
   page,
@@ -128,7 +124,7 @@ function MemberRow({ member, page, showActions }: { member: MemberLine; page: Ne
       <td>
         <MemberVotes member={member} />
       </td>
-      {hasVouching(page) && <MemberVouchers member={member} page={page} showActions={showActions} />}
+      <MemberVouchers member={member} page={page} showActions={showActions} />
       {showActions && (
         <td>
           <MemberActions member={member} party={page.party} name={registeredName || shortId(member.party)} />
@@ -159,7 +155,7 @@ export function MembersSection({ page }: { page: NetworkPage }) {
       }
     >
       <Hint>{t(isOpen ? "open.members-why" : "network.members-why")}</Hint>
-      {page.operator && <Hint>{t(hasVouching(page) ? "vouching.why" : "vouching.needs-rules")}</Hint>}
+      {page.operator && <Hint>{t("vouching.why")}</Hint>}
       {members.length > 0 && (
         <NetworkTable>
           <thead>
@@ -167,7 +163,7 @@ export function MembersSection({ page }: { page: NetworkPage }) {
               <th scope="col">{t("network.member")}</th>
               <th scope="col">{t("network.stands")}</th>
               <th scope="col">{t("network.votes")}</th>
-              {hasVouching(page) && <th scope="col">{t("vouching.title")}</th>}
+              <th scope="col">{t("vouching.title")}</th>
               {showActions && (
                 <th scope="col">
                   <span className="sr-visually-hidden">{t("network.steps")}</span>

@@ -18,7 +18,7 @@ import { useSession } from "../../../shared/session/session";
 import { useDurationFormat } from "../../../shared/time/duration";
 import { MailboxSection } from "../mailbox/Mailbox";
 import { InviteDialog } from "./Invite";
-import { hasVouching, MembersSection } from "./Members";
+import { MembersSection } from "./Members";
 import { PeersSection } from "./Peers";
 import { EndedProposalsSection, ProposalsSection } from "./Proposals";
 import { RunValidatorSection, SoloLedgerSection } from "./RunValidator";
@@ -222,11 +222,11 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
       <PendingDecisions
         entries={pending.filter((entry) => entry.kind !== "proposal")}
         proposals={pending.filter((entry) => entry.kind === "proposal")}
-        offersVouching={hasVouching(page)}
+        offersVouching
       />
       {isAlliance && <ProposalsSection page={page} pending={pending} />}
       <SyncFacts page={page} />
-      {!isAlliance && <SoloLedgerSection confidential={page.rules.current >= 2} />}
+      {!isAlliance && <SoloLedgerSection />}
       {isAlliance && page.stamps && <StampsSection stamps={page.stamps} mayVote={operator} />}
       <ValidatorsSection page={page} showActions={isAlliance} />
       {isAlliance && <EndedProposalsSection page={page} />}

@@ -77,9 +77,8 @@ function shownFields(line: RejectedRecordLine) {
 
 /** What signing a record again comes to, if it is not simply signed as it was. */
 function Outcome({ outcome }: { outcome: SignedAgainLine }) {
-  const { t, f } = useLocale();
+  const { t } = useLocale();
   const mutation = useRefreshingMutation<"sign-again">();
-  if (outcome.new_date) return <Warning>{t("desks.new-date", { day: f.date(outcome.new_date) })}</Warning>;
   if (!outcome.problem) return null;
   return (
     <>
@@ -178,10 +177,9 @@ function RejectedRecordCard({ line, outcome }: { line: RejectedRecordLine; outco
   );
 }
 
-/** Says how many records were signed, and which documents have another date now. */
+/** Says how many records were signed, and which documents have another number now. */
 function SignedSummary({ records }: { records: SignedAgainLine[] }) {
-  const { t, f } = useLocale();
-  const titles = useRecordTitles();
+  const { t } = useLocale();
   return (
     <div role="status" data-testid="signed-again">
       <Paragraph>{t("desks.again-done", { number: records.filter((line) => !line.problem).length })}</Paragraph>
@@ -190,13 +188,6 @@ function SignedSummary({ records }: { records: SignedAgainLine[] }) {
         .map((line) => (
           <Warning key={line.id}>
             {line.subject.number}: {t("desks.new-number", { number: line.new_number })}
-          </Warning>
-        ))}
-      {records
-        .filter((line) => line.new_date)
-        .map((line) => (
-          <Warning key={line.id}>
-            {titles.subject(line.subject)}: {t("desks.new-date", { day: f.date(line.new_date) })}
           </Warning>
         ))}
     </div>

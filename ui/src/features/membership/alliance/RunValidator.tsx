@@ -13,12 +13,7 @@ import { ApplicationStatus } from "../../../shared/membership/Applications";
 import { useSession } from "../../../shared/session/session";
 
 /** Message keys for the consequences of opening a ledger. */
-const openingConsequences = (confidential: boolean) => [
-  "listens",
-  confidential ? "validators" : "reads",
-  "kit",
-  "stays",
-];
+const OPENING_CONSEQUENCES = ["listens", "validators", "kit", "stays"];
 
 /** Input for the address at which peers reach this computer, with its error. */
 function AddressInput({
@@ -49,7 +44,7 @@ function AddressInput({
   );
 }
 
-function OpenLedgerForm(props: { confidential: boolean }) {
+function OpenLedgerForm() {
   const { t } = useLocale();
   const [address, setAddress] = useState("");
   const mutation = useRefreshingMutation<"open-to-others">();
@@ -60,7 +55,7 @@ function OpenLedgerForm(props: { confidential: boolean }) {
     <SubmitForm className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="open-form">
       <Paragraph>{t("network.open-lead")}</Paragraph>
       <ul className="sr-means">
-        {openingConsequences(props.confidential).map((what) => (
+        {OPENING_CONSEQUENCES.map((what) => (
           <li key={what}>{t(`network.open-means.${what}`)}</li>
         ))}
       </ul>
@@ -75,7 +70,7 @@ function OpenLedgerForm(props: { confidential: boolean }) {
 }
 
 /** Explains what a solo ledger is and what an alliance would change, and offers to open the ledger. */
-export function SoloLedgerSection(props: { confidential: boolean }) {
+export function SoloLedgerSection() {
   const { t } = useLocale();
   const { locked, sample } = useSession();
   const [shown, setShown] = useState(false);
@@ -95,7 +90,7 @@ export function SoloLedgerSection(props: { confidential: boolean }) {
             {t("network.make")}
           </SecondaryButton>
         )}
-        {shown && <OpenLedgerForm {...props} />}
+        {shown && <OpenLedgerForm />}
       </div>
     </Section>
   );

@@ -17,7 +17,7 @@ export function RulesUpgradeBanner(props: { page: NetworkPage }) {
   return (
     <Banner tone="signed" title={t("network.upgrade-title", sets)} id="upgrade">
       <Paragraph>{t("network.upgrade-why", sets)}</Paragraph>
-      {rules.newest === SCORING_RULE_SET && <Paragraph>{t("network.upgrade-scoring")}</Paragraph>}
+      {rules.current < SCORING_RULE_SET && <Paragraph>{t("network.upgrade-scoring")}</Paragraph>}
       {rules.approving_weight !== null && (
         <Paragraph>
           {rules.approved && `${t("network.upgrade-approved")} `}

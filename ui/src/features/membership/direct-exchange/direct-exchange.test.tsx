@@ -226,12 +226,10 @@ describe("a rejected record", () => {
       id,
       subject,
       kind: "logistics.handover-accepted",
-      new_date: id === "a" ? "2027-02-03" : null,
       problem: id === "b" ? error("rejected.newer") : null,
     }));
     const transport = renderPage(freshSession, PAGE_URL, { ...withPage({ aside }), "sign-again": () => ({ records }) });
     const signAll = await screen.findByText("Sign all again (2)");
-    expect(screen.getByTestId("aside-a")).toHaveTextContent(/move its deadline to .*Feb/);
     await user.click(signAll);
     expect(await screen.findByTestId("signed-again")).toHaveTextContent("Signed again: 2");
     await user.click(within(screen.getByTestId("aside-b")).getByText("Sign anyway"));
@@ -255,7 +253,7 @@ describe("a rejected record", () => {
   it("is signed under a new number if its own is taken", async () => {
     const { id, subject, why } = M.REJECTED_LINE;
     const problem = { ...why, code: "shared.already-exists" };
-    const records = [{ id, subject, kind: "marketplace.invoiced", new_date: null, new_number: "INV-3", problem }];
+    const records = [{ id, subject, kind: "marketplace.invoiced", new_number: "INV-3", problem }];
     const transport = renderPage(freshSession, PAGE_URL, { "sign-again": () => ({ records }) });
     await userEvent.click(await screen.findByText("Sign all under new numbers"));
     expect(await screen.findByTestId("signed-again")).toHaveTextContent("Its new number is INV-3");

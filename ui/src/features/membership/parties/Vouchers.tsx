@@ -16,7 +16,7 @@ export function Vouchers({ party }: { party: string }) {
     { call: "vouchers", party },
     { enabled: session.shared, pollMs: POLL_INTERVAL_MS, pollUntil: (reply) => reply.trader !== null },
   ).data;
-  if (!vouching?.available) return null;
+  if (!vouching) return null;
   const names = (operators: VouchingOperator[] | null) => {
     if (!operators) return t("vouching.unknown");
     return f.list(operators.map((one) => f.local(one.name) || shortId(one.party))) || t("vouching.nobody");

@@ -27,13 +27,12 @@ export function PackingSection(props: { detail: Detail; view: ShipmentView; list
   const [showsLots, setShowsLots] = useState(false);
   if (view.packages.length === 0) return null;
   const isDetailed = list !== undefined && hasDetails(list, view);
-  const hasRules = detail.actions.every((action) => action.refused !== "shared.rule-set");
   const packing = view.movements.filter((move) => move.event === "packed" && move.author === party).at(-1);
   // Measures and marks can change even where the packing cannot be voided, so the form opens in any case.
   const correct = () => navigate(["form", "logistics.packed"], { about: view.subject, corrects: packing?.record });
   const actions = (
     <ButtonRow>
-      {hasRules && idOf(view.consignor) === party && (
+      {idOf(view.consignor) === party && (
         <WhenUnlocked>
           <SecondaryButton onClick={correct} data-testid="edit-packing">
             {t("correct.action")}

@@ -162,7 +162,6 @@ describe("listing page", () => {
   it.each([
     ["not-vouched", "No operator of the network vouches"],
     ["vouched", "Not for this claim"],
-    ["needs-rule-set", "once they approve rule set 4"],
   ] as const)("says why an issuer that is %s gets no green", async (standing, reason) => {
     renderClaim({ ...BADGE, trusted: false, issuer: { ...BADGE.issuer, standing, vouched_by: [] } });
     expect(await screen.findByTestId("badge")).toHaveTextContent(reason);
@@ -188,7 +187,6 @@ describe("listing page", () => {
       ["★ 4 from 1 vouched buyer", "☆ 5 from 5 buyers that no independent operator vouches for"],
     ],
     [{ rating: 0, buyers: 0 }, true, ["☆ 5 from 5 buyers"]],
-    [null, false, ["★ 5 from 5 buyers"]],
   ])("shows the stars of vouched buyers %j apart", async (vouched, is_provisional, expected) => {
     const buyer_ratings = { vouched, others: { rating: 50, buyers: 5 }, is_provisional };
     renderPage(READY_SESSION, subjectUrl(LISTING), {

@@ -299,7 +299,7 @@ function ShipForm(props: ShipFormProps) {
   );
 }
 
-/** Opens the packing form where it applies. A return, rule set 1 or a prefilled record gets the record's own form. */
+/** Opens the packing form where it applies. A return or a prefilled record gets the record's own form. */
 export function ShipPage(props: FormPageProps) {
   const saved = props.savedDraft as StoredDraft | null;
   const subject = props.about ?? saved?.about ?? "";

@@ -12,6 +12,7 @@ use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 use systems::RuleSet;
 use workspace::call::Host as _;
+use workspace::signing::outdated_rules::OLDEST_FOR_BUSINESS;
 
 pub(super) fn solo_firm() -> Machine {
     let folder = TestFolder::new();
@@ -248,16 +249,8 @@ fn rule_set(firm: &Machine) -> RuleSet {
 }
 
 #[test]
-fn firm_on_the_newest_set_moves_into_an_alliance_on_set_3() {
-    assert_moves_into(RuleSet::Three);
-}
-
-#[test]
-fn firm_on_the_newest_set_moves_into_an_alliance_on_set_4() {
-    assert_moves_into(RuleSet::Four);
-}
-
-fn assert_moves_into(rules: RuleSet) {
+fn firm_on_the_newest_set_moves_into_an_alliance_on_the_previous_one() {
+    let rules = OLDEST_FOR_BUSINESS;
     let firm = solo_firm();
     fill(&firm);
     let network = TestNetwork::under(1, rules);
@@ -272,7 +265,7 @@ fn assert_moves_into(rules: RuleSet) {
 }
 
 #[test]
-fn record_of_set_4_is_named_and_moves_once_the_alliance_has_that_set() {
+fn firm_moves_into_an_alliance_on_an_outdated_set_once_that_has_approved() {
     let firm = solo_firm();
     let sign = |kind: &str, body| firm.sign(kind, body, json!({}));
     let shipment = firm.subject("shipment", "S-9");
@@ -288,15 +281,13 @@ fn record_of_set_4_is_named_and_moves_once_the_alliance_has_that_set() {
     sign("logistics.departed.1", departure);
     sign("logistics.received.1", json!({ "shipment": shipment }));
 
-    let network = TestNetwork::under(1, RuleSet::Three);
+    let network = TestNetwork::under(1, RuleSet::Four);
     let operator = &network.validators[0];
     let invitation = operator.call(json!({ "call": "invite" }))["file"]["content"].take();
-    let obstacles = firm.call(json!({ "call": "move-preview", "invitation": invitation }))["obstacles"].take();
-    assert_eq!(obstacles.as_array().unwrap().len(), 1);
-    assert!(obstacles[0]["name"].as_str().unwrap().ends_with(" S-9"));
-    assert_eq!(obstacles[0]["why"]["code"], "move.newer-rules");
-    let values = json!({ "kind": "Received by the consignee", "needed": "4", "current": "3" });
-    assert_eq!(obstacles[0]["why"]["values"], values);
+    let preview = firm
+        .app()
+        .call(json!({ "call": "move-preview", "invitation": invitation }));
+    assert_eq!(preview.unwrap_err().code, "move.rules");
 
     operator.call(json!({ "call": "approve-rules" }));
     operator.wait_until(&json!({ "call": "network" }), "the switch", |page| {

@@ -13,7 +13,6 @@ use base::convert::encode_base64;
 use goods::serials;
 use ledger::{DAY_MILLIS, Record, Time};
 use serde_json::{Value, json};
-use systems::RuleSet;
 use trade::papers::types::PdfKind;
 use trade::sales::order::order_changes;
 use workspace::attachments;
@@ -219,16 +218,15 @@ fn assert_numbers_are_reserved(firm: &Machine) {
     assert_eq!(taken.unwrap_err().values["lot"], "L-000");
 }
 
-fn go_offline(rules: RuleSet) -> (Machine, Machine) {
-    let (operator, firm, ()) = go_offline_after(rules, |_, _| ());
+fn go_offline() -> (Machine, Machine) {
+    let (operator, firm, ()) = go_offline_after(|_, _| ());
     (operator, firm)
 }
 
 /// `prepare` gets the firm and the operator while they are connected.
-fn go_offline_after<T>(rules: RuleSet, prepare: impl FnOnce(&Machine, &Machine) -> T) -> (Machine, Machine, T) {
-    let mut network = TestNetwork::under(1, rules);
+fn go_offline_after<T>(prepare: impl FnOnce(&Machine, &Machine) -> T) -> (Machine, Machine, T) {
+    let mut network = TestNetwork::new(1);
     let firm = network.join("Jilin Textiles", "CN", "exporter");
-    assert_eq!(firm.app().workspace().unwrap().node.rule_status().current, rules);
     let mut operator = network.validators.remove(0);
     let prepared = prepare(&firm, &operator);
     operator.stop();
@@ -276,8 +274,8 @@ fn order_days(firm: &Machine) -> [chrono::NaiveDate; 2] {
 
 /// Works, stays offline for so many days, and signs again what comes back. Returns how many records were signed, the
 /// lines of signing again, and by how many days the invoice's due date has moved.
-fn stay_offline(rules: RuleSet, days: i64) -> (usize, Value, i64) {
-    let (mut operator, firm, custody_offer) = go_offline_after(rules, partners::prepare);
+fn stay_offline(days: i64) -> (usize, Value, i64) {
+    let (mut operator, firm, custody_offer) = go_offline_after(partners::prepare);
     // Where all is signed again, so many that their packing is a document in parts.
     let lots = if days > 30 { 70 } else { 2 };
     let mut firm = do_routine_work(firm, lots);
@@ -339,7 +337,7 @@ fn stay_offline(rules: RuleSet, days: i64) -> (usize, Value, i64) {
 
 #[test]
 fn customs_drafts_are_the_same_before_and_after_confirmation() {
-    let (mut operator, firm) = go_offline(RuleSet::Three);
+    let (mut operator, firm) = go_offline();
     let firm = do_routine_work(firm, 2);
     let drafts = || {
         let shipment = firm.subject("shipment", "S-1");
@@ -367,34 +365,25 @@ fn customs_drafts_are_the_same_before_and_after_confirmation() {
 
 #[test]
 fn work_of_yesterday_is_confirmed() {
-    let (_, lines, moved) = stay_offline(RuleSet::Three, 1);
+    let (_, lines, moved) = stay_offline(1);
     assert_eq!((lines, moved), (json!([]), 0));
 }
 
 #[test]
 fn work_that_waited_15_days_is_confirmed() {
-    let (_, lines, moved) = stay_offline(RuleSet::Three, 15);
+    let (_, lines, moved) = stay_offline(15);
     assert_eq!((lines, moved), (json!([]), 0));
 }
 
 #[test]
 fn work_that_waited_35_days_is_signed_again_in_one_step() {
-    let (signed, lines, moved) = stay_offline(RuleSet::Three, 35);
+    let (signed, lines, moved) = stay_offline(35);
     assert_eq!((column(&lines, "/id").len(), moved), (signed, 0));
 }
 
 #[test]
-fn rule_set_2_takes_the_work_with_later_dates() {
-    let (_, lines, moved) = stay_offline(RuleSet::Two, 8);
-    let changed = column(&lines, "/new_date").into_iter().filter(Value::is_string);
-    assert_eq!(changed.count(), 3, "the quotation and both invoices");
-    // One more in the last hour of a day.
-    assert!((8..=9).contains(&moved), "{moved}");
-}
-
-#[test]
 fn signing_again_spares_what_was_entered_since() {
-    let (mut operator, mut firm) = go_offline(RuleSet::Three);
+    let (mut operator, mut firm) = go_offline();
     let define = |firm: &Machine, number: &str| {
         firm.sign(
             "supply-chain.product-defined.1",
@@ -425,7 +414,7 @@ fn signing_again_spares_what_was_entered_since() {
 
 #[test]
 fn other_firm_reads_the_private_fields_of_a_copy() {
-    let (mut operator, mut firm) = go_offline(RuleSet::Three);
+    let (mut operator, mut firm) = go_offline();
     let body = json!({ "about": firm.subject("order", "SO-1"), "shared_with": [operator.party] });
     firm.sign("marketplace.annotated.1", body, json!({ "text": "Deposit received" }));
     let notes = outbox(&firm).pop().unwrap().subjects()[0].clone();

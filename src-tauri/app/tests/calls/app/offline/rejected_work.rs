@@ -5,13 +5,12 @@ use super::{column, connect_on_day, go_offline, go_offline_after, invoice, outbo
 use crate::testing::network::Machine;
 use crate::testing::{product_payload, test_profile};
 use serde_json::{Value, json};
-use systems::RuleSet;
 use workspace::records::compose::{Composer, PrivateValues, Signer};
 use workspace::records::private;
 
 #[test]
 fn record_that_can_still_take_its_turn_is_not_copied() {
-    let (mut lender, mut firm, loan) = go_offline_after(RuleSet::Three, |firm, lender| running_loan(lender, firm));
+    let (mut lender, mut firm, loan) = go_offline_after(|firm, lender| running_loan(lender, firm));
     for amount in [10_000, 20_000, 30_000] {
         loan_step(&firm, &loan, "repayment-reported", Some(amount));
     }
@@ -42,7 +41,7 @@ fn record_that_can_still_take_its_turn_is_not_copied() {
 
 #[test]
 fn balances_name_their_rejected_invoices_and_payments() {
-    let (mut operator, mut firm, ()) = go_offline_after(RuleSet::Three, |firm, _| {
+    let (mut operator, mut firm, ()) = go_offline_after(|firm, _| {
         firm.sign(
             "supply-chain.product-defined.1",
             product_payload("P-0")["body"].take(),
@@ -109,7 +108,7 @@ fn fill_outbox(firm: &Machine, count: usize) {
 }
 
 fn list_and_sign_again(count: usize) {
-    let (mut operator, mut firm) = go_offline(RuleSet::Three);
+    let (mut operator, mut firm) = go_offline();
     fill_outbox(&firm, count);
     let ids: Vec<Value> = outbox(&firm).iter().map(|record| json!(record.id())).collect();
     let timed = |firm: &Machine, call: Value| {

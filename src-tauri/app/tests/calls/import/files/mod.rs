@@ -7,7 +7,6 @@ mod cells;
 mod changed_documents;
 mod containers;
 pub(crate) mod documents;
-mod early_scripts;
 mod epcis;
 mod existing;
 mod file_types;

@@ -6,5 +6,6 @@ mod first_order;
 mod joining;
 mod light_update;
 mod open_network;
+mod outdated_rules;
 mod setup;
 mod solo_to_alliance;

@@ -33,13 +33,6 @@ fn cypriot_vat_number_since_2023_is_accepted() {
         call_error_code(&app, review(partner("eu-vat", "CY60012345M"))),
         "parties.identifier"
     );
-    let cypriot = serde_json::from_value(profile("eu-vat", "CY60012345N")).unwrap();
-    assert_eq!(
-        identifiers::check_new(&cypriot, &[], systems::RuleSet::Two)
-            .unwrap_err()
-            .code,
-        "vat-too-early"
-    );
 }
 
 #[test]

@@ -5,7 +5,6 @@ use crate::testing::product_payload;
 use crate::testing::trade::{pieces, place};
 use ledger::{DAY_MILLIS, Time};
 use serde_json::{Value, json};
-use systems::RuleSet;
 use workspace::query::days;
 
 struct Firms {
@@ -35,8 +34,8 @@ fn wait_for_entries(machine: &Machine, count: usize) -> Value {
 }
 
 impl Firms {
-    fn new(rules: RuleSet) -> Self {
-        let network = TestNetwork::under(1, rules);
+    fn new() -> Self {
+        let network = TestNetwork::new(1);
         let buyer = network.join("Rhine Home", "DE", "buyer");
         let seller = network.join("Jilin Textiles", "CN", "manufacturer");
         let product = product_payload("P-1")["body"].clone();
@@ -60,8 +59,8 @@ impl Firms {
     }
 
     /// Accepted invoices for one order, which were due 19 days ago.
-    fn with_overdue_invoices(rules: RuleSet, numbers: &[&str]) -> Self {
-        let mut firms = Self::new(rules);
+    fn with_overdue_invoices(numbers: &[&str]) -> Self {
+        let mut firms = Self::new();
         firms.order("PO-1", 100);
         for number in numbers {
             let invoiced =
@@ -101,7 +100,7 @@ fn is_warned(review: &Value) -> bool {
 
 #[test]
 fn seller_is_warned_of_a_late_day_and_the_payer_is_told_once_for_the_order() {
-    let firms = Firms::with_overdue_invoices(RuleSet::Five, &["R-1", "R-2", "R-3"]);
+    let firms = Firms::with_overdue_invoices(&["R-1", "R-2", "R-3"]);
     let Firms { buyer, seller, .. } = &firms;
     firms.book_late("R-3");
     // Neither a part nor a day within the time for a transfer makes a payment late.
@@ -125,16 +124,8 @@ fn seller_is_warned_of_a_late_day_and_the_payer_is_told_once_for_the_order() {
 }
 
 #[test]
-fn rule_set_4_has_no_warning_since_it_counts_no_unreported_payment() {
-    let firms = Firms::with_overdue_invoices(RuleSet::Four, &["R-1"]);
-    let invoice = json!({ "call": "open", "subject": firms.seller.subject("invoice", "R-1") });
-    (firms.seller).wait_until(&invoice, "the acceptance", |page| page["view"]["standing"] == "owed");
-    assert!(!is_warned(&firms.seller.call(firms.receipt("R-1", 45_000, 0))));
-}
-
-#[test]
 fn only_a_recent_missing_delivery_is_a_task_until_it_is_contested() {
-    let firms = Firms::new(RuleSet::Five);
+    let firms = Firms::new();
     let Firms { buyer, seller, .. } = &firms;
     firms.order("OLD", -400);
     firms.order("NEW", -40);

@@ -1,4 +1,4 @@
-//! Tests a seller's correction of its late arrival between two light desktops, under rule sets 3 and 4.
+//! Tests a seller's correction of its late arrival between two light desktops.
 
 mod network {
     use super::super::dispute::{Case, page};
@@ -6,7 +6,6 @@ mod network {
     use crate::testing::trade::place;
     use ledger::DAY_MILLIS;
     use serde_json::{Value, json};
-    use systems::RuleSet;
 
     fn days_ago(case: &Case, days: i64) -> Value {
         let now = case.seller.app().workspace().unwrap().clock.now();
@@ -86,28 +85,5 @@ mod network {
         page(&case.buyer, &case.contract, "no penalty", |page| {
             page["view"]["clauses"][0]["now"]["outcome"]["share"] == 0
         });
-        assert!(
-            !case
-                .buyer
-                .call(json!({ "call": "home" }))
-                .to_string()
-                .contains("-restated")
-        );
-    }
-
-    #[test]
-    fn under_set_3_the_window_is_guarded_and_the_loser_is_told() {
-        let network = TestNetwork::under(1, RuleSet::Three);
-        let case = Case::conclude(&network);
-        let (record, ways) = arrive_late(&case);
-        for mut way in ways.clone() {
-            way["guarded"] = json!(true);
-            assert_leads_to(&case, way, &record);
-        }
-        sign(&case.seller, &ways[0]);
-        assert_eq!(
-            await_entry(&case.buyer, "watch", "penalty-restated")["subject"],
-            case.contract
-        );
     }
 }

@@ -225,7 +225,6 @@ mod network {
     use crate::testing::network::{Machine, TestNetwork};
     use crate::testing::trade::pieces;
     use serde_json::{Value, json};
-    use systems::RuleSet;
 
     /// Returns the number of records.
     fn sign(firm: &Machine, call: &Value) -> usize {
@@ -236,8 +235,8 @@ mod network {
     }
 
     #[test]
-    fn set_off_is_not_marked_as_met_while_an_earlier_release_may_deduct_it() {
-        let network = TestNetwork::under(1, RuleSet::Three);
+    fn buyer_sets_off_a_penalty_and_marks_it_as_met_in_one_step() {
+        let network = TestNetwork::new(1);
         let Case {
             buyer,
             seller,
@@ -260,15 +259,12 @@ mod network {
         sign(seller, &json!({ "call": "billing-review", "input": input }));
 
         let set_off = json!({ "call": "set-off-review", "subject": contract, "contract": contract, "clause": 0 });
-        assert_eq!(sign(buyer, &set_off), 1);
-        let met = json!({ "call": "review", "payloads": [{ "kind": "contracts.met.1", "body": { "contract": contract, "clause": 0 } }] });
-        assert_eq!(buyer.call(met.clone())["problems"][0]["code"], "billing.set-off-met");
+        assert_eq!(sign(buyer, &set_off), 2);
         seller.wait_until(
             &json!({ "call": "set-offs", "subject": contract }),
             "the set-off",
             |all| all[0]["step"] == "confirm",
         );
         sign(seller, &set_off);
-        sign(buyer, &met);
     }
 }

@@ -9,7 +9,7 @@ use ledger::Subject;
 use systems::credit::records::GuaranteeStep;
 use systems::credit::state::{GuaranteeCall, GuaranteeStage, GuaranteeState};
 use systems::shared::money::{Bps, Money};
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use trade::sales;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::{PendingSubject, PendingView};
@@ -52,11 +52,7 @@ pub(crate) fn build(pending: &PendingView<'_>, subject: &Subject, found: &Pendin
     let calls = calls.collect::<Result<_>>()?;
     Ok(Guarantee {
         state: GuaranteeState::clone(state),
-        sheet: GuaranteeSheet {
-            own_value,
-            calls,
-            has_payments: pending.workspace.node.rule_status().current >= RuleSet::Four,
-        },
+        sheet: GuaranteeSheet { own_value, calls },
     })
 }
 

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use systems::credit::records::{GuaranteePayment, GuaranteeStep};
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use trade::billing::query::invoice::AMOUNT_FIELD;
 use trade::billing::set_off;
 use workspace::hooks::effects::{effect_message, party_effect};
@@ -23,14 +23,12 @@ pub(crate) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
     match signing.payload {
         Payload::GuaranteePayment(record) => payment_effects(signing, record),
         Payload::GuaranteeCalled(call) => set_off_warnings(signing.workspace, &call.guarantee, call.clause),
-        Payload::ObligationMet(met) if signing.workspace.node.rule_status().current >= RuleSet::Four => {
-            called_warnings(
-                signing.workspace,
-                &met.contract,
-                met.clause,
-                "consequence.guarantee-open",
-            )
-        }
+        Payload::ObligationMet(met) => called_warnings(
+            signing.workspace,
+            &met.contract,
+            met.clause,
+            "consequence.guarantee-open",
+        ),
         _ => match signing.private.and_then(set_off::clause_in) {
             Some(source) => called_warnings(
                 signing.workspace,

@@ -12,8 +12,6 @@ pub struct GuaranteeSheet {
     pub own_value: Option<Money>,
     /// One for each called clause.
     pub calls: Vec<CalledClause>,
-    /// Whether payments can be recorded: from rule set 4 on.
-    pub has_payments: bool,
 }
 
 /// What was called on one clause, and paid.

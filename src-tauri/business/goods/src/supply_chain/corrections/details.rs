@@ -16,7 +16,7 @@ use serde::Deserialize;
 use std::collections::BTreeSet;
 use systems::shared::goods::{EventTime, PartyRef, Place, Quantity};
 use systems::supply_chain::records::{Corrected, CorrectionReason, made_goods};
-use systems::{KindId, Payload, RuleSet};
+use systems::{KindId, Payload};
 use ts_rs::TS;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
@@ -205,10 +205,6 @@ fn difference(
 }
 
 fn add_correction(workspace: &Workspace, correction: &mut Correction, corrected: Corrected) -> Result<()> {
-    let needs_set_3 = corrected.origin.is_some() || corrected.maker.is_some();
-    if needs_set_3 && workspace.node.rule_status().current < RuleSet::Three {
-        return Err(ErrorCode::CorrectRuleSet.into());
-    }
     let stock = Stock::new(&corrected.about, None);
     let Some(quantity) = &corrected.quantity else {
         return add(workspace, correction, Payload::GoodsCorrected(corrected));
@@ -288,8 +284,7 @@ fn replace(
     };
     let mut making = replaced_making(workspace, lot, &stored)?;
     // The origin is corrected afterwards, so that the successor's evidence shows that too.
-    if workspace.node.rule_status().current >= RuleSet::Three
-        && let Payload::LotMade(made) = &mut making
+    if let Payload::LotMade(made) = &mut making
         && let Payload::LotMade(first) = records_of(workspace, lot)?.founding.payload
     {
         details.origin = Some(std::mem::replace(&mut made.origin, first.origin));
@@ -350,15 +345,10 @@ pub(crate) fn review(
 ) -> Result<Review> {
     let state = lot_state(workspace, lot)?;
     let is_other = |new: &Quantity| new.unit != state.unit || (state.processed && new.millionths() > Some(state.made));
-    let can_publish = workspace.node.rule_status().current >= RuleSet::Two;
     let is_replaced = details
-        .number
+        .product
         .as_ref()
-        .is_some_and(|number| !can_publish && *number != number_of(lot))
-        || details
-            .product
-            .as_ref()
-            .is_some_and(|product| Some(product) != product_of(&state))
+        .is_some_and(|product| Some(product) != product_of(&state))
         || details.quantity.as_ref().is_some_and(is_other);
     let mut mark = Stocktaking::of(&PendingView::new(workspace), lot)?;
     mark.day = details.at.is_none() && (mark.day || details.counted_at.is_some());
@@ -371,7 +361,7 @@ pub(crate) fn review(
     if let Some(corrected) = difference(workspace, &lot, details.clone(), correction.reason())? {
         add_correction(workspace, &mut correction, corrected)?;
     }
-    if let Some(number) = details.number.as_ref().filter(|_| can_publish) {
+    if let Some(number) = &details.number {
         renumber(workspace, &mut correction, &lot, number)?;
     }
     if let Some(day) = &details.expires {
@@ -420,9 +410,6 @@ pub(super) fn take_back(
         return Err(ErrorCode::StockSuperseded.into());
     }
     if wrong.reason == CorrectionReason::DidNotOccur {
-        if workspace.node.rule_status().current < RuleSet::Three {
-            return Err(ErrorCode::CorrectRuleSet.into());
-        }
         correction.take_back(workspace, &wrong.record)?;
         return correction
             .add(workspace, vec![(corrected.payload, corrected.private)])

@@ -19,8 +19,8 @@ use ledger::Subject;
 use systems::shared::amendment::{Amendment, Lifecycle};
 use systems::shared::reservation::{Release, bound_by};
 use systems::shared::void::Void;
-use systems::supply_chain::records::{Corrected, CorrectionReason, Published, StockAdjusted, made_goods};
-use systems::{KindId, Payload, RuleSet};
+use systems::supply_chain::records::{Published, StockAdjusted, made_goods};
+use systems::{KindId, Payload};
 use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -49,7 +49,6 @@ impl CorrectionHooks for GoodsCorrections {
     }
 
     fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
-        let has_voids = workspace.node.rule_status().current >= RuleSet::Three;
         match &original.payload {
             Payload::ProductDefined(_) => archive(workspace, correction, &main_subject(&original.record)?)?,
             Payload::Published(published) => restore_topic(workspace, correction, original, published)?,
@@ -58,20 +57,6 @@ impl CorrectionHooks for GoodsCorrections {
             Payload::StockAdjusted(entry) => void_entry(workspace, correction, original, entry)?,
             Payload::InputsReserved(part) => {
                 add(workspace, correction, Payload::InputsReleased(Release(part.clone())))?
-            }
-            Payload::LotMade(_) | Payload::SerialMade(_) | Payload::SeriesMade(_) | Payload::Inspected(_)
-                if !has_voids =>
-            {
-                let about = match &original.payload {
-                    // Its contract would not learn of it.
-                    Payload::Inspected(inspection) if inspection.contract.is_some() => return Ok(false),
-                    _ => main_subject(&original.record)?,
-                };
-                let withdrawal = Corrected {
-                    reason: CorrectionReason::DidNotOccur,
-                    ..details::blank(&about, original.record.id(), correction.reason())
-                };
-                add(workspace, correction, Payload::GoodsCorrected(withdrawal))?;
             }
             _ => return Ok(false),
         }

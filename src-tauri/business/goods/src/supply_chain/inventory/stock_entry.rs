@@ -15,9 +15,9 @@ use node::model::ReadModel;
 use serde::Deserialize;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
 use systems::shared::goods::{EventTime, Quantity};
 use systems::supply_chain::records::{AdjustmentReason, StockAdjusted};
-use systems::{Payload, RuleSet};
 use ts_rs::TS;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
@@ -310,9 +310,6 @@ pub(crate) fn review(
     note: Option<&str>,
     corrects: Option<&Correcting>,
 ) -> Result<Review> {
-    if workspace.node.rule_status().current < RuleSet::Three {
-        return Err(ErrorCode::StockRuleSet.into());
-    }
     let covered: BTreeSet<Stock> = lines.iter().map(StockEntryLine::stock).collect();
     if !(1..=MAX_LINES).contains(&lines.len()) || covered.len() < lines.len() {
         return Err(bad_lines());

@@ -11,7 +11,7 @@ use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::projection::AttestedGoods;
-use systems::{KindId, Payload, RuleSet};
+use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -240,7 +240,7 @@ pub fn new_delivery(
     let lot = own_subject(workspace, "lot", &number)?;
     let mut changes = Vec::from_iter(supplier_lots::forget(workspace, &lot)?);
     let is_evident = number == carton || number == qualified_number(carton, &number_of(product));
-    if !is_evident && workspace.node.rule_status().current >= RuleSet::Two {
+    if !is_evident {
         let stated = LotNumber {
             number: carton.to_owned(),
             former: Vec::new(),
@@ -264,7 +264,7 @@ pub fn renumber(workspace: &Workspace, lot: &Subject, number: &str) -> Result<Ve
 /// The record that lets a lot's evidence show these numbers; none if it does already, or cannot.
 pub(crate) fn publish(workspace: &Workspace, lot: &Subject, numbers: &LotNumber) -> Result<Option<Change>> {
     let pending = PendingView::new(workspace);
-    if workspace.node.rule_status().current < RuleSet::Two || replaced::is_void(&pending, lot)? {
+    if replaced::is_void(&pending, lot)? {
         return Ok(None);
     }
     let is_shown = match published(&pending, lot)? {

@@ -13,7 +13,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::Processed;
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -38,10 +38,6 @@ impl Details for CarriesRecalled {
 
 /// The refusal of a record that would move recalled goods on. `earlier` are the records signed together with it.
 pub(crate) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
-    // Under set 1 a shipment could not be exempted.
-    if workspace.node.rule_status().current < RuleSet::Two {
-        return Ok(None);
-    }
     match payload {
         Payload::Processed(step) => {
             let blocked = refused_at(workspace, step.inputs.iter().map(|input| &input.lot), step.at.time)?;

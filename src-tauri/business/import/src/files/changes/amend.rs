@@ -158,23 +158,3 @@ fn merge_shipment(new: &ShipmentPlanned, old: &mut ShipmentPlanned, changes: &mu
         (new, old) => set_if_present("packages", new.as_ref(), old, changes),
     }
 }
-
-/// Removes the fields that rule set 1 does not support; returns true if there were any.
-pub(in crate::files) fn reduce_to_set_1(payload: &mut Payload) -> bool {
-    // The ETA is not lost where it serves as the agreed date.
-    if let Payload::ShipmentPlanned(plan) = payload
-        && plan.eta == plan.due
-    {
-        plan.eta = None;
-    }
-    let before = payload.clone();
-    match payload {
-        Payload::ProductDefined(product) => product.tariff = None,
-        Payload::ShipmentPlanned(plan) => {
-            (plan.more_containers, plan.cargo, plan.eta) = (None, None, None);
-            (plan.bill_of_lading, plan.reference, plan.carrier, plan.conveyance) = (None, None, None, None);
-        }
-        _ => {}
-    }
-    before != *payload
-}

@@ -35,7 +35,7 @@ use systems::logistics::records::ShipmentPlanned;
 use systems::logistics::state::Stage;
 use systems::shared::amendment::{Amendable as _, Lifecycle};
 use systems::shared::goods::{Mode, PartyRef};
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment;
 use workspace::query::pending::{PendingSubject, PendingView};
@@ -68,17 +68,11 @@ fn promise_first_eta(file: &ImportFile, payload: &mut Payload) {
 /// Reports the remarks on a row that is not signed.
 fn report_dropped(row: &ValidRow, language: Language, report: &mut ImportReport) {
     for remark in &row.warnings {
-        let list = if remark.code == COUNTRY_NEEDED {
-            &mut report.refused
-        } else {
-            &mut report.doubtful
-        };
-        list.push(row_problem(row.row, &row.id, remark, language));
+        report.doubtful.push(row_problem(row.row, &row.id, remark, language));
     }
 }
 
-/// Drops unchanged rows and, under rule set 1, rows whose new partner has no country. A changed row becomes an
-/// amendment, with a note listing the fields; under rule set 1 it is left for the rules to reject.
+/// Drops unchanged rows. A changed row becomes an amendment, with a note listing the fields.
 pub(in crate::files) fn reconcile(
     workspace: &Workspace,
     file: &ImportFile,
@@ -117,10 +111,9 @@ pub(in crate::files) fn reconcile(
         for doubt in &doubts {
             report.doubtful.push(row_problem(row.row, &row.id, doubt, language));
         }
-        if is_new || !reconciler.can_amend {
+        if is_new {
             promise_first_eta(file, &mut row.payload);
         }
-        reconciler.summary.reduced |= !reconciler.can_amend && amend::reduce_to_set_1(&mut row.payload);
         if is_new && jobs_above.leaves_out(workspace, &file.answers, &mut row)? {
             continue;
         }
@@ -142,7 +135,7 @@ pub(in crate::files) fn reconcile(
             let remark = Remark::new("container", &numbers.new, "import.container-replaced");
             row.warnings.push(remark.with_stored(numbers.old));
         }
-        if is_signed && (reconciler.can_amend || row.warnings.iter().all(|warning| warning.code != COUNTRY_NEEDED)) {
+        if is_signed {
             reconciler.summary.events.append(&mut row.progress.events);
             remaining.push(row);
             continue;
@@ -277,7 +270,6 @@ struct Reconciler<'a> {
     workspace: &'a Workspace,
     file: &'a ImportFile,
     language: Language,
-    can_amend: bool,
     existing: Vec<ExistingRow>,
     summary: ReconcileSummary,
 }
@@ -288,7 +280,6 @@ impl<'a> Reconciler<'a> {
             workspace,
             file,
             language,
-            can_amend: workspace.node.rule_status().current >= RuleSet::Two,
             existing: Vec::new(),
             summary: ReconcileSummary::default(),
         }
@@ -351,20 +342,16 @@ impl<'a> Reconciler<'a> {
             });
             return Ok(false);
         };
-        if self.can_amend {
-            self.summary.amended.push(format!("{} ({labels})", row.id));
-            row.warnings.retain(|warning| warning.field != "mode");
-            // A conflict may have left the stored firm in place.
-            let firms = plan_of(&amendment).map(|plan| [&plan.consignor, &plan.consignee]);
-            let party = self.workspace.party();
-            row.partners.retain(|partner| {
-                let who = Subject::owned("partner", &party, partner.number()).map(PartyRef::Partner);
-                who.is_ok_and(|who| firms.is_some_and(|firms| firms.contains(&&who)))
-            });
-            row.payload = amendment;
-        } else {
-            row.warnings = vec![Remark::new("", &labels, "import.row-differs")];
-        }
+        self.summary.amended.push(format!("{} ({labels})", row.id));
+        row.warnings.retain(|warning| warning.field != "mode");
+        // A conflict may have left the stored firm in place.
+        let firms = plan_of(&amendment).map(|plan| [&plan.consignor, &plan.consignee]);
+        let party = self.workspace.party();
+        row.partners.retain(|partner| {
+            let who = Subject::owned("partner", &party, partner.number()).map(PartyRef::Partner);
+            who.is_ok_and(|who| firms.is_some_and(|firms| firms.contains(&&who)))
+        });
+        row.payload = amendment;
         Ok(true)
     }
 
@@ -480,7 +467,6 @@ pub(in crate::files) struct ReconcileSummary {
     inactive: ShortList,
     /// Field → the numbers of the rows in which it is empty although a value is stored.
     emptied: BTreeMap<String, ShortList>,
-    reduced: bool,
     cargo_is_public: bool,
 }
 
@@ -495,7 +481,6 @@ impl ReconcileSummary {
         for (field, rows) in later.emptied {
             self.emptied.entry(field).or_default().append(rows);
         }
-        self.reduced |= later.reduced;
         self.cargo_is_public |= later.cargo_is_public;
     }
 
@@ -518,7 +503,6 @@ impl ReconcileSummary {
                 "import.actual-dates",
                 (!self.events.is_empty()).then(|| self.events.len().to_string()),
             ),
-            ("import.needs-upgrade", self.reduced.then(String::new)),
             ("import.cargo-public", self.cargo_is_public.then(String::new)),
         ];
         let note = move |(code, value): (&str, Option<String>)| Some(notes::import_note(code, &value?, language));

@@ -11,7 +11,6 @@ use node::RowQuery;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::KindId;
-use systems::RuleSet;
 use systems::parties::records::{PartnerNamed, Visibility};
 use systems::parties::sealed::{partner_id, profile_of};
 use systems::shared::goods::{LocalText, PartyRef};
@@ -61,8 +60,6 @@ pub(in crate::files) struct PartnerDirectory {
     particulars: BTreeMap<PartyRef, Particulars>,
     /// The numbers that [`Self::create`] has given out.
     new_numbers: BTreeSet<String>,
-    /// Whether new partners are sealed.
-    is_sealing: bool,
     /// The random ids of the partners that this file creates, by number.
     new_ids: BTreeMap<String, String>,
 }
@@ -76,10 +73,7 @@ impl PartnerDirectory {
             ..RowQuery::default()
         };
         workspace.node.wait_for_views();
-        let mut all = Self {
-            is_sealing: workspace.node.rule_status().current >= RuleSet::Two,
-            ..Self::default()
-        };
+        let mut all = Self::default();
         for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
             if row.status == "archived" && row.number.starts_with(UNDONE_MARK) {
                 continue;
@@ -344,13 +338,8 @@ impl PartnerDirectory {
         self.seal(partner, us)
     }
 
-    /// A partner as it is to be signed. From rule set 2 it is unlisted and has a random id, the same for one number.
+    /// A partner as it is to be signed: unlisted, with a random id that is the same for one number.
     pub(in crate::files) fn seal(&mut self, mut record: PartnerNamed, us: &Party) -> Result<NewPartner> {
-        if !self.is_sealing {
-            // A number that is too long for a subject is refused with its row when the record is checked.
-            let subject = Subject::owned("partner", us, &record.number).unwrap_or_else(|_| Subject::party(us));
-            return Ok(NewPartner { subject, record });
-        }
         let id = match self.new_ids.entry(record.number.clone()) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => new.insert(partner_id(node::random()?)),

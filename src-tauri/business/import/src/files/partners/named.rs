@@ -14,7 +14,7 @@ use std::sync::OnceLock;
 use systems::parties::records::{PartnerNamed, Role};
 use systems::shared::goods::PartyRef;
 
-/// A new partner has no country. Rule set 1 requires one, so there this warning rejects the row.
+/// A new partner has no country.
 pub(in crate::files) const COUNTRY_NEEDED: &str = "import.country-needed";
 
 /// The fields of one end of a shipment.

@@ -20,7 +20,7 @@ fn is_valid(identifier: &Identifier, workspace: &Workspace) -> bool {
     Payload::Registered(Registered { profile })
         .access_set(&workspace.party())
         .is_ok()
-        && identifiers::refusal(identifier, workspace.node.rule_status().current).is_none()
+        && identifiers::refusal(identifier).is_none()
 }
 
 impl RowParser<'_> {

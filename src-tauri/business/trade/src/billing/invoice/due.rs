@@ -4,14 +4,12 @@ use super::Request;
 use super::basis::Basis;
 use crate::billing::query::due::{day_of_milestone, days_after_departure, departure, main_mode};
 use crate::billing::types::{DepartureBasis, DueDeparture};
-use crate::marketplace::dates::invoices_are_dated;
 use crate::sales::payment_terms::PaymentTerms;
 use crate::sales::query::customer_terms;
 use crate::sales::types::PaymentTrigger;
 use base::error::Result;
 use chrono::{Days, NaiveDate};
 use ledger::Subject;
-use systems::RuleSet;
 use systems::marketplace::records::{AfterDeparture, PaymentPeriod};
 use systems::shared::goods::PartyRef;
 use workspace::query::{days, shipments};
@@ -56,11 +54,10 @@ fn awaited(request: &Request<'_>, shipment: Option<&Subject>, day: NaiveDate, da
         .and_then(departure)
         .filter(|(leaves, basis)| *basis == DepartureBasis::Recorded || *leaves >= day);
     let (leaves, basis) = known.unwrap_or_else(|| (plus(day, DAYS_TO_DEPARTURE), DepartureBasis::Assumed));
-    let has_member = request.workspace.node.rule_status().current >= RuleSet::Two;
     let mode = view
         .as_ref()
         .and_then(main_mode)
-        .filter(|_| has_member && basis != DepartureBasis::Recorded);
+        .filter(|_| basis != DepartureBasis::Recorded);
     Ok(Awaited {
         due: plus(leaves, days),
         departure: DueDeparture {
@@ -151,8 +148,7 @@ fn days_from_invoice(
 
 pub(super) fn terms(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef, day: NaiveDate) -> Result<DueTerms> {
     let workspace = request.workspace;
-    let is_dated = invoices_are_dated(request.workspace);
-    let start = if is_dated && day < days::today(workspace) {
+    let start = if day < days::today(workspace) {
         days::start_of(day)?.time.plus_millis(NOON_MILLIS)
     } else {
         workspace.clock.now()
@@ -173,6 +169,6 @@ pub(super) fn terms(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef, d
         earliest,
         after_departure: awaited.as_ref().and_then(|awaited| awaited.period.clone()),
         departure: awaited.map(|awaited| awaited.departure).filter(|_| former.is_none()),
-        period: period.filter(|_| is_dated),
+        period,
     })
 }

@@ -22,9 +22,9 @@ use basis::Basis;
 use ledger::Subject;
 use serde_json::json;
 use std::collections::BTreeSet;
+use systems::Payload;
 use systems::marketplace::records::Invoiced;
 use systems::shared::goods::PartyRef;
-use systems::{Payload, RuleSet};
 use taxation::{RateChange, Taxation};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -47,10 +47,6 @@ impl Request<'_> {
     /// What the replaced invoice bills, as far as that is to stay.
     fn carried_over(&self) -> Option<&Billed> {
         self.replaced?.carried_over(self.input)
-    }
-
-    fn may_have_any_orders(&self) -> bool {
-        self.workspace.node.rule_status().current >= RuleSet::Three
     }
 
     fn number(&self, day: chrono::NaiveDate) -> Result<String> {

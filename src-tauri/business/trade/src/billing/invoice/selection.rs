@@ -189,12 +189,9 @@ pub(super) fn choose(request: &Request<'_>) -> Result<(PartyRef, Vec<Basis>)> {
         }
     } else {
         add_order(request, &mut orders, first_order(request)?)?;
-        if request.input.combine == Some(true) && request.may_have_any_orders() {
+        if request.input.combine == Some(true) {
             combine(request, &mut orders)?;
         }
-    }
-    if orders.len() != 1 && !request.may_have_any_orders() {
-        return Err(ErrorCode::BillingOneOrder.at("orders"));
     }
     require_known_shipments(request, &orders)?;
     let former = request

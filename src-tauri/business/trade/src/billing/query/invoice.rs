@@ -401,7 +401,6 @@ fn confirm(
 /// A script or an earlier release confirms a set-off like any payment, and may cite its report for a bank receipt.
 fn match_set_off(facts: &mut SetOffFacts, line: &mut PaymentLine, reported: Option<PaymentLine>) {
     let is_named = line.transfer.set_off.is_some();
-    facts.is_named_by_seller |= is_named;
     let reported = reported.or_else(|| {
         let index = facts.displaced.iter().position(|report| {
             report.amount == line.amount && (!is_named || report.transfer.set_off == line.transfer.set_off)

@@ -5,12 +5,12 @@
 pub(crate) mod query;
 pub mod types;
 
+use super::amount_field;
 use super::query::book::OrderBook;
 use super::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
 use super::types::{BankTransfer, Billed, InvoiceSheet};
-use super::{amount_field, money_text};
 use base::convert::parse_subject;
-use base::error::{ErrorCode, Result, UserError};
+use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use print::values;
 use query::{Next, Penalty, penalties};
@@ -25,7 +25,6 @@ use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
-use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::signing::correction::{Correction, Step};
@@ -99,18 +98,6 @@ pub fn left_for_guarantor(pending: &PendingView<'_>, contract: &Subject, clause:
     })
 }
 
-/// Refuses to mark a set-off as met while the seller's next invoice may then deduct it again.
-pub(crate) fn check_met(workspace: &Workspace, met: &ObligationMet) -> Result<Option<UserError>> {
-    let at_risk = if_here(figure(
-        &PendingView::new(workspace),
-        &met.contract,
-        met.clause,
-        |penalty| Some(penalty.covered()).filter(|covered| *covered > 0 && !penalty.may_mark_met),
-    ))?;
-    let amount = at_risk.flatten().map(|money| money_text(money.amount, &money.currency));
-    Ok(amount.map(|amount| ErrorCode::BillingSetOffMet.with("value", amount)))
-}
-
 /// Reviews the step that [`list`] names.
 pub(super) fn review(workspace: &Workspace, subject: &Subject, contract: &Subject, clause: u8) -> Result<Review> {
     let pending = PendingView::new(workspace);
@@ -171,7 +158,7 @@ fn changes_of(workspace: &Workspace, penalty: &Penalty<'_>, next: &Next<'_>) -> 
                 invoice: parse_subject(&invoice.subject)?,
                 at: days::start_of(days::today(workspace))?,
             });
-            let mut changes = Vec::from_iter((penalty.may_mark_met && amount == penalty.open()).then_some(met));
+            let mut changes = Vec::from_iter((amount == penalty.open()).then_some(met));
             changes.push((report, payment.fields()));
             Ok(changes)
         }

@@ -3,7 +3,6 @@
 use super::types::{SetOff, SetOffClause, SetOffStep};
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::invoice::annotated_payments;
-use crate::billing::query::order::order_balance;
 use crate::billing::types::{InvoiceSheet, PaymentLine};
 use base::convert::parse_subject;
 use base::error::Result;
@@ -13,7 +12,7 @@ use systems::contracts::state::Term;
 use systems::contracts::wording;
 use systems::marketplace::view::InvoiceStatus;
 use systems::shared::money::{Bps, Money};
-use systems::{Payload, RuleSet, State};
+use systems::{Payload, State};
 use workspace::hooks::effects::order_total;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -32,8 +31,6 @@ pub(crate) struct Penalty<'a> {
     lines: Vec<PaymentLine>,
     /// Whether this device lacks an amount, which may be a set-off.
     is_incomplete: bool,
-    /// False while the seller may run a release that knows no set-off and deducts all that is met from its next invoice.
-    pub(super) may_mark_met: bool,
 }
 
 /// None for a firm that is no side of the contract or does not know its value.
@@ -68,10 +65,6 @@ pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> R
     let payments = Vec::from_iter(on_invoices.chain(on_account.lines.iter().map(|(_, line)| line)));
     let lacks_amount = |sheet: &InvoiceSheet| sheet.is_incomplete.is_some() || sheet.set_offs.has_unread_report;
     let is_incomplete = on_account.is_incomplete || book.invoices.iter().any(lacks_amount);
-    let may_mark_met = workspace.node.rule_status().current >= RuleSet::Four
-        || book.invoices.iter().any(|sheet| sheet.set_offs.is_named_by_seller)
-        || on_account.lines.iter().any(|(_, line)| line.transfer.set_off.is_some())
-        || is_all_invoiced(pending, book)?;
     let facts = state.contract();
     let mut found = Vec::new();
     for (clause, term) in (0_u8..).zip(&contract.terms) {
@@ -100,14 +93,9 @@ pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> R
             term: term.clone(),
             due: due.map_or(Bps(0), |due| due.share),
             is_incomplete,
-            may_mark_met,
         });
     }
     Ok(found)
-}
-
-fn is_all_invoiced(pending: &PendingView<'_>, book: &OrderBook) -> Result<bool> {
-    Ok(!book.invoices.is_empty() && order_balance(pending, book)?.is_some_and(|balance| balance.uninvoiced == 0))
 }
 
 /// The share that the buyer has marked as met. It does not fall when a guarantor is later named as the payer.
@@ -216,7 +204,7 @@ impl<'a> Penalty<'a> {
                 return Some(Next::Confirm { invoice, report });
             }
         }
-        if !self.is_seller && self.may_mark_met && self.is_covered() {
+        if !self.is_seller && self.is_covered() {
             return Some(Next::Acknowledge);
         }
         invoices.into_iter().find_map(|invoice| {

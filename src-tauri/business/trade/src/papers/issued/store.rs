@@ -153,7 +153,7 @@ pub(super) fn read(pending: &PendingView<'_>, about: &Subject) -> Result<Vec<Sto
     Ok(found)
 }
 
-/// Signs revisions. A device that is locked, has no mandate or is on rule set 1 still prints, and keeps them until it can.
+/// Signs revisions. A device that is locked or may not sign still prints, and keeps them until it can.
 pub(super) fn save(workspace: &Workspace, revisions: &[(&Subject, &Stored)]) -> Storage {
     let changes = revisions
         .iter()
