@@ -231,7 +231,7 @@ fn shipments(office: &Office, books: &Books) -> Outcome {
 
 fn invoice_list(office: &Office, books: &Books, subjects: &[Value]) -> Outcome {
     let listed = list(office, "invoices")?;
-    let home = office.call(json!({ "call": "home", "by_cost": true }))?;
+    let home = office.call(json!({ "call": "home" }))?;
     let on_home = Vec::from_iter(
         ["now", "waiting", "watch"]
             .iter()

@@ -121,7 +121,7 @@ impl Clerk {
             ),
             Step::VoidDelivery(at) => void(self.newest(&self.own("shipment", *at), "logistics.delivered.1")?),
             Step::Invoice(at, invoice) => json!({ "call": "billing-review", "input": {
-                "about": self.own("shipment", invoice.shipment), "combine": true, "number": number(*at),
+                "about": self.own("shipment", invoice.shipment), "number": number(*at),
                 "day": "2026-01-11", "due": if invoice.is_overdue { "2026-03-01" } else { "2099-01-01" } } }),
             Step::Reprice { invoice, price } => self.reprice(*invoice, *price, books)?,
             Step::VoidInvoice(at) => void(self.newest(&self.invoices[*at], "marketplace.invoiced.1")?),

@@ -150,7 +150,7 @@ fn take(office: &Office, step: Step, invoices: &[Invoice]) -> Outcome<Value> {
         Step::Credit { invoice, day, change } => {
             let invoice = &invoices[invoice];
             let mut input = match change {
-                Change::Goods(count) => json!({ "lines": lines(count) }),
+                Change::Goods(count) => json!({ "lines": lines(count), "is_final": false }),
                 Change::FinalGoods(count) => json!({ "lines": lines(count), "is_final": true }),
                 Change::LowerPrice(_) => {
                     json!({ "new_prices": [{ "product": product, "price": unit_price(invoice.now().price) }] })
@@ -196,7 +196,7 @@ fn return_after_discount(office: &Office, invoice: &Invoice) -> Outcome {
     let paid = json!({ "about": subject, "amount": piece * invoice.now().count, "write_off": true });
     office.sign(json!({ "call": "payment-review", "input": paid }))?;
     let line = json!({ "product": office.subject("product", 0), "quantity": pieces(1) });
-    let credit = json!({ "about": subject, "lines": [line], "keeps_discount": true });
+    let credit = json!({ "about": subject, "lines": [line], "is_final": false, "keeps_discount": true });
     office.sign(json!({ "call": "billing-review", "input": credit }))?;
     let page = office.call(json!({ "call": "billing", "subject": subject }))?;
     let input = json!({ "about": office.subject("partner", 0), "currency": "EUR" });
@@ -234,7 +234,7 @@ fn sales(office: &Office, invoices: &[Invoice]) -> Outcome {
     let until = |day: Day| invoices.iter().map(|invoice| invoice.net_until(day)).sum::<i64>();
     let months = json!([until(DAYS[0]), until(DAYS[1]) - until(DAYS[0])]);
     for by in ["customer", "product"] {
-        let query = json!({ "from": date(DAYS[0])[..7], "to": date(DAYS[1])[..7], "by": by, "basis": "dated" });
+        let query = json!({ "from": date(DAYS[0])[..7], "to": date(DAYS[1])[..7], "by": by });
         let report = office.call(json!({ "call": "sales-report", "query": query }))?;
         same(("net sales", by), &report["rows"][0]["sums"]["months"], &months)?;
         same(("all net sales", by), &report["total"]["months"], &months)?;

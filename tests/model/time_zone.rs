@@ -120,7 +120,7 @@ fn listed_by_day(office: &Office, table: &str, days: &[Day]) -> Outcome {
 }
 
 fn sales(office: &Office, book: &Book) -> Outcome {
-    let query = json!({ "from": date(DAYS[0])[..7], "to": date(DAYS[1])[..7], "by": "customer", "basis": "dated" });
+    let query = json!({ "from": date(DAYS[0])[..7], "to": date(DAYS[1])[..7], "by": "customer" });
     let report = office.call(json!({ "call": "sales-report", "query": query }))?;
     let count_on = |day: Day| book.invoice_days.iter().filter(|dated| **dated == day).count() as i64;
     let months = DAYS.map(|day| PRICE * count_on(day));

@@ -8,6 +8,19 @@ const REMOVED: &[&str] = &[
     "guarded",
     // Imports
     // Trade and finance
+    "as_printed",
+    "basis",
+    "by_cost",
+    "combine",
+    "deduct_reductions",
+    "learn_series",
+    "propose_vat",
+    "require_due",
+    "require_unique_number",
+    "road_in_europe",
+    "skip_doubtful",
+    "with_figures",
+    "with_packed",
     // Goods
     // Parcels, customs and shipping
     "ask_key",

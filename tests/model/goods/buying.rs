@@ -165,16 +165,12 @@ impl Clerk {
         self.office.record("logistics.shipment-planned", &plan)?;
         let shipment = self.office.numbered("shipment", &format!("IN{delivery}"));
         let product = self.office.subject("product", product);
-        let receipt = json!({ "order": order, "shipment": shipment, "at": time(FIRST_ARRIVAL),
-            "lines": [{ "product": product, "received": pieces(load.pieces) }] });
-        let numbers = if has_number {
-            json!({ product: number(load.lot) })
-        } else {
-            json!({})
-        };
+        let line = json!({ "product": product, "number": has_number.then(|| number(load.lot)),
+            "received": pieces(load.pieces) });
+        let input = json!({ "order": order, "shipment": shipment, "day": date(FIRST_ARRIVAL), "origin": "CN",
+            "packages": 1, "lines": [line] });
         self.received.insert(delivery, json!(shipment));
-        let request = json!({ "call": "review-purchase-receipt", "receipt": receipt, "packages": 1,
-            "stock": { "origin": "CN", "numbers": numbers } });
+        let request = json!({ "call": "review-goods-receipt", "input": input });
         self.office.sign(request).map(drop)
     }
 

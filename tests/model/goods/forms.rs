@@ -71,7 +71,7 @@ impl Office {
         input["legs"] = route();
         input["rows"] = json!(rows);
         input["at"] = time(day);
-        Ok(json!({ "call": "packing-review", "input": input, "skip_doubtful": true }))
+        Ok(json!({ "call": "packing-review", "input": input }))
     }
 
     pub fn depart(&self, number: &str, day: Day) -> Outcome {

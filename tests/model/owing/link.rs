@@ -115,7 +115,7 @@ impl Link<'_> {
                 "total": { "amount": invoice.total(), "currency": invoice.currency() }, "deposit": invoice.set_off() });
             self.office.call(
                 json!({ "call": "supplier-invoice-save", "order": self.purchases[invoice.purchase],
-                "invoice": input, "replaces": replaces, "as_printed": true }),
+                "invoice": input, "replaces": replaces }),
             )?;
         }
         if !is_typed && !self.is_member && replaces.is_none() && at == 1 {

@@ -1,7 +1,7 @@
 //! Merges the stored tasks into the columns of Home, and pages each group of like entries.
 
 use super::ranking::{self, Rank};
-use super::{column_order, subjects};
+use super::subjects;
 use base::convert::{parse_subject, saturating_u32};
 use base::error::Result;
 use base::sort::IndirectSort;
@@ -32,8 +32,6 @@ pub struct GroupPage {
 /// What the groups hold, and in which order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrangement {
-    /// Every entry, the earliest first.
-    ByTime,
     /// Every entry, the costliest first.
     ByCost,
     /// One entry for each subject: the most urgent first, then the costliest.
@@ -67,7 +65,6 @@ fn groups_of(column: HomeColumn, stored: Vec<(String, u32)>, entries: Vec<HomeEn
         });
         groups[index].entries.push(entry);
     }
-    groups.order_by_key(|group| column_order::group_key(&group.name));
     groups
 }
 
@@ -87,18 +84,21 @@ fn ranked_groups(
     for column in COLUMNS {
         let entries = std::mem::take(home.column(column));
         let stored = match arrangement {
-            Arrangement::ByTime | Arrangement::ByCost => model.targets(column.name(), "")?,
+            Arrangement::ByCost => model.targets(column.name(), "")?,
             // They are among the entries.
             Arrangement::BySubject => Vec::new(),
         };
+        let mut of_column = Vec::new();
         for group in groups_of(column, stored, entries) {
             let first_stored = tasks::page(model, column, &group.name, main_currency, 0..group.stored.min(1))?;
             let candidates = group.entries.iter().chain(&first_stored);
             let highest = candidates
                 .map(|entry| ranking::rank(column, entry, main_currency, now))
                 .min();
-            ranked.extend(highest.map(|rank| (rank, group)));
+            of_column.extend(highest.map(|rank| (rank, group)));
         }
+        of_column.order_by_key(|(rank, group)| (*rank, group.name.clone()));
+        ranked.extend(of_column);
     }
     Ok(ranked)
 }
@@ -157,7 +157,6 @@ pub(super) fn arrange(
         let start = offset.saturating_sub(given);
         let positions = start..start.saturating_add(room);
         let stored = match arrangement {
-            Arrangement::ByTime => column_order::page(model, column, &group.name, positions)?,
             Arrangement::ByCost => tasks::page(model, column, &group.name, &main_currency, positions)?,
             Arrangement::BySubject => Vec::new(),
         };

@@ -1,7 +1,6 @@
 //! Builds the home page: actions required, answers awaited from others, and items to watch.
 
 pub(crate) mod answers;
-mod column_order;
 mod groups;
 mod ranking;
 mod subjects;
@@ -171,7 +170,7 @@ fn tour_entry(workspace: &Workspace) -> Result<Option<HomeEntry>> {
 }
 
 calls!(
-    /// The home page.
+    /// The home page. The most urgent groups come first, and within a group the largest overdue amounts and costs.
     fn home(
         workspace: &Arc<Workspace>,
         /// Entries of each group, 1–500; all without it. With it, the only entry is `indexing` while a large ledger is read.
@@ -180,17 +179,14 @@ calls!(
         /// Another page of one group.
         #[ts(optional)]
         expanded: Option<GroupPage>,
-        /// Within a group, the largest overdue amounts and costs come first, instead of the earliest.
-        #[ts(optional)]
-        by_cost: Option<bool>,
-        /// Lists and counts each subject or recall once, by its most urgent entry, which holds the others. Implies `by_cost`.
+        /// Lists and counts each subject or recall once, by its most urgent entry, which holds the others.
         #[ts(optional)]
         by_subject: Option<bool>,
     ) -> Result<Home> {
-        let arrangement = match (by_subject, by_cost) {
-            (Some(true), _) => Arrangement::BySubject,
-            (_, Some(true)) => Arrangement::ByCost,
-            _ => Arrangement::ByTime,
+        let arrangement = if by_subject == Some(true) {
+            Arrangement::BySubject
+        } else {
+            Arrangement::ByCost
         };
         home_page(workspace, limit, expanded.as_ref(), arrangement)
     }

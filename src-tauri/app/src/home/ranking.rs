@@ -2,7 +2,7 @@
 
 use base::error::Result;
 use ledger::{DAY_MILLIS, Time};
-use node::model::{SalesBasis, SalesFilter, month_number};
+use node::model::{SalesFilter, month_number};
 use std::cmp::Reverse;
 use systems::KindId;
 use workspace::hooks::home_types::{HomeEntry, Urgency};
@@ -142,7 +142,6 @@ pub(super) fn main_currency(workspace: &Workspace) -> Result<String> {
         months: month - 11..=month,
         party: None,
         by_product: false,
-        basis: SalesBasis::Dated,
     };
     let currencies = workspace.node.read_model().sales_currencies(&filter)?;
     Ok(currencies.into_iter().next().unwrap_or_default())

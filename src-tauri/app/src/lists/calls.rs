@@ -112,11 +112,8 @@ calls!(
         format: ListFormat,
         /// The language of its headers: `en`, `zh` or `de`.
         language: String,
-        /// For orders: add columns for what is left to ship or receive, and to invoice.
-        #[ts(optional)]
-        with_figures: Option<bool>,
     ) -> Result<GeneratedFile> {
-        super::export(workspace, &query, format, &language, with_figures == Some(true))
+        super::export(workspace, &query, format, &language)
     }
 
     /// Suppliers' invoices from all sources as a file, with a total for each currency.

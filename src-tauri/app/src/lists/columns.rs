@@ -84,15 +84,9 @@ pub(super) fn listed_columns(table: &str, language: Language) -> Vec<(&'static s
 }
 
 /// The rows of a list with their headers. Our own firm is not among the partners.
-pub(super) fn sheet(
-    pending: &PendingView<'_>,
-    table: Table,
-    rows: &[Row],
-    language: Language,
-    with_figures: bool,
-) -> Result<Sheet> {
+pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], language: Language) -> Result<Sheet> {
     let name = json!(table).as_str().unwrap_or_default().to_owned();
-    let with_outstanding = with_figures && table == Table::Orders;
+    let with_outstanding = table == Table::Orders;
     let reader = Reader {
         pending,
         details: DetailsReader::new(pending.workspace)?,

@@ -215,7 +215,6 @@ pub(crate) fn export(
     list: &ListQuery,
     format: ListFormat,
     language: &str,
-    with_figures: bool,
 ) -> Result<GeneratedFile> {
     let language = parse_language(language)?;
     let pending = PendingView::new(workspace);
@@ -230,7 +229,7 @@ pub(crate) fn export(
     if page.total > MAX_FILE_ROWS {
         return Err(too_long());
     }
-    let sheet = columns::sheet(&pending, list.table, &page.rows, language, with_figures)?;
+    let sheet = columns::sheet(&pending, list.table, &page.rows, language)?;
     if sheet.rows.len() > MAX_FILE_ROWS as usize {
         return Err(too_long());
     }

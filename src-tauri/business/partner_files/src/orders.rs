@@ -65,7 +65,6 @@ fn input(purpose: OrderPurpose, pricing: Pricing, terms: OrderTerms) -> OrderInp
         purpose,
         order: None,
         number: None,
-        learn_series: None,
         party: None,
         lines: pricing.lines.into_iter().map(OrderLineInput::from).collect(),
         currency: Some(pricing.currency).filter(|currency| !currency.is_empty()),

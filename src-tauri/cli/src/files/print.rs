@@ -32,8 +32,7 @@ pub(crate) struct PrintArgs {
     #[arg(long)]
     number: Option<String>,
     /// A trade document is reprinted as it was issued. `next` issues a revision if its data has changed, `draft` prints
-    /// the present data without issuing it, and a number prints that revision. In a folder of release 0.1.0, filling in
-    /// empty transport details also gives a revision, unless this is `issued`.
+    /// the present data without issuing it, and a number prints that revision.
     #[arg(long, value_name = "next|draft|N")]
     revision: Option<String>,
     /// Embed the evidence for the addressee in the PDF.

@@ -20,7 +20,7 @@ pub use counts::{DatedMove, StockOpening};
 pub use money::{FirmBalance, FirmTotal, MoneyBalance, MoneyEntry, PostedEntry};
 pub use moves::{StockMove, StockPlace, StoredMove};
 pub use relations::{Related, RelatedPage, Relation};
-pub use sales::{MonthlySales, SalesBasis, SalesEntry, SalesFilter, SalesPage, month_number};
+pub use sales::{MonthlySales, SalesEntry, SalesFilter, SalesPage, month_number};
 pub use save::DerivedRows;
 pub use stock::{ListedMove, LotStock, MovePage, StockBalance};
 

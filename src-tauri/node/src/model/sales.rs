@@ -9,15 +9,6 @@ use rusqlite::{Connection, params};
 use std::cmp::Reverse;
 use std::ops::RangeInclusive;
 
-/// How consumers' refunds and waived amounts count.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SalesBasis {
-    /// A refund lowers all lines of its order in that order's month, and a waiver lowers nothing.
-    Original = 1,
-    /// Both fall on their own lines and day.
-    Dated = 2,
-}
-
 /// What the invoice that is being derived, or a credit note on it, sells of a product.
 #[derive(Clone, Debug)]
 pub struct SalesEntry {
@@ -27,8 +18,6 @@ pub struct SalesEntry {
     pub product: Option<Subject>,
     /// ISO 4217 code.
     pub currency: String,
-    /// Set if it counts only on this basis.
-    pub basis: Option<SalesBasis>,
     /// Its month and amounts.
     pub sales: MonthlySales,
 }
@@ -52,8 +41,6 @@ pub struct SalesFilter {
     pub party: Option<Subject>,
     /// By product instead of by customer.
     pub by_product: bool,
-    /// How refunds and waivers count.
-    pub basis: SalesBasis,
 }
 
 /// Sales in one currency.
@@ -80,11 +67,10 @@ pub(super) fn insert(views: &Connection, id: i64, entries: &[SalesEntry]) -> Res
             .product
             .as_ref()
             .map_or(Ok(0), |product| intern(views, product.as_str()))?;
-        let basis = entry.basis.map_or(0, |basis| basis as i64);
-        let sql = "INSERT INTO sales VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)";
+        let sql = "INSERT INTO sales VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)";
         views.execute_cached(
             sql,
-            params![id, position, party, product, entry.currency, month, net, opening, basis],
+            params![id, position, party, product, entry.currency, month, net, opening],
         )?;
     }
     Ok(())
@@ -113,16 +99,11 @@ impl ReadModel<'_> {
     /// The currencies of these sales, the most used first.
     pub fn sales_currencies(self, filter: &SalesFilter) -> Result<Vec<String>> {
         let sql = "SELECT currency FROM sales_sums WHERE scope = ?1 AND month BETWEEN ?2 AND ?3 AND entries > 0
-                   AND basis IN (0, ?4) GROUP BY currency ORDER BY sum(entries) DESC, currency";
+                   GROUP BY currency ORDER BY sum(entries) DESC, currency";
         self.0.read(|views| {
             views.query_column(
                 sql,
-                params![
-                    filter.scope(views)?,
-                    filter.months.start(),
-                    filter.months.end(),
-                    filter.basis as i64
-                ],
+                params![filter.scope(views)?, filter.months.start(), filter.months.end()],
             )
         })
     }
@@ -130,7 +111,7 @@ impl ReadModel<'_> {
     /// A page of the sales in a currency.
     pub fn sales(self, filter: &SalesFilter, currency: &str, offset: u32, limit: u32) -> Result<SalesPage> {
         let sql = "SELECT key, month, net, opening FROM sales_sums
-                   WHERE scope = ?1 AND currency = ?2 AND month BETWEEN ?3 AND ?4 AND entries > 0 AND basis IN (0, ?5)
+                   WHERE scope = ?1 AND currency = ?2 AND month BETWEEN ?3 AND ?4 AND entries > 0
                    ORDER BY key";
         self.0.read(|views| {
             let _snapshot = views.unchecked_transaction()?;
@@ -138,13 +119,7 @@ impl ReadModel<'_> {
             let only_key = scope.filter(|_| filter.party.is_some() && !filter.by_product);
             let sums = views.query_all(
                 sql,
-                params![
-                    scope,
-                    currency,
-                    filter.months.start(),
-                    filter.months.end(),
-                    filter.basis as i64
-                ],
+                params![scope, currency, filter.months.start(), filter.months.end()],
                 |row| {
                     let (key, month, net, opening) = row.try_into()?;
                     Ok((only_key.unwrap_or(key), MonthlySales { month, net, opening }))

@@ -27,28 +27,28 @@ CREATE TABLE documents(
 CREATE INDEX documents_day ON documents(type, day);
 CREATE INDEX documents_cancelled ON documents(type) WHERE is_cancelled;
 
--- `product` is 0 for freight and fees, and `basis` for what counts on every basis.
+-- `product` is 0 for freight and fees.
 CREATE TABLE sales(
   id INTEGER NOT NULL, position INTEGER NOT NULL, party INTEGER NOT NULL, product INTEGER NOT NULL, currency TEXT NOT NULL,
-  month INTEGER NOT NULL, net INTEGER NOT NULL, opening INTEGER NOT NULL, basis INTEGER NOT NULL,
+  month INTEGER NOT NULL, net INTEGER NOT NULL, opening INTEGER NOT NULL,
   PRIMARY KEY(id, position)) WITHOUT ROWID;
 -- Their running sums. The keys of scope -1 are customers, those of 0 products, and those of a customer its products.
 CREATE TABLE sales_sums(
   scope INTEGER NOT NULL, currency TEXT NOT NULL, key INTEGER NOT NULL, month INTEGER NOT NULL, net INTEGER NOT NULL,
-  opening INTEGER NOT NULL, entries INTEGER NOT NULL, basis INTEGER NOT NULL,
-  PRIMARY KEY(scope, currency, key, month, basis)) WITHOUT ROWID;
+  opening INTEGER NOT NULL, entries INTEGER NOT NULL,
+  PRIMARY KEY(scope, currency, key, month)) WITHOUT ROWID;
 CREATE TRIGGER sale_added AFTER INSERT ON sales BEGIN
   INSERT INTO sales_sums VALUES
-    (-1, new.currency, new.party, new.month, new.net, new.opening, 1, new.basis),
-    (0, new.currency, new.product, new.month, new.net, new.opening, 1, new.basis),
-    (new.party, new.currency, new.product, new.month, new.net, new.opening, 1, new.basis)
+    (-1, new.currency, new.party, new.month, new.net, new.opening, 1),
+    (0, new.currency, new.product, new.month, new.net, new.opening, 1),
+    (new.party, new.currency, new.product, new.month, new.net, new.opening, 1)
   ON CONFLICT DO UPDATE SET net = net + excluded.net, opening = opening + excluded.opening, entries = entries + excluded.entries;
 END;
 CREATE TRIGGER sale_removed AFTER DELETE ON sales BEGIN
   INSERT INTO sales_sums VALUES
-    (-1, old.currency, old.party, old.month, -old.net, -old.opening, -1, old.basis),
-    (0, old.currency, old.product, old.month, -old.net, -old.opening, -1, old.basis),
-    (old.party, old.currency, old.product, old.month, -old.net, -old.opening, -1, old.basis)
+    (-1, old.currency, old.party, old.month, -old.net, -old.opening, -1),
+    (0, old.currency, old.product, old.month, -old.net, -old.opening, -1),
+    (old.party, old.currency, old.product, old.month, -old.net, -old.opening, -1)
   ON CONFLICT DO UPDATE SET net = net + excluded.net, opening = opening + excluded.opening, entries = entries + excluded.entries;
 END;
 

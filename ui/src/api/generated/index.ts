@@ -1209,10 +1209,6 @@ day?: string,
  */
 due?: string, 
 /**
- * Of an invoice: refuse it without `due` if the payment terms give no date. Otherwise the earliest day is taken.
- */
-require_due?: boolean, 
-/**
  * The goods; lines that are not listed are not billed.
  */
 lines?: Array<BillingQuantity>, 
@@ -1257,10 +1253,6 @@ orders?: Array<string>,
  */
 shipments?: Array<string>, 
 /**
- * Without `orders`: propose also the customer's other uninvoiced orders in the shipment.
- */
-combine?: boolean, 
-/**
  * Of a replacement: propose goods and amounts anew.
  */
 afresh?: boolean, 
@@ -1283,11 +1275,7 @@ new_prices?: Array<BillingPrice>,
 /**
  * Of a credit note: deduct its goods' share of earlier reductions.
  */
-deduct_reductions?: boolean, 
-/**
- * Of a credit note: refuse a number that a credit note on another invoice has.
- */
-require_unique_number?: boolean, 
+keeps_reductions?: boolean, 
 /**
  * The fees, freight included; those that are not listed are not billed.
  */
@@ -1312,10 +1300,6 @@ vat_note?: string,
  * Of such an invoice: the date of supply; empty for the goods' departure, or else the invoice's date.
  */
 supply_day?: string, 
-/**
- * Of an invoice: add VAT if the proposed treatment asks for it. Otherwise a missing rate is only a gap.
- */
-propose_vat?: boolean, 
 /**
  * Of an invoice without an order: its ISO 4217 code.
  */
@@ -1924,10 +1908,6 @@ limit?: number,
  */
 expanded?: GroupPage, 
 /**
- * Within a group, the largest overdue amounts and costs come first, instead of the earliest.
- */
-by_cost?: boolean, 
-/**
  * Lists and counts each subject or recall once, by its most urgent entry, which holds the others. Implies `by_cost`.
  */
 by_subject?: boolean, }
@@ -2301,11 +2281,7 @@ format: ListFormat,
 /**
  * The language of its headers: `en`, `zh` or `de`.
  */
-language: string, 
-/**
- * For orders: add columns for what is left to ship or receive, and to invoice.
- */
-with_figures?: boolean, }
+language: string, }
 | { "call": "payables-export", 
 /**
  * The party or partner of one supplier; by default all.
@@ -3590,11 +3566,7 @@ subject: string,
 /**
  * All orders that the shipment is to carry.
  */
-orders?: Array<string>, 
-/**
- * Proposes a lorry within Europe, and not only within our country.
- */
-road_in_europe?: boolean, }
+orders?: Array<string>, }
 | { "call": "packing-preview", 
 /**
  * The input.
@@ -3608,11 +3580,7 @@ input: PackingInput,
 /**
  * The draft's `packing`, which allows signed cartons and the orders to change.
  */
-corrects?: Correcting, 
-/**
- * Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
- */
-skip_doubtful?: boolean, }
+corrects?: Correcting, }
 | { "call": "packing-list", 
 /**
  * The shipment.
@@ -3786,12 +3754,7 @@ replaces?: string,
 /**
  * Accept a number that another purchase from this supplier has.
  */
-allow_repeat?: boolean, 
-/**
- * Of a new invoice: its total is before the deposit, and `INV-2-R2` replaces `INV-2`. Otherwise it sets off only
- * the `deposit` that it names, and replaces no entered invoice.
- */
-as_printed?: boolean, }
+allow_repeat?: boolean, }
 | { "call": "supplier-invoice-move", 
 /**
  * Its present `subject` in `payables`.
@@ -3901,23 +3864,6 @@ order: string,
  * The shipment that was received.
  */
 shipment: string, }
-| { "call": "review-purchase-receipt", 
-/**
- * The body of `marketplace.received.1`.
- */
-receipt: GoodsReceived, 
-/**
- * Its private fields: name → value.
- */
-private?: Record<string, unknown>, 
-/**
- * How many packages came, if the shipment does not say.
- */
-packages?: number, 
-/**
- * Books the goods as new lots, unless the shipment has lots of their product.
- */
-stock?: ReceiptStock, }
 | { "call": "order-draft", 
 /**
  * What is being written.
@@ -3926,11 +3872,7 @@ purpose: OrderPurpose,
 /**
  * The other side, once chosen.
  */
-party?: PartyRef, 
-/**
- * Proposes DAP for a sale within Europe, and not only within our country.
- */
-road_in_europe?: boolean, }
+party?: PartyRef, }
 | { "call": "order-review", 
 /**
  * The document.
@@ -3994,11 +3936,7 @@ goods?: Record<string, GoodsIssue>, }
 /**
  * The order, or an invoice that has none.
  */
-order: string, 
-/**
- * Also those of shipments whose departure is not recorded.
- */
-with_packed?: boolean, }
+order: string, }
 | { "call": "return-review", 
 /**
  * The order, or an invoice that has none.
@@ -16103,8 +16041,6 @@ asked: string | null,
  */
 declined: string | null, };
 
-export type NetSalesBasis = "original" | "dated";
-
 export type NetworkPage = { 
 /**
  * `solo`: operated by one firm; `alliance`: others write once admitted; `open`: anybody writes, with stamps.
@@ -16827,10 +16763,6 @@ order?: string,
  * Our number; without it, the next in sequence.
  */
 number?: string, 
-/**
- * Without `number` and a saved pattern, continue the series of our last numbers instead of the standard one.
- */
-learn_series?: boolean, 
 /**
  * The other side.
  */
@@ -21827,25 +21759,6 @@ may_deliver: boolean,
  * The numbers of our purchases that it could receive with the quantities shipped, if any.
  */
 orders?: Array<string>, 
-/**
- * The other firms that will read it.
- */
-readers: Array<LocalText>, };
-
-export type ReceiptStock = { 
-/**
- * Their country of origin.
- */
-origin: string, 
-/**
- * The supplier's lot numbers, by product. Other lots take the shipment's number.
- */
-numbers: { [key in string]: string }, 
-/**
- * The day on which they were made; without it, the time of the receipt.
- */
-made_on?: string, };
-
 export type ReceivedLine = { 
 /**
  * The product.
@@ -22415,7 +22328,6 @@ export type Replies = {
 "review-goods-receipt": Review,
 "review-goods-receipt-void": Review,
 "goods-receipt-keep-stock": SignResult,
-"review-purchase-receipt": Review,
 "order-draft": OrderDraft,
 "order-review": Review,
 "order-correction-review": Review,
@@ -23731,10 +23643,6 @@ to?: string,
  * The rows.
  */
 by: SalesRows, 
-/**
- * By default `original`; the window shows `dated`.
- */
-basis?: NetSalesBasis, 
 /**
  * The subject of one customer; by default all.
  */

@@ -25,10 +25,8 @@ export function hiddenDisclosure(call: ExportCall, file: ExportReply | undefined
 /** A trade document is issued only once the user can no longer decline it. */
 function firstRequest(call: ExportCall, atOnce: boolean): ExportCall {
   if (call.call === "export" || (call.call === "paper" && REPORTS.includes(call.paper))) return call;
-  // Without a revision, the core may issue one unasked for the sake of old scripts.
-  const revision = call.revision ?? "issued";
-  if (call.call === "paper-set") return { ...call, revision, ask_first: true };
-  return { ...call, revision, dry_run: atOnce ? undefined : true };
+  if (call.call === "paper-set") return { ...call, ask_first: true };
+  return { ...call, dry_run: atOnce ? undefined : true };
 }
 
 function finalRequest(call: ExportCall): ExportCall {

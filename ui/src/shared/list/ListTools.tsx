@@ -153,4 +153,4 @@ export function ExportButton({ request, isWorkbookOnly, id = "export", ...action
 
 /** The request that exports a list of subjects. */
 export const listExport = (query: ListQuery) => (format: ListFormat, language: string) =>
-  ({ call: "export-list", query, format, language, with_figures: true }) as const;
+  ({ call: "export-list", query, format, language }) as const;

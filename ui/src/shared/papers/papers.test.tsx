@@ -39,7 +39,7 @@ it("saves the whole set in one action, in the remembered language, and links wha
   await userEvent.click(screen.getByTestId("paper-sales-contract"));
   await screen.findByTestId("exported");
   expect(requestsOf(transport, "paper-set")).toEqual([
-    { call: "paper-set", shipment: "shipment:S-1", language: "en+zh", revision: "issued", ask_first: true },
+    { call: "paper-set", shipment: "shipment:S-1", language: "en+zh", ask_first: true },
   ]);
   expect(requestsOf(transport, "paper")).toEqual([
     {
@@ -49,7 +49,6 @@ it("saves the whole set in one action, in the remembered language, and links wha
       language: "de",
       evidence: false,
       format: "xlsx",
-      revision: "issued",
       dry_run: true,
     },
   ]);

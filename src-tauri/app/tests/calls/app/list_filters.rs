@@ -280,8 +280,7 @@ fn lists_are_filtered_and_sorted_by_their_figures() {
         json!([{ "amount": 157_140, "currency": "EUR" }])
     );
 
-    let request = json!({ "call": "export-list", "query": query("orders"), "format": "csv", "language": "en",
-        "with_figures": true });
+    let request = json!({ "call": "export-list", "query": query("orders"), "format": "csv", "language": "en" });
     let file = STANDARD
         .decode(call_ok(&app, request)["content"].as_str().unwrap())
         .unwrap();

@@ -82,7 +82,7 @@ impl<'a> Account<'a> {
             json!({ "number": number, "day": day, "due": day, "total": { "amount": amount, "currency": "USD" } });
         call_ok(
             self.app,
-            json!({ "call": "supplier-invoice-save", "order": about, "invoice": invoice, "as_printed": true }),
+            json!({ "call": "supplier-invoice-save", "order": about, "invoice": invoice }),
         );
         self.payable(number)["id"].take()
     }

@@ -98,7 +98,7 @@ impl Firm {
         let mut input = self.call(json!({ "call": "packing-draft", "subject": self.0.shipment }))["input"].take();
         input["rows"] = json!([{ "product": self.product(), "cartons": 1, "per_carton": count.to_string() }]);
         input["at"] = json!(start_of(self.date(day)).unwrap());
-        json!({ "call": "packing-review", "input": input, "skip_doubtful": true })
+        json!({ "call": "packing-review", "input": input })
     }
 
     fn stock(&self, day: i64) -> String {

@@ -86,7 +86,7 @@ fn a_file_that_leaves_out_the_refunded_pieces_needs_no_question() {
 
 /// The net sales by product number in these months; without `to`, up to the present one.
 pub(super) fn sales(firm: &ShopFixture, from: &str, to: Option<&str>) -> Value {
-    let query = json!({ "by": "product", "from": from, "to": to, "basis": "dated" });
+    let query = json!({ "by": "product", "from": from, "to": to });
     let report = firm.call(json!({ "call": "sales-report", "query": query }));
     let rows = report["rows"].as_array().unwrap().iter();
     rows.map(|row| (row["number"].as_str().unwrap(), row["sums"]["net"].clone()))

@@ -3,16 +3,9 @@
 use super::trade::{order, order_input};
 use super::*;
 
-fn released_entry(order: &Value, number: &str, amount: i64) -> Value {
+pub(super) fn entry(order: &Value, number: &str, amount: i64) -> Value {
     json!({ "call": "supplier-invoice-save", "order": order, "invoice": { "number": number, "day": "2020-01-01",
         "due": "2020-02-01", "total": { "amount": amount, "currency": "USD" } } })
-}
-
-/// As the window sends it.
-pub(super) fn entry(order: &Value, number: &str, amount: i64) -> Value {
-    let mut call = released_entry(order, number, amount);
-    call["as_printed"] = json!(true);
-    call
 }
 
 #[test]
@@ -36,36 +29,36 @@ fn a_suppliers_invoice_is_entered_paid_corrected_and_removed() {
             .contains("supplier-invoice-overdue")
     };
 
-    buyer.call(released_entry(first, "R-1", 900));
+    buyer.call(entry(first, "R-1", 900));
     assert_eq!(list()["open"][0]["amount"], 900);
     assert!(reminds());
-    let mut early = released_entry(first, "R-2", 1);
+    let mut early = entry(first, "R-2", 1);
     early["invoice"]["due"] = json!("2019-12-31");
     let void = json!({ "call": "review-void", "record": placed });
     for (call, code) in [
         (early, "billing.early-day"),
-        (released_entry(first, " ", 1), "billing.text"),
-        (released_entry(first, "R-2", 0), "billing.amount"),
+        (entry(first, " ", 1), "billing.text"),
+        (entry(first, "R-2", 0), "billing.amount"),
         (
-            released_entry(&json!(buyer.subject("product", "POT")), "R-2", 1),
+            entry(&json!(buyer.subject("product", "POT")), "R-2", 1),
             "supplier-invoice.no-purchase",
         ),
-        (released_entry(first, "r 1", 1), "supplier-invoice.twice"),
-        (released_entry(second, "r 1", 1), "supplier-invoice.elsewhere"),
+        (entry(first, "r 1", 1), "supplier-invoice.twice"),
+        (entry(second, "r 1", 1), "supplier-invoice.elsewhere"),
         (void.clone(), "supplier-invoice.in-the-way"),
     ] {
         assert_eq!(refusal(&call), code);
     }
 
     buyer.call(json!({ "call": "supplier-invoice-mark", "order": first, "number": "R-1", "paid": true }));
-    let mut corrected = released_entry(first, "R-7", 950);
+    let mut corrected = entry(first, "R-7", 950);
     corrected["replaces"] = json!("R-1");
     buyer.call(corrected.clone());
     assert_eq!(refusal(&corrected), "supplier-invoice.gone");
     assert_eq!(list()["rows"][0]["invoice"]["total"], 950);
     assert!(!reminds(), "it stays paid");
 
-    let mut share = released_entry(second, "R-7", 50);
+    let mut share = entry(second, "R-7", 50);
     share["allow_repeat"] = json!(true);
     buyer.call(share);
     assert_eq!(list()["open"][0]["amount"], 50);
@@ -76,12 +69,30 @@ fn a_suppliers_invoice_is_entered_paid_corrected_and_removed() {
 }
 
 #[test]
+fn a_revised_invoice_is_owed_once_and_sets_off_the_deposit() {
+    let buyer = &firm("Rhein Import", "DE");
+    let supplier = partner(buyer, "S", "Wuyi Tea", "CN");
+    product(buyer, "POT", "Teapot");
+    let purchase = &order(buyer, "purchase", &supplier, "POT");
+    let deposit = json!({ "side": "supplier", "about": purchase, "amount": 300, "day": "2020-01-01" });
+    sign(
+        buyer,
+        &buyer.call(json!({ "call": "receipt-review", "input": deposit })),
+    );
+    for number in ["INV-2", "INV-2-R2"] {
+        buyer.call(entry(purchase, number, 1_000));
+        let list = buyer.call(json!({ "call": "payables", "unpaid": true, "text": "INV", "offset": 0, "limit": 9 }));
+        assert_eq!([&list["total"], &list["open"][0]["amount"]], [1, 700], "{number}");
+    }
+}
+
+#[test]
 fn postings_change_what_is_open() {
     let buyer = &firm("Rhein Import", "DE");
     let supplier = partner(buyer, "S", "Wuyi Tea", "CN");
     product(buyer, "POT", "Teapot");
     let purchase = &order(buyer, "purchase", &supplier, "POT");
-    buyer.call(released_entry(purchase, "R-1", 900));
+    buyer.call(entry(purchase, "R-1", 900));
     let refusal = |call: Value| buyer.app().call(call).unwrap_err()["code"].take();
     let list = |unpaid: bool| {
         buyer.call(json!({ "call": "supplier-invoices", "unpaid": unpaid, "text": "", "offset": 0, "limit": 9 }))
@@ -124,7 +135,7 @@ fn postings_change_what_is_open() {
     ahead["posting"]["day"] = json!("2099-01-01");
     assert_eq!(refusal(ahead), "billing.future-day");
 
-    let mut corrected = released_entry(purchase, "R-1", 950);
+    let mut corrected = entry(purchase, "R-1", 950);
     corrected["replaces"] = json!("R-1");
     buyer.call(corrected.clone());
     assert_eq!(list(true)["open"][0]["amount"], 50);

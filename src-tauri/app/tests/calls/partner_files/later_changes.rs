@@ -279,9 +279,8 @@ fn a_full_receipt_on_the_purchase_delivers_its_shipment_once() {
     let purchase = open(buyer, inbound)["view"]["plan"]["orders"][0].take();
     let review = |count| {
         let lines = json!([{ "product": buyer.subject("product", "LAMP"), "received": pieces(count) }]);
-        let at = json!({ "time": buyer.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
-        let receipt = json!({ "order": purchase, "shipment": inbound, "lines": lines, "at": at });
-        buyer.call(json!({ "call": "review-purchase-receipt", "receipt": receipt, "private": { "note": "Gate 2" } }))
+        let input = json!({ "order": purchase, "shipment": inbound, "lines": lines, "note": "Gate 2" });
+        buyer.call(json!({ "call": "review-goods-receipt", "input": input }))
     };
     assert!(review(90).to_string().contains("consequence.purchase-booked"));
     sign(buyer, &review(100));

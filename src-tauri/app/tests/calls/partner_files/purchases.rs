@@ -2,6 +2,8 @@
 
 use super::*;
 
+const LOT: Option<&str> = Some("KQ-7");
+
 struct Purchase {
     buyer: Machine,
     supplier: Value,
@@ -34,16 +36,14 @@ impl Purchase {
         json!([{ "product": self.buyer.subject("product", "LAMP"), "received": pieces(received), "rejected": pieces(2) }])
     }
 
-    fn review(&self, shipment: &str, received: i64, before: Option<i64>, stock: &Value) -> Value {
-        let at = json!({ "time": self.buyer.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
-        let receipt = json!({ "order": self.order, "shipment": self.buyer.subject("shipment", shipment),
-            "lines": self.lines(received), "instead": before.map(|count| self.lines(count)), "at": at });
+    /// Without a `lot`, the goods are not booked as stock.
+    fn review(&self, shipment: &str, received: i64, lot: Option<&str>) -> Value {
+        let mut lines = self.lines(received);
+        lines[0]["number"] = json!(lot);
+        let input = json!({ "order": self.order, "shipment": self.buyer.subject("shipment", shipment), "lines": lines,
+            "packages": 5, "origin": "VN", "made_on": "2025-11-03", "without_lots": lot.is_none() });
         self.buyer
-            .call(json!({ "call": "review-purchase-receipt", "receipt": receipt, "packages": 5, "stock": stock }))
-    }
-
-    fn new_lots(&self) -> Value {
-        json!({ "origin": "VN", "made_on": "2025-11-03", "numbers": { self.buyer.subject("product", "LAMP"): "KQ-7" } })
+            .call(json!({ "call": "review-goods-receipt", "input": input }))
     }
 
     fn stock(&self) -> i64 {
@@ -65,8 +65,7 @@ impl Purchase {
 fn accepted_goods_become_stock_that_follows_the_receipt() {
     let purchase = Purchase::new();
     let buyer = &purchase.buyer;
-    let lots = purchase.new_lots();
-    sign(buyer, &purchase.review("IN-1", 6, None, &lots));
+    sign(buyer, &purchase.review("IN-1", 6, LOT));
     assert_eq!(purchase.stock(), 4);
     let lot = open(buyer, &json!(buyer.subject("lot", "KQ-7")))["view"].take();
     assert!(lot.to_string().contains("2025-11-0"), "{lot}");
@@ -79,7 +78,7 @@ fn accepted_goods_become_stock_that_follows_the_receipt() {
         "delivered"
     );
 
-    sign(buyer, &purchase.review("IN-1", 60, Some(6), &Value::Null));
+    sign(buyer, &purchase.review("IN-1", 60, LOT));
     assert_eq!(purchase.stock(), 58);
     sign(buyer, &buyer.call(purchase.void(60)));
     assert_eq!(purchase.stock(), 4);
@@ -90,8 +89,8 @@ fn accepted_goods_become_stock_that_follows_the_receipt() {
     );
     assert_eq!(purchase.stock(), 0);
 
-    sign(buyer, &purchase.review("IN-1", 62, None, &lots));
-    sign(buyer, &purchase.review("IN-2", 42, None, &lots));
+    sign(buyer, &purchase.review("IN-1", 62, LOT));
+    sign(buyer, &purchase.review("IN-2", 42, LOT));
     assert_eq!(purchase.stock(), 100);
     ship(buyer, "OUT-1", &partner(buyer, "C", "Shop", "DE"), &[("KQ-7/2", 10)]);
     assert_eq!(buyer.app().call(purchase.void(42)).unwrap_err()["code"], "stock.in-use");
@@ -102,8 +101,8 @@ fn accepted_goods_become_stock_that_follows_the_receipt() {
 #[test]
 fn a_receipt_without_lots_and_its_recount_say_that_stock_is_unchanged() {
     let purchase = Purchase::new();
-    for (received, before) in [(60, None), (70, Some(60))] {
-        let review = purchase.review("IN-1", received, before, &Value::Null);
+    for received in [60, 70] {
+        let review = purchase.review("IN-1", received, None);
         assert_eq!(review["correction"][0]["code"], "consequence.purchase-stock-same");
         sign(&purchase.buyer, &review);
         assert_eq!(purchase.stock(), 0);
@@ -119,10 +118,7 @@ fn the_list_names_rejections_until_they_are_replaced() {
         let actions = open(&purchase.buyer, &purchase.order)["actions"].to_string();
         assert!(actions.contains("logistics.shipment-planned"), "{actions}");
         purchase.plan(shipment);
-        sign(
-            &purchase.buyer,
-            &purchase.review(shipment, received, None, &Value::Null),
-        );
+        sign(&purchase.buyer, &purchase.review(shipment, received, None));
         let listed = purchase.buyer.call(list.clone());
         assert_eq!(listed["rows"][0]["status"], "received");
         assert_eq!(listed["trade"][0]["with_rejections"], expected);
@@ -133,9 +129,9 @@ fn the_list_names_rejections_until_they_are_replaced() {
 fn rejected_goods_have_a_lot_that_a_recount_adds_to() {
     let purchase = Purchase::new();
     let buyer = &purchase.buyer;
-    sign(buyer, &purchase.review("IN-1", 2, None, &purchase.new_lots()));
+    sign(buyer, &purchase.review("IN-1", 2, LOT));
     assert_eq!(purchase.stock(), 0, "both are rejected");
-    sign(buyer, &purchase.review("IN-1", 20, Some(2), &Value::Null));
+    sign(buyer, &purchase.review("IN-1", 20, LOT));
     assert_eq!(purchase.stock(), 18);
     assert_eq!(
         open(buyer, &json!(buyer.subject("lot", "KQ-7")))["view"]["origin"],
@@ -145,14 +141,14 @@ fn rejected_goods_have_a_lot_that_a_recount_adds_to() {
     for received in [20, 2] {
         sign(buyer, &buyer.call(purchase.void(received)));
     }
-    sign(buyer, &purchase.review("IN-1", 30, None, &Value::Null));
+    sign(buyer, &purchase.review("IN-1", 30, None));
     assert_eq!(purchase.stock(), 0, "this receipt books nothing");
 }
 
 #[test]
 fn rejected_goods_are_left_to_ship_with_the_rest() {
     let purchase = Purchase::new();
-    sign(&purchase.buyer, &purchase.review("IN-1", 60, None, &Value::Null));
+    sign(&purchase.buyer, &purchase.review("IN-1", 60, None));
     let shipped = purchase
         .buyer
         .call(json!({ "call": "shipped", "order": purchase.order }));

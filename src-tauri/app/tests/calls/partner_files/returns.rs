@@ -115,7 +115,7 @@ impl Sale {
     fn places(&self) -> [i64; 3] {
         let product = self.seller.subject("product", "BAT");
         let stock = self.seller.call(json!({ "call": "stock-on-hand", "subject": product }));
-        let returnable = json!({ "call": "returnable-lots", "order": self.order, "with_packed": true });
+        let returnable = json!({ "call": "returnable-lots", "order": self.order });
         let held = self.seller.call(returnable);
         [
             &stock["totals"][0],

@@ -432,9 +432,8 @@ fn a_lot_that_may_be_recalled_is_not_picked_until_someone_decides() {
     let scripted = firm.call(json!({ "call": "packing-review", "input": input("200", None) }));
     assert_eq!(scripted["made"], json!([]));
     assert!(scripted.to_string().contains("recall-may-cover"));
-    let pack = |count: &str, lot: Option<&str>| {
-        firm.call(json!({ "call": "packing-review", "input": input(count, lot), "skip_doubtful": true }))
-    };
+    let pack =
+        |count: &str, lot: Option<&str>| firm.call(json!({ "call": "packing-review", "input": input(count, lot) }));
     let short = || column(&pack("200", None)["made"], "/quantity/value");
     let is_asked = || {
         firm.call(json!({ "call": "home" }))

@@ -646,7 +646,7 @@ fn overdue_invoices_age_and_late_payments_are_counted() {
     assert_equals_rebuilt(&trade.app);
     assert_eq!(account().balances[0].ageing, [0, 0, 10_000, 0, 0]);
     let is_ours = |entry: &HomeEntry| entry.subject == Some(subject("invoice", "T-9"));
-    let home = home_page(&workspace, None, None, Arrangement::ByTime).unwrap();
+    let home = home_page(&workspace, None, None, Arrangement::ByCost).unwrap();
     assert!(
         home.now
             .iter()

@@ -13,10 +13,9 @@ use trade::billing::query::pro_rata;
 use trade::billing::roles::{IN_CREDIT, PLEDGED_AGAINST};
 use trade::billing::supplier_payment::{self, PaymentPlan};
 use trade::billing::types::{AccountSide, PayableItem};
-use trade::billing::{check_amount, check_text, money_text};
+use trade::billing::{DRAFT_CURRENCY, check_amount, check_text, money_text};
 use trade::payables;
 use trade::sales::query::is_currency;
-use workspace::context::is_strict;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -188,7 +187,8 @@ impl Basis<'_> {
         Ok(items)
     }
 
-    fn currency(&self, items: &[PayableItem]) -> Result<String> {
+    /// As entered, or else that of what is paid or held. `None` for a firm with nothing open.
+    fn currency(&self, items: &[PayableItem]) -> Result<Option<String>> {
         let held = self
             .about
             .free
@@ -211,11 +211,9 @@ impl Basis<'_> {
             .or(held)
             .or(usual)
             .or(self.about.free.keys().next());
-        let currency = currency.map_or("USD", String::as_str);
-        if is_currency(currency) {
-            Ok(currency.to_owned())
-        } else {
-            Err(ErrorCode::SalesCurrency.at("currency").with("value", currency))
+        match currency {
+            Some(code) if !is_currency(code) => Err(ErrorCode::SalesCurrency.at("currency").with("value", code)),
+            _ => Ok(currency.cloned()),
         }
     }
 
@@ -447,16 +445,20 @@ impl Basis<'_> {
             .flat_map(PayableItem::reported_transfers)
             .map(|report| &report.transfer.reference);
         let reference = input.reference.iter().chain(reported).next();
+        let currency = self.currency(&items)?;
         let mut draft = CashReceiptDraft {
             side: input.side,
             customer: self.aliases[0].to_string(),
             fee: check_amount(input.fee, "fee")?.filter(|fee| *fee > 0),
-            currency: self.currency(&items)?,
+            currency: currency.as_deref().unwrap_or(DRAFT_CURRENCY).to_owned(),
             charges: check_amount(input.charges, "charges")?.unwrap_or_default(),
             exchange_difference: input.exchange_difference == Some(true),
             day: day.to_string(),
             ..CashReceiptDraft::default()
         };
+        if currency.is_none() && input.amount.is_some() {
+            draft.problems.push(ErrorCode::BillingCurrencyNeeded.at("currency"));
+        }
         match check_text(reference.map_or("", String::as_str), 0, 140, "reference") {
             Ok(reference) => draft.reference = reference,
             Err(problem) => draft.problems.push(problem),
@@ -575,7 +577,7 @@ fn explain(workspace: &Workspace, correction: &mut Correction, draft: &CashRecei
     if let Some(day) = &draft.repeats {
         correction.explain(effect_message(repeated, []).with_value("day", day));
     }
-    if is_strict() && draft.source.is_none() && draft.returned.is_none() && is_day_doubtful(workspace, draft)? {
+    if draft.source.is_none() && draft.returned.is_none() && is_day_doubtful(workspace, draft)? {
         correction.explain(effect_message("consequence.receipt-early", []).with_value("day", &draft.day));
     }
     let currency = draft.currency.as_str();

@@ -1,13 +1,13 @@
 //! Reports net sales by month, and by customer or product. Currencies are never added together.
 
-use super::types::{NetSalesBasis, SalesQuery, SalesReport, SalesRow, SalesRows, SalesSums};
+use super::types::{SalesQuery, SalesReport, SalesRow, SalesRows, SalesSums};
 use crate::lending::export::decimal;
 use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
 use formats::list_file::{Cell, Sheet};
-use node::model::{MonthlySales, SalesBasis, SalesFilter, month_number};
+use node::model::{MonthlySales, SalesFilter, month_number};
 use std::ops::RangeInclusive;
 use trade::billing::query::customer::firm_of;
 use trade::billing::roles::UNREAD_INVOICE;
@@ -61,10 +61,6 @@ pub(super) fn report(
         months: period(workspace, query)?,
         party: customer.transpose()?.as_ref().map(names::subject_of),
         by_product: query.by == SalesRows::Product,
-        basis: match query.basis {
-            Some(NetSalesBasis::Dated) => SalesBasis::Dated,
-            Some(NetSalesBasis::Original) | None => SalesBasis::Original,
-        },
     };
     let model = read_model::current(workspace, &["invoice", "order"])?;
     let currencies = model.sales_currencies(&filter)?;

@@ -42,7 +42,7 @@ pub struct CashReceiptInput {
     pub moves: Option<bool>,
     /// What has arrived.
     pub amount: Option<i64>,
-    /// ISO 4217 code of `amount` and `charges`.
+    /// ISO 4217 code of `amount` and `charges`; by default that of what is open, and required if nothing is.
     pub currency: Option<String>,
     /// From a customer: what banks kept. It counts as paid.
     pub charges: Option<i64>,
@@ -199,16 +199,6 @@ pub enum SalesRows {
     Product,
 }
 
-/// How consumers' refunds and waived amounts count in net sales.
-#[derive(Clone, Copy, Debug, Deserialize, TS)]
-#[serde(rename_all = "kebab-case")]
-pub enum NetSalesBasis {
-    /// A refund lowers all lines of its order in that order's month, and a waiver lowers nothing.
-    Original,
-    /// Both fall on their own lines and day, as credit notes do.
-    Dated,
-}
-
 /// Which sales to report.
 #[derive(Clone, Debug, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -220,8 +210,6 @@ pub struct SalesQuery {
     pub to: Option<String>,
     /// The rows.
     pub by: SalesRows,
-    /// By default `original`; the window shows `dated`.
-    pub basis: Option<NetSalesBasis>,
     /// The subject of one customer; by default all.
     pub customer: Option<String>,
 }

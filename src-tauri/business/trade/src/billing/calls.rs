@@ -46,8 +46,7 @@ calls!(
         /// The invoice or credit note that this replaces.
         #[ts(optional)]
         corrects: Option<Correcting>,
-        /// Of an invoice without an order: whether its goods have left. A strict call is asked; for any other they
-        /// count as gone, with their lot unknown.
+        /// Of an invoice without an order: whether its goods have left. Required if we keep them in stock.
         #[ts(optional)]
         goods: Option<GoodsIssue>,
     ) -> Result<Review> {

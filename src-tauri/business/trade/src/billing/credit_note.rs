@@ -244,7 +244,7 @@ fn credit(
         if share > 0 && !is_last {
             *draft.deductible.get_or_insert(0) += share;
         }
-        if share > 0 && input.deduct_reductions == Some(true) {
+        if share > 0 && input.keeps_reductions != Some(true) {
             part.adjust(-1, share, &taxes);
             part.deducted = Some(share);
         }
@@ -278,7 +278,7 @@ fn as_before(workspace: &Workspace, mut input: BillingInput, replaced: &Replaced
         input.reason.get_or_insert_with(|| former.reason.clone());
         input.is_final.get_or_insert(former.is_final);
         input.keeps_discount.get_or_insert(former.keeps_discount);
-        input.deduct_reductions.get_or_insert(former.deducted() > 0);
+        input.keeps_reductions.get_or_insert(former.deducted() == 0);
     }
     if input.afresh == Some(true) {
         return Ok(input);
@@ -345,6 +345,23 @@ fn require_no_prices(input: &BillingInput) -> Result<()> {
     stated.map_or(Ok(()), |(field, _)| Err(ErrorCode::BillingCreditRepriced.at(&field)))
 }
 
+/// What only the seller knows of a new note. Goods that have come back and a cancelled invoice are billed again, but
+/// for chosen goods or fees, and for a waiver, either answer is common.
+fn open_questions(input: &BillingInput, draft: &BillingDraft) -> Vec<UserError> {
+    let has_chosen_goods = input.returned != Some(true) && input.lines.as_ref().is_some_and(|lines| !lines.is_empty());
+    let is_chosen = has_chosen_goods || input.fees.is_some() || input.freight.is_some();
+    let has_order = draft.lines.iter().any(|line| !line.order.is_empty());
+    let frees_goods = has_order && (!draft.billed.lines.is_empty() || draft.billed.freight > 0);
+    let mut questions = Vec::new();
+    if is_chosen && frees_goods && input.is_final.is_none() {
+        questions.push(ErrorCode::BillingFinalityNeeded.at("is_final"));
+    }
+    if draft.waived.is_some() && input.keeps_discount.is_none() {
+        questions.push(ErrorCode::BillingWaiverUnexplained.at("keeps_discount"));
+    }
+    questions
+}
+
 /// The credit note on an invoice.
 pub(super) fn prepare(
     workspace: &Workspace,
@@ -387,7 +404,11 @@ pub(super) fn prepare(
             .push(ErrorCode::BillingEarlyDay.at("day").with("expected", &sheet.day));
     }
     draft.earlier = sheet.credit_notes.iter().map(|note| note.number.clone()).collect();
-    numbers::number_credit_note(workspace, invoice, &sheet, input, replaced, &mut draft)?;
+    numbers::number_credit_note(workspace, &sheet, input, replaced, &mut draft)?;
+    if replaced.is_none() {
+        let questions = open_questions(input, &draft);
+        draft.problems.extend(questions);
+    }
     let record = Credited {
         invoice: invoice.clone(),
         number: draft.number.clone(),

@@ -8,7 +8,6 @@ use super::roles::MONEY_HOLDERS;
 use base::error::Result;
 use chrono::Datelike as _;
 use ledger::Subject;
-use node::model::SalesBasis;
 use print::values;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
@@ -35,9 +34,7 @@ impl Changes {
         for subject in subjects {
             let rows = read_model::preview(&pending, subject)?;
             for entry in rows.sales {
-                if entry.basis != Some(SalesBasis::Original) {
-                    *self.sales.entry((entry.sales.month, entry.currency)).or_default() += sign * entry.sales.net;
-                }
+                *self.sales.entry((entry.sales.month, entry.currency)).or_default() += sign * entry.sales.net;
             }
             for entry in rows.money.into_iter().filter(|entry| entry.account != UNINVOICED) {
                 let Some(amount) = entry.amount else { continue };

@@ -33,13 +33,13 @@ pub use payment::review_payment;
 
 use crate::dispatches::goods_issue::{self, types::GoodsIssue};
 use crate::pricing::PricedFee;
-use crate::series::unique;
 use accounts::review_account;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
 use chrono::NaiveDate;
 use goods::supply_chain::receiving::suppliers::own_subject;
+use invoice::Occasion;
 use ledger::Subject;
 use query::invoice::{AMOUNT_FIELD, MAX_BILLED, last_payment_day};
 use replaced::Replaced;
@@ -50,7 +50,6 @@ use systems::shared::context::type_of;
 use systems::shared::goods::{EventTime, LocalText, Quantity, Unit};
 use systems::shared::money::minor_digits;
 use types::{Billed, BillingDraft, BillingInput, PaymentLine};
-use workspace::context::is_strict;
 use workspace::hooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
@@ -62,6 +61,9 @@ use workspace::signing::review::review_changes;
 use workspace::signing::types::{Correcting, Review};
 
 pub const DETAILS: &[Declaration] = &[Declaration::of::<query::orderless::ShipmentInvoice>()];
+
+/// Lets a draft be calculated while its currency is asked for. Such a draft cannot be signed.
+pub const DRAFT_CURRENCY: &str = "USD";
 
 /// A document with the records that issue it.
 type Prepared = (BillingDraft, Vec<Change>);
@@ -82,9 +84,9 @@ fn prepare(workspace: &Workspace, input: &BillingInput, corrects: Option<&Correc
         }
         Some(invoice) => {
             invoice.require_uncancelled(workspace)?;
-            invoice::prepare(workspace, &about, input, Some(invoice))
+            invoice::prepare(workspace, &about, input, Some(invoice), Occasion::Entered)
         }
-        None => invoice::prepare(workspace, &about, input, None),
+        None => invoice::prepare(workspace, &about, input, None, Occasion::Entered),
     }
 }
 
@@ -136,14 +138,8 @@ pub(crate) fn review(
         let warnings = prepared.0.vat.as_ref().map(vat::warnings).unwrap_or_default();
         let is_unshipped = prepared.0.billed.shipment.is_none() && !prepared.0.billed.lines.is_empty();
         let changes = records_of(prepared)?;
-        for (payload, _) in &changes {
-            if let Payload::Credited(note) = payload {
-                unique::set_required(workspace, note, input.require_unique_number == Some(true));
-            }
-        }
-        let may_be_answered = goods.is_some() || corrects.is_some() || is_strict();
         let mut review = match changes.first() {
-            Some((Payload::Invoiced(record), _)) if record.order.is_none() && is_unshipped && may_be_answered => {
+            Some((Payload::Invoiced(record), _)) if record.order.is_none() && is_unshipped => {
                 let invoice = own_subject(workspace, "invoice", &record.number)?;
                 review_with_goods(workspace, &invoice, changes, goods)?
             }

@@ -7,7 +7,7 @@ use crate::pricing::apportion;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
-use node::model::{MonthlySales, SalesBasis, SalesEntry, month_number};
+use node::model::{MonthlySales, SalesEntry, month_number};
 use std::collections::BTreeMap;
 use workspace::query::names;
 use workspace::read_model::Derivation;
@@ -61,13 +61,12 @@ pub(super) fn derive(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Resul
     let Some(balance) = &sheet.balance else { return Ok(()) };
     let party = names::subject_of(&names::resolve(derivation.workspace, &sheet.buyer)?);
     let is_opening = sheet.billed.as_ref().is_some_and(|billed| billed.opening);
-    let post = |day: NaiveDate, sign: i64, revenue: &Revenue, basis: Option<SalesBasis>| {
+    let post = |day: NaiveDate, sign: i64, revenue: &Revenue| {
         for (product, amount) in revenue.net.iter().filter(|(_, amount)| **amount != 0) {
             derivation.add_sales(SalesEntry {
                 party: party.clone(),
                 product: product.clone(),
                 currency: balance.currency.clone(),
-                basis,
                 sales: MonthlySales {
                     month: month_number(day),
                     net: if is_opening { 0 } else { sign * amount },
@@ -78,7 +77,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Resul
     };
     let billed = sheet.billed.as_ref();
     let mut left = billed.map_or_else(|| Revenue::lump_sum(balance.total), Revenue::of);
-    post(sheet.day.parse().unwrap_or_default(), 1, &left, None);
+    post(sheet.day.parse().unwrap_or_default(), 1, &left);
     let mut waived = Revenue::default();
     let mut notes = sheet.credit_notes.iter();
     for entry in &sheet.entries {
@@ -88,14 +87,14 @@ pub(super) fn derive(derivation: &Derivation<'_>, sheet: &InvoiceSheet) -> Resul
         match entry.kind {
             EntryKind::CreditNote => {
                 let credited = notes.next().map(|note| Revenue::of(&note.credited)).unwrap_or_default();
-                post(day, -1, &credited, None);
+                post(day, -1, &credited);
                 left.add(-1, &credited);
             }
             EntryKind::Waiver if amount != 0 => {
                 // A later credit note takes the place of a waiver.
                 let source = if amount < 0 { &left } else { &waived };
                 let share = source.share(amount.abs());
-                post(day, amount.signum(), &share, Some(SalesBasis::Dated));
+                post(day, amount.signum(), &share);
                 waived.add(-amount.signum(), &share);
             }
             _ => {}

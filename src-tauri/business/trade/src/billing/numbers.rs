@@ -57,10 +57,9 @@ pub(super) fn is_taken(workspace: &Workspace, number: &str) -> Result<bool> {
         .is_some_and(|state| !state.is_vacant()))
 }
 
-/// Gives the dated draft of a credit note its number, which no other credit note on its invoice may have.
+/// Gives the dated draft of a credit note its number, which no other credit note may have.
 pub(super) fn number_credit_note(
     workspace: &Workspace,
-    invoice: &Subject,
     sheet: &InvoiceSheet,
     input: &BillingInput,
     replaced: Option<&Replaced>,
@@ -73,8 +72,7 @@ pub(super) fn number_credit_note(
         (None, Some(replaced)) => revision_of(&replaced.number, is_used)?,
         (None, None) => series::next_among(&used, days::parse_day(&draft.billed.day, "day")?, &sheet.number)?,
     };
-    let holders = used.holders(SeriesKind::CreditNote, &draft.number)?;
-    if holders.contains(invoice) || (input.require_unique_number == Some(true) && !holders.is_empty()) {
+    if is_used(&draft.number)? {
         let problem = ErrorCode::BillingNumberTaken.at("number").with("value", &draft.number);
         draft.problems.push(problem);
     }

@@ -1,7 +1,7 @@
 //! Calculates a credit note's changes of price, and what earlier reductions take off the goods that it credits.
 //!
 //! A part's `calculation` keeps the invoice's prices and only the goods that are taken back, since quantities are counted
-//! from it. The difference from what the note states is in its `adjustment`, so earlier versions read the right total.
+//! from it. The difference from what the note states is in its `adjustment`.
 
 use super::billed::millionths;
 use super::lines::line_key;

@@ -221,7 +221,8 @@ fn replace(
         result => result?,
     }
     if let Some((input, replaced)) = restated(workspace, sheet, billed, changes)?.zip(Replaced::of(&original)) {
-        match invoice::prepare(workspace, &replaced.invoice, &input, Some(&replaced)).and_then(records_of) {
+        let occasion = invoice::Occasion::Repacked;
+        match invoice::prepare(workspace, &replaced.invoice, &input, Some(&replaced), occasion).and_then(records_of) {
             Ok(records) => correction.add(workspace, records)?,
             Err(error) => return Err(original.in_the_way(workspace, error.at("invoice"))?),
         };

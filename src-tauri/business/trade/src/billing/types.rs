@@ -705,10 +705,8 @@ pub struct BillingInput {
     pub number: Option<String>,
     /// The document's date.
     pub day: Option<String>,
-    /// Of an invoice: the last day for payment.
+    /// Of an invoice: the last day for payment; required if the payment terms give none.
     pub due: Option<String>,
-    /// Of an invoice: refuse it without `due` if the payment terms give no date. Otherwise the earliest day is taken.
-    pub require_due: Option<bool>,
     /// The goods; lines that are not listed are not billed.
     pub lines: Option<Vec<BillingQuantity>>,
     /// Freight and insurance.
@@ -728,31 +726,28 @@ pub struct BillingInput {
     pub note: Option<String>,
     /// Of an invoice: it is meant to bill more than was ordered or shipped.
     pub exceed: Option<bool>,
-    /// Of an invoice: all its orders, at most 20, of one customer and in one currency.
+    /// Of an invoice: all its orders, at most 20, of one customer and in one currency. Without them, the customer's
+    /// other uninvoiced orders in the shipment are billed too.
     pub orders: Option<Vec<String>>,
     /// Of an invoice: all its shipments.
     pub shipments: Option<Vec<String>>,
-    /// Without `orders`: propose also the customer's other uninvoiced orders in the shipment.
-    pub combine: Option<bool>,
     /// Of a replacement: propose goods and amounts anew.
     pub afresh: Option<bool>,
     /// Of a new credit note: in place of `lines`, credit the goods that have come back, if any.
     pub returned: Option<bool>,
-    /// Of a credit note: its goods and fees are not to be invoiced again.
+    /// Of a credit note: its goods and fees are not to be invoiced again. Required if it names some of an order's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub is_final: Option<bool>,
     /// Of a credit note: what was waived is a cash discount, and stays on the rest. Otherwise the note takes its place.
+    /// Required if a part of such an invoice is credited.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub keeps_discount: Option<bool>,
     /// Of a credit note: lower prices, of which it credits the difference. Later notes credit goods at these prices.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub new_prices: Option<Vec<BillingPrice>>,
-    /// Of a credit note: deduct its goods' share of earlier reductions.
+    /// Of a credit note: earlier reductions stay in full. Otherwise it deducts its goods' share of them.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub deduct_reductions: Option<bool>,
-    /// Of a credit note: refuse a number that a credit note on another invoice has.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub require_unique_number: Option<bool>,
+    pub keeps_reductions: Option<bool>,
     /// The fees, freight included; those that are not listed are not billed.
     pub fees: Option<Vec<BillingFee>>,
     /// Of an invoice: the discount on all goods.
@@ -768,10 +763,7 @@ pub struct BillingInput {
     /// Of such an invoice: the date of supply; empty for the goods' departure, or else the invoice's date.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub supply_day: Option<String>,
-    /// Of an invoice: add VAT if the proposed treatment asks for it. Otherwise a missing rate is only a gap.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub propose_vat: Option<bool>,
-    /// Of an invoice without an order: its ISO 4217 code.
+    /// Of an invoice without an order: its ISO 4217 code; required unless the customer's terms name one.
     pub currency: Option<String>,
     /// Of the replacement of an opening invoice: its total.
     pub total: Option<i64>,
@@ -855,7 +847,7 @@ pub struct BillingDraft {
     pub total: i64,
     /// Of an invoice: the deposit that is not set off yet. Of a credit note: the most that can be credited.
     pub available: i64,
-    /// Of a credit note: what `deduct_reductions` takes off, if anything.
+    /// Of a credit note: its goods' share of earlier reductions, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub deductible: Option<i64>,

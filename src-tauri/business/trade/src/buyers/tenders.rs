@@ -172,7 +172,6 @@ fn quotations(
             purpose: OrderPurpose::Quotation,
             order: Some(parse_subject(&pledge.subject)?),
             number: None,
-            learn_series: None,
             party: None,
             lines: vec![OrderLineInput {
                 product: LineProduct::Known(line.product.clone()),

@@ -7,7 +7,7 @@ use crate::pricing::apportion;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
-use node::model::{MonthlySales, SalesBasis, SalesEntry, month_number};
+use node::model::{MonthlySales, SalesEntry, month_number};
 use std::collections::BTreeMap;
 use workspace::read_model::Derivation;
 
@@ -236,31 +236,19 @@ pub(super) fn derive(derivation: &Derivation<'_>, order: &ConsumerOrder, ordered
     if sale.follows.is_some() || !was_paid {
         return Ok(());
     }
-    let post = |sales: Sales, basis: Option<SalesBasis>| {
-        for ((month, product), net) in sales.into_iter().filter(|(_, net)| *net != 0) {
-            derivation.add_sales(SalesEntry {
-                party: order.shop.clone(),
-                product,
-                currency: sale.currency.clone(),
-                basis,
-                sales: MonthlySales { month, net, opening: 0 },
-            });
-        }
-    };
-    let mut original = Sales::new();
-    if !is_cancelled {
-        let total = i128::from(sale.amounts.total.max(1));
-        let kept = (total - i128::from(sale.refunded())).max(0);
-        add(&mut original, ordered, &charges_of(sale), |charge| {
-            let share = (i128::from(charge.line.net) * kept + total / 2).div_euclid(total);
-            i64::try_from(share).unwrap_or(charge.line.net)
-        });
-    }
+    let mut sales = Sales::new();
     if is_cancelled || sale.refunded() > 0 {
-        post(original, Some(SalesBasis::Original));
-        post(dated(derivation, order, ordered)?, Some(SalesBasis::Dated));
+        sales = dated(derivation, order, ordered)?;
     } else {
-        post(original, None);
+        add(&mut sales, ordered, &charges_of(sale), |charge| charge.line.net);
+    }
+    for ((month, product), net) in sales.into_iter().filter(|(_, net)| *net != 0) {
+        derivation.add_sales(SalesEntry {
+            party: order.shop.clone(),
+            product,
+            currency: sale.currency.clone(),
+            sales: MonthlySales { month, net, opening: 0 },
+        });
     }
     Ok(())
 }

@@ -4,7 +4,6 @@ use super::types::{PackingDraft, PackingInput, PackingList, PackingPreview, Pack
 use base::convert::parse_subject;
 use base::error::Result;
 use workspace::calls;
-use workspace::context::is_opted_in;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::{Correcting, SignResult};
 
@@ -17,12 +16,8 @@ calls!(
         /// All orders that the shipment is to carry.
         #[ts(optional, type = "Array<string>")]
         orders: Option<Vec<ledger::Subject>>,
-        /// Proposes a lorry within Europe, and not only within our country.
-        #[ts(optional)]
-        road_in_europe: Option<bool>,
     ) -> Result<PackingDraft> {
-        let road_in_europe = road_in_europe == Some(true);
-        super::draft::prefill(workspace, &parse_subject(&subject)?, orders.as_deref(), road_in_europe)
+        super::draft::prefill(workspace, &parse_subject(&subject)?, orders.as_deref())
     }
 
     /// The packing list that an input would give, and its problems.
@@ -34,7 +29,8 @@ calls!(
         super::preview(workspace, &input)
     }
 
-    /// Review the records that plan and pack a shipment, or correct it.
+    /// Review the records that plan and pack a shipment, or correct it. A lot that has expired or may hold recalled
+    /// goods is packed only if a row names it.
     fn packing_review(
         workspace: &Workspace,
         /// The input.
@@ -42,11 +38,8 @@ calls!(
         /// The draft's `packing`, which allows signed cartons and the orders to change.
         #[ts(optional)]
         corrects: Option<Correcting>,
-        /// Pick no lot that has expired or may hold recalled goods. Otherwise these go last, with a warning.
-        #[ts(optional)]
-        skip_doubtful: Option<bool>,
     ) -> Result<PackingReview> {
-        super::review(workspace, &input, corrects.as_ref(), !is_opted_in(skip_doubtful))
+        super::review(workspace, &input, corrects.as_ref())
     }
 
     /// The packing list of a shipment.

@@ -9,6 +9,7 @@ use super::stock::{Doubt, Stock, demand, unnamed};
 use super::target::{Existing, Target};
 use super::types::{LotToMake, PackingInput, PackingList};
 use super::{StockDraw, usual};
+use crate::returns::shipment::now;
 use base::error::{ErrorCode, Result, UserError};
 use formats::incoterms::names_origin;
 use formats::table::join_names;
@@ -18,7 +19,7 @@ use goods::supply_chain::inventory::items::lot_with_items;
 use goods::supply_chain::inventory::stock::on_hand;
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::expiry;
-use goods::supply_chain::lots::origin::{self, Origin};
+use goods::supply_chain::lots::origin;
 use goods::supply_chain::lots::stocktaking::Stocktaking;
 use goods::supply_chain::products::articles::PackedAs;
 use goods::supply_chain::recalls::blocking::CarriesRecalled;
@@ -163,7 +164,7 @@ pub fn lot_records(workspace: &Workspace, lot: &LotToMake, place: &Place, at: &E
 }
 
 /// Where and when goods are packed unless the input says: as the packing that this replaces, by the departure, or now.
-fn usual_event(workspace: &Workspace, target: &Target, start: &Place) -> (Place, EventTime) {
+fn usual_event(workspace: &Workspace, target: &Target, start: &Place) -> Result<(Place, EventTime)> {
     let shipment = target
         .former
         .as_ref()
@@ -172,22 +173,13 @@ fn usual_event(workspace: &Workspace, target: &Target, start: &Place) -> (Place,
     let replaced = target.former.as_ref().and_then(|former| former.shipment.last_packing());
     let first = shipment.and_then(|shipment| shipment.view.movements.first());
     let has_departed = shipment.is_some_and(Existing::has_departed);
-    match replaced.or(first.filter(|_| has_departed)) {
+    Ok(match replaced.or(first.filter(|_| has_departed)) {
         Some(event) => (
             if has_departed { &event.place } else { start }.clone(),
             event.at.clone(),
         ),
-        None => {
-            let zone = first.map_or("+00:00", |event| event.at.zone.as_str()).to_owned();
-            (
-                start.clone(),
-                EventTime {
-                    time: workspace.clock.now(),
-                    zone,
-                },
-            )
-        }
-    }
+        None => (start.clone(), now(workspace)?),
+    })
 }
 
 /// The warning that a lot is made although an expired one is in stock.
@@ -308,11 +300,6 @@ fn refuse_recalled(target: &Target, cartons: &[Cartons]) -> Result<()> {
     Ok(())
 }
 
-/// Released scripts know `packing.recalled` only for a recalled product.
-fn explains_recall(target: &Target, product: &Subject) -> bool {
-    !target.takes_doubtful || target.catalogue.article(product).is_some_and(|one| one.is_recalled)
-}
-
 /// Adds the records that pack these cartons, and returns their packages.
 pub(super) fn pack(
     workspace: &Workspace,
@@ -324,7 +311,7 @@ pub(super) fn pack(
     let freed = target.former.as_ref().map_or(&[][..], |former| &former.packages);
     let Matched { mut kept, added, .. } = match_cartons(freed, &target.catalogue, cartons);
     let cartons = &added;
-    let (place, usual) = usual_event(workspace, target, start);
+    let (place, usual) = usual_event(workspace, target, start)?;
     let mut at = input.at.clone().unwrap_or(usual);
     // Until departure, changed cartons may take lots that are younger than the first packing.
     let is_open = matches!(&target.former, Some(former) if !former.shipment.has_departed());
@@ -338,28 +325,25 @@ pub(super) fn pack(
     let mut stock = Stock::load(workspace, &mut target.catalogue, made_by, booking_day(&at))?;
     check_recalled(workspace, target, cartons, &mut stock)?;
     planned.doubtful = stock.doubtful();
-    if target.takes_doubtful {
-        stock.admit_doubtful();
-    }
     stock.ask_about_counts(cartons);
     let taken = target.has_left.iter().flat_map(|left| &left.taken);
     stock.prefer_freed(&target.catalogue, freed, kept.values().chain(taken), at.time);
-    // A released script may pack its items by hand afterwards.
-    if !target.takes_doubtful {
-        stock.add_items(&pending, &mut target.catalogue, cartons, made_by)?;
-    }
+    stock.add_items(&pending, &mut target.catalogue, cartons, made_by)?;
     let unreserved = stock.clone();
-    stock.reserve(&pending, cartons, |product| explains_recall(target, product))?;
+    stock.reserve(&pending, cartons)?;
     planned.draws = stock_draws(&unreserved, &stock, cartons);
     planned.left_out = lots_left_out(&pending, &stock, cartons)?;
     let prefix = number_of(&planned.shipment);
     let mut origin_of = |product: &Subject| -> Result<String> {
-        let origin = Origin::decide(&pending, product, trimmed(input.origin.as_ref()), None)?;
-        if let Origin::Assumed(country) = &origin {
-            planned.left_out.push(origin::assumption(product, country));
+        let origin = match trimmed(input.origin.as_ref()) {
+            None => origin::of_product(&pending, product)?,
+            stated => stated,
+        };
+        match origin {
+            Some(country) => Ok(country),
+            None if target.is_proposal => Ok(String::new()),
+            None => Err(ErrorCode::PackingOrigin.at("origin").with("value", number_of(product))),
         }
-        let unknown = || ErrorCode::PackingOrigin.at("origin").with("value", number_of(product));
-        origin.country().map(str::to_owned).ok_or_else(unknown)
     };
     for (lot, made) in stock.cover(workspace, demand(cartons), (&prefix, &mut origin_of, at.time))? {
         planned.changes.extend(lot_records(workspace, &made, &place, &at)?);

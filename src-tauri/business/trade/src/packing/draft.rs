@@ -201,12 +201,7 @@ fn standard_marks(consignee: &LocalText, reference: Option<&String>, to: Option<
 }
 
 /// Proposes what the last shipment suggests: the route of a new shipment, the type of pallet and the marks.
-fn continue_from_last(
-    workspace: &Workspace,
-    target: &Target,
-    road_in_europe: bool,
-    draft: &mut PackingDraft,
-) -> Result<()> {
+fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut PackingDraft) -> Result<()> {
     let last = last_shipment(workspace, target)?;
     let to_customer = last.as_ref().filter(|(_, view)| view.consignee == target.consignee);
     let order = target.orders.first();
@@ -218,7 +213,7 @@ fn continue_from_last(
         let stated = stated.and_then(|delivery| delivery.place.country.clone());
         let destination = stated.or(country(&target.consignee)?);
         let home = country(&PartyRef::Party(workspace.party()))?;
-        let is_by_road = sales::overland::is_overland(home.as_deref(), destination.as_deref(), road_in_europe);
+        let is_by_road = sales::overland::is_overland(home.as_deref(), destination.as_deref());
         propose_route(delivery, legs, to_customer.is_some(), is_by_road, draft);
     }
     let references = order_references(workspace, &target.order_subjects()?)?;
@@ -288,12 +283,7 @@ pub fn next_number(workspace: &Workspace) -> Result<String> {
     series::default_number(workspace, SeriesKind::Shipment, days::today(workspace))
 }
 
-pub(super) fn prefill(
-    workspace: &Workspace,
-    subject: &Subject,
-    orders: Option<&[Subject]>,
-    road_in_europe: bool,
-) -> Result<PackingDraft> {
+pub(super) fn prefill(workspace: &Workspace, subject: &Subject, orders: Option<&[Subject]>) -> Result<PackingDraft> {
     let mut target = Target::load(workspace, subject, orders)?;
     let mut draft = PackingDraft {
         input: PackingInput {
@@ -318,7 +308,7 @@ pub(super) fn prefill(
     if target.packages().is_empty() && target.cargo().is_none() {
         draft.input.rows = open_rows(workspace, &target, &draft.goods)?;
         if draft.input.marks.is_none() {
-            continue_from_last(workspace, &target, road_in_europe, &mut draft)?;
+            continue_from_last(workspace, &target, &mut draft)?;
         }
     }
     Ok(draft)

@@ -44,7 +44,13 @@ pub(crate) struct LoosePacking {
     pub(crate) warnings: Vec<SigningEffect>,
 }
 
-fn allocate(workspace: &Workspace, shipment: &Subject, place: &Place, goods: Loose<'_>) -> Result<(Target, Planned)> {
+fn allocate(
+    workspace: &Workspace,
+    shipment: &Subject,
+    place: &Place,
+    goods: Loose<'_>,
+    is_proposal: bool,
+) -> Result<(Target, Planned)> {
     let pending = PendingView::new(workspace);
     let mut taken = goods.taken;
     // The states of our own lots have these amounts taken off already.
@@ -53,6 +59,7 @@ fn allocate(workspace: &Workspace, shipment: &Subject, place: &Place, goods: Loo
     }
     let made_by = goods.made_by;
     let mut target = Target::after_leaving(workspace, shipment, HasLeft { made_by, taken });
+    target.is_proposal = is_proposal;
     let mut input = PackingInput {
         origin: goods.origin,
         at: Some(goods.at),
@@ -92,7 +99,7 @@ fn take_packed(planned: &mut Planned) -> Result<Packed> {
 
 /// Packs them into a shipment that is planned.
 pub(crate) fn pack(workspace: &Workspace, shipment: &Subject, place: &Place, goods: Loose<'_>) -> Result<LoosePacking> {
-    let (target, mut planned) = allocate(workspace, shipment, place, goods)?;
+    let (target, mut planned) = allocate(workspace, shipment, place, goods, false)?;
     let mut packed = take_packed(&mut planned)?;
     let parts = (packed.packages.iter()).flat_map(|package| package.contents.chunks(LOTS_PER_PACKAGE));
     packed.packages = (1..)
@@ -114,7 +121,7 @@ pub(crate) fn pack(workspace: &Workspace, shipment: &Subject, place: &Place, goo
 /// The lots that [`pack`] would take, by the numbers on their cartons. A lot that it would make has none.
 pub(crate) fn lots(workspace: &Workspace, goods: Loose<'_>) -> Result<Vec<IssueLine>> {
     let unplanned = own_subject(workspace, "shipment", "proposal")?;
-    let (target, mut planned) = allocate(workspace, &unplanned, &country_place(""), goods)?;
+    let (target, mut planned) = allocate(workspace, &unplanned, &country_place(""), goods, true)?;
     let pending = PendingView::new(workspace);
     let mut lines = Vec::<IssueLine>::new();
     for content in take_packed(&mut planned)?

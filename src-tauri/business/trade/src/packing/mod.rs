@@ -29,7 +29,6 @@ use crate::dispatches;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use checks::Packing;
-use goods::supply_chain::lots::origin::ORIGIN_ASSUMED;
 use goods::supply_chain::recalls::blocking::recalled_at;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
@@ -53,7 +52,7 @@ pub const DETAILS: &[Declaration] = &[
 
 /// The prefilled input for shipping an order, or for packing or correcting a shipment.
 pub fn draft(workspace: &Workspace, subject: &str) -> Result<PackingDraft> {
-    draft::prefill(workspace, &parse_subject(subject)?, None, false)
+    draft::prefill(workspace, &parse_subject(subject)?, None)
 }
 
 /// The packing list of a shipment.
@@ -106,7 +105,7 @@ pub struct StockDraw {
 pub struct Unreviewed {
     pub changes: Vec<Change>,
     pub draws: Vec<StockDraw>,
-    /// The doubtful lots that it takes, or may take once other packings have used the rest.
+    /// The doubtful lots that its rows name.
     pub doubtful: BTreeMap<Subject, Doubt>,
     /// The recalled lots that it takes.
     pub recalled: BTreeSet<Subject>,
@@ -114,15 +113,12 @@ pub struct Unreviewed {
     pub younger: Vec<String>,
     /// Likewise of lots whose pieces are single items.
     pub with_items: Vec<String>,
-    /// The countries that its new lots get although nobody has stated them.
-    pub assumed_origins: Vec<String>,
 }
 
 /// The records for an input; none if it changes nothing. [`draft`] gives an input to start from. An error about a row
 /// has the field `rows.INDEX.MEMBER`.
-pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_doubtful: bool) -> Result<Unreviewed> {
+pub fn unreviewed(workspace: &Workspace, input: &PackingInput) -> Result<Unreviewed> {
     let (mut target, packing) = read_valid(workspace, input)?;
-    target.takes_doubtful = takes_doubtful;
     let planned = changes::plan(workspace, &mut target, input, &packing)?;
     let lots = |code: &str| {
         let warnings = planned.left_out.iter().filter(|warning| warning.code == code);
@@ -130,8 +126,6 @@ pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_doubtful: b
     };
     let younger = lots(changes::MADE_FOR_YOUNGER);
     let with_items = lots(changes::MADE_FOR_ITEMS);
-    let assumptions = planned.left_out.iter().filter(|warning| warning.code == ORIGIN_ASSUMED);
-    let assumed_origins = Vec::from_iter(assumptions.filter_map(|warning| warning.values.get("origin").cloned()));
     // No review would say that these goods may be leaving under a new number.
     for warning in planned.left_out {
         if warning.code == changes::MADE_FOR_EXPIRED {
@@ -149,11 +143,8 @@ pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_doubtful: b
     for (payload, _) in &planned.changes {
         taken.extend(uses(payload).iter().map(|used| used.goods.clone()));
     }
-    let picked = BTreeMap::from_iter(stock::demand(&packing.cartons));
     let mut doubtful = planned.doubtful;
-    doubtful.retain(|lot, _| {
-        taken.contains(lot) || (takes_doubtful && picked.contains_key(target.catalogue.product_of(lot)))
-    });
+    doubtful.retain(|lot, _| taken.contains(lot));
     Ok(Unreviewed {
         changes: planned.changes,
         draws: planned.draws,
@@ -161,7 +152,6 @@ pub fn unreviewed(workspace: &Workspace, input: &PackingInput, takes_doubtful: b
         recalled: recalled_at(workspace, taken.iter(), workspace.clock.now())?,
         younger,
         with_items,
-        assumed_origins,
     })
 }
 
@@ -170,10 +160,8 @@ pub(crate) fn review(
     workspace: &Workspace,
     input: &PackingInput,
     corrects: Option<&Correcting>,
-    takes_doubtful: bool,
 ) -> Result<PackingReview> {
     let (mut target, packing) = read_valid(workspace, input)?;
-    target.takes_doubtful = takes_doubtful;
     if corrects.is_some() && target.existing.is_some() {
         target.corrected = if_here(query::packing_list(workspace, &target.subject))?;
     }

@@ -63,7 +63,7 @@ impl StockLot {
     }
 }
 
-/// Why the window picks a lot only by name, and a script only after all others.
+/// Why a lot is packed only if a row names it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Doubt {
     Expired,
@@ -339,14 +339,8 @@ impl Stock {
         self.youngest
     }
 
-    /// Sets aside what these cartons take from the lots that they name. Unless a product `explains_recall`, its recalled
-    /// lots are refused like missing ones.
-    pub(super) fn reserve(
-        &mut self,
-        pending: &PendingView<'_>,
-        cartons: &[Cartons],
-        explains_recall: impl Fn(&Subject) -> bool,
-    ) -> Result<()> {
+    /// Sets aside what these cartons take from the lots that they name.
+    pub(super) fn reserve(&mut self, pending: &PendingView<'_>, cartons: &[Cartons]) -> Result<()> {
         // A sheet may name each of a thousand lots, so their numbers are read once.
         let mut numbers = BTreeMap::<Subject, String>::new();
         let mut is_named = |lot: &Subject, typed: &str| -> Result<bool> {
@@ -375,7 +369,6 @@ impl Stock {
                 }
                 let recalled = self.recalled.get_mut(product).into_iter().flatten();
                 let blocked = recalled::add_named(recalled, &mut lots, |lot| is_named(lot, &named.number))?;
-                let blocked = blocked.filter(|_| explains_recall(product));
                 let Some(first) = lots.first() else {
                     recalled::refuse(pending.workspace, blocked.as_ref(), named.row, &named.number)?;
                     for lot in self.failed.get(product).into_iter().flatten() {

@@ -68,8 +68,8 @@ pub(super) struct Target {
     pub(super) orders: Vec<OrderView>,
     /// Whether they, or the consignee, are not those of the existing shipment.
     pub(super) is_moved: bool,
-    /// Whether expired and possibly recalled lots fill what the others leave short.
-    pub(super) takes_doubtful: bool,
+    /// Whether lots are only proposed and nothing is signed, so that a new lot needs no origin yet.
+    pub(super) is_proposal: bool,
     pub(super) consignee: PartyRef,
     /// Knows the products of the orders and the goods that are packed.
     pub(super) catalogue: Catalogue,
@@ -83,8 +83,8 @@ impl Target {
             former: None,
             has_left: None,
             corrected: None,
-            takes_doubtful: false,
             is_moved: false,
+            is_proposal: false,
             consignee,
             orders: Vec::new(),
             catalogue: Catalogue::default(),

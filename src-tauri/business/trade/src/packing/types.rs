@@ -164,8 +164,7 @@ pub struct PackingInput {
     pub pallets: Option<Pallets>,
     /// Shipping marks, in lines.
     pub marks: Option<String>,
-    /// Country of origin of lots that are made because stock is short; none: the product's. Without that a strict
-    /// call is refused, and any other gets the firm's country with a warning.
+    /// Country of origin of lots that are made because stock is short; none: the product's. One of the two is required then.
     pub origin: Option<String>,
     /// When it was packed; none: now, or when the packing that it replaces was.
     pub at: Option<EventTime>,

@@ -23,7 +23,7 @@ calls!(
         workspace: &Workspace,
         /// The shipment.
         shipment: String,
-        /// As for `paper`; none: the language last used for this customer, or else the order's.
+        /// As for `paper`; none: the language last used for this customer, or else the order's or the two countries'.
         #[ts(optional)]
         language: Option<String>,
         /// `next`, `draft`, `issued` or none, as for `paper`.

@@ -36,7 +36,7 @@ pub fn remember(workspace: &Workspace, consignment: &Consignment, language: &str
 }
 
 /// The language of both sides' countries, or else English.
-pub(super) fn common(consignment: &Consignment) -> &'static str {
+fn common(consignment: &Consignment) -> &'static str {
     match (consignment.seller.country.as_str(), consignment.buyer.country.as_str()) {
         ("DE" | "AT", "DE" | "AT") => "de",
         ("CN", "CN") => "zh",
@@ -44,12 +44,12 @@ pub(super) fn common(consignment: &Consignment) -> &'static str {
     }
 }
 
-/// The language last chosen for this customer, or that of the order, or else `default`.
-pub(super) fn proposed(workspace: &Workspace, consignment: &Consignment, default: &str) -> Result<String> {
+/// The language last chosen for this customer, or that of the order, or else the one that both sides speak.
+pub(super) fn proposed(workspace: &Workspace, consignment: &Consignment) -> Result<String> {
     let stored: Option<Choice> = preference(&workspace.local_store, DOCUMENT_LANGUAGE, &store_key(consignment))?;
     let agreed = &consignment.language;
     let stored = stored.filter(|choice| agreed.is_none() || choice.instead_of == *agreed);
     let language = stored.map(|choice| choice.language).or_else(|| agreed.clone());
     let language = language.filter(|language| Languages::parse(language).is_ok());
-    Ok(language.unwrap_or_else(|| default.to_owned()))
+    Ok(language.unwrap_or_else(|| common(consignment).to_owned()))
 }

@@ -140,7 +140,7 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
         _ => gaps.clear(),
     }
     Ok(PaperOptions {
-        language: language::proposed(workspace, &trade, language::common(&trade))?,
+        language: language::proposed(workspace, &trade)?,
         papers,
         ours,
         shipment: shipment.or(packed).filter(|_| ours),

@@ -41,11 +41,7 @@ pub(crate) fn whole_set(
         return Err(ErrorCode::PaperOfAnother.at("shipment"));
     }
     let trade = consignment::of_shipment(workspace, &shipment)?;
-    // Scripts rely on English; the window always names a language.
-    let language = language.map_or_else(
-        || language::proposed(workspace, &trade, "en"),
-        |given| Ok(given.to_owned()),
-    )?;
+    let language = language.map_or_else(|| language::proposed(workspace, &trade), |given| Ok(given.to_owned()))?;
     let languages = Languages::parse(&language)?;
     let choice = |paper| PaperChoice { paper, number: None };
     let invoices = billing::query::invoices_of_shipment(workspace, &shipment)?.into_iter();

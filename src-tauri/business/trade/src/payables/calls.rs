@@ -123,7 +123,8 @@ calls!(
         /// Its purchase, or else its `subject` in `payables`.
         #[ts(type = "string")]
         order: ledger::Subject,
-        /// Absent to remove the one that `replaces` names.
+        /// As printed: its total is before the deposit, and `INV-2-R2` replaces `INV-2`. Absent to remove the one that
+        /// `replaces` names.
         #[ts(optional)]
         invoice: Option<SupplierInvoiceInput>,
         /// The number of an entered invoice. If that is marked as paid, so is its replacement.
@@ -132,10 +133,6 @@ calls!(
         /// Accept a number that another purchase from this supplier has.
         #[ts(optional)]
         allow_repeat: Option<bool>,
-        /// Of a new invoice: its total is before the deposit, and `INV-2-R2` replaces `INV-2`. Otherwise it sets off only
-        /// the `deposit` that it names, and replaces no entered invoice.
-        #[ts(optional)]
-        as_printed: Option<bool>,
     ) -> Result<SignResult> {
         super::entering::save(
             workspace,
@@ -143,7 +140,6 @@ calls!(
             invoice,
             replaces.as_deref(),
             allow_repeat == Some(true),
-            as_printed == Some(true),
         )
     }
 

@@ -272,7 +272,6 @@ pub(super) fn save(
     input: Option<SupplierInvoiceInput>,
     replaces: Option<&str>,
     allow_repeat: bool,
-    as_printed: bool,
 ) -> Result<SignResult> {
     edit(workspace, holder, |reader| {
         if input.is_some() && !takes_invoices(workspace, holder)? {
@@ -280,7 +279,7 @@ pub(super) fn save(
         }
         let input = input.map(|input| input.checked(holder)).transpose()?;
         let Some(number) = replaces else {
-            let mut input = input.ok_or_else(|| ErrorCode::SalesMissing.at("invoice"))?;
+            let input = input.ok_or_else(|| ErrorCode::SalesMissing.at("invoice"))?;
             check_new_number(reader, holder, &input.number, allow_repeat)?;
             if input.total.amount < 0 && !allow_repeat {
                 let (lines, _) = super::lines(workspace, Some(holder), 0, u32::MAX)?;
@@ -291,14 +290,7 @@ pub(super) fn save(
                         .with("value", &input.number));
                 }
             }
-            if as_printed {
-                return invoice_changes(workspace, holder, input, None);
-            }
-            // To scripts of release 0.2.0 a total is after the deposit, and every number is another invoice.
-            if holder.type_name() == "order" {
-                input.deposit = input.deposit.or(Some(0));
-            }
-            return entry_changes(workspace, holder, input, None, None);
+            return invoice_changes(workspace, holder, input, None);
         };
         let known = reader
             .invoice(holder, number)?

@@ -245,7 +245,7 @@ pub struct SupplierInvoiceInput {
     pub due: String,
     /// What it bills for this purchase, before `deposit`. Without a purchase, negative for a credit note.
     pub total: Money,
-    /// What it sets off of the purchase's recorded deposit; by default as much as it can if it was entered `as_printed`.
+    /// What it sets off of the purchase's recorded deposit; by default as much as it can.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub deposit: Option<i64>,

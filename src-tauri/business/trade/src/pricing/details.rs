@@ -1,5 +1,4 @@
-//! Stores the selling units and customers' article numbers of lines apart from them, because earlier versions discard
-//! all terms of an order whose lines have an unknown member.
+//! Stores the selling units and customers' article numbers of lines apart from them, as signed orders have them.
 
 use super::types::{CommercialLine, LineDetails, Pricing, SellingUnit};
 use crate::sales::terms::check_text;

@@ -100,7 +100,7 @@ impl Calculation {
         products.eq(lines.map(|(product, quantity)| key(product, quantity))) && self.to_prices() == *prices
     }
 
-    /// The same total as one amount for each product, and freight. Contracts and earlier versions read only this.
+    /// The same total as one amount for each product, and freight. Contracts read only this.
     #[must_use]
     pub fn to_prices(&self) -> Prices {
         let products = self.by_product().into_iter();

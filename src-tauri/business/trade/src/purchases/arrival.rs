@@ -66,7 +66,7 @@ fn add(workspace: &Workspace, plan: &mut Correction, steps: Vec<Payload>) -> Res
     plan.add(workspace, changes.collect()).map(drop)
 }
 
-pub(super) fn country_of(workspace: &Workspace, firm: &PartyRef) -> Result<Option<String>> {
+fn country_of(workspace: &Workspace, firm: &PartyRef) -> Result<Option<String>> {
     Ok(names::row(workspace, &names::subject_of(firm))?.country)
 }
 

@@ -1,11 +1,11 @@
-//! Books counts that name only products: those of the scanner, of scripts, and what a void leaves of a count.
+//! Books counts that name only products: those of the scanner, bare records, and what a void leaves of a count.
 
 use super::arrival::{self, shipment_state};
 use super::delivery::Delivery;
 use super::entry::{Entry, total};
 use super::expected::purchases_of;
 use super::purchase::{Amounts, Purchase, is_purchase};
-use super::types::{LotSource, ReceiptStock};
+use super::types::LotSource;
 use super::{ahead, draft, receipt, warnings};
 use base::error::Result;
 use ledger::Subject;
@@ -14,27 +14,17 @@ use systems::marketplace::records::Received;
 use systems::shared::goods::EventTime;
 use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
-use workspace::query::days;
 use workspace::reads::if_here;
-use workspace::records::compose::PrivateValues;
 use workspace::records::details::Details as _;
 use workspace::signing::correction::{Correction, Step};
-use workspace::signing::review::review_changes;
-use workspace::signing::types::Review;
 
 /// Books the count of a delivery. A product whose lots it does not tell keeps its stock, and Home lists it.
-fn book_count(
-    workspace: &Workspace,
-    plan: &mut Correction,
-    delivery: &Delivery<'_>,
-    mut entry: Entry,
-    numbers: &BTreeMap<String, String>,
-) -> Result<()> {
+fn book_count(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery<'_>, mut entry: Entry) -> Result<()> {
     let mut unsettled = Vec::new();
     entry.lines.clear();
     entry.at = entry.at.or_else(|| delivery.arrived().cloned());
     for article in &delivery.purchase.articles {
-        let mut lines = match delivery.lines_by_lot(article) {
+        let lines = match delivery.lines_by_lot(article) {
             Some(lines) if receipt::find_overdrawn(workspace, delivery, article, &lines)?.is_none() => lines,
             // The rules refuse to restate a lot of ours below what it has given.
             Some(lines) if delivery.lots_of(article).all(|lot| lot.source == LotSource::Typed) => lines,
@@ -43,15 +33,8 @@ fn book_count(
                 delivery.booked_lines(article)
             }
         };
-        if let [line] = lines.as_mut_slice()
-            && delivery.lots_of(article).next().is_none()
-        {
-            if let Some(number) = numbers.get(article.product.as_str()) {
-                number.trim().clone_into(&mut line.number);
-            }
-            if entry.origin.is_none() {
-                entry.untracked.insert(article.product.clone());
-            }
+        if lines.len() == 1 && delivery.lots_of(article).next().is_none() && entry.origin.is_none() {
+            entry.untracked.insert(article.product.clone());
         }
         entry.lines.extend(lines);
     }
@@ -103,7 +86,7 @@ pub(super) fn follow_counts(workspace: &Workspace, plan: &mut Correction) -> Res
         if plan.is_replaced && plan.added.iter().any(|step| step.record.id() == count.record) {
             entry.at = Some(count.at.clone());
         }
-        book_count(workspace, plan, &delivery, entry, &BTreeMap::new())?;
+        book_count(workspace, plan, &delivery, entry)?;
     }
     Ok(())
 }
@@ -134,41 +117,6 @@ pub(super) fn changes_stock(workspace: &Workspace, count: &Received) -> Result<b
     let is_shared = delivery.lots.iter().any(|lot| lot.sent != lot.available) || delivery.has_other_receipts;
     let has_arrived = shipment_state(workspace, &count.shipment)?.is_with_consignee();
     Ok(count.instead.is_some() || !is_as_booked || is_shared || !has_arrived)
-}
-
-/// Reviews a count with the delivery of a keyless supplier's shipment, and with new lots if `stock` asks for them.
-pub(super) fn review(
-    workspace: &Workspace,
-    count: Received,
-    private: PrivateValues,
-    packages: Option<u32>,
-    stock: Option<ReceiptStock>,
-) -> Result<Review> {
-    let Received { order, shipment, .. } = &count.clone();
-    if !is_purchase(workspace, order)? || Purchase::load(workspace, order)?.is_from_member() {
-        return review_changes(workspace, vec![(Payload::GoodsReceived(count), private)]);
-    }
-    let mut plan = Correction::begin(None)?;
-    let mut entry = Entry::empty(order);
-    entry.at = Some(count.at.clone());
-    let is_first = count.instead.is_none();
-    if is_first {
-        arrival::deliver(workspace, &mut plan, shipment, &mut entry, packages)?;
-    }
-    plan.add(workspace, vec![(Payload::GoodsReceived(count), private)])?;
-    if is_first && receipt::may_book(workspace)? {
-        let mut numbers = BTreeMap::new();
-        if let Some(stock) = stock {
-            let made_on = stock.made_on.map(|day| days::parse_day(&day, "lines.made_on"));
-            entry.made = made_on.transpose()?.map(days::start_of).transpose()?;
-            entry.origin = Some(stock.origin);
-            numbers = stock.numbers;
-        }
-        let purchase = Purchase::load(workspace, order)?;
-        let delivery = Delivery::load(workspace, &purchase, shipment)?;
-        book_count(workspace, &mut plan, &delivery, entry, &numbers)?;
-    }
-    plan.review(workspace)
 }
 
 /// The counts of our purchases for a shipment that has arrived complete. `delivers`: its delivery is signed before them.

@@ -1,12 +1,9 @@
 //! The calls of goods receipts.
 
-use super::types::{GoodsReceiptDraft, GoodsReceiptInput, InvoiceMatch, ReceiptStock};
-use super::{by_product, draft, warnings};
+use super::types::{GoodsReceiptDraft, GoodsReceiptInput, InvoiceMatch};
+use super::{draft, warnings};
 use base::error::Result;
 use ledger::Subject;
-use serde_json::Value;
-use std::collections::BTreeMap;
-use systems::marketplace::records::Received;
 use systems::shared::money::Money;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -91,23 +88,5 @@ calls!(
         shipment: Subject,
     ) -> Result<SignResult> {
         warnings::keep_stock(workspace, &order, &shipment)
-    }
-
-    /// Review a purchase's goods receipt by product. It delivers the shipment of a supplier without a key.
-    fn review_purchase_receipt(
-        workspace: &Workspace,
-        /// The body of `marketplace.received.1`.
-        receipt: Received,
-        /// Its private fields: name → value.
-        #[ts(optional, type = "Record<string, unknown>")]
-        private: Option<BTreeMap<String, Value>>,
-        /// How many packages came, if the shipment does not say.
-        #[ts(optional)]
-        packages: Option<u32>,
-        /// Books the goods as new lots, unless the shipment has lots of their product.
-        #[ts(optional)]
-        stock: Option<ReceiptStock>,
-    ) -> Result<Review> {
-        by_product::review(workspace, receipt, private.unwrap_or_default(), packages, stock)
     }
 );

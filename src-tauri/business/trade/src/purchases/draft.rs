@@ -12,7 +12,7 @@ use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::inventory::booking::booking_day;
 use goods::supply_chain::lots::expiry;
-use goods::supply_chain::lots::origin::Origin;
+use goods::supply_chain::lots::origin;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
@@ -233,20 +233,11 @@ pub(super) fn status(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<G
 /// The origin that all articles have. None if they differ, or one has none.
 fn proposed_origin(workspace: &Workspace, purchase: &Purchase) -> Result<Option<String>> {
     let pending = PendingView::new(workspace);
-    let of_supplier = arrival::country_of(workspace, &purchase.view.seller)?;
     let mut origins = BTreeSet::new();
-    let mut is_assumed = false;
     for article in &purchase.articles {
-        match if_here(Origin::decide(&pending, &article.our_product, None, None))? {
-            Some(Origin::Assumed(_)) => is_assumed = true,
-            origin => origins.extend([origin.and_then(|origin| origin.country().map(str::to_owned))]),
-        }
+        origins.insert(if_here(origin::of_product(&pending, &article.our_product))?.flatten());
     }
-    Ok(match origins.len() {
-        0 => of_supplier.filter(|_| is_assumed),
-        1 => origins.pop_first().flatten(),
-        _ => None,
-    })
+    Ok(origins.pop_first().flatten().filter(|_| origins.is_empty()))
 }
 
 /// The proposal for a delivery without a shipment.

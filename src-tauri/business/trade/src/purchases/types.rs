@@ -2,7 +2,6 @@
 
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 use systems::shared::goods::Quantity;
 use ts_rs::TS;
 use workspace::signing::types::SigningEffect;
@@ -57,19 +56,6 @@ pub struct GoodsReceiptInput {
     pub note: Option<String>,
     /// From the draft. Refuses the receipt if the purchase has got another since.
     pub version: Option<String>,
-}
-
-/// How the goods of a receipt by product are booked.
-#[derive(Clone, Debug, Deserialize, TS)]
-#[serde(deny_unknown_fields)]
-pub struct ReceiptStock {
-    /// Their country of origin.
-    pub origin: String,
-    /// The supplier's lot numbers, by product. Other lots take the shipment's number.
-    pub numbers: BTreeMap<String, String>,
-    /// The day on which they were made; without it, the time of the receipt.
-    #[ts(optional)]
-    pub made_on: Option<String>,
 }
 
 /// Who has named the lot of delivered goods.

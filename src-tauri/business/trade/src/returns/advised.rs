@@ -18,7 +18,6 @@ use systems::logistics::records::Content;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::EventTime;
 use systems::view::{OrderView, Stage};
-use workspace::context::is_strict;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -151,8 +150,7 @@ impl AdvisedReturn {
         })
     }
 
-    /// The one that is meant by goods typed on the sale with these shipments. Without an answer the window is asked,
-    /// and a script means one with its quantities.
+    /// The one that is meant by goods typed on the sale with these shipments. If one may be, the caller must say.
     pub fn find(
         workspace: &Workspace,
         of_sale: &[Subject],
@@ -176,11 +174,11 @@ impl AdvisedReturn {
         let likeliest = found.into_iter().min_by_key(|(unlikeness, _)| *unlikeness);
         match (likeliest.map(|(_, one)| one), is_same) {
             (None, Some(_)) => Err(ErrorCode::SalesReturnNotInFile.at("same_as_file")),
-            (Some(one), None) if is_strict() => {
+            (Some(one), None) => {
                 let question = ErrorCode::SalesReturnInFile.at("same_as_file");
                 Err(question.with("number", number_of(&one.shipment)))
             }
-            (likeliest, _) => Ok(likeliest.filter(|one| is_same.is_some() || one.has_quantities_of(typed))),
+            (likeliest, _) => Ok(likeliest),
         }
     }
 

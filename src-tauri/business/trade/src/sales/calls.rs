@@ -24,11 +24,8 @@ calls!(
         /// The other side, once chosen.
         #[ts(optional)]
         party: Option<systems::shared::goods::PartyRef>,
-        /// Proposes DAP for a sale within Europe, and not only within our country.
-        #[ts(optional)]
-        road_in_europe: Option<bool>,
     ) -> Result<OrderDraft> {
-        super::order_draft(workspace, purpose, party.as_ref(), road_in_europe == Some(true))
+        super::order_draft(workspace, purpose, party.as_ref())
     }
 
     /// Review an enquiry, quotation, order or change, with its new products.
@@ -101,8 +98,8 @@ calls!(
         /// Why.
         #[ts(optional)]
         reason: Option<String>,
-        /// By sale that is closed: whether its invoiced and unshipped goods have left. A strict call is asked; for any
-        /// other they count as gone, with their lot unknown.
+        /// By sale that is closed: whether its invoiced and unshipped goods have left. Required if we keep them in
+        /// stock.
         #[ts(optional, type = "Record<string, GoodsIssue>")]
         goods: Option<BTreeMap<ledger::Subject, GoodsIssue>>,
     ) -> Result<Review> {
@@ -115,11 +112,8 @@ calls!(
         /// The order, or an invoice that has none.
         #[ts(type = "string")]
         order: ledger::Subject,
-        /// Also those of shipments whose departure is not recorded.
-        #[ts(optional)]
-        with_packed: Option<bool>,
     ) -> Result<Vec<ReturnableLot>> {
-        super::returned_goods::returnable(workspace, &order, with_packed == Some(true))
+        super::returned_goods::returnable(workspace, &order)
     }
 
     /// Review the shipment by which such lots have come back. It closes an order that is delivered.
@@ -133,7 +127,7 @@ calls!(
         /// The day on which they came back; without it, today.
         #[ts(optional)]
         day: Option<String>,
-        /// Whether they are a return that the customer's file has entered; without it, if the quantities are equal.
+        /// Whether they are a return that the customer's file has entered. Required if it has entered these lots.
         #[ts(optional)]
         same_as_file: Option<bool>,
     ) -> Result<Review> {

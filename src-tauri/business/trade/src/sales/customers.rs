@@ -36,7 +36,6 @@ pub(crate) fn order_draft(
     workspace: &Workspace,
     purpose: OrderPurpose,
     party: Option<&PartyRef>,
-    road_in_europe: bool,
 ) -> Result<OrderDraft> {
     // Terms that have not reached this device only leave the form empty.
     let known = if_here(party.map_or(Ok(None), |party| customer_terms(workspace, party)))?.flatten();
@@ -55,7 +54,6 @@ pub(crate) fn order_draft(
         && is_overland(
             home_country(workspace)?.as_deref(),
             country_of(workspace, customer)?.as_deref(),
-            road_in_europe,
         )
     {
         (usual.incoterm, usual.place) = (Some(Incoterm::DAP), None);

@@ -73,7 +73,7 @@ pub(super) const fn series_of(purpose: OrderPurpose) -> SeriesKind {
     }
 }
 
-/// The number for a new document of this date, or else of today, where no form proposes one.
+/// The number for a new document of this date, or else of today, that a file brings without one.
 pub fn default_number(workspace: &Workspace, purpose: OrderPurpose, ordered: Option<ledger::Time>) -> Result<String> {
     let day = ordered.map_or_else(|| days::today(workspace), days::day_of);
     series::default_number(workspace, series_of(purpose), day)
@@ -248,9 +248,6 @@ pub(super) fn periods_of(input: &OrderInput) -> Option<Periods> {
 fn new_number(workspace: &Workspace, input: &OrderInput) -> Result<String> {
     let Some(number) = &input.number else {
         let ordered = input.terms.as_ref().and_then(|terms| terms.ordered);
-        if input.learn_series != Some(true) {
-            return default_number(workspace, input.purpose, ordered);
-        }
         let day = ordered.map_or_else(|| days::today(workspace), days::day_of);
         return series::next_number(workspace, series_of(input.purpose), day);
     };

@@ -7,9 +7,9 @@ const NEIGHBOURS: [&str; 15] = [
     "AD", "AL", "BA", "CH", "GB", "LI", "MC", "MD", "ME", "MK", "NO", "RS", "SM", "UA", "XK",
 ];
 
-/// Scripts that do not ask for `across_europe` rely on road being proposed only within one country.
-pub(crate) fn is_overland(from: Option<&str>, to: Option<&str>, across_europe: bool) -> bool {
+/// Within one country, and within Europe.
+pub(crate) fn is_overland(from: Option<&str>, to: Option<&str>) -> bool {
     let is_european = |country: &str| is_eu_member(country) || NEIGHBOURS.contains(&country);
     from.zip(to)
-        .is_some_and(|(from, to)| from == to || (across_europe && is_european(from) && is_european(to)))
+        .is_some_and(|(from, to)| from == to || (is_european(from) && is_european(to)))
 }

@@ -70,7 +70,7 @@ fn deliveries(pending: &PendingView<'_>, sale: &Subject) -> Result<Vec<Delivery>
 
 /// The lots of a sale's products that were packed for a customer without a key and have not come back. A shipment
 /// may have left without a record of its departure.
-pub(super) fn returnable(workspace: &Workspace, sale: &Subject, with_packed: bool) -> Result<Vec<ReturnableLot>> {
+pub(super) fn returnable(workspace: &Workspace, sale: &Subject) -> Result<Vec<ReturnableLot>> {
     let us = workspace.party();
     let pending = PendingView::new(workspace);
     let mut catalogue = Catalogue::default();
@@ -82,8 +82,7 @@ pub(super) fn returnable(workspace: &Workspace, sale: &Subject, with_packed: boo
     } in deliveries(&pending, sale)?
     {
         let sent = shipment_view(&pending, &shipment)?;
-        let is_here = sent.stage == Stage::Planned || (sent.stage == Stage::Packed && !with_packed);
-        if matches!(sent.consignee, PartyRef::Party(_)) || is_here {
+        if matches!(sent.consignee, PartyRef::Party(_)) || sent.stage == Stage::Planned {
             continue;
         }
         catalogue.add_shipment(&pending, &shipment, &sent.packages)?;
@@ -173,7 +172,7 @@ pub(super) fn review(
     if let Some(advised) = AdvisedReturn::find(workspace, &of_sale, goods, same_as_file)? {
         return advised.review(workspace, goods, time_on(workspace, day, goods)?);
     }
-    check_goods(goods, &returnable(workspace, order, true)?)?;
+    check_goods(goods, &returnable(workspace, order)?)?;
     let source = goods.first().and_then(|content| content.received_in.as_ref());
     let sent = shipment_view(&PendingView::new(workspace), source.ok_or_else(|| missing("goods"))?)?;
     let view = (order.type_name() == "order")

@@ -360,8 +360,6 @@ pub struct OrderInput {
     pub order: Option<Subject>,
     /// Our number; without it, the next in sequence.
     pub number: Option<String>,
-    /// Without `number` and a saved pattern, continue the series of our last numbers instead of the standard one.
-    pub learn_series: Option<bool>,
     /// The other side.
     pub party: Option<PartyRef>,
     /// The goods.

@@ -11,7 +11,7 @@ mod settings;
 #[cfg(test)]
 mod tests;
 pub mod types;
-pub(crate) mod unique;
+mod unique;
 mod used;
 
 pub use derive::{Numbering, numbered};
@@ -110,8 +110,8 @@ pub fn next_number(workspace: &Workspace, kind: SeriesKind, day: NaiveDate) -> R
     next_among(&UsedNumbers::read(workspace, kind)?, day, "")
 }
 
-/// The number for an order or shipment where no form proposes one. It ignores a series that was only learnt, whose
-/// next number a script or another program may be about to use.
+/// The number for an order or shipment that a file brings without one. It ignores a series that was only learnt, whose
+/// next number the program that wrote the file may be about to use.
 pub fn default_number(workspace: &Workspace, kind: SeriesKind, day: NaiveDate) -> Result<String> {
     let used = UsedNumbers::read(workspace, kind)?;
     let series = match settings::load(&used)? {

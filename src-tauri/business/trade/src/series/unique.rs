@@ -4,39 +4,15 @@ use super::UsedNumbers;
 use super::types::SeriesKind;
 use crate::billing::numbers::is_revision;
 use base::error::{ErrorCode, Result, UserError};
-use ledger::Subject;
-use std::collections::BTreeSet;
-use std::sync::{Mutex, PoisonError};
 use systems::Payload;
 use systems::marketplace::records::Credited;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 
-/// The invoice and number of each note whose last review asked for a unique number. Scripts may repeat one.
-#[derive(Default)]
-struct Required(Mutex<BTreeSet<(Subject, String)>>);
-
-pub(crate) fn set_required(workspace: &Workspace, note: &Credited, is_required: bool) {
-    let required = workspace.extension::<Required>();
-    let mut notes = required.0.lock().unwrap_or_else(PoisonError::into_inner);
-    let key = (note.invoice.clone(), note.number.clone());
-    if is_required {
-        notes.insert(key);
-    } else {
-        notes.remove(&key);
-    }
-}
-
-fn is_required(workspace: &Workspace, note: &Credited) -> bool {
-    let required = workspace.extension::<Required>();
-    let notes = required.0.lock().unwrap_or_else(PoisonError::into_inner);
-    notes.contains(&(note.invoice.clone(), note.number.clone()))
-}
-
 pub(super) fn check(workspace: &Workspace, note: &Credited) -> Result<Option<UserError>> {
     // A corrected invoice carries its credit notes over as revisions.
-    if is_revision(&note.number) || !is_required(workspace, note) {
+    if is_revision(&note.number) {
         return Ok(None);
     }
     let used = UsedNumbers::read(workspace, SeriesKind::CreditNote)?;

@@ -12,7 +12,7 @@ import { FREIGHT_CHIPS, POSITION_CHIPS } from "../../../shared/shipping/FreightC
 import { FigureCard, type FigureLine } from "./FigureCard";
 
 const COUNTS_ONLY = { text: "", sort: "at", descending: true, offset: 0, limit: 1 };
-const SALES = { call: "sales-report", query: { by: "customer", basis: "dated" }, limit: 1 } as const;
+const SALES = { call: "sales-report", query: { by: "customer" }, limit: 1 } as const;
 const SHIPMENT_PROBLEMS = [...FREIGHT_CHIPS, "late", "held"];
 const COSTLY_CHIPS = ["demurrage", "back-in-terminal"];
 

@@ -124,7 +124,7 @@ function useFilters(query: SalesQuery, onChange: (query: SalesQuery) => void): F
 export function SalesPage() {
   const { t } = useLocale();
   const [shown, show] = useState<{ query: SalesQuery; currency?: string }>({
-    query: { by: "customer", basis: "dated" },
+    query: { by: "customer" },
   });
   const { query, currency } = shown;
   const asked = usePages({ call: "sales-report", ...shown, limit: PAGE_SIZE }, PAGE_SIZE, (page) => page.row_count);

@@ -22,5 +22,5 @@ it("shows one currency at a time, a negative month below the axis and opening in
   expect(screen.getByTestId("sales-chart").querySelectorAll("rect")[1]).toHaveAttribute("y", "75%");
   expect(await axeViolations()).toEqual([]);
   await userEvent.click(screen.getByRole("button", { name: "EUR" }));
-  expect(requestsOf(transport, "sales-report").at(-1)).toMatchObject({ currency: "EUR", query: { basis: "dated" } });
+  expect(requestsOf(transport, "sales-report").at(-1)).toMatchObject({ currency: "EUR", query: { by: "customer" } });
 });

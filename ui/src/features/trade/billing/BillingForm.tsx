@@ -192,7 +192,9 @@ function useBillingDraft(task: BillingTask, typed: Partial<BillingValues>, recor
   const [settled] = useDebouncedValue(input, 200);
   const query = useCall({ call: "billing-draft", input: settled, corrects: record ? { record } : undefined });
   if (query.data && query.data !== draft) setDraft(query.data);
-  const checked = query.error ? [query.error] : (draft?.problems ?? []);
+  // The first draft comes before the form has proposed a currency.
+  const stated = draft?.problems.filter(({ code }) => code !== "billing.currency-needed");
+  const checked = query.error ? [query.error] : (stated ?? []);
   return { draft, query, input, unparsed: problems, problems: [...problems, ...checked] };
 }
 

@@ -84,8 +84,6 @@ describe("credit note form", () => {
     expect(await screen.findByTestId("review-private")).toHaveTextContent("Finally credited");
     expect(requestsOf(transport, "billing-review")[0]?.input).toMatchObject({
       new_prices: [{ product: M.TOWEL, key: "towel", price: 110_000 }],
-      deduct_reductions: true,
-      require_unique_number: true,
       is_final: true,
     });
   });
@@ -113,9 +111,6 @@ describe("invoice form", () => {
     const lines = [{ product: M.TOWEL, quantity: M.pieces(8), key: "towel" }];
     expect(requestsOf(transport, "billing-review")[0]?.input).toEqual({
       about: M.ORDER,
-      combine: true,
-      require_due: true,
-      propose_vat: true,
       lines,
     });
   });

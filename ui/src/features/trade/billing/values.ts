@@ -90,7 +90,7 @@ export const freesGoods = ({ lines, billed }: BillingDraft): boolean =>
 export function finalityOf({ replaces }: BillingTask, typed: Typed, draft: BillingDraft): boolean | undefined {
   if (typed.is_final !== undefined) return typed.is_final;
   if (replaces) return draft.billed.is_final ?? false;
-  return !typed.cancels && (typed.rows || typed.fees) ? undefined : false;
+  return !typed.cancels && (typed.rows || typed.fees || typed.freight) ? undefined : false;
 }
 
 /** The price that a credit note gives a line, if any, and all that it credits of the line. */
@@ -216,8 +216,8 @@ function parseCredit(task: BillingTask, typed: Typed, draft: BillingDraft, parse
       ? []
       : [{ product: row.product ?? "", key: row.key, price, ...(row.content && { per_selling_unit: true }) }];
   });
-  const deduct_reductions = typed.deduct_reductions ?? (task.replaces ? undefined : true);
-  return { is_final: typed.is_final, keeps_discount: typed.keeps_discount, new_prices, deduct_reductions };
+  const keeps_reductions = typed.deduct_reductions === undefined ? undefined : !typed.deduct_reductions;
+  return { is_final: typed.is_final, keeps_discount: typed.keeps_discount, new_prices, keeps_reductions };
 }
 
 function parseFees(rows: GridRow[], currency: string, parser: Parser): BillingFee[] {
@@ -266,10 +266,6 @@ export function assemble(
     about,
     lines: credits && !replaces && !typed.cancels ? [] : undefined,
     returned: (credits && !replaces && !typed.cancels && !typed.rows) || undefined,
-    combine: !credits || undefined,
-    require_due: !credits || undefined,
-    propose_vat: !credits || undefined,
-    require_unique_number: credits || undefined,
   };
   if (!draft) return { input: start, problems: [] };
   const parser = new Parser();

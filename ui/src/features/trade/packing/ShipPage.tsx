@@ -306,7 +306,7 @@ export function ShipPage(props: FormPageProps) {
   const applies = saved ? "carton" in saved.values : !props.prefill && /^(order|shipment):/.test(subject);
   const proposal = useQuery<PackingDraft, UserError>({
     queryKey: ["packing-draft", subject],
-    queryFn: () => call({ call: "packing-draft", subject, road_in_europe: true }),
+    queryFn: () => call({ call: "packing-draft", subject }),
     enabled: applies,
     // The form starts from the reply, so an earlier one must not be reused.
     gcTime: 0,

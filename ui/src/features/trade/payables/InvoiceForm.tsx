@@ -163,7 +163,7 @@ export function InvoiceForm(props: Props & EntryEvents) {
     if (problems.length || isPending) return;
     if (replaces && replaces.subject !== holder)
       mutate({ call: "supplier-invoice-move", order: replaces.subject, number: replaces.number, to: holder, invoice });
-    else mutate({ ...request, invoice, allow_repeat: allowRepeat, as_printed: true });
+    else mutate({ ...request, invoice, allow_repeat: allowRepeat });
   };
   return (
     <SubmitForm onSubmit={() => save(false)} className="sr-bill-stack">

@@ -89,7 +89,7 @@ it("compares an invoice while it is typed, and repeats a number only when told t
   const invoice = { number: "R-2", day: "2020-03-02", due: "2020-04-01", total: { amount: 600, currency: "EUR" } };
   await waitFor(() =>
     expect(requestsOf(transport, "supplier-invoice-save")).toMatchObject([
-      { invoice, allow_repeat: false, as_printed: true },
+      { invoice, allow_repeat: false },
       { invoice, allow_repeat: true },
     ]),
   );

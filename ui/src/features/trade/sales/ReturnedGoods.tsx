@@ -52,7 +52,7 @@ function LotInput(props: { lot: ReturnableLot; detail: Detail; text: string; set
 function ReturnForm({ detail }: { detail: Detail }) {
   const { t, f } = useLocale();
   const order = detail.row.subject;
-  const lots = useCall({ call: "returnable-lots", order, with_packed: true });
+  const lots = useCall({ call: "returnable-lots", order });
   const [typed, setTyped] = useState<Record<string, string>>({});
   const [typedDay, setTypedDay] = useState("");
   const day = dayOrText(typedDay) || undefined;

@@ -218,7 +218,6 @@ describe("order page", () => {
         subject: M.ORDER,
         language: "zh",
         evidence: false,
-        revision: "issued",
         dry_run: true,
       },
     ]);

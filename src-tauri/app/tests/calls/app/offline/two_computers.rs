@@ -334,7 +334,7 @@ fn role_of_logistics_books_and_voids_no_money() {
         "total": { "amount": 900, "currency": "USD" } });
     let list = json!({ "name": "Retail", "currency": "EUR", "prices": [{ "number": "P-0", "from": 0, "price": 1 }] });
     for booking in [
-        json!({ "call": "supplier-invoice-save", "order": partner, "invoice": bill, "as_printed": true }),
+        json!({ "call": "supplier-invoice-save", "order": partner, "invoice": bill }),
         json!({ "call": "price-list-save", "list": list }),
     ] {
         assert_eq!(call_error_code(second.app(), booking), "shared.mandate");

@@ -227,7 +227,7 @@ fn terms_keep_their_words_and_never_give_a_wrong_due_date() {
         json!({}),
     );
     let drafts = ["T-2", "T-5", "U", "T-4"].map(|number| {
-        let input = json!({ "about": own(&app, "order", number), "day": "2025-01-10", "require_due": true });
+        let input = json!({ "about": own(&app, "order", number), "day": "2025-01-10" });
         call_ok(&app, json!({ "call": "billing-draft", "input": input }))
     });
     assert_eq!(
@@ -270,7 +270,7 @@ fn a_payment_after_arrival_is_due_once_the_arrival_is_recorded() {
     let packing = "Order No,Shipment No,SKU,Cartons,Total qty,Total gross weight (kg),Port of loading,Port of discharge\nU,S,DV-100,1,10,9,Ningbo,Hamburg\n";
     assert_accepted(&run(&app, "packing", packing, json!({})), 1);
     let due = || {
-        let input = json!({ "about": own(&app, "shipment", "S"), "day": "2025-01-10", "require_due": true });
+        let input = json!({ "about": own(&app, "shipment", "S"), "day": "2025-01-10" });
         call_ok(&app, json!({ "call": "billing-draft", "input": input }))["due"].take()
     };
     assert_eq!(due(), json!(null));

@@ -54,10 +54,7 @@ fn signed(app: &App, number: &str, file: &[u8]) -> PackingList {
     let shipment = own(app, "shipment", number);
     let input = packing::draft(&workspace, shipment.as_str()).unwrap().input;
     assert!(
-        packing::unreviewed(&workspace, &input, false)
-            .unwrap()
-            .changes
-            .is_empty(),
+        packing::unreviewed(&workspace, &input).unwrap().changes.is_empty(),
         "{number}"
     );
     packing::query::packing_list(&workspace, &shipment).unwrap()

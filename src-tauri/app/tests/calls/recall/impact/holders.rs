@@ -150,7 +150,7 @@ fn single_items_are_picked_last_and_stay_in_the_stock_of_a_past_day() {
     input["legs"] = json!([{ "from": firm.site, "to": place("Duisburg", "DEDUI"), "mode": "rail" }]);
     input["rows"] = json!([{ "cartons": 1, "per_carton": "2", "product": product },
         { "cartons": 1, "per_carton": "1", "product": product, "lot": "P.3" }]);
-    firm.sign_call(json!({ "call": "packing-review", "input": input, "skip_doubtful": true }));
+    firm.sign_call(json!({ "call": "packing-review", "input": input }));
     for (day, loose, items) in [(None, 0, 1), (Some(firm.go_back(3)), 1, 3)] {
         let listed = firm.machine.call(json!({ "call": "stock-list", "day": day }))["products"][0].take();
         assert_eq!(listed["on_hand"], json!([pieces(loose)]));

@@ -48,7 +48,10 @@ fn return_after_a_change_of_price_is_credited_at_the_new_price() {
     assert_eq!(balance(&firm, &invoice)["credited"], 44_000);
     let order = firm.subject("order", "SO-2");
     assert_eq!(firm.call(billing(&order))["order"]["uninvoiced"], 0);
-    sign(&firm, bill(json!({ "about": invoice, "lines": goods(&firm, 180) })));
+    sign(
+        &firm,
+        bill(json!({ "about": invoice, "lines": goods(&firm, 180), "is_final": false })),
+    );
     // 20 × 13.00 and VAT.
     assert_eq!(balance(&firm, &invoice)["open"], 28_600);
     assert_eq!(draft(&firm, &json!({ "about": order }))["billed"]["adjustment"], 0);
@@ -65,10 +68,11 @@ fn return_after_a_change_of_price_is_credited_at_the_new_price() {
 fn return_can_deduct_its_share_of_an_earlier_reduction() {
     let (firm, invoice) = invoiced();
     sign(&firm, bill(json!({ "about": invoice, "reduction": 44_000 })));
-    let mut input = json!({ "about": invoice, "lines": goods(&firm, 150) });
+    let mut input = json!({ "about": invoice, "lines": goods(&firm, 150), "is_final": false });
+    input["keeps_reductions"] = json!(true);
     let plain = draft(&firm, &input);
     assert_eq!([&plain["total"], &plain["deductible"]], [247_500, 33_000]);
-    input["deduct_reductions"] = json!(true);
+    input["keeps_reductions"] = Value::Null;
     assert_eq!(
         draft(&firm, &input)["billed"]["parts"][0]["adjustment_taxes"][0]["tax"],
         -3_000
@@ -77,6 +81,22 @@ fn return_can_deduct_its_share_of_an_earlier_reduction() {
     input["lines"] = goods(&firm, 30);
     sign(&firm, bill(input));
     assert_eq!(balance(&firm, &invoice)["open"], 28_600);
+}
+
+#[test]
+fn a_credit_asks_whether_it_is_final_and_what_a_waiver_was() {
+    let (firm, invoice) = invoiced();
+    let paid = json!({ "about": invoice, "amount": 323_400, "write_off": true });
+    sign(&firm, pay(paid));
+    let mut input = json!({ "about": invoice, "lines": goods(&firm, 10) });
+    for (code, member) in [
+        ("billing.finality-needed", "is_final"),
+        ("billing.waiver-unexplained", "keeps_discount"),
+    ] {
+        assert_eq!(refusal(&firm, bill(input.clone())), json!([code, member, null]));
+        input[member] = json!(true);
+    }
+    sign(&firm, bill(input));
 }
 
 #[test]
@@ -97,7 +117,10 @@ fn finally_credited_goods_are_not_invoiced_again() {
     sign(&firm, bill(json!({ "about": second, "number": "R2" })));
     assert_eq!(balance(&firm, &firm.subject("invoice", "R2"))["total"], rest);
 
-    sign(&firm, bill(json!({ "about": invoice, "lines": goods(&firm, 20) })));
+    sign(
+        &firm,
+        bill(json!({ "about": invoice, "lines": goods(&firm, 20), "is_final": false })),
+    );
     assert_eq!(
         draft(&firm, &json!({ "about": first }))["billed"]["lines"][0]["quantity"],
         pieces(20)
@@ -127,8 +150,8 @@ fn price_raised_after_a_part_invoice_leaves_nothing_to_invoice() {
 #[test]
 fn price_credit_and_cash_discount_lower_their_product_in_their_month() {
     let (firm, invoice) = invoiced();
-    let sales = |basis: &str| {
-        let query = json!({ "by": "product", "from": "2025-12", "to": "2026-03", "basis": basis });
+    let sales = || {
+        let query = json!({ "by": "product", "from": "2025-12", "to": "2026-03" });
         let report = firm.call(json!({ "call": "sales-report", "query": query }));
         assert_eq!(report["row_count"], 1);
         report["rows"][0]["sums"]["months"].clone()
@@ -143,10 +166,9 @@ fn price_credit_and_cash_discount_lower_their_product_in_their_month() {
         &firm,
         pay(json!({ "about": invoice, "amount": 280_280, "write_off": true, "day": "2026-02-10" })),
     );
-    assert_eq!(sales("dated"), json!([300_000, -40_000, -5_200, 0]));
-    assert_eq!(sales("original"), json!([300_000, -40_000, 0, 0]));
+    assert_eq!(sales(), json!([300_000, -40_000, -5_200, 0]));
     sign(&firm, bill(json!({ "about": invoice, "day": "2026-03-10" })));
-    assert_eq!(sales("dated"), json!([300_000, -40_000, -5_200, -254_800]));
+    assert_eq!(sales(), json!([300_000, -40_000, -5_200, -254_800]));
 }
 
 #[test]

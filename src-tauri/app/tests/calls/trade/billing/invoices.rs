@@ -103,12 +103,12 @@ fn one_invoice_covers_two_orders_and_shipments_and_credit_notes_follow_discount_
     let shared = ship_orders(&firm, (&[&first, &second], &customer), "S1", [3_500, 7], None);
     let rest = ship(&firm, (&second, &duplicate), "S2", [520, 1], None);
     assert_eq!(draft(&firm, json!({ "about": shared }))["total"], 119_143);
-    let half = draft(&firm, json!({ "about": shared, "combine": true }));
+    let half = draft(&firm, json!({ "about": shared }));
     assert_eq!(
         [&half["total"], &half["billed"]["deposit"]],
         [119_143 + 593_250, 85_743]
     );
-    let input = json!({ "about": shared, "combine": true, "shipments": [shared, rest], "number": "N1", "consignee": "TO ORDER" });
+    let input = json!({ "about": shared, "shipments": [shared, rest], "number": "N1", "consignee": "TO ORDER" });
     sign(&firm, bill(input));
     assert_eq!(sums(&firm, &first), [119_143, 119_143, 35_743]);
     assert_eq!(sums(&firm, &second), [1_186_500, 1_186_500, 100_000]);

@@ -59,11 +59,11 @@ fn a_draft_or_review_uses_up_no_number() {
 }
 
 #[test]
-fn credit_notes_share_no_number_where_that_is_required() {
+fn credit_notes_share_no_number() {
     let (firm, ..) = factory();
     let credit = |invoice: &str, number: Option<&str>| {
         json!({ "about": firm.subject("invoice", invoice), "lines": [], "reduction": 100, "number": number,
-            "day": "2025-12-22", "require_unique_number": true })
+            "day": "2025-12-22" })
     };
     for number in ["R-1", "R-2"] {
         sign(&firm, bill(invoice(&firm, Some(number), "2025-12-20")));
@@ -79,12 +79,39 @@ fn credit_notes_share_no_number_where_that_is_required() {
     // One series for invoices and credit notes.
     sign(&firm, bill(credit("R-2", Some("R-3"))));
     assert_eq!(next_on(&firm, "2025-12-23"), "R-4");
+}
 
-    // A script may spread one credit note over several invoices.
-    let mut scripted = credit("R-2", Some("GS-2025-001"));
-    scripted.as_object_mut().unwrap().remove("require_unique_number");
-    sign(&firm, bill(scripted.clone()));
-    assert_eq!(refusal(&firm, bill(scripted))[0], "billing.number-taken");
+#[test]
+fn a_number_that_was_sent_after_the_backup_is_not_given_again() {
+    let (former, ..) = factory();
+    let issue = |firm: &Machine| {
+        let review = sign(firm, bill(invoice(firm, None, "2025-12-20")));
+        review["records"][0]["payload"]["body"]["number"].clone()
+    };
+    assert_eq!(issue(&former), "INV-2025-0001");
+    let backup = former.call(json!({ "call": "backup" }));
+    assert_eq!(issue(&former), "INV-2025-0002");
+    let restored = Machine::restored(&backup);
+    restored.go_on();
+    let next = issue(&restored);
+    assert!(next.as_str().unwrap().starts_with("INV-2025-R"), "{next}");
+}
+
+#[test]
+fn money_without_an_order_needs_its_currency() {
+    let (firm, ..) = factory();
+    let profile = json!({ "name": { "en": "Elbe" }, "country": "DE", "identifiers": [], "roles": ["buyer"] });
+    let named = json!({ "number": "K2", "profile": profile });
+    firm.sign("parties.partner-named.1", named, json!({}));
+    let customer = firm.subject("partner", "K2");
+    let asked = json!(["billing.currency-needed", "currency", null]);
+    let fees = json!([{ "kind": "other", "text": "Courier", "amount": 1_900 }]);
+    assert_eq!(refusal(&firm, bill(json!({ "about": customer, "fees": fees }))), asked);
+    let input = json!({ "about": customer, "amount": 5_000 });
+    assert_eq!(
+        refusal(&firm, json!({ "call": "receipt-review", "input": input })),
+        asked
+    );
 }
 
 #[test]
@@ -124,13 +151,9 @@ fn orders_follow_their_series_and_not_a_customers_number() {
         "AB-102"
     );
 
-    let reviewed = |learn_series: Option<bool>| {
-        let line = json!({ "product": { "known": firm.subject("product", "A") }, "quantity": pieces(1), "price": 100 });
-        let input = json!({ "purpose": "sale", "learn_series": learn_series, "party": customer, "currency": "USD",
-            "lines": [line],
-            "delivery": { "incoterm": "CFR", "place": place("Hamburg", "DEHAM"), "by": in_days(&firm, 60) } });
-        firm.call(json!({ "call": "order-review", "input": input })).to_string()
-    };
-    assert!(reviewed(Some(true)).contains("\"AB-102\""));
-    assert!(reviewed(None).contains("\"SO-20"), "a script may need AB-102 itself");
+    let line = json!({ "product": { "known": firm.subject("product", "A") }, "quantity": pieces(1), "price": 100 });
+    let input = json!({ "purpose": "sale", "party": customer, "currency": "USD", "lines": [line],
+        "delivery": { "incoterm": "CFR", "place": place("Hamburg", "DEHAM"), "by": in_days(&firm, 60) } });
+    let review = firm.call(json!({ "call": "order-review", "input": input }));
+    assert_eq!(review["records"][0]["payload"]["body"]["number"], "AB-102");
 }

@@ -280,7 +280,7 @@ fn a_return_adds_the_delivery_that_the_customers_receipt_implies() {
         firm.call(json!({ "call": "returnable-lots", "order": order })),
         json!([])
     );
-    let returnable = || firm.call(json!({ "call": "returnable-lots", "order": order, "with_packed": true }))[0].take();
+    let returnable = || firm.call(json!({ "call": "returnable-lots", "order": order }))[0].take();
     assert_eq!(returnable()["is_delivered"], false);
     let at = json!({ "time": firm.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
     let lines = json!([{ "product": firm.subject("product", "P-0"), "received": pieces(6) }]);

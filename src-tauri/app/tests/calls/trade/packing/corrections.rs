@@ -314,9 +314,7 @@ fn a_departed_packing_is_corrected_to_the_recalled_lot_that_left() {
     input["rows"][0]["per_carton"] = json!("10");
     let mut named = input.clone();
     named["rows"][0]["lot"] = json!("BAD");
-    assert_eq!(factory.refusal(&named), json!(["packing.lot", "rows.0.lot"]));
-    let in_window = json!({ "call": "packing-review", "input": named, "skip_doubtful": true });
-    assert_eq!(factory.app.call(in_window).unwrap_err()["code"], "packing.recalled");
+    assert_eq!(factory.refusal(&named)[0], "packing.recalled");
     factory.ship(&input);
     let mut departure = factory.event("departed", 2, ("mode", json!("vessel")));
     departure["body"]["at"] = factory.view("shipment", "S")["movements"][0]["at"].take();

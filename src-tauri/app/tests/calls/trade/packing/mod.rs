@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 const CONTAINER: &str = "CSQU3054383";
 
-/// A firm with products of 450 g, numbered from `P1`, and a customer without a key.
+/// A firm with products of 450 g from China, numbered from `P1`, and a customer without a key.
 struct Factory {
     app: App,
     us: String,
@@ -54,12 +54,13 @@ impl Factory {
         };
         let product =
             |n| json!({ "number": format!("P{n}"), "name": { "en": "Lamp" }, "unit": "H87", "net_grams": 450 });
+        let origins = (1..=products).map(|_| json!({ "origin": "CN" })).chain([json!({})]);
         let products = (1..=products).map(|n| record("supply-chain.product-defined", product(n)));
         let customer = record(
             "parties.partner-named",
             json!({ "number": "K", "profile": test_profile() }),
         );
-        factory.sign(products.chain([customer]).collect(), json!([]));
+        factory.sign(products.chain([customer]).collect(), origins.collect());
         factory
     }
 
@@ -132,6 +133,47 @@ impl Factory {
     fn view(&self, of: &str, number: &str) -> Value {
         self.call(json!({ "call": "open", "subject": self.own(of, number) }))["view"].take()
     }
+}
+
+#[test]
+fn an_expired_lot_is_packed_only_if_it_is_named() {
+    let factory = Factory::new(1);
+    let at = json!({ "time": "2025-01-01T04:00:00.000Z", "zone": "+08:00" });
+    let lot = json!({ "number": "OLD", "product": factory.own("product", "P1"), "quantity": pieces(20),
+        "origin": "CN", "place": place("Ningbo", "CNNBO"), "at": at });
+    let making = json!({ "call": "review-lot", "lot": lot, "materials": [], "attached": [], "expires": "2025-06-30" });
+    factory.sign_review(&factory.call(making));
+    let mut input = factory.order("SO-1", &[20]);
+    input["legs"] = sea_route();
+    input["rows"][0]["per_carton"] = json!("10");
+    let packed = |input: &Value| {
+        let review = factory.call(json!({ "call": "packing-review", "input": input }));
+        let mut records = review["review"]["records"].as_array().unwrap().iter();
+        let packing = records.find(|record| record["payload"]["kind"] == "logistics.packed.1");
+        let takes_old = packing.unwrap()["payload"].to_string().contains(":OLD");
+        (
+            takes_old,
+            review.to_string().contains("consequence.stock-expired-short"),
+        )
+    };
+    assert_eq!(packed(&input), (false, true));
+    input["rows"][0]["lot"] = json!("OLD");
+    assert_eq!(packed(&input), (true, false));
+}
+
+#[test]
+fn a_packing_that_is_short_of_stock_needs_an_origin() {
+    let factory = Factory::new(1);
+    let product = json!({ "number": "P2", "name": { "en": "Shade" }, "unit": "H87" });
+    factory.sign(json!([record("supply-chain.product-defined", product)]), json!([]));
+    let mut input = factory.order("SO-1", &[20, 20]);
+    input["legs"] = sea_route();
+    for row in input["rows"].as_array_mut().unwrap() {
+        row["per_carton"] = json!("10");
+    }
+    assert_eq!(factory.refusal(&input), json!(["packing.origin", "origin"]));
+    input["origin"] = json!("VN");
+    assert_eq!(column(&factory.ship(&input)["made"], "/origin"), json!(["VN", "VN"]));
 }
 
 #[test]

@@ -105,7 +105,7 @@ fn two_orders_share_an_invoice_under_a_letter_of_credit() {
         order["lines"][1]["price"] = json!(40_000);
     });
     let shipment = ship(&export, "SH-2026-0004", &[&first, &second], &[205, 5]);
-    let input = json!({ "about": shipment, "combine": true, "letter_of_credit": "LC-77", "consignee": "TO ORDER" });
+    let input = json!({ "about": shipment, "letter_of_credit": "LC-77", "consignee": "TO ORDER" });
     // 1,170.00 and 900.00 less 3 %; the second product is wholly free and worth 20.00.
     let shown = [
         "A, B",
@@ -130,7 +130,7 @@ fn two_orders_share_an_invoice_under_a_letter_of_credit() {
         })
     });
     let shipment = ship(&export, "S5", &orders.each_ref(), &[210]);
-    let printed = bill(&export, "R5", json!({ "about": shipment, "combine": true }));
+    let printed = bill(&export, "R5", json!({ "about": shipment }));
     assert_has(&printed, &["C: FOB Ningbo", "D: FCA Ningbo", "30 days", "60 days"]);
     let draft = export
         .firm

@@ -163,7 +163,7 @@ fn typed(omitted: &str) -> Option<Outcome> {
         "containers": [{ "number": "CSQU3054383", "kind": "20GP", "seal": "Z81" }],
         "rows": [{ "product": firm.subject("product", "P"), "cartons": 5, "per_carton": "20", "net_grams": 9_000,
             "gross_grams": 11_000, "size": { "length_mm": 600, "width_mm": 400, "height_mm": 300 } }] });
-    let invoice = json!({ "about": firm.subject("shipment", "S"), "number": "R", "due": "2099-02-01", "propose_vat": true,
+    let invoice = json!({ "about": firm.subject("shipment", "S"), "number": "R", "due": "2099-02-01",
         "vat_treatment": "outside-scope", "supply_day": "2026-03-02", "letter_of_credit": "LC-5", "note": "Thanks" });
     let mut inputs = json!({ "order": order, "packing": packing, "invoice": invoice });
     if let Some((parent, member)) = omitted.rsplit_once('/') {

@@ -54,7 +54,7 @@ fn sell(export: &Export, number: &str, customer: &str, count: i64, rate: Option<
 
 fn ship(export: &Export, number: &str, order: &str, to: &Value) -> String {
     let row = json!({ "product": export.firm.subject("product", "P"), "cartons": 1, "per_carton": "100" });
-    let input = json!({ "subject": order, "number": number, "containers": [], "rows": [row],
+    let input = json!({ "subject": order, "number": number, "containers": [], "rows": [row], "origin": "DE",
         "legs": [{ "from": place("Hamburg", "DEHAM"), "to": to, "mode": "truck" }] });
     export.sign(json!({ "call": "packing-review", "input": input }));
     export.firm.subject("shipment", number)
@@ -70,9 +70,9 @@ fn draft(export: &Export, input: Value) -> Value {
     export.firm.call(json!({ "call": "billing-draft", "input": input }))
 }
 
-/// The treatment and total that the window would propose.
+/// The treatment and total that are proposed.
 fn proposed(export: &Export, about: &str) -> Value {
-    let draft = draft(export, json!({ "about": about, "propose_vat": true }));
+    let draft = draft(export, json!({ "about": about }));
     json!([draft["billed"]["supply"]["treatment"], draft["total"]])
 }
 
@@ -111,16 +111,27 @@ fn invoices_abroad_and_their_credit_notes_state_exemption_and_date_of_supply() {
         assert_has(&export.reprint("credit-note", &invoice, None), &shown);
     }
     let fees = json!([{ "kind": "other", "text": "Design", "amount": 5_000 }]);
-    let service = json!({ "about": export.firm.subject("partner", "FR"), "fees": fees, "supply_day": "2026-02-17" });
+    let service = json!({ "about": export.firm.subject("partner", "FR"), "fees": fees, "currency": "EUR",
+        "supply_day": "2026-02-17" });
     let invoice = replace(&export, &bill(&export, "S", service), json!({ "note": "Thanks" }));
     let shown = ["Reverse charge", FRENCH_NUMBER, "2026-02-17"];
     assert_has(&export.reprint("invoice", &invoice, None), &shown);
 }
 
 #[test]
-fn a_missing_rate_or_vat_number_is_a_gap_that_can_be_closed() {
+fn a_domestic_invoice_charges_vat_although_its_order_names_none() {
     let export = seller();
     let invoice = bill(&export, "H", json!({ "about": sell(&export, "A", "DE", 100, None) }));
+    let page = export.firm.call(json!({ "call": "billing", "subject": invoice }));
+    assert_eq!(page["invoices"][0]["balance"]["total"], 119_238);
+    assert_eq!(gaps(&export, &invoice), json!([]));
+}
+
+#[test]
+fn a_missing_rate_or_vat_number_is_a_gap_that_can_be_closed() {
+    let export = seller();
+    let untaxed = |order: &str| json!({ "about": order, "vat": { "rate": 0, "included": false } });
+    let invoice = bill(&export, "H", untaxed(&sell(&export, "A", "DE", 100, None)));
     assert_eq!(gaps(&export, &invoice), json!(["vat-rate"]));
     let page = export.firm.call(json!({ "call": "billing", "subject": invoice }));
     assert_eq!(page["invoices"][0]["balance"]["total"], 100_200);
@@ -131,7 +142,7 @@ fn a_missing_rate_or_vat_number_is_a_gap_that_can_be_closed() {
 
     let order = sell(&export, "B", "AT", 100, None);
     assert_eq!(proposed(&export, &order), json!(["taxed", 119_238]));
-    let invoice = bill(&export, "E", json!({ "about": order }));
+    let invoice = bill(&export, "E", untaxed(&order));
     assert_eq!(gaps(&export, &invoice), json!(["buyer-vat-number"]));
     assert!(
         !export
@@ -169,7 +180,7 @@ fn the_treatment_follows_the_goods_and_is_remembered_for_the_same_case() {
 
     let shipment = ship(&export, "S1", &order, &place("Duisburg", "DEDUI"));
     assert_eq!(proposed(&export, &shipment), json!(["taxed", 119_238]));
-    let invoice = bill(&export, "R2", json!({ "about": shipment, "propose_vat": true }));
+    let invoice = bill(&export, "R2", json!({ "about": shipment }));
     assert_eq!(gaps(&export, &invoice), json!(["departure"]));
 
     for (customer, expected) in [("FR", json!(["export", 100_200])), ("DE", json!(["taxed", 119_238]))] {
@@ -186,12 +197,10 @@ fn sell_under(export: &Export, number: &str, customer: &str, incoterm: &str, at:
     export.firm.subject("order", number)
 }
 
-/// Whether the window asks for the treatment, in which case it adds no VAT.
+/// Whether the treatment is asked for, in which case no VAT is added.
 fn is_asked(export: &Export, about: &str) -> bool {
-    let input = json!({ "about": about, "propose_vat": true, "due": "2099-01-01" });
-    let draft = export
-        .firm
-        .call(json!({ "call": "billing-draft", "input": input, "strict": true }));
+    let input = json!({ "about": about, "due": "2099-01-01" });
+    let draft = export.firm.call(json!({ "call": "billing-draft", "input": input }));
     let is_asked = draft["problems"].to_string().contains("billing.vat-needed");
     assert!(!is_asked || draft["total"] == 100_200);
     is_asked
@@ -209,11 +218,8 @@ fn goods_that_start_abroad_are_asked_about_once_for_a_customer_and_route() {
     ];
     assert!(is_asked(&export, &first));
 
-    // A script gets its invoice, which claims nothing and teaches nothing.
-    let invoice = bill(&export, "R1", json!({ "about": first, "propose_vat": true }));
-    assert_eq!(gaps(&export, &invoice), json!(["vat-treatment"]));
-    let unstated = export.reprint("invoice", &invoice, None)["text"].to_string();
-    assert!(!unstated.contains("19%") && !unstated.contains("scope"), "{unstated}");
+    let unanswered = json!({ "call": "billing-review", "input": { "about": first } });
+    assert_eq!(call_error_code(export.firm.app(), unanswered), "billing.vat-needed");
     let second = sell_under(&export, "E", "DE", "FOB", ningbo());
     assert!(is_asked(&export, &second));
 
@@ -347,9 +353,7 @@ fn a_sale_warns_of_a_repeated_customer_number_and_of_a_start_at_the_customer() {
     let review = |call: Value| export.firm.call(call).to_string();
     for customer in ["FR", "CH"] {
         let party = json!({ "partner": export.firm.subject("partner", customer) });
-        let mut draft = json!({ "call": "order-draft", "purpose": "sale", "party": party });
-        assert_ne!(export.firm.call(draft.clone())["usual"]["incoterm"], "DAP");
-        draft["road_in_europe"] = json!(true);
+        let draft = json!({ "call": "order-draft", "purpose": "sale", "party": party });
         assert_eq!(export.firm.call(draft)["usual"]["incoterm"], "DAP");
     }
     export.sign(request("A", "FR", "PO-4471"));

@@ -158,19 +158,15 @@ pub(in crate::files) fn check_packing(
     context: &mut Context<'_>,
     row: &mut RowParser<'_>,
     input: &PackingInput,
-    takes_doubtful: bool,
 ) -> Result<()> {
     // The check of the document reports why it cannot be built.
-    let Ok(packing) = packing::unreviewed(context.workspace, input, takes_doubtful) else {
+    let Ok(packing) = packing::unreviewed(context.workspace, input) else {
         return Ok(());
     };
     if !packing.changes.is_empty() {
         warn_of_stock(context.workspace, row, input, &packing)?;
     }
     note_shortfalls(context, input, &packing.draws);
-    for country in &packing.assumed_origins {
-        context.state_default("origin", country);
-    }
     for lot in packing.younger {
         if ask(context, row, "younger-lot", &lot, "import.younger-lot-left") == Some(false) {
             row.add_error("", &lot, "import.younger-lot");

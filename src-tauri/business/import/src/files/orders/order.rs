@@ -355,7 +355,6 @@ impl NewOrder {
             },
             order: None,
             number: Some(self.number.clone()),
-            learn_series: None,
             party: Some(self.firm.who.clone()),
             lines: pricing.lines.into_iter().map(OrderLineInput::from).collect(),
             currency: stated.currency,

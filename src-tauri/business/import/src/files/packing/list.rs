@@ -119,11 +119,10 @@ fn build(
         }
         Ok(input)
     };
-    let takes_doubtful = context.file.options.ask_stock != Some(true);
     let planned = numbered(context.workspace)?;
-    stock_questions::check_packing(context, group.first(), &planned, takes_doubtful)?;
+    stock_questions::check_packing(context, group.first(), &planned)?;
     Ok(Box::new(move |workspace| {
-        Ok(packing::unreviewed(workspace, &numbered(workspace)?, takes_doubtful)?.changes)
+        Ok(packing::unreviewed(workspace, &numbered(workspace)?)?.changes)
     }))
 }
 

@@ -32,6 +32,15 @@ use workspace::query::{days, names};
 use workspace::records::details::{self, Change};
 use workspace::records::private::{PARTNER_NOTE, printed_note};
 
+/// Why an invoice is made.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Occasion {
+    /// The seller has entered it, and can answer questions.
+    Entered,
+    /// It follows a corrected packing, and changes nothing but its goods.
+    Repacked,
+}
+
 /// What is asked for.
 struct Request<'a> {
     workspace: &'a Workspace,
@@ -39,6 +48,7 @@ struct Request<'a> {
     about: &'a Subject,
     input: &'a BillingInput,
     replaced: Option<&'a Replaced>,
+    occasion: Occasion,
     /// The shipment that is invoiced, if it has no order.
     orderless: Option<without_order::Shipment>,
 }
@@ -190,6 +200,7 @@ pub(super) fn prepare(
     about: &Subject,
     input: &BillingInput,
     replaced: Option<&Replaced>,
+    occasion: Occasion,
 ) -> Result<Prepared> {
     let request = Request {
         workspace,
@@ -197,6 +208,7 @@ pub(super) fn prepare(
         about,
         input,
         replaced,
+        occasion,
         orderless: without_order::Shipment::find(workspace, about, replaced)?,
     };
     let (buyer, mut orders) = selection::choose(&request)?;
@@ -230,10 +242,7 @@ pub(super) fn prepare(
             .push(ErrorCode::BillingEarlyDay.at("due").with("expected", terms.earliest));
     }
     (draft.due, draft.departure) = (Some(due.to_string()), terms.departure);
-    if let Some(text) = terms
-        .undated
-        .filter(|_| input.due.is_none() && input.require_due == Some(true))
-    {
+    if let Some(text) = terms.undated.filter(|_| input.due.is_none()) {
         draft.due = None;
         let problem = ErrorCode::BillingDueNeeded.at("due").with("value", text);
         draft.problems.push(problem);

@@ -189,7 +189,8 @@ pub(super) fn choose(request: &Request<'_>) -> Result<(PartyRef, Vec<Basis>)> {
         }
     } else {
         add_order(request, &mut orders, first_order(request)?)?;
-        if request.input.combine == Some(true) {
+        let is_chosen = request.about.type_name() == "shipment" && request.input.source.is_some();
+        if !is_chosen {
             combine(request, &mut orders)?;
         }
     }

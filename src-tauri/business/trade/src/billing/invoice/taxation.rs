@@ -1,8 +1,8 @@
 //! Gives an EU seller's invoice its VAT treatment: as entered, as it was, as last entered for the customer, or as proposed.
 //! Where nothing can be proposed, it is asked for.
 
-use super::Request;
 use super::basis::Basis;
+use super::{Occasion, Request};
 use crate::billing::types::BillingDraft;
 use crate::billing::vat::case::{Route, is_in_vat_area};
 use crate::billing::vat::memory::{Choice, last_choice};
@@ -20,7 +20,6 @@ use std::collections::BTreeSet;
 use systems::shared::goods::{PartyRef, Place};
 use systems::shared::money::Bps;
 use systems::shared::order_terms::Incoterm;
-use workspace::context::is_strict;
 use workspace::query::{days, names, shipments};
 use workspace::reads::if_here;
 
@@ -254,7 +253,7 @@ impl Taxation {
         let known = earlier_choice(request, buyer, case, route.as_deref())?;
         let charged = charged_vat(request, orders);
         // A replacement keeps its amounts until the user asks otherwise.
-        let is_open = input.propose_vat == Some(true) && (request.carried_over().is_none() || charged.is_some());
+        let is_open = request.occasion == Occasion::Entered && (request.carried_over().is_none() || charged.is_some());
         let may_add_vat = input.vat.is_none() && (is_open || input.vat_treatment.is_some());
         let usual = known.as_ref().map(|known| known.treatment);
         let chosen = input
@@ -308,9 +307,7 @@ impl Taxation {
             routes,
         } = &self.facts;
         let proposed = self.supply.case.treatment();
-        // A replacement that another correction brings about has no form in which to answer.
-        let can_answer = request.replaced.is_none() || request.input.propose_vat == Some(true);
-        if self.supply.is_unknown.is_some() && can_answer && is_strict() {
+        if self.supply.is_unknown.is_some() && request.occasion == Occasion::Entered {
             draft.problems.push(ErrorCode::BillingVatNeeded.at("vat_treatment"));
         }
         draft.billed.supply = Some(self.supply);

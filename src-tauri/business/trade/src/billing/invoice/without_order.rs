@@ -3,12 +3,12 @@
 use super::Request;
 use super::edits::unless_zero;
 use super::taxation::RateChange;
-use crate::billing::check_amount;
 use crate::billing::lines::Whole;
 use crate::billing::query::invoice::MAX_BILLED;
 use crate::billing::query::orderless;
 use crate::billing::replaced::Replaced;
 use crate::billing::types::{Billed, BilledPart, BilledShipment, BillingDraft, BillingFee, BillingQuantity};
+use crate::billing::{DRAFT_CURRENCY, check_amount};
 use crate::packing::query::{orders_of, packing_list};
 use crate::pricing::{CommercialLine, Discount, Fee, FeeKind, Pricing};
 use crate::sales::query::customer_terms;
@@ -24,8 +24,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
-/// Proposed for a customer whose terms name no currency.
-const USUAL_CURRENCY: &str = "USD";
 const FREE: Discount = Discount::Rate(Bps(10_000));
 
 /// Goods that we have packed without an order, such as samples or replacements.
@@ -107,21 +105,25 @@ fn lines_of(request: &Request<'_>, entered: &[BillingQuantity]) -> Result<Vec<Co
     Ok(lines)
 }
 
-fn pricing(request: &Request<'_>, buyer: &PartyRef, rates: RateChange) -> Result<Pricing> {
+/// As entered, as on the replaced invoice, or as agreed with the customer.
+fn stated_currency(request: &Request<'_>, buyer: &PartyRef) -> Result<Option<String>> {
+    let kept = request.carried_over().map(|kept| &kept.currency);
+    match request.input.currency.as_ref().or(kept) {
+        Some(currency) => Ok(Some(currency.clone())),
+        None => Ok(customer_terms(request.workspace, buyer)?.and_then(|terms| terms.currency)),
+    }
+}
+
+fn pricing(request: &Request<'_>, currency: &str, rates: RateChange) -> Result<Pricing> {
     let input = request.input;
     let mut pricing = match request.carried_over() {
         Some(kept) => kept.calculation().to_pricing(),
         None => {
-            let agreed = customer_terms(request.workspace, buyer)?.and_then(|terms| terms.currency);
             let packed = request.orderless.as_ref().map(|shipment| shipment.lines.clone());
-            Pricing::plain(
-                agreed.as_deref().unwrap_or(USUAL_CURRENCY),
-                packed.unwrap_or_default(),
-                0,
-            )
+            Pricing::plain(currency, packed.unwrap_or_default(), 0)
         }
     };
-    pricing.currency = input.currency.clone().unwrap_or(pricing.currency);
+    currency.clone_into(&mut pricing.currency);
     pricing.discount = input.discount.map_or(pricing.discount, unless_zero);
     pricing.vat = rates.applied_to(input.vat.or(pricing.vat).filter(|vat| vat.rate.0 > 0));
     if let Some(entered) = &input.lines {
@@ -148,7 +150,11 @@ fn pricing(request: &Request<'_>, buyer: &PartyRef, rates: RateChange) -> Result
 /// Fills in the draft's amounts.
 pub(super) fn bill(request: &Request<'_>, buyer: &PartyRef, rates: RateChange, draft: &mut BillingDraft) -> Result<()> {
     let input = request.input;
-    let calculation = pricing(request, buyer, rates)?.calculate()?;
+    let currency = stated_currency(request, buyer)?;
+    if currency.is_none() {
+        draft.problems.push(ErrorCode::BillingCurrencyNeeded.at("currency"));
+    }
+    let calculation = pricing(request, currency.as_deref().unwrap_or(DRAFT_CURRENCY), rates)?.calculate()?;
     let whole = Whole {
         order: "",
         calculation: &calculation,

@@ -21,7 +21,6 @@ use stored::{Answered, Issues};
 use systems::KindId;
 use systems::shared::goods::{PartyRef, Quantity};
 use types::{GoodsIssue, IssueLine, UnshippedGoods};
-use workspace::context::is_strict;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
@@ -144,7 +143,7 @@ fn add_answer(
     Ok(warnings)
 }
 
-/// Adds the answer for an invoice that the steps issue, or an order that they close. A strict caller must give one
+/// Adds the answer for an invoice that the steps issue, or an order that they close. The caller must give one
 /// wherever the goods would otherwise count as gone.
 pub(crate) fn ask(
     workspace: &Workspace,
@@ -152,14 +151,13 @@ pub(crate) fn ask(
     subject: &Subject,
     answer: Option<&GoodsIssue>,
 ) -> Result<Vec<SigningEffect>> {
-    if answer.is_none() && !is_strict() {
-        return Ok(Vec::new());
-    }
     let sale = read_sale(workspace, subject, true)?;
     let open = unshipped(workspace, &sale)?;
     match answer {
         Some(answer) if !open.lines.is_empty() => add_answer(workspace, steps, (&sale, &open), answer),
-        None if open.has_left => Err(ErrorCode::GoodsIssueUnanswered.with("question", json!(open))),
+        None if open.has_left => Err(ErrorCode::GoodsIssueUnanswered
+            .at("goods")
+            .with("question", json!(open))),
         _ => Ok(Vec::new()),
     }
 }

@@ -15,7 +15,6 @@ use ledger::{Subject, Time};
 use systems::Payload;
 use systems::logistics::records::{Departed, Leg, Packed, ShipmentPlanned, count_packages};
 use systems::shared::goods::{EventTime, PartyRef};
-use workspace::context::{Strictness, with_strictness};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{end_of, parse_day, start_of, today};
@@ -76,8 +75,7 @@ pub(super) fn propose_lots(workspace: &Workspace, lines: &[IssueLine], day: &str
         made_by,
         taken: Vec::new(),
     };
-    // The origin of a new lot is asked only once that lot is wanted.
-    with_strictness(Strictness::Lenient, || loose::lots(workspace, goods))
+    loose::lots(workspace, goods)
 }
 
 /// The plan of a shipment of which only the two sides and the way are known.

@@ -1,7 +1,7 @@
 //! Reads a document's revisions beside its present data, and compares the two.
 
 use super::store::{self, Stored};
-use super::{differences, form, late_transport};
+use super::{differences, form};
 use crate::billing::query::bank::bank_accounts;
 use crate::billing::query::read_invoice;
 use crate::billing::types::BankStanding;
@@ -107,7 +107,7 @@ impl Document {
         self.revisions.iter().rfind(|revision| revision.rival == 0)
     }
 
-    pub(super) fn has_rival(&self) -> bool {
+    fn has_rival(&self) -> bool {
         self.revisions.last().is_some_and(|revision| revision.rival > 0)
     }
 
@@ -161,20 +161,6 @@ impl Document {
         let Some(issued) = self.in_force().and_then(|revision| self.content_of(revision)) else {
             return Ok(None);
         };
-        self.differences_from(builder, issued)
-    }
-
-    /// Whether a new revision would change nothing but transport details that were empty.
-    pub(super) fn lacks_only_transport(&self, builder: &Builder<'_>) -> Result<bool> {
-        let issued = self.in_force().and_then(|revision| self.content_of(revision));
-        let Some((mut issued, present)) = issued.zip(self.issuable()).filter(|_| !self.has_rival()) else {
-            return Ok(false);
-        };
-        late_transport::fill_in(&mut issued.consignment, &present.consignment);
-        Ok(self.differences_from(builder, issued)?.is_none() && self.differences(builder)?.is_some())
-    }
-
-    fn differences_from(&self, builder: &Builder<'_>, issued: Content) -> Result<Option<LocalText>> {
         let Some(mut revised) = self.revised(builder.pending.workspace)? else {
             return Ok(None);
         };

@@ -7,7 +7,6 @@ mod corrections;
 mod differences;
 mod document;
 mod form;
-mod late_transport;
 mod printing;
 mod store;
 

@@ -13,14 +13,10 @@ use ledger::Subject;
 use std::sync::{Mutex, PoisonError};
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
-use workspace::query::folder_age::predates_revisions;
 
 /// Which state of a document is printed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Wanted<'a> {
-    /// Like `InForce`. Scripts that are older than revisions enter the B/L number and print again, so in their folders
-    /// transport details that were empty give a new revision.
-    Unstated,
     /// The revision in force; the first is issued if there is none.
     InForce,
     /// A new revision, unless nothing differs.
@@ -34,8 +30,7 @@ pub enum Wanted<'a> {
 impl<'a> Wanted<'a> {
     pub fn parse(revision: Option<&'a str>) -> Self {
         match revision {
-            None => Self::Unstated,
-            Some("issued") => Self::InForce,
+            None | Some("issued") => Self::InForce,
             Some("next") => Self::Next,
             Some("draft") => Self::Draft,
             Some(label) => Self::Earlier(label),
@@ -70,14 +65,8 @@ pub fn print<T>(
     let builder = Builder::new(workspace);
     let mut printing = Printing::default();
     let mut documents = Vec::new();
-    let is_early_folder = wanted == Wanted::Unstated && predates_revisions(workspace)?;
     for (choice, subject) in papers {
         let mut document = Document::read(&builder, choice, subject)?;
-        let wanted = match wanted {
-            Wanted::Unstated if is_early_folder && document.lacks_only_transport(&builder)? => Wanted::Next,
-            Wanted::Unstated => Wanted::InForce,
-            stated => stated,
-        };
         // Alone, a first printing has the names of its record's time. In a set these times differ, so all take the present.
         let is_first_in_set = papers.len() > 1 && wanted == Wanted::InForce && document.in_force().is_none();
         let new = to_issue(&builder, &document, if is_first_in_set { Wanted::Next } else { wanted })?;
@@ -189,7 +178,7 @@ impl Printing {
     fn add(&mut self, builder: &Builder<'_>, document: &Document, wanted: Wanted<'_>) -> Result<()> {
         let revision = match wanted {
             Wanted::Draft => None,
-            Wanted::Unstated | Wanted::InForce | Wanted::Next => document.in_force(),
+            Wanted::InForce | Wanted::Next => document.in_force(),
             Wanted::Earlier(label) => {
                 let found = document.revisions.iter().find(|revision| revision.label() == label);
                 let found = found.filter(|revision| revision.stored.content().is_some());

@@ -49,7 +49,7 @@ export function OrderFormPage(props: FormPageProps) {
   const about = props.about ?? saved?.about ?? null;
   const purpose = PURPOSES[props.form.kind] ?? "sale";
   const detail = useSubject(about);
-  const proposed = useCall({ call: "order-draft", purpose, road_in_europe: true });
+  const proposed = useCall({ call: "order-draft", purpose });
   // A number from the cache may have been taken since.
   const { refetch } = proposed;
   const [number, setNumber] = useState<string>();

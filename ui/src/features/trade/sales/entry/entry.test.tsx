@@ -331,7 +331,8 @@ describe("commercial lines", () => {
       .toEqual({ partner: CUSTOMER });
     const input = await reviewedInput(transport);
     expect(input).toMatchObject({ ...repeated, purpose: "sale", party: { partner: CUSTOMER } });
-    expect([input?.number, input?.learn_series]).toEqual([undefined, true]);
+    expect(input).toBeDefined();
+    expect(input?.number).toBeUndefined();
     expect([input?.order, input?.freight, input?.terms?.letter_of_credit]).toEqual([undefined, undefined, undefined]);
   });
 

@@ -101,7 +101,6 @@ function useUsualTerms(
   const request = {
     call: "order-draft",
     purpose,
-    road_in_europe: true,
     party: party ? partyRef(party) : undefined,
   } as const;
   const query = useCall(request);
@@ -146,8 +145,6 @@ function useListed(form: ReturnType<typeof useOrderValues>, me: string, usual?: 
   });
   return { listed: useListedPrices(me, currency, usual !== undefined), listedCurrency };
 }
-
-const NEXT_IN_SERIES = { number: undefined, learn_series: true };
 
 /** Until a number is typed the form shows the next one, also in a resumed draft. Returns whether one is typed. */
 function useNextNumber({ values, setValues }: ReturnType<typeof useOrderValues>, next: string | undefined) {
@@ -230,7 +227,7 @@ export function useOrderForm(props: OrderFormProps) {
     }));
     return form.submit(async () => {
       if (assembled.problems.length > 0) return [];
-      const input = { ...assembled.input, order: order?.subject, ...(!isNumberTyped && NEXT_IN_SERIES) };
+      const input = { ...assembled.input, order: order?.subject, ...(!isNumberTyped && { number: undefined }) };
       const corrects = purpose === "change" || (order !== null && party !== idOf(order[side]));
       const articles = values.articles?.[seller ?? ""];
       const reviewed = await call({ call: corrects ? "order-correction-review" : "order-review", input, articles });
