@@ -87,13 +87,19 @@ pub fn find_problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<Us
     Ok(problems)
 }
 
-/// Signs payloads for submission in the given order. The openings of their private fields are stored, unless the records
-/// would be refused.
+/// Signs payloads for submission in the given order, and stores the openings of their private fields.
+///
+/// # Errors
+/// The first problem of records with private fields. Their openings are not kept, so they must never be submitted: the
+/// ledger may accept them a moment later, and their values would be lost.
 pub fn sign_payloads(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<Record>> {
     let identity = workspace.identity();
     let (drafts, salted) = compose_all(workspace, &identity, payloads, &[])?;
     let records = sign_all(workspace, &identity, &drafts)?;
-    if salted.iter().any(|fields| !fields.is_empty()) && find_problems(workspace, &records)?.is_empty() {
+    if salted.iter().any(|fields| !fields.is_empty()) {
+        if let Some(problem) = find_problems(workspace, &records)?.into_iter().next() {
+            return Err(problem);
+        }
         private::store_openings(workspace, &records, salted)?;
     }
     Ok(records)

@@ -8,15 +8,23 @@ use crate::testing::{self, TestFolder, product_payload};
 const FIRM: &str = "Veilchen Lampenwerk";
 const FIRM_STREET: &str = "Kobaltgasse 12";
 
-fn join_unlisted(network: &TestNetwork) -> Machine {
+fn unlisted_profile() -> Value {
+    json!({ "name": { "en": FIRM }, "country": "CN", "address": FIRM_STREET, "identifiers": [],
+        "roles": ["exporter"], "visibility": "unlisted" })
+}
+
+fn apply_unlisted(network: &TestNetwork) -> Machine {
     let folder = TestFolder::new();
-    let profile = json!({ "name": { "en": FIRM }, "country": "CN", "address": FIRM_STREET, "identifiers": [],
-        "roles": ["exporter"], "visibility": "unlisted" });
+    let profile = unlisted_profile();
     let invitation = STANDARD.encode(network.invitation.to_text());
     let app = folder.open();
     let set_up = json!({ "call": "set-up", "profile": profile, "passphrase": PASSPHRASE, "invitation": invitation });
     testing::call_ok(&app, set_up);
-    let firm = Machine::new(app, folder);
+    Machine::new(app, folder)
+}
+
+fn join_unlisted(network: &TestNetwork) -> Machine {
+    let firm = apply_unlisted(network);
     network.vote(&firm.party, "admitted");
     firm.wait_until_sent();
     firm
@@ -137,6 +145,21 @@ fn names_reach_those_who_need_them_and_so_does_an_erasure() {
     }
     verify(&carrier, &before);
     verify(&carrier, &evidence(&firm, &partner));
+}
+
+/// The admission may arrive a moment later. The record would then be accepted, and its sealed name lost for good.
+#[test]
+fn no_record_is_handed_out_without_its_sealed_values() {
+    let network = TestNetwork::new(1);
+    let applicant = apply_unlisted(&network);
+    let registration = json!({ "kind": "parties.registered.1", "body": { "profile": unlisted_profile() } });
+    let payloads = [serde_json::from_value(registration).unwrap()];
+    let firm = applicant.app().workspace().unwrap();
+    test_support::wait_until("it knows the rules", || {
+        firm.node.rule_status().current == systems::RuleSet::NEWEST
+    });
+    let signed = workspace::signing::sign::sign_payloads(&firm, &payloads);
+    assert_eq!(signed.unwrap_err().code, "alliance.not-a-member");
 }
 
 #[test]
