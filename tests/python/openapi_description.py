@@ -14,6 +14,7 @@ import yaml
 
 ROOT = Path(__file__).resolve().parents[2]
 DESCRIPTION = ROOT / "docs/reference/openapi.json"
+CALLS_PAGE = ROOT / "docs/reference/calls.md"
 GENERATOR = ROOT / "ui/node_modules/ts-json-schema-generator/bin/ts-json-schema-generator.js"
 EXAMPLE_PARTY = "did:key:z6MkhaXgBZDvotDkL5257faiztiGiC2QtKLGpbnnEGta2doK"
 PREFIX = "#/components/schemas/"
@@ -25,14 +26,14 @@ def ref(name: str) -> Schema:
     return {"$ref": PREFIX + name}
 
 
-def type_name(call: str) -> str:
-    return call.title().replace("-", "")
+def type_name(words: str) -> str:
+    return re.sub(r"[\W_]", "", words.title())
 
 
 def parts(schema: Schema) -> Iterator[Schema]:
     """A schema and those within it, without following references."""
     yield schema
-    inner = [schema.get("items"), schema.get("additionalProperties"), schema.get("x-reply")]
+    inner = [schema.get("items"), schema.get("additionalProperties")]
     inner += [*schema.get("properties", {}).values(), *schema.get("prefixItems", [])]
     for part in [*inner, *schema.get("anyOf", []), *schema.get("oneOf", [])]:
         if isinstance(part, dict):
@@ -51,7 +52,7 @@ def from_bindings(calls: list[str]) -> dict[str, Schema]:
     """The schemas of these calls, their replies, errors and the types in them, as JSON Schema 2020-12."""
     members = {"UserError": "UserError"}
     for call in calls:
-        members[f"{type_name(call)}Call"] = f'Extract<Call, {{ call: "{call}" }}>'
+        members[f"{type_name(call)}Request"] = f'Extract<Call, {{ call: "{call}" }}>'
         members[f"{type_name(call)}Reply"] = f'Replies["{call}"]'
     root = "export type Root = {" + "".join(f"{name}: {type_}," for name, type_ in members.items()) + "};"
     with tempfile.TemporaryDirectory() as folder:
@@ -108,38 +109,83 @@ def refine_request_type(name: str, schema: Schema, source: dict[str, Any]) -> No
             set_format(member, next((f for f, globs in formats if any(fnmatchcase(path, g) for g in globs)), None))
 
 
+def variant_name(variant: Schema) -> str:
+    """What tells one of a choice of objects from the others: its tag, or its only required member."""
+    tags = [member["const"] for member in variant["properties"].values() if "const" in member]
+    [name] = tags or variant["required"]
+    return type_name(name)
+
+
+def name_objects(schemas: dict[str, Schema], name: str, schema: Schema) -> None:
+    """Makes each object within a schema a component. Generators invent names for inline objects, or drop them."""
+    inner = [(name + type_name(key), member) for key, member in schema.get("properties", {}).items()]
+    inner += [(f"{name}Item", schema.get("items")), (f"{name}Value", schema.get("additionalProperties"))]
+    options = [*schema.get("anyOf", []), *schema.get("oneOf", [])]
+    is_choice = sum("properties" in option for option in options) > 1
+    inner += [(name + (variant_name(one) if is_choice and "properties" in one else ""), one) for one in options]
+    for part_name, part in inner:
+        if not isinstance(part, dict):
+            continue
+        name_objects(schemas, part_name, part)
+        if part.get("type") == "object":
+            assert part_name not in schemas, f"two schemas are named {part_name}"
+            schemas[part_name] = {key: part.pop(key) for key in list(part) if key != "description"}
+            part |= ref(part_name)
+
+
+def operation(call: str, description: str, schemas: dict[str, Schema], source: dict[str, Any]) -> dict[str, Any]:
+    examples = {
+        title.replace(" ", "-"): {"value": {key: value for key, value in example.items() if key != "call"}}
+        for title, example in source["examples"].items()
+        if example["call"] == call
+    }
+    request = {"schema": ref(f"{type_name(call)}Request"), "examples": examples}
+    # A reply that has a name of its own, such as `Review`, goes by that.
+    reply = f"{type_name(call)}Reply"
+    content = {"application/json": {"schema": schemas[reply] if "$ref" in schemas[reply] else ref(reply)}}
+    general = source["document"]["paths"]["/call"]["post"]
+    return {
+        "operationId": call.replace("-", "_"),
+        "description": description,
+        "parameters": general["parameters"],
+        "requestBody": {"required": True, "content": {"application/json": request}},
+        "responses": general["responses"] | {"200": {"description": "The reply.", "content": content}},
+    }
+
+
 def generate() -> str:
     text = Path(__file__).with_name("openapi_source.yaml").read_text("utf-8")
     source = yaml.safe_load(re.sub(r"\bUS\b", EXAMPLE_PARTY, text))
-    calls = {example["call"]: type_name(example["call"]) for example in source["examples"].values()}
-    schemas = from_bindings(list(calls))
+    requests = {example["call"]: f"{type_name(example['call'])}Request" for example in source["examples"].values()}
+    schemas = from_bindings(list(requests))
     payloads = [one for one in schemas["Payload"]["anyOf"] if one["properties"]["kind"]["const"] in source["kinds"]]
     schemas["Payload"] = {"oneOf": payloads}
-    for name in reachable(schemas, [f"{name}Call" for name in calls.values()]):
+    for name in requests.values():
+        del schemas[name]["properties"]["call"]
+        schemas[name]["required"].remove("call")
+    for name in reachable(schemas, list(requests.values())):
         refine_request_type(name, schemas[name], source)
     for name, schema in source["schemas"].items():
         schemas[name] = schemas.get(name, {}) | schema
     payloads.append(ref("OtherPayload"))
     schemas["OtherPayload"]["properties"]["kind"]["not"] = {"enum": source["kinds"]}
-
-    reference = (ROOT / "docs/reference/calls.md").read_text("utf-8")
-    summaries = dict(re.findall(r"^### `(.+)`\n\n(.+)", reference, re.MULTILINE))
-    for call, name in calls.items():
-        schemas[f"{name}Call"] |= {"description": summaries[call], "x-reply": ref(f"{name}Reply")}
-        schemas[f"{name}Call"]["properties"] |= {flag: ref(target) for flag, target in source["flags"].items()}
-    mapping = {call: f"{PREFIX}{name}Call" for call, name in calls.items()}
-    schemas["Call"] = {
-        "oneOf": [{"$ref": target} for target in mapping.values()],
-        "discriminator": {"propertyName": "call", "mapping": mapping},
-    }
-    schemas["Reply"] = {"anyOf": [ref(f"{name}Reply") for name in calls.values()]}
+    schemas["UserError"]["properties"] |= source["error_members"]
+    schemas["UserError"]["required"].append("message")
+    schemas["Call"]["properties"]["call"]["enum"] = sorted(requests)
 
     document = source["document"]
-    document["paths"]["/call"]["post"]["requestBody"]["content"]["application/json"]["examples"] = {
-        title.replace(" ", "-"): {"value": example} for title, example in source["examples"].items()
-    }
-    used = reachable(schemas, ["Call", "Reply", "UserError", "Event"])
-    document["components"]["schemas"] = {name: schemas[name] for name in used}
+    descriptions = dict(re.findall(r"^### `(.+)`\n\n(.+)", CALLS_PAGE.read_text("utf-8"), re.MULTILINE))
+    paths = {}
+    for call, name in requests.items():
+        schemas[name]["properties"] |= {flag: ref(target) for flag, target in source["flags"].items()}
+        paths[f"/call/{call}"] = {"post": operation(call, descriptions[call], schemas, source)}
+    document["paths"] = paths | document["paths"]
+    document["x-example-order"] = [title.replace(" ", "-") for title in source["examples"]]
+
+    roots = sorted(set(re.findall(rf"{PREFIX}(\w+)", json.dumps(document))))
+    for name in reachable(schemas, roots):
+        name_objects(schemas, name, schemas[name])
+    document["components"]["schemas"] = {name: schemas[name] for name in reachable(schemas, roots)}
     return json.dumps(document, ensure_ascii=False, indent=2) + "\n"
 
 

@@ -23,7 +23,7 @@ fn visit_lots(value: &mut Value, visit: &mut impl FnMut(&mut String)) {
 /// The lots that the records of a request make. Its later records mean these.
 fn made_in(request: &Value, us: &Party) -> BTreeSet<Subject> {
     let values = request.get("payloads").and_then(Value::as_array).into_iter().flatten();
-    let payloads = values.filter_map(|value| base::json::from_value::<Payload>(value.clone()).ok());
+    let payloads = values.filter_map(|value| workspace::call::read::<Payload>(value.clone()).ok());
     payloads.flat_map(|payload| made_goods(&payload, us)).collect()
 }
 

@@ -13,7 +13,7 @@ export type Language = keyof typeof LANGUAGES;
 const CATALOGUE_FILES = import.meta.glob<Messages>(
   [
     "../../../locales/*/*/*.json",
-    "!../../../locales/*/{cli/terminal,customs/checks,import/report,goods/passport-page,goods/verifier,print/pdf}.json",
+    "!../../../locales/*/{app/http,cli/terminal,customs/checks,import/report,goods/passport-page,goods/verifier,print/pdf}.json",
   ],
   { import: "default" },
 );

@@ -4,14 +4,14 @@
 //! resolves to 127.0.0.1), so such a page never learns the token.
 
 use super::app::App;
+use super::endpoint_errors::refuse;
 use axum::Router;
-use axum::body::to_bytes;
 use axum::extract::State;
-use axum::http::{HeaderValue, StatusCode, Uri, header};
+use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use axum::middleware::{self, Next};
 use axum::response::sse::{Event, Sse};
 use axum::response::{IntoResponse, Response};
-use axum::routing::{get, post};
+use axum::routing::get;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
 use futures_core::Stream;
@@ -31,8 +31,6 @@ use tokio::sync::{Semaphore, broadcast};
 
 /// The header that carries the token.
 pub const TOKEN_HEADER: &str = "x-sealroad-token";
-/// Maximum request size: a 64 MiB file as base64, plus overhead.
-const MAX_REQUEST_BYTES: usize = 96 * 1024 * 1024;
 
 /// Maximum concurrent connections; a browser needs about seven.
 const MAX_CONNECTIONS: usize = 128;
@@ -96,8 +94,8 @@ impl Endpoint {
             events,
         };
         let router = Router::new()
-            .route("/call", post(handle_call))
             .route("/events", get(stream_events))
+            .merge(super::endpoint_calls::routes())
             .merge(super::endpoint_epcis::routes())
             .with_state(state)
             .merge(pages);
@@ -219,56 +217,21 @@ pub(super) fn is_valid_token(state: &ServerState, presented: &str) -> bool {
     presented.len() == token.len() && presented.iter().zip(token).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
 }
 
-/// The response for a body that timed out or exceeds 96 MiB.
-fn payload_too_large(error: &UserError) -> Response {
-    (StatusCode::PAYLOAD_TOO_LARGE, axum::Json(json!(error))).into_response()
-}
-
-fn unauthorized_response() -> Response {
-    (
-        StatusCode::UNAUTHORIZED,
-        axum::Json(json!(UserError::new(ErrorCode::WrongToken))),
-    )
-        .into_response()
-}
-
-/// Handles an API call. The token is checked before any of the body is read.
-async fn handle_call(State(state): State<ServerState>, request: axum::extract::Request) -> Response {
-    let presented = request
-        .headers()
-        .get(TOKEN_HEADER)
-        .and_then(|value| value.to_str().ok());
-    if !is_valid_token(&state, presented.unwrap_or_default()) {
-        return unauthorized_response();
-    }
-    let body = match tokio::time::timeout(BODY_TIMEOUT, to_bytes(request.into_body(), MAX_REQUEST_BYTES)).await {
-        Ok(Ok(body)) => body,
-        Ok(Err(error)) => return payload_too_large(&ErrorCode::BadCall.with("what", error)),
-        Err(late) => return payload_too_large(&ErrorCode::BadCall.with("what", late)),
-    };
-    let answered = tokio::task::spawn_blocking(move || {
-        let request = serde_json::from_slice(&body).map_err(|error| json!(ErrorCode::BadCall.with("what", error)))?;
-        state.app.call(request)
-    });
-    match answered.await {
-        Ok(Ok(reply)) => axum::Json(reply).into_response(),
-        Ok(Err(error)) => (StatusCode::UNPROCESSABLE_ENTITY, axum::Json(error)).into_response(),
-        Err(stop) => {
-            let error = ErrorCode::ProgramFault.with("what", stop);
-            (StatusCode::INTERNAL_SERVER_ERROR, axum::Json(json!(error))).into_response()
-        }
-    }
-}
-
 /// Changes, as server-sent events. A browser cannot set a header here, so the token is in the query.
-async fn stream_events(State(state): State<ServerState>, uri: Uri) -> Response {
+async fn stream_events(State(state): State<ServerState>, uri: Uri, headers: HeaderMap) -> Response {
     let presented = uri
         .query()
         .unwrap_or_default()
         .split('&')
         .find_map(|pair| pair.strip_prefix("token="));
     if !is_valid_token(&state, presented.unwrap_or_default()) {
-        return unauthorized_response();
+        return refuse(
+            state.app,
+            headers,
+            StatusCode::UNAUTHORIZED,
+            ErrorCode::WrongToken.into(),
+        )
+        .await;
     }
     let mut events = state.events.subscribe();
     let (sender, receiver) = unbounded_channel();

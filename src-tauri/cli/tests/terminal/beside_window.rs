@@ -149,6 +149,29 @@ fn a_locked_window_refuses_all_but_the_progress_of_a_started_import() {
 }
 
 #[test]
+fn a_public_call_has_its_own_path_behind_the_same_guards() {
+    let folder = TempFolder::new("window");
+    let window = window_with_firm(&folder);
+    window.call(json!({ "call": "protect" })).unwrap();
+    allow(&window, true).unwrap();
+    let address = published(&folder).unwrap();
+    let assert_answer = |address: &(String, String), route: &str, status: &str, words: &str| {
+        let response = send(address, route, "{}");
+        let is_expected = response.starts_with(&format!("HTTP/1.1 {status}")) && response.contains(words);
+        assert!(is_expected, "{route}: {response}");
+    };
+    assert_answer(&address, "POST /call/session", "200", "Lamps");
+    assert_answer(&address, "POST /call/home", "404", "bad-call");
+    assert_answer(&address, "POST /call/unlock", "422", "window-only");
+    let guessed = (address.0.clone(), "0".repeat(64));
+    assert_answer(&guessed, "POST /call/session", "401", "wrong-token");
+    let foreign = "POST /call/session HTTP/1.1\r\norigin: http://example.com\r\nx-rest:";
+    assert_answer(&address, foreign, "403", "wrong origin");
+    window.call(json!({ "call": "lock" })).unwrap();
+    assert_answer(&address, "POST /call/session", "422", "window-locked");
+}
+
+#[test]
 fn a_script_neither_sets_up_a_firm_nor_reaches_the_sample() {
     let folder = TempFolder::new("window");
     std::fs::create_dir(folder.join("data")).unwrap();

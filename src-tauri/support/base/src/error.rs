@@ -1,6 +1,6 @@
 //! The user-facing error type: a code that is translated into three languages, never a library's message.
 
-use crate::i18n::{self, Language};
+use crate::i18n::{self, Interface, Language};
 use node::NodeError;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -1065,6 +1065,16 @@ impl UserError {
     /// The localised message.
     #[must_use]
     pub fn message(&self, language: Language) -> String {
+        self.message_for(language, Interface::Terminal)
+    }
+
+    /// The localised message for a client of the HTTP API, which has no use for the terminal's options.
+    #[must_use]
+    pub fn http_message(&self, language: Language) -> String {
+        self.message_for(language, Interface::Http)
+    }
+
+    fn message_for(&self, language: Language, interface: Interface) -> String {
         let mut values = self.values.clone();
         if let Some(field) = &self.field {
             values.entry("field".to_owned()).or_insert_with(|| field.clone());
@@ -1074,7 +1084,7 @@ impl UserError {
             Some(outcome) => format!("{}-{outcome}", self.code),
             None => self.code.clone(),
         };
-        i18n::format_message(language, &code, &values)
+        i18n::format_for(language, interface, &code, &values)
     }
 }
 

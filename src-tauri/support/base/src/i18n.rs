@@ -28,6 +28,18 @@ impl Language {
         }
     }
 
+    /// The supported language that an `Accept-Language` header prefers, if it names any (RFC 9110, 12.5.4).
+    #[must_use]
+    pub fn from_accept_language(header: &str) -> Option<Self> {
+        let ranges = accept_language::parse_with_quality(header);
+        let mut accepted = ranges.iter().filter(|(_, quality)| *quality > 0.0);
+        accepted.find_map(|(range, _)| {
+            let primary = range.split('-').next()?;
+            let mut supported = [Self::En, Self::Zh, Self::De].into_iter();
+            supported.find(|language| language.tag().eq_ignore_ascii_case(primary))
+        })
+    }
+
     /// Returns the language tag used in calls.
     pub const fn tag(self) -> &'static str {
         match self {
@@ -92,6 +104,7 @@ type Source = fn() -> std::io::Result<Cow<'static, str>>;
 
 /// The files that the core reads, each in the order of [`Language`].
 const CATALOG_SOURCES: &[[Source; 3]] = &areas![
+    "app/http",
     "app/protection",
     "app/updates",
     "base/common",
@@ -187,16 +200,28 @@ pub fn catalog(language: Language) -> &'static BTreeMap<String, String> {
     })
 }
 
-/// Finds the text for a key or an error code. `cli.<code>` replaces the UI's text of an error where the terminal
-/// needs other words: a flag, a command or a technical cause.
-fn find_template(language: Language, code: &str) -> Option<&'static String> {
+/// Where a message is read. `cli.<code>` or `http.<code>` replaces the UI's text of an error where that interface needs
+/// other words: a flag, a call or a technical cause.
+#[derive(Clone, Copy)]
+pub(crate) enum Interface {
+    Terminal,
+    Http,
+}
+
+/// Finds the text for a key or an error code.
+fn find_template(language: Language, interface: Interface, code: &str) -> Option<&'static String> {
     let reason = code.replacen("import.", "import.reasons.", 1);
     let keys = [
-        format!("cli.{code}"),
+        match interface {
+            Interface::Terminal => format!("cli.{code}"),
+            Interface::Http => format!("http.{code}"),
+        },
         format!("rules.{code}"),
         format!("errors.{code}"),
         reason,
         code.to_owned(),
+        // The window never shows some errors, so they have only this text.
+        format!("cli.{code}"),
     ];
     keys.iter().find_map(|key| catalog(language).get(key))
 }
@@ -204,7 +229,16 @@ fn find_template(language: Language, code: &str) -> Option<&'static String> {
 /// Formats the message for `code` with its values. An unknown code is shown as it is, followed by its values.
 #[must_use]
 pub fn format_message(language: Language, code: &str, values: &BTreeMap<String, String>) -> String {
-    let Some(template) = find_template(language, code) else {
+    format_for(language, Interface::Terminal, code, values)
+}
+
+pub(crate) fn format_for(
+    language: Language,
+    interface: Interface,
+    code: &str,
+    values: &BTreeMap<String, String>,
+) -> String {
+    let Some(template) = find_template(language, interface, code) else {
         let values: Vec<String> = values.iter().map(|(name, value)| format!("{name}: {value}")).collect();
         return if values.is_empty() {
             code.to_owned()
@@ -305,7 +339,9 @@ mod tests {
             }
         }
         assert!(keys.len() > 100);
-        keys.retain(|key| !key.ends_with(['.', '}']) && find_template(Language::En, key).is_none());
+        keys.retain(|key| {
+            !key.ends_with(['.', '}']) && find_template(Language::En, Interface::Terminal, key).is_none()
+        });
         assert!(keys.is_empty(), "{keys:?}");
     }
 

@@ -1,5 +1,6 @@
 //! Declares calls. Requests and replies are JSON; files are base64.
 
+use crate::call_times;
 use crate::local::trusted_networks::TrustStore;
 use crate::open_ledger::Workspace;
 use base::error::{Result, UserError};
@@ -52,13 +53,19 @@ pub fn call_name(function: &str) -> String {
     function.replace('_', "-")
 }
 
+/// Reads a request, or a part of one. Its times may have any form of RFC 3339.
+pub fn read<T: DeserializeOwned>(request: Value) -> Result<T> {
+    let request = call_times::normalise(request, |value| base::json::from_value::<T>(value).is_ok());
+    base::json::from_value(request).map_err(base::json::bad_call)
+}
+
 /// Parses first, so that a malformed request is reported as such even without a ledger.
 pub fn answer<C: Context + ?Sized, Request: DeserializeOwned, Reply: Serialize>(
     host: &dyn Host,
     members: Value,
     handler: fn(&C, Request) -> Result<Reply>,
 ) -> Result<Value> {
-    let request = base::json::from_value(members).map_err(base::json::bad_call)?;
+    let request = read(members)?;
     C::with(host, |context| {
         serde_json::to_value(handler(context, request)?).map_err(UserError::bad_reply)
     })

@@ -12,6 +12,7 @@ pub mod alias;
 pub mod attachments;
 pub mod backup;
 pub mod call;
+mod call_times;
 pub mod context;
 pub mod destination;
 pub mod device;

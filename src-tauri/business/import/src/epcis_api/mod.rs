@@ -53,7 +53,7 @@ impl Request {
     }
 
     fn language(&self) -> Language {
-        Language::from_locale(self.header("accept-language"))
+        Language::from_accept_language(self.header("accept-language")).unwrap_or_default()
     }
 
     /// The absolute URL of a path. Clients resolve relative ones against their base path, which would repeat ours.
