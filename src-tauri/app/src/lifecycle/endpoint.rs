@@ -219,12 +219,9 @@ pub(super) fn is_valid_token(state: &ServerState, presented: &str) -> bool {
 
 /// Changes, as server-sent events. A browser cannot set a header here, so the token is in the query.
 async fn stream_events(State(state): State<ServerState>, uri: Uri, headers: HeaderMap) -> Response {
-    let presented = uri
-        .query()
-        .unwrap_or_default()
-        .split('&')
-        .find_map(|pair| pair.strip_prefix("token="));
-    if !is_valid_token(&state, presented.unwrap_or_default()) {
+    let mut query = form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes());
+    let (_, presented) = query.find(|(name, _)| name == "token").unwrap_or_default();
+    if !is_valid_token(&state, &presented) {
         return refuse(
             state.app,
             headers,

@@ -44,7 +44,7 @@ impl UpdateSource {
         let beside = std::env::current_exe().map(|program| program.with_file_name(SOURCE_FILE));
         if let Some(path) = beside.ok().filter(|path| path.exists()) {
             let bytes = read_file(&path)?;
-            let file: SourceFile = serde_json::from_slice(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(&bytes))
+            let file: SourceFile = serde_json::from_slice(formats::text::without_bom(&bytes))
                 .map_err(|error| ErrorCode::UpdateSource.at(SOURCE_FILE).with("value", error))?;
             return Self::new(&file.url, &file.key);
         }

@@ -120,11 +120,11 @@ fn score(context: &CliContext, args: &ScoreArgs) -> Result<u8> {
     let mut header = vec!["Declaration ID".to_owned(), "score".to_owned()];
     if args.explain {
         header.push("baseline".to_owned());
-        header.extend(model.term_names().iter().map(|name| csv::field(name, ',')));
+        header.extend(model.term_names().iter().map(ToString::to_string));
     }
-    let mut lines = vec![header.join(",")];
+    let mut lines = vec![header];
     for (id, score) in table.ids(args.id.as_deref())?.iter().zip(model.score(&table)) {
-        let mut cells = vec![csv::field(id, ','), score.total.to_string()];
+        let mut cells = vec![id.to_string(), score.total.to_string()];
         if args.explain {
             cells.extend(
                 [&model.baseline]
@@ -133,8 +133,10 @@ fn score(context: &CliContext, args: &ScoreArgs) -> Result<u8> {
                     .map(ToString::to_string),
             );
         }
-        lines.push(cells.join(","));
+        lines.push(cells);
     }
-    outln!("{}", lines.join("\n"));
+    for line in csv::write(lines, ',', csv::Quoting::Necessary)?.lines() {
+        outln!("{line}");
+    }
     Ok(0)
 }

@@ -5,7 +5,7 @@ use crate::output::{errln, outln};
 use crate::{CliContext, print_output};
 use app::{ErrorCode, Result};
 use clap::Args;
-use parcels::after_sale::money_text;
+use formats::currencies::money_text;
 use parcels::after_sale::types::{ParcelErasure, ParcelRetention, ParcelReturn, ParcelReturnReason, ParcelReturns};
 use serde_json::{Value, json};
 use systems::shared::money::minor_digits;

@@ -291,7 +291,8 @@ fn serve_head(node: &Node, with_takeover: bool) -> Result<Reply> {
     Ok(Reply::whole(body))
 }
 
-/// The value of a query parameter, not unescaped: numbers and subjects need no escaping.
+/// The value of a query parameter as it is written. This is no form encoding: the `%20` in a subject is part of its
+/// name, and peers send it as it is.
 pub fn query_param<'a>(query: &'a str, name: &str) -> Option<&'a str> {
     query
         .split('&')

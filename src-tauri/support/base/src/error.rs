@@ -362,6 +362,8 @@ error_codes! {
     ImportDamaged = "import.damaged",
     ImportEmpty = "import.empty",
     ImportEncoding = "import.encoding",
+    ImportEncodingUnsure = "import.encoding-unsure",
+    ImportSeparator = "import.separator",
     ImportFailed = "import.failed",
     ImportFormatOpen = "import.format-open",
     ImportFieldTwice = "import.field-twice",

@@ -4,6 +4,7 @@ use crate::spelling::is_han;
 use crate::vocabulary::split_lines;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
+use systems::shared::money::minor_digits;
 
 const MINUS: [char; 3] = ['-', '−', '–'];
 
@@ -184,6 +185,13 @@ pub fn split_per(text: &str) -> (&str, &str) {
 /// The likeliest ISO 4217 code of a text that holds only a currency.
 pub fn parse(text: &str) -> Option<String> {
     Currency::parse(text).map(|currency| currency.likeliest().to_owned())
+}
+
+/// An amount in minor units for an error, a report or the terminal: `EUR 1200.50`. It has no grouping, so that it reads
+/// alike in every language.
+pub fn money_text(amount: i64, currency: &str) -> String {
+    let number = rust_decimal::Decimal::new(amount, minor_digits(currency).into());
+    format!("{currency} {number}")
 }
 
 #[cfg(test)]

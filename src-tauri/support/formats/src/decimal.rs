@@ -1,119 +1,111 @@
-//! An exact fixed-point decimal for the amounts, masses and quantities in trade documents.
+//! The decimal number of amounts, masses and quantities in trade documents: `rust_decimal`, kept to six decimals.
 
+use rust_decimal::RoundingStrategy::MidpointAwayFromZero;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::iter::Sum;
 use std::ops::{Add, Sub};
 use ts_rs::TS;
 
-/// An exact number with up to six decimals: prices in China's messages have five, and `20.5` is never 20.499999. It is
-/// a string in JSON, since scripts read numbers as floats.
+/// An exact number with up to six decimals: prices in China's messages have five. It is a string in JSON, since scripts
+/// read numbers as floats. Overflow saturates at a value that equals no valid number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(try_from = "String", into = "String")]
 #[ts(type = "string")]
-pub struct Decimal(i128);
+pub struct Decimal(rust_decimal::Decimal);
 
 /// Not a number of this form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not a number with at most 14 digits before the point and 6 behind it")]
 pub struct DecimalError;
 
-const FRACTION_DIGITS: usize = 6;
-const SCALE: i128 = 1_000_000;
+const WHOLE_DIGITS: usize = 14;
+const FRACTION_DIGITS: u32 = 6;
 
 impl Decimal {
     /// Zero.
-    pub const ZERO: Self = Self(0);
+    pub const ZERO: Self = Self(rust_decimal::Decimal::ZERO);
 
     /// Reads `-12.5`, `200` or `0.00001`: a point, no commas, no exponent.
     ///
     /// # Errors
     /// For any other text.
     pub fn parse(text: &str) -> Result<Self, DecimalError> {
-        let (negative, number) = text
-            .trim()
-            .strip_prefix('-')
-            .map_or((false, text.trim()), |rest| (true, rest));
-        let (whole, part) = number.split_once('.').unwrap_or((number, "0"));
-        // Trailing zeros after the sixth decimal are ignored.
-        let part = part
-            .get(..FRACTION_DIGITS)
-            .filter(|_| part[FRACTION_DIGITS..].chars().all(|c| c == '0'))
-            .unwrap_or(part);
-        let digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-        if !digits(whole) || !digits(part) || whole.len() > 14 || part.len() > FRACTION_DIGITS {
+        let text = text.trim();
+        // The library also takes `+1`, `.5` and `1_000`, which no customs format allows.
+        let unsigned = text.strip_prefix('-').unwrap_or(text);
+        let (whole, part) = unsigned.split_once('.').unwrap_or((unsigned, "0"));
+        let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+        let decimals = part.trim_end_matches('0').len();
+        if !is_digits(whole) || !is_digits(part) || whole.len() > WHOLE_DIGITS || decimals > FRACTION_DIGITS as usize {
             return Err(DecimalError);
         }
-        let millionths: i128 = format!("{whole}{part:0<FRACTION_DIGITS$}")
-            .parse()
-            .map_err(|_| DecimalError)?;
-        Ok(Self(if negative { -millionths } else { millionths }))
+        text.parse().map(Self::truncated).map_err(|_| DecimalError)
+    }
+
+    /// Drops what follows the sixth decimal.
+    fn truncated(number: rust_decimal::Decimal) -> Self {
+        Self(number.trunc_with_scale(FRACTION_DIGITS).normalize())
     }
 
     /// Converts from minor units such as cents or grams, of which 10^`digits` make one.
     #[must_use]
     pub fn from_minor(amount: i64, digits: u32) -> Self {
-        Self(i128::from(amount) * SCALE / 10_i128.pow(digits.min(6)))
+        Self(rust_decimal::Decimal::new(amount, digits.min(FRACTION_DIGITS)))
     }
 
     /// Converts to minor units, rounded half away from zero; `None` beyond 2^63.
     #[must_use]
     pub fn to_minor(self, digits: u32) -> Option<i64> {
-        let unit = SCALE / 10_i128.pow(digits.min(6));
-        i64::try_from(self.0.saturating_abs().saturating_add(unit / 2) / unit * self.0.signum()).ok()
+        let mut number = self.rounded(digits).0;
+        number.rescale(digits.min(FRACTION_DIGITS));
+        number.mantissa().try_into().ok()
     }
 
     /// Rounds to `digits` decimals, half away from zero.
     #[must_use]
     pub fn rounded(self, digits: u32) -> Self {
-        let unit = SCALE / 10_i128.pow(digits.min(6));
-        Self(self.0.saturating_abs().saturating_add(unit / 2) / unit * unit * self.0.signum())
+        Self(self.0.round_dp_with_strategy(digits, MidpointAwayFromZero))
     }
 
-    /// Multiplies, truncating after six decimals. Overflow saturates at a value that equals no valid number.
+    /// Multiplies, truncating after six decimals.
     #[must_use]
     pub fn times(self, other: Self) -> Self {
-        Self(self.0.saturating_mul(other.0) / SCALE)
+        Self::truncated(self.0.saturating_mul(other.0))
     }
 
-    /// Scales by `part / whole`; unchanged if `whole` is zero.
+    /// Scales by `part / whole`, truncating after six decimals; unchanged if `whole` is zero.
     #[must_use]
     pub fn pro_rata(self, part: Self, whole: Self) -> Self {
+        if part == whole {
+            return self;
+        }
         let share = self.0.saturating_mul(part.0).checked_div(whole.0);
-        Self(share.filter(|_| part != whole).unwrap_or(self.0))
+        share.map_or(self, Self::truncated)
     }
 
     /// The absolute value.
     #[must_use]
-    pub const fn abs(self) -> Self {
-        Self(self.0.saturating_abs())
+    pub fn abs(self) -> Self {
+        Self(self.0.abs())
     }
 
     /// The absolute difference.
     #[must_use]
     pub fn abs_diff(self, other: Self) -> Self {
-        Self(self.0.saturating_sub(other.0).saturating_abs())
+        (self - other).abs()
     }
 
     /// The unit of its last digit, if that is smaller than `unit`.
     #[must_use]
     pub fn last_digit_unit(self, unit: Self) -> Self {
-        let mut finest = unit.0.max(1);
-        while finest > 1 && self.0 % finest != 0 {
-            finest /= 10;
-        }
-        Self(finest)
+        Self::from_minor(1, self.0.normalize().scale()).min(unit)
     }
 }
 
 impl fmt::Display for Decimal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let digits = format!("{:0>7}", self.0.unsigned_abs());
-        let (whole, part) = digits.split_at(digits.len() - FRACTION_DIGITS);
-        let part = part.trim_end_matches('0');
-        let sign = if self.0 < 0 { "-" } else { "" };
-        let point = if part.is_empty() { "" } else { "." };
-        write!(f, "{sign}{whole}{point}{part}")
+        write!(f, "{}", self.0.normalize())
     }
 }
 
@@ -133,7 +125,7 @@ impl From<Decimal> for String {
 
 impl From<u32> for Decimal {
     fn from(number: u32) -> Self {
-        Self(i128::from(number) * SCALE)
+        Self(number.into())
     }
 }
 
@@ -219,6 +211,14 @@ mod tests {
         );
         assert_eq!(minor("99999999999999", 6), None);
         assert_eq!(Decimal::from_minor(1_250, 3).to_string(), "1.25");
+    }
+
+    #[test]
+    fn products_and_shares_are_truncated() {
+        let number = |text: &str| Decimal::parse(text).unwrap();
+        assert_eq!(number("0.999999").times(number("-0.9")), number("-0.899999"));
+        assert_eq!(number("2").pro_rata(number("1"), number("3")), number("0.666666"));
+        assert_eq!(number("-0.000001").times(number("0.5")).to_string(), "0");
     }
 
     #[test]

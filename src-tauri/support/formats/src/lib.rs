@@ -38,6 +38,7 @@ pub mod status_words;
 pub mod table;
 pub mod tariff;
 pub mod tax_numbers;
+pub mod text;
 pub mod text_table;
 pub mod totals;
 pub mod units;

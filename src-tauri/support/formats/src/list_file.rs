@@ -1,6 +1,6 @@
 //! Writes a list as a workbook or as CSV. Users' text never becomes a formula.
 
-use crate::csv::{looks_like_formula, push_row, quoted};
+use crate::csv::{self, Quoting, looks_like_formula};
 use crate::spelling::is_han;
 use base::i18n::Language;
 use chrono::{Datelike as _, NaiveDate};
@@ -95,22 +95,19 @@ fn write_cell(worksheet: &mut Worksheet, row: u32, column: u16, cell: &Cell) -> 
 
 /// CSV as Excel opens it in this language: UTF-8 with a byte order mark, and in German semicolons and decimal commas.
 /// Text that would start a formula gets an apostrophe, which the import removes.
-pub fn csv(sheet: &Sheet, language: Language) -> Vec<u8> {
+pub fn csv(sheet: &Sheet, language: Language) -> base::error::Result<Vec<u8>> {
     let (separator, mark) = if language == Language::De {
         (';', ",")
     } else {
         (',', ".")
     };
     let field = |cell: &Cell| match cell {
-        Cell::Text(text) if looks_like_formula(text) => quoted(&format!("'{text}")),
-        Cell::Text(text) => quoted(text),
+        Cell::Text(text) if looks_like_formula(text) => format!("'{text}"),
         Cell::Number(digits) => digits.replace('.', mark),
         other => other.text(),
     };
     let headers: Vec<Cell> = sheet.headers.iter().cloned().map(Cell::Text).collect();
-    let mut text = "\u{feff}".to_owned();
-    for cells in std::iter::once(&headers).chain(&sheet.rows) {
-        push_row(&mut text, cells.iter().map(field), separator);
-    }
-    text.into_bytes()
+    let rows = std::iter::once(&headers).chain(&sheet.rows);
+    let text = csv::write(rows.map(|cells| cells.iter().map(field)), separator, Quoting::Always)?;
+    Ok(format!("\u{feff}{text}").into_bytes())
 }

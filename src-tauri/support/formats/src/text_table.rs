@@ -21,7 +21,7 @@ pub struct TextTable {
 
 /// Reads a table. Numbers are rewritten with a decimal point and no grouping, except under headers that `is_code`.
 pub fn read(bytes: &[u8], is_code: impl Fn(&str) -> bool) -> Result<TextTable> {
-    if table::is_binary(bytes) && !table::is_workbook(bytes) {
+    if crate::text::is_binary(bytes) && !table::is_workbook(bytes) {
         return Err(ErrorCode::RiskNoTable.at("file"));
     }
     let table = table::read(bytes, &ReadOptions::default())?;

@@ -21758,7 +21758,8 @@ may_deliver: boolean,
 /**
  * The numbers of our purchases that it could receive with the quantities shipped, if any.
  */
-orders?: Array<string>, 
+orders?: Array<string>, };
+
 export type ReceivedLine = { 
 /**
  * The product.

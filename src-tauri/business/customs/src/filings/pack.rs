@@ -24,7 +24,7 @@ pub(super) fn parse(bytes: &[u8]) -> Result<PackFile> {
     if bytes.len() > MAX_PACK_BYTES {
         return Err(ErrorCode::FilingsPackFile.with("what", "> 1 MiB"));
     }
-    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
+    let bytes = formats::text::without_bom(bytes);
     let unreadable = |error: serde_json::Error| ErrorCode::FilingsPackFile.with("what", error);
     let file: PackFile = serde_json::from_slice(bytes).map_err(unreadable)?;
     let written: Value = serde_json::from_slice(bytes).map_err(unreadable)?;

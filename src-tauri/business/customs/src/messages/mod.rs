@@ -86,7 +86,7 @@ pub struct ParsedFiles {
 /// Detects a file's format from its first bytes.
 #[must_use]
 pub fn detect_format(bytes: &[u8]) -> Option<Format> {
-    let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).trim_ascii_start();
+    let bytes = formats::text::without_bom(bytes).trim_ascii_start();
     let start = bytes.get(..4096).unwrap_or(bytes);
     let has = |name: &[u8]| start.windows(name.len()).any(|part| part == name);
     match start.first()? {

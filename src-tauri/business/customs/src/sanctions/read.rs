@@ -96,18 +96,10 @@ pub fn read(bytes: &[u8]) -> Result<ListFile> {
 }
 
 /// A text in UTF-8 without its control characters, which are slips of the publisher and no sign of a damaged download.
-/// Those above ASCII stand for characters of Windows-1252. None for any other file.
+/// None for any other file.
 fn without_controls(bytes: &[u8]) -> Option<String> {
     let text = std::str::from_utf8(bytes).ok().filter(|text| !text.contains('\0'))?;
-    let printable = |c: char| match u8::try_from(c) {
-        Ok(byte) if c.is_control() && !c.is_whitespace() => {
-            let encoded = [byte];
-            let (meant, _) = encoding_rs::WINDOWS_1252.decode_without_bom_handling(&encoded);
-            meant.chars().find(|meant| !meant.is_control()).unwrap_or(' ')
-        }
-        _ => c,
-    };
-    Some(text.chars().map(printable).collect())
+    Some(text.replace(|c: char| c.is_control() && !c.is_whitespace(), " "))
 }
 
 /// Puts each text on one line of bounded length, and drops empty and repeated names.

@@ -346,8 +346,8 @@ impl LabelData {
         let text = gs1::without_symbology(scanned).split('#').next()?;
         let (path, query) = text.split_once('?').unwrap_or((text, ""));
         let path = path.strip_suffix("index.html").unwrap_or(path).trim_end_matches('/');
-        let in_query = query.split('&').find_map(|pair| pair.strip_prefix("s="));
-        let in_query = in_query.filter(|serial| !serial.is_empty()).map(ids::decode);
+        let serial = gs1::link_attributes(query).into_iter().find(|(name, _)| name == "s");
+        let in_query = serial.map(|(_, serial)| serial);
         if let Some(own) = Self::parse_own(path) {
             let serial = in_query.filter(|_| own.lot.is_some());
             return Some(Self { serial, ..own });

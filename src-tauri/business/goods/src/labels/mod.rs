@@ -227,7 +227,7 @@ impl Template {
     /// One row for each label. No cell is altered, as a print shop prints it; one that a spreadsheet would run as a
     /// formula is refused.
     fn table(&self, units: &[Option<String>], secret: Option<&CodeSecret>) -> Result<String> {
-        let mut text = String::new();
+        let mut rows = Vec::new();
         for serial in units.iter().map(Option::as_deref) {
             let url = self.url(serial)?;
             let code = secret.zip(serial).map(|(secret, one)| secret.code(one));
@@ -238,9 +238,9 @@ impl Template {
             if let Some(formula) = cells.into_iter().find(|cell| cell.starts_with(['=', '+', '-', '@'])) {
                 return Err(ErrorCode::LabelsFormula.at("format").with("value", formula));
             }
-            csv::push_row(&mut text, cells.map(|cell| csv::field(cell, ',')), ',');
+            rows.push(cells.map(str::to_owned));
         }
-        Ok(text)
+        csv::write(rows, ',', csv::Quoting::Necessary)
     }
 }
 

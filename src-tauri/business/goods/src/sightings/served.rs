@@ -85,10 +85,8 @@ struct Guesses(Mutex<BTreeMap<(Subject, String), (Instant, u32)>>);
 
 /// The value of a field in a query or a posted form.
 fn field(form: &str, name: &str) -> Option<String> {
-    let value = form
-        .split('&')
-        .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))?;
-    Some(ledger::ids::decode(&value.replace('+', " ")))
+    let (_, value) = form_urlencoded::parse(form.as_bytes()).find(|(key, _)| key == name)?;
+    Some(value.into_owned())
 }
 
 /// What a request says.

@@ -2,7 +2,7 @@
 
 use super::filter::{Condition, Field};
 use super::problem::{self, Problem};
-use super::{Request, Response, collection, decode};
+use super::{Request, Response, collection};
 use base::sort::IndirectSort;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -73,9 +73,7 @@ fn parse_token(token: &str) -> Option<(usize, usize, String)> {
 }
 
 fn parameters(query: &str) -> Result<Vec<(String, String)>, Problem> {
-    let pairs = query.split('&').filter(|pair| !pair.is_empty());
-    let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
-    let pairs = pairs.map(|(name, value)| (decode(name), decode(&value.replace('+', " "))));
+    let pairs = form_urlencoded::parse(query.as_bytes()).into_owned();
     let pairs: Vec<(String, String)> = pairs.take(MAX_PARAMETERS + 1).collect();
     match pairs.get(MAX_PARAMETERS) {
         Some((name, value)) => Err(invalid(name, value)),

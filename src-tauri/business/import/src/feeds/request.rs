@@ -191,7 +191,7 @@ impl<'a> Producer<'a> {
     fn read_page(&mut self, response: &WebResponse, number: &str, pages: &mut Pages) -> Result<(), Failure> {
         let status = response.status;
         let bytes = response.body.as_slice();
-        let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).trim_ascii_start();
+        let bytes = formats::text::without_bom(bytes).trim_ascii_start();
         let body: Value = serde_json::from_slice(bytes).unwrap_or_default();
         let feedback = feedback(&body, status).map(|text| self.credentials.redact(text, self.session.access.as_ref()));
         let refusal = ErrorCode::FeedsRefused.with("number", number).with("status", status);

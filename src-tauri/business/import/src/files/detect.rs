@@ -54,7 +54,7 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
             Ok(DetectedFile::Epcis)
         };
     }
-    let other = table::is_binary(bytes) && !table::is_workbook(bytes);
+    let other = formats::text::is_binary(bytes) && !table::is_workbook(bytes);
     if other || bytes.starts_with(b"%PDF") {
         return Err(ErrorCode::ImportKind.with("value", name));
     }
@@ -97,7 +97,7 @@ pub(super) fn check_sheet_kind(sheet: SheetKind, headers: &[String]) -> Result<(
 
 /// The first byte after a byte order mark of UTF-8 and white space.
 fn first_content_byte(bytes: &[u8]) -> Option<u8> {
-    let text = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
+    let text = formats::text::without_bom(bytes);
     text.trim_ascii_start().first().copied()
 }
 

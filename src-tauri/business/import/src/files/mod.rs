@@ -8,6 +8,7 @@ mod column_values;
 mod context;
 mod detect;
 mod documents;
+mod encodings;
 pub mod epcis;
 pub mod field_values;
 mod groups;
@@ -170,6 +171,7 @@ pub(crate) fn preview(
         sheet: options.sheet.as_deref(),
         encoding: options.encoding.as_deref(),
         header_row: options.header_row,
+        ..ReadOptions::default()
     };
     let mut file = parse_file(&workspace.local_store, name, bytes, &choices, options.clone())?;
     if mapping.is_none() && !shops::layout::is_requested(&choices, &options) {
@@ -277,6 +279,11 @@ fn parse_file(
     let hash = Hash::of(&bytes);
     let answers = answers::load(local_store, &options)?;
     let asks_about_columns = options.ask_columns.unwrap_or(choices.mapping.is_none());
+    let confirmed = encodings::confirmed(local_store)?;
+    let choices = &ReadOptions {
+        confirmed_encodings: Some(&confirmed),
+        ..*choices
+    };
     let (sheet, table) = match detect::detect(&name, &bytes, choices)? {
         DetectedFile::Table(sheet, table) => (sheet, *table),
         document => {
@@ -439,6 +446,7 @@ fn mark_imported(workspace: &Workspace, file: &ImportFile, rows_wait: bool) -> R
         let key = sheet_key(*sheet, &table.headers);
         workspace.local_store.put(MAPPINGS_NAMESPACE, &key, &json!(mapping))?;
     }
+    encodings::remember(&workspace.local_store, file)?;
     last_defaults::save(&workspace.local_store, file)
 }
 

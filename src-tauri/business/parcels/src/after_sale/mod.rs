@@ -14,7 +14,6 @@ mod wrong_goods;
 
 pub use recalls::{ConsumerNotice, recall_notice};
 pub(crate) use restock::packed_for;
-pub use returns::money_text;
 pub(crate) use returns::unreturned_lines;
 
 use base::error::{ErrorCode, Result};

@@ -8,6 +8,7 @@ use crate::{batch, page, tracking};
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use chrono::Datelike as _;
+use formats::currencies::money_text;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::{Hash, Subject};
 use serde::Deserialize;
@@ -15,7 +16,6 @@ use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
-use systems::shared::money::minor_digits;
 use systems::shared::void::Void;
 use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus, ShopLine, ShopLineCount};
 use trade::consumers::{RETURN_FIELD, elsewhere};
@@ -247,16 +247,6 @@ fn value_of(order: &ConsumerOrder, open: &[ParcelReturnable], lines: &[ParcelRet
         sum = sum.saturating_add(paid_for(sold, left) - paid_for(sold, left - back.quantity));
     }
     Ok(sum)
-}
-
-/// An amount with a decimal point and its currency.
-pub fn money_text(amount: i64, currency: &str) -> String {
-    let digits = usize::from(minor_digits(currency));
-    let mut text = format!("{:01$}", amount.unsigned_abs(), digits + 1);
-    if digits > 0 {
-        text.insert(text.len() - digits, '.');
-    }
-    format!("{}{text} {currency}", if amount < 0 { "-" } else { "" })
 }
 
 fn check_refund(refund: i64, most: i64, currency: &str) -> Result<i64> {

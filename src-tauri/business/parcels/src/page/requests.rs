@@ -95,8 +95,8 @@ impl ReturnForm {
     pub fn parse(body: &str) -> Option<Self> {
         let mut reason = None;
         let mut lines = BTreeMap::<u32, u32>::new();
-        for pair in body.split('&') {
-            let is_repeated = match pair.split_once('=')? {
+        for (name, value) in form_urlencoded::parse(body.as_bytes()) {
+            let is_repeated = match (name.as_ref(), value.as_ref()) {
                 ("reason", code) => reason
                     .replace(base::json::from_value::<ReturnReason>(json!(code)).ok()?)
                     .is_some(),

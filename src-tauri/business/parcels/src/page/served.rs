@@ -43,7 +43,8 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
         let receipt = requests::take(&pending, &order, &request.body)?;
         return Ok(receipt.map_or(PassportReply::Refused, PassportReply::Json));
     }
-    let Some(part) = request.query.split('&').find_map(|pair| pair.strip_prefix("passport=")) else {
+    let mut query = form_urlencoded::parse(request.query.as_bytes());
+    let Some((_, part)) = query.find(|(name, _)| name == "passport") else {
         return Ok(PassportReply::Page(content::html(&content::current(&pending, &order)?)));
     };
     let lot = content::lots(&pending, &order)?

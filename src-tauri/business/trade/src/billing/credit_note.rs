@@ -13,11 +13,10 @@ use super::replaced::Replaced;
 use super::types::{
     Billed, BilledPart, BillingDraft, BillingFee, BillingInput, BillingQuantity, InvoiceBalance, InvoiceSheet,
 };
-use super::{
-    Prepared, billed_fields, check_amount, check_text, day_or_today, line_error, money_text, numbers, settlement,
-};
+use super::{Prepared, billed_fields, check_amount, check_text, day_or_today, line_error, numbers, settlement};
 use crate::pricing::{Part, TaxGroup, apportion};
 use base::error::{ErrorCode, Result, UserError};
+use formats::currencies::money_text;
 use ledger::Subject;
 use systems::Payload;
 use systems::marketplace::records::Credited;

@@ -48,7 +48,6 @@ use systems::Payload;
 use systems::marketplace::records::PaymentConfirmed;
 use systems::shared::context::type_of;
 use systems::shared::goods::{EventTime, LocalText, Quantity, Unit};
-use systems::shared::money::minor_digits;
 use types::{Billed, BillingDraft, BillingInput, PaymentLine};
 use workspace::hooks;
 use workspace::open_ledger::Workspace;
@@ -151,11 +150,6 @@ pub(crate) fn review(
         }
         Ok(review)
     })
-}
-
-/// An amount for an error message: `USD 1200.50`.
-pub fn money_text(amount: i64, currency: &str) -> String {
-    format!("{currency} {}", decimal_text(amount, minor_digits(currency)))
 }
 
 /// A fee's wording, or else the name of its kind.

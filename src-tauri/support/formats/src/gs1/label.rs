@@ -171,15 +171,23 @@ fn parse_raw(mut rest: &str) -> Option<Elements> {
     Some(elements)
 }
 
-fn parse_link_element(name: &str, value: &str) -> Option<(String, String)> {
+fn parse_link_element(name: &str, value: String) -> Option<(String, String)> {
     let short = SHORT_NAMES.iter().find(|(short, _)| short.eq_ignore_ascii_case(name));
     let ai = short.map_or(name, |(_, ai)| *ai);
-    ai::format_of(ai).map(|_| (ai.to_owned(), ledger::ids::decode(value)))
+    ai::format_of(ai).map(|_| (ai.to_owned(), value))
+}
+
+/// The names and values in the query of a link, without the empty ones. A plus is one of GS1's characters, so it does
+/// not stand for a space as in a form.
+pub fn link_attributes(query: &str) -> Vec<(String, String)> {
+    let query = query.replace('+', "%2B");
+    let pairs = form_urlencoded::parse(query.as_bytes()).into_owned();
+    pairs.filter(|(_, value)| !value.is_empty()).collect()
 }
 
 /// The pairs of a path that opens with a primary key.
 fn parse_link_path(segments: &[&str]) -> Option<Elements> {
-    let pair = |pair: &[&str]| parse_link_element(pair.first()?, pair.get(1)?);
+    let pair = |pair: &[&str]| parse_link_element(pair.first()?, ledger::ids::decode(pair.get(1)?));
     let (key, value) = pair(segments)?;
     let short_gtin = key == "01" && Gtin::parse(&value).is_ok();
     let opens = PRIMARY_KEYS.contains(&key.as_str()) && (short_gtin || ai::format_of(&key)?.matches(&value));
@@ -198,9 +206,8 @@ fn parse_digital_link(text: &str) -> Option<Elements> {
     // A key has at most three qualifiers, so it is among the last eight segments.
     let mut starts = segments.len().saturating_sub(8).max(1)..segments.len();
     let mut elements = starts.find_map(|start| parse_link_path(segments.get(start..)?))?;
-    let attributes = query.split('&').filter_map(|pair| pair.split_once('='));
-    let attributes = attributes.filter(|(_, value)| !value.is_empty());
-    elements.extend(attributes.filter_map(|(name, value)| parse_link_element(name, value)));
+    let attributes = link_attributes(query).into_iter();
+    elements.extend(attributes.filter_map(|(name, value)| parse_link_element(&name, value)));
     Some(elements)
 }
 

@@ -24,26 +24,10 @@ pub(super) fn text_cell(raw: &str) -> Cell {
     let lines = visible.split(breaks).map(str::trim).filter(|line| !line.is_empty());
     let mut line = lines.collect::<Vec<_>>().join(" ");
     if ledger::canonical::to_bytes(&line).is_err() {
-        line = restore_punctuation(&line);
         let allowed = |c: char| ledger::canonical::to_bytes(&c).map_or(REPLACEMENT_CHAR, |_| c);
         line = line.chars().map(allowed).collect();
     }
     Cell::from_text(strip_text_marker(&line))
-}
-
-/// Quotation marks and dashes of Windows-1252 that were once read as Latin-1 are control characters. After a character
-/// that is not ASCII, one is more likely the rest of a garbled letter, and stays unreadable.
-fn restore_punctuation(text: &str) -> String {
-    let restored = |(before, c): (char, char)| match c {
-        '\u{91}'..='\u{97}' if before.is_ascii() => ['‘', '’', '“', '”', '•', '–', '—'][c as usize - 0x91],
-        _ => c,
-    };
-    [' ']
-        .into_iter()
-        .chain(text.chars())
-        .zip(text.chars())
-        .map(restored)
-        .collect()
 }
 
 /// Soft hyphen, zero-width space, direction marks, word joiners, byte order mark.

@@ -2,7 +2,10 @@
 
 use super::cell;
 use super::lines::RawSheet;
-use base::error::{ErrorCode, Result};
+use crate::csv::separator_byte;
+use base::convert::saturating_u32;
+use base::error::{ErrorCode, Result, UserError};
+use csv::{Position, ReaderBuilder, StringRecord};
 
 /// Candidate separators; on a tie the later one wins.
 const SEPARATORS: [char; 4] = ['|', '\t', ';', ','];
@@ -18,20 +21,52 @@ pub(super) fn read(text: &str) -> Result<RawSheet> {
     let first = text.split(['\r', '\n']).next().unwrap_or_default();
     let declared = first.trim_start_matches('"').split_at_checked(4);
     let declared = declared.filter(|(word, _)| word.eq_ignore_ascii_case("sep="));
-    let (separator, text) = match declared.and_then(|(_, rest)| rest.chars().next()) {
-        Some(separator) => (separator, &text[first.len()..]),
-        None => (detect_separator(text), text),
-    };
-    let mut parser = CsvParser {
-        rest: text.chars().peekable(),
-        line: 1,
-        lines: RawSheet::default(),
-    };
-    while parser.rest.peek().is_some() {
-        parser.read_record(separator)?;
+    match declared.and_then(|(_, rest)| rest.chars().next()) {
+        Some(separator) => split(&text[first.len()..], separator),
+        None => split(text, detect_separator(text)),
     }
-    parser.lines.separator = Some(separator);
-    Ok(parser.lines)
+}
+
+/// Reads a text with this separator. Each record is numbered by the line on which it starts.
+pub(super) fn split(text: &str, separator: char) -> Result<RawSheet> {
+    // The library counts only line feeds. The last one ends up inside a quote that is still open.
+    let mut text = text.replace("\r\n", "\n").replace('\r', "\n");
+    text.push('\n');
+    let mut reader = ReaderBuilder::new()
+        .delimiter(separator_byte(separator)?)
+        .has_headers(false)
+        .flexible(true)
+        .from_reader(text.as_bytes());
+    let mut sheet = RawSheet::default();
+    sheet.separator = Some(separator);
+    let mut record = StringRecord::new();
+    let mut start = Position::new();
+    let offset = |position: &Position| usize::try_from(position.byte()).unwrap_or(usize::MAX);
+    while reader.read_record(&mut record).map_err(UserError::bad_reply)? {
+        let source = text.get(offset(&start)..offset(reader.position())).unwrap_or_default();
+        let empty_lines = source.bytes().take_while(|byte| *byte == b'\n').count();
+        let row = saturating_u32(start.line() + empty_lines as u64);
+        check_quotes(&record, source, row)?;
+        for (column, field) in record.iter().enumerate() {
+            sheet.put(row, column, cell::text_cell(field))?;
+        }
+        start = reader.position().clone();
+    }
+    Ok(sheet)
+}
+
+/// The library lets a quote that is never closed swallow the following rows. So a field of several lines must stand in
+/// the source between two quotes of its own.
+fn check_quotes(record: &StringRecord, mut source: &str, row: u32) -> Result<()> {
+    let mut line = row as usize;
+    for field in record.iter().filter(|field| field.contains('\n')) {
+        let opened = format!("\"{}", field.trim_end_matches([' ', '\t']).replace('"', "\"\""));
+        let rest = source.split_once(&opened).map(|(_, rest)| rest);
+        let rest = rest.and_then(|rest| rest.trim_start_matches([' ', '\t']).strip_prefix('"'));
+        source = rest.ok_or_else(|| ErrorCode::ImportQuoteOpen.with("value", line))?;
+        line += field.matches('\n').count();
+    }
+    Ok(())
 }
 
 /// The character that separates cells: the one that is in every record; under title lines, the one that
@@ -65,70 +100,4 @@ fn detect_separator(text: &str) -> char {
     (0..SEPARATORS.len())
         .max_by_key(rank)
         .map_or(',', |place| SEPARATORS[place])
-}
-
-struct CsvParser<'a> {
-    rest: std::iter::Peekable<std::str::Chars<'a>>,
-    /// The current line, from 1.
-    line: u32,
-    lines: RawSheet,
-}
-
-impl CsvParser<'_> {
-    /// Consumes the next character, normalising CR, LF and CRLF to one newline.
-    fn next_char(&mut self) -> Option<char> {
-        let c = self.rest.next()?;
-        if c == '\r' {
-            self.rest.next_if_eq(&'\n');
-        }
-        if matches!(c, '\r' | '\n') {
-            self.line = self.line.saturating_add(1);
-            return Some('\n');
-        }
-        Some(c)
-    }
-
-    /// Reads one record, numbered by the line it starts on.
-    fn read_record(&mut self, separator: char) -> Result<()> {
-        let row = self.line;
-        let mut column = 0;
-        let mut text = String::with_capacity(128);
-        loop {
-            text.clear();
-            if self.rest.next_if_eq(&'"').is_some() {
-                self.read_quoted(separator, &mut text)?;
-            }
-            let end = loop {
-                match self.next_char() {
-                    Some(c) if c != '\n' && c != separator => text.push(c),
-                    end => break end,
-                }
-            };
-            self.lines.put(row, column, cell::text_cell(&text))?;
-            if end != Some(separator) {
-                return Ok(());
-            }
-            column += 1;
-        }
-    }
-
-    /// Reads a quoted field up to its closing quote.
-    fn read_quoted(&mut self, separator: char, text: &mut String) -> Result<()> {
-        let opened = self.line;
-        let open = || ErrorCode::ImportQuoteOpen.with("value", opened);
-        loop {
-            match self.next_char() {
-                None => return Err(open()),
-                Some('"') if self.rest.next_if_eq(&'"').is_some() => text.push('"'),
-                Some('"') => break,
-                Some(c) => text.push(c),
-            }
-        }
-        // A quote on a later line that is directly followed by text opens another cell, so this one was never closed.
-        let ends = |c: &char| *c == separator || c.is_whitespace();
-        if self.line > opened && !self.rest.peek().is_none_or(ends) {
-            return Err(open());
-        }
-        Ok(())
-    }
 }

@@ -116,7 +116,7 @@ fn remove_inserted_rows(lines: &mut RawSheet, headers: &[Vec<Cell>]) -> TableSou
 }
 
 /// Whether this text is the header of a field.
-pub(super) fn is_header(text: &str) -> bool {
+fn is_header(text: &str) -> bool {
     count_known_headers(&[text.to_owned()]) > 0 || status_layout::names_milestone_at_place(text)
 }
 

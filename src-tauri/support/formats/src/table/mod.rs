@@ -2,7 +2,6 @@
 
 mod cell;
 mod delimited;
-mod encoding;
 mod footer;
 mod html;
 mod layout;
@@ -18,7 +17,6 @@ mod xlsx;
 mod xlsx_hidden;
 mod xlsx_size;
 
-pub use encoding::is_binary;
 pub use row::Row;
 pub use total_rows::TOTAL_LABELS;
 pub use workbook::is_workbook;
@@ -130,6 +128,8 @@ pub struct ReadOptions<'a> {
     pub sheet: Option<&'a str>,
     /// Label of the encoding of a text file.
     pub encoding: Option<&'a str>,
+    /// The encodings chosen for earlier files, newest first; none if nobody can be asked about this one.
+    pub confirmed_encodings: Option<&'a [String]>,
     /// The row on which the header starts, from 1.
     pub header_row: Option<u32>,
 }
@@ -227,7 +227,7 @@ pub fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
     if let Some(sheet) = choices.sheet {
         return Err(ErrorCode::ImportNoSheets.at("sheet").with("value", sheet));
     }
-    let decoded = encoding::decode(bytes, choices.encoding)?;
+    let decoded = crate::text::decode(bytes, choices.encoding, choices.confirmed_encodings)?;
     // Excel's "single file web page" wraps its HTML in a mail.
     if decoded.text.starts_with("MIME-Version:") {
         return Err(ErrorCode::ImportIsXml.at("as"));
@@ -239,7 +239,7 @@ pub fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
     };
     let mut table = layout::locate_table(lines, choices)?;
     table.source.encoding = Some(decoded.encoding.name());
-    if decoded.guessed {
+    if decoded.is_detected {
         let mut texts = table.rows.iter().flat_map(|(_, cells)| cells.texts());
         let example = texts.find(|text| !text.is_ascii());
         let example = example.map(|text| format!(" (“{}”)", text.chars().take(60).collect::<String>()));
@@ -320,31 +320,23 @@ mod tests {
     }
 
     #[test]
-    fn byte_order_mark_chinese_and_german_code_pages_are_read() {
-        let (gbk, ..) = encoding_rs::GB18030.encode("编号,名称\n1,被套\n");
-        assert_eq!(cell_texts(&read(&gbk).unwrap()), [["1", "被套"]]);
-        let (latin, ..) = encoding_rs::WINDOWS_1252.encode("Nummer;Name\n1;Bezüge für Größe\n");
-        assert_eq!(cell_texts(&read(&latin).unwrap()), [["1", "Bezüge für Größe"]]);
+    fn a_byte_order_mark_is_no_part_of_the_header() {
         assert_eq!(read("\u{feff}a,b\n1,2\n".as_bytes()).unwrap().headers, ["a", "b"]);
     }
 
     #[test]
-    fn one_bad_byte_does_not_change_detected_encoding() {
-        let broken = |text: &str| {
-            let bytes = text.bytes().map(|byte| if byte == b'?' { 0xff } else { byte });
-            read(&bytes.collect::<Vec<_>>()).unwrap()
+    fn one_bad_byte_spoils_only_its_cell_once_the_encoding_is_chosen() {
+        let text = "编号,名称\n1,被套\n2,枕?套\n";
+        let bytes = Vec::from_iter(text.bytes().map(|byte| if byte == b'?' { 0xff } else { byte }));
+        let mut choices = ReadOptions {
+            confirmed_encodings: Some(&[]),
+            ..ReadOptions::default()
         };
-        for text in ["编号,名称\n1,被套\n2,枕?套\n", "Nr;Größe\n1;groß\n2;klein?\n"] {
-            let table = broken(text);
-            assert!(table.headers[1].ends_with(['称', 'e']), "{text}");
-            let marks: Vec<bool> = table.rows.iter().map(|(_, cells)| cells.cells()[1].broken).collect();
-            assert_eq!(marks, [false, true], "{text}");
-        }
-        // Damaged GB 18030 text cannot be decoded.
-        let (gbk, ..) = encoding_rs::GB18030.encode("编号,名称\n1,被套\n");
-        let mut gbk = gbk.into_owned();
-        gbk.extend([b'2', b',', 0xff, 0xff]);
-        assert_eq!(read(&gbk).unwrap_err().code, "import.encoding");
+        assert_eq!(super::read(&bytes, &choices).unwrap_err().code, "import.encoding");
+        choices.encoding = Some("utf-8");
+        let table = super::read(&bytes, &choices).unwrap();
+        let marks: Vec<bool> = table.rows.iter().map(|(_, cells)| cells.cells()[1].broken).collect();
+        assert_eq!(marks, [false, true]);
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use super::lines::RawSheet;
 use super::workbook::{self, Workbook};
-use super::{Cell, MAX_TEXT_BYTES, cell, delimited, encoding, html};
+use super::{Cell, MAX_TEXT_BYTES, cell, delimited, html};
 use base::error::{ErrorCode, Result};
 
 /// Sheets of a workbook that are read.
@@ -18,7 +18,7 @@ pub fn read_sheets(bytes: &[u8], rows: usize) -> Result<Vec<Vec<Vec<Cell>>>> {
             sheets.map(|sheet| book.read(&sheet.name, rows).map(rows_of)).collect()
         });
     }
-    let text = encoding::decode(bytes, None)?.text;
+    let text = crate::text::decode(bytes, None, None)?.text;
     let sheet = if text.trim_start().starts_with('<') {
         html::read(&text)?
     } else {
@@ -58,7 +58,7 @@ pub fn read_all_sheets(bytes: &[u8]) -> Result<Vec<Vec<Vec<Cell>>>> {
 
 /// The rows of a text whose cells this character separates.
 pub fn split_text(text: &str, separator: char) -> Result<Vec<Vec<Cell>>> {
-    delimited::read(&format!("sep={separator}\n{text}")).map(rows_of)
+    delimited::split(text, separator).map(rows_of)
 }
 
 /// A cell of pasted text, without what a record may not hold.

@@ -1,9 +1,9 @@
 //! Reads the top of another program's upload template, and writes rows below it in the same kind of file.
 
+use super::delimited;
 use super::lines::RawSheet;
 use super::workbook::{self, Workbook};
-use super::{delimited, encoding};
-use crate::csv;
+use crate::csv::{self, Quoting};
 use crate::list_file::Cell;
 use crate::spelling::plain_letters;
 use base::error::{ErrorCode, Result, UserError};
@@ -61,10 +61,10 @@ pub fn read(bytes: &[u8]) -> Result<Vec<TemplateSheet>> {
     if workbook::is_workbook(bytes) {
         return workbook::with_open(bytes, MAX_HEAD_ROWS, read_workbook);
     }
-    if encoding::is_binary(bytes) || bytes.starts_with(b"%PDF") {
+    if crate::text::is_binary(bytes) || bytes.starts_with(b"%PDF") {
         return Err(ErrorCode::BookingNoHeader.into());
     }
-    let decoded = encoding::decode(bytes, None)?;
+    let decoded = crate::text::decode(bytes, None, None)?;
     let sheet = delimited::read(&decoded.text)?;
     let separator = sheet.separator.unwrap_or(',');
     let format = TemplateFormat::Csv {
@@ -78,8 +78,7 @@ pub fn read(bytes: &[u8]) -> Result<Vec<TemplateSheet>> {
 }
 
 fn encode(text: &str, label: &str, has_bom: bool) -> Result<Vec<u8>> {
-    let encoding = Encoding::for_label_no_replacement(label.as_bytes())
-        .ok_or_else(|| ErrorCode::ImportNoSuchEncoding.at("encoding").with("value", label))?;
+    let encoding = crate::text::encoding_named(label)?;
     let is_marked = has_bom && encoding.output_encoding() == UTF_8;
     let text = format!("{}{text}", if is_marked { "\u{feff}" } else { "" });
     if encoding == UTF_16LE {
@@ -96,17 +95,13 @@ fn encode(text: &str, label: &str, has_bom: bool) -> Result<Vec<u8>> {
 }
 
 /// A field for a program to read. Text never becomes a formula, and a telephone number keeps its bare plus.
-fn csv_field(text: &str, separator: char) -> String {
+fn csv_field(text: &str) -> String {
     let mut text = text.replace(char::is_control, " ");
     let is_phone = text.chars().all(|c| c.is_ascii_digit() || "+-()/. ".contains(c));
     if !is_phone && text.trim_start().starts_with(['=', '+', '-', '@']) {
         text.insert(0, '\'');
     }
-    // A program that guesses the separator would split the field there.
-    if text.contains(';') {
-        return csv::quoted(&text);
-    }
-    csv::field(&text, separator)
+    text
 }
 
 fn write_workbook(name: &str, rows: &[Vec<Cell>]) -> std::result::Result<Vec<u8>, XlsxError> {
@@ -180,13 +175,11 @@ impl TemplateFormat {
                 has_decimal_comma,
             } => {
                 let field = |cell: &Cell| match cell {
-                    Cell::Number(digits) if *has_decimal_comma => csv_field(&digits.replace('.', ","), *separator),
-                    other => csv_field(&other.text(), *separator),
+                    Cell::Number(digits) if *has_decimal_comma => csv_field(&digits.replace('.', ",")),
+                    other => csv_field(&other.text()),
                 };
-                let mut text = String::new();
-                for row in rows {
-                    csv::push_row(&mut text, row.iter().map(field), *separator);
-                }
+                let fields = rows.iter().map(|row| row.iter().map(field));
+                let text = csv::write(fields, *separator, Quoting::Necessary)?;
                 encode(&text, encoding, *has_bom)
             }
         }

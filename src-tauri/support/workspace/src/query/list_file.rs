@@ -18,7 +18,7 @@ pub fn sheet_file(
 ) -> Result<GeneratedFile> {
     let (bytes, ending) = match format {
         ListFormat::Xlsx => (list_file::xlsx(sheet).map_err(UserError::bad_reply)?, "xlsx"),
-        ListFormat::Csv => (list_file::csv(sheet, language), "csv"),
+        ListFormat::Csv => (list_file::csv(sheet, language)?, "csv"),
     };
     Ok(GeneratedFile {
         name: format!("{} {}.{ending}", sheet.title, days::today(workspace)),

@@ -33,7 +33,7 @@ export function ReadOptions({
 }) {
   const { t } = useTranslation();
   const { choices, sheets, preview, failed } = state;
-  const undecided = failed?.code === "import.encoding";
+  const undecided = failed?.code === "import.encoding" || failed?.code === "import.encoding-unsure";
   const encoding = preview?.encoding ?? choices.encoding ?? (undecided ? "" : undefined);
   const row = preview?.header_row ?? choices.header_row;
   return (

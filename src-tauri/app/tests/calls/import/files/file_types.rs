@@ -45,31 +45,11 @@ fn preview_cells(seen: &Value) -> String {
 const LAYOUT_CELLS: &str = "000417|被套 A & B|pcs|1.25/000418|Größe M|pcs|0.2";
 const LAYOUT_NOTES: &str = "title-rows=1; total-rows=6; merged-cells=C4:C5; sheets-hidden=Old";
 /// File, its cells, its notes.
-const FILE_CASES: [(&str, &str, &str); 14] = [
+const FILE_CASES: [(&str, &str, &str); 10] = [
     ("layout.xls", LAYOUT_CELLS, LAYOUT_NOTES),
     ("layout.ods", LAYOUT_CELLS, LAYOUT_NOTES),
     ("p-excel97.xls", "DV-100|被套|", ""),
     ("p-html-bom-named.xls", "DV-100|Duvet cover|pcs", ""),
-    (
-        "p-big5.csv",
-        "A-1|純棉被套|pcs/A-2|純棉枕頭套|pcs",
-        "encoding-guessed=Big5 (“純棉被套”)",
-    ),
-    (
-        "p-gbk-short-names.csv",
-        "A-1|皮鞋|pair/A-2|毛毯|pcs",
-        "encoding-guessed=GBK (“皮鞋”)",
-    ),
-    (
-        "p-cp1252-groesse.csv",
-        "A-1|Bettbezug Größe M|",
-        "encoding-guessed=windows-1252 (“Bettbezug Größe M”)",
-    ),
-    (
-        "s-cp1250.csv",
-        "Przykład Spedycja|CNCGQ|Małaszewicze",
-        "encoding-guessed=windows-1250 (“Przykład Pościel Sp. z o.o.”)",
-    ),
     (
         "p-sep-line.csv",
         "DV-100|Duvet cover|pcs|9521000000018|1.25|630221/",
@@ -111,6 +91,36 @@ fn files_are_read_as_their_authors_see_them() {
         );
         assert_eq!(preview_notes(&seen).join("; "), remarks, "{name}");
         assert_eq!(seen["report"]["refused"], json!([]), "{name}");
+    }
+}
+
+#[test]
+fn the_encoding_of_a_tiny_file_is_asked_once() {
+    for (name, encoding, expected) in [
+        ("p-big5.csv", "Big5", "A-1|純棉被套|pcs/A-2|純棉枕頭套|pcs"),
+        ("p-gbk-short-names.csv", "GBK", "A-1|皮鞋|pair/A-2|毛毯|pcs"),
+        ("p-cp1252-groesse.csv", "windows-1252", "A-1|Bettbezug Größe M|"),
+    ] {
+        let folder = TestFolder::new();
+        let app = app_with_firm(&folder);
+        let bytes = read_fixture(name);
+        let asked = app.call(preview_request(&bytes, &json!({}))).unwrap_err();
+        assert_eq!(
+            [&asked["code"], &asked["field"]],
+            ["import.encoding-unsure", "encoding"]
+        );
+
+        let chosen = completed_preview(&app, preview_request(&bytes, &json!({ "encoding": encoding })));
+        let import = &chosen["import"];
+        app.call(json!({ "call": "import-start", "import": import })).unwrap();
+        test_support::wait_until("the import ends", || {
+            app.call(json!({ "call": "import-progress", "import": import }))
+                .unwrap()["state"]
+                == "done"
+        });
+        let next = completed_preview(&app, preview_request(&bytes, &json!({})));
+        assert!(preview_cells(&next).contains(expected), "{name}");
+        assert!(preview_notes(&next)[0].starts_with(&format!("encoding-guessed={encoding}")));
     }
 }
 

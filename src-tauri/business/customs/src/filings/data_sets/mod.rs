@@ -64,7 +64,7 @@ fn parse_declaration(bytes: &[u8]) -> Result<Option<Declaration>> {
     if bytes.len() > messages::MAX_FILE_BYTES {
         return Ok(None);
     }
-    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
+    let bytes = formats::text::without_bom(bytes);
     if wco::read::is_wco(bytes) {
         let text = std::str::from_utf8(bytes).map_err(|_| UserError::relayed("format.encoding"))?;
         return wco::read::read(text).map(Some);

@@ -5,7 +5,6 @@ use crate::messages::MAX_FILE_BYTES;
 use crate::messages::xml::{self, Element};
 use base::error::{ErrorCode, Result, UserError};
 use chrono::NaiveDateTime;
-use encoding_rs::{GB18030, UTF_8};
 use ledger::Time;
 use std::collections::BTreeSet;
 
@@ -32,12 +31,7 @@ pub fn read(bytes: &[u8]) -> Result<Vec<CustomsReceipt>> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(UserError::relayed("format.large"));
     }
-    let encoding = if std::str::from_utf8(bytes).is_ok() {
-        UTF_8
-    } else {
-        GB18030
-    };
-    let text = encoding.decode(bytes).0;
+    let text = formats::text::decode(bytes, None, None)?.text;
     if !text.trim_start().starts_with('<') {
         return Err(ErrorCode::FilingsNoReceipts.into());
     }

@@ -90,7 +90,7 @@ pub fn parse_pack(bytes: &[u8]) -> Result<ConformityPack> {
     if bytes.len() > MAX_PACK_BYTES {
         return Err(ErrorCode::ConformityPackFile.with("what", "> 256 KiB"));
     }
-    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
+    let bytes = formats::text::without_bom(bytes);
     let pack: ConformityPack =
         serde_json::from_slice(bytes).map_err(|error| ErrorCode::ConformityPackFile.with("what", error))?;
     let mut countries = pack.markets.values().flatten();

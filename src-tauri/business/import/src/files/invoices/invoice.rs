@@ -18,6 +18,7 @@ use base::error::Result;
 use chrono::{Days, NaiveDate};
 use formats::cell_value::{ImportValue, money_value};
 use formats::columns::keywords::{self, AccountSide};
+use formats::currencies::money_text;
 use formats::spelling::spelling_key;
 use formats::table::{Cell, TOTAL_LABELS};
 use ledger::Subject;
@@ -321,13 +322,6 @@ fn usual_due_day(usual: &CustomerTerms, invoiced: NaiveDate) -> Option<NaiveDate
         days = days.max((part.due == PaymentTrigger::Net).then_some(part.days)?);
     }
     invoiced.checked_add_days(Days::new(days.into()))
-}
-
-fn money_text(amount: i64, currency: &str) -> String {
-    match money_value(amount, currency) {
-        ImportValue::Number(number) => format!("{currency} {number}"),
-        _ => currency.to_owned(),
-    }
 }
 
 /// Another amount is an error, as the given `differences` are. Other dates and payments are only named.

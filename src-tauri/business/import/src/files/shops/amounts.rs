@@ -3,6 +3,7 @@
 use super::lines::{Line, labelled_item};
 use super::sheet::OrderRows;
 use formats::currencies;
+use formats::currencies::money_text;
 use formats::table::Cell;
 use formats::values::{self, DecimalMark};
 use std::collections::BTreeMap;
@@ -12,17 +13,6 @@ use trade::pricing::apportion;
 
 /// In minor units. No sum of a file's amounts overflows.
 const MAX_AMOUNT: i64 = 100_000_000_000;
-
-/// `EUR 12.50`.
-pub(super) fn amount_text(amount: i64, currency: &str) -> String {
-    let width = usize::from(minor_digits(currency));
-    let sign = if amount < 0 { "-" } else { "" };
-    let digits = format!("{:01$}", amount.unsigned_abs(), width + 1);
-    let (whole, part) = digits.split_at(digits.len() - width);
-    format!("{currency} {sign}{whole}.{part}")
-        .trim_end_matches('.')
-        .to_owned()
-}
 
 /// How the stated tax relates to the prices and the total.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -222,7 +212,7 @@ impl OrderRows<'_> {
             } else {
                 "import.shop.total-higher"
             };
-            self.warn("total", &amount_text(gap.abs(), currency), code);
+            self.warn("total", &money_text(gap.abs(), currency), code);
         }
         if is_explained || gap < 0 {
             goods += gap;

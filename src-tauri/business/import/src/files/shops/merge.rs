@@ -1,6 +1,5 @@
 //! Applies a later export to a stored order. Exports carry no time, so a step back or an earlier value is a conflict.
 
-use super::amounts::amount_text;
 use super::head::Status;
 use super::sale::{FileSale, SaleReader};
 use super::sets;
@@ -8,6 +7,7 @@ use super::summary::{address_text, goods_text, status_text};
 use crate::files::types::ImportChange;
 use base::error::Result;
 use formats::cell_value::ImportValue;
+use formats::currencies::money_text;
 use serde::de::DeserializeOwned;
 use trade::consumers::types::{Consumer, ConsumerAddress, ConsumerOrder, ParcelNumbers, ShopSale};
 use trade::consumers::{self, CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD};
@@ -189,7 +189,7 @@ impl<'a> Merge<'a> {
             self.is_older |= new < old;
             if self.takes(
                 "refunded",
-                [old, new].map(|amount| amount_text(amount, &stored.currency)),
+                [old, new].map(|amount| money_text(amount, &stored.currency)),
                 new < old,
             ) {
                 self.sale.refunded_in_shop = new;
@@ -236,12 +236,12 @@ impl<'a> Merge<'a> {
         }
         let text = |sale: &ShopSale| {
             if is_same {
-                return amount_text(sale.amounts.vat, &sale.currency);
+                return money_text(sale.amounts.vat, &sale.currency);
             }
             format!(
                 "{} · {}",
                 goods_text(sale),
-                amount_text(sale.amounts.total, &sale.currency)
+                money_text(sale.amounts.total, &sale.currency)
             )
         };
         let is_cut = !is_same && has_lost_rows(old, new);

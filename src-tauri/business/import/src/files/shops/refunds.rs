@@ -1,6 +1,5 @@
 //! Reads the days and articles of refunds, and applies a marketplace's report of returns to the orders that it names.
 
-use super::amounts::amount_text;
 use super::lines::labelled_item;
 use super::sheet::{Export, OrderRows};
 use crate::files::context::Context;
@@ -9,6 +8,7 @@ use crate::files::notes;
 use crate::files::types::{ImportChange, ImportReport};
 use base::error::Result;
 use formats::cell_value::ImportValue;
+use formats::currencies::money_text;
 use formats::dates;
 use formats::table::Cell;
 use std::collections::BTreeMap;
@@ -111,11 +111,11 @@ fn document(
         rows.refuse(
             rows.first,
             "refunded",
-            &amount_text(known.sale.amounts.total, currency),
+            &money_text(known.sale.amounts.total, currency),
             "import.shop.refund-unfit",
         );
     }
-    let text = |amount: i64| Some(ImportValue::Text(amount_text(amount, currency)));
+    let text = |amount: i64| Some(ImportValue::Text(money_text(amount, currency)));
     let applied = new > old || (new < old && context.overwrites(rows.first, "refunded"));
     let change = ImportChange {
         field: "refunded".to_owned(),

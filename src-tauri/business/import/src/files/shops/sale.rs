@@ -1,6 +1,5 @@
 //! Turns the rows of an order into a sale: finds its currency and products, and settles its status.
 
-use super::amounts::amount_text;
 use super::head::{Head, Status};
 use super::lines::Line;
 use super::sets;
@@ -10,6 +9,7 @@ use crate::files::context::Context;
 use crate::files::products::creation::NEW_PRODUCT;
 use crate::files::products::similar::{PRODUCT_ASSUMED, assumed_product, topic_and_choices};
 use formats::answers::{Question, question_id};
+use formats::currencies::money_text;
 use formats::currencies::{self, Currency};
 use formats::fields::Header;
 use formats::table::Symbol;
@@ -98,7 +98,7 @@ impl SaleReader<'_> {
         if status == Status::Paid && is_news && is_unexplained {
             rows.warn(
                 "",
-                &amount_text(sale.refunded_in_shop, &sale.currency),
+                &money_text(sale.refunded_in_shop, &sale.currency),
                 "import.shop.partly-refunded",
             );
         }

@@ -1,11 +1,11 @@
 //! Words consumers' orders for the preview, and sums up each shop's.
 
-use super::amounts::amount_text;
 use super::head::Status;
 use crate::files::field_values::FieldValues;
 use crate::files::types::ImportNote;
 use base::i18n::{self, Language};
-use formats::cell_value::ImportValue;
+use formats::cell_value::{ImportValue, money_value};
+use formats::currencies::money_text;
 use std::collections::BTreeMap;
 use trade::consumers::types::{Consumer, ShopSale};
 use workspace::query::names::number_of;
@@ -70,12 +70,10 @@ pub(super) fn preview_values(sale: &ShopSale, person: &Consumer, language: Langu
         ("charges", sale.amounts.other),
         ("refunded", sale.refunded_in_shop),
     ];
-    let number =
-        |amount: i64| ImportValue::Number(amount_text(amount, &sale.currency).split_off(sale.currency.len() + 1));
     let amounts = amounts
         .into_iter()
         .filter(|(_, amount)| *amount != 0)
-        .map(|(field, amount)| (field, number(amount)));
+        .map(|(field, amount)| (field, money_value(amount, &sale.currency)));
     let texts = texts.into_iter().map(|(field, text)| (field, ImportValue::Text(text)));
     let all = texts
         .chain(amounts)
@@ -105,7 +103,7 @@ impl Summary {
         let totals: Vec<String> = self
             .totals
             .iter()
-            .map(|(currency, total)| amount_text(*total, currency))
+            .map(|(currency, total)| money_text(*total, currency))
             .collect();
         let value = if totals.is_empty() {
             "0".to_owned()

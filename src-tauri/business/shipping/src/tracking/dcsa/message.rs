@@ -261,7 +261,7 @@ fn outdated_estimates(versions: &[Version]) -> Vec<bool> {
 
 /// The events of a file; none if it is not DCSA.
 pub fn read_document(bytes: &[u8]) -> Option<Result<Vec<StatusEvent>>> {
-    let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).trim_ascii_start();
+    let bytes = formats::text::without_bom(bytes).trim_ascii_start();
     let has = |word: &[u8]| bytes.windows(word.len()).any(|window| window == word);
     let is_json = matches!(bytes.first(), Some(b'{' | b'['));
     if !is_json || has(b"\"epcisBody\"") || !(has(b"\"events\"") || has(b"\"eventClassifierCode\"")) {

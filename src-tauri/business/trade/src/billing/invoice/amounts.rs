@@ -6,14 +6,15 @@ use super::Request;
 use super::basis::Basis;
 use super::edits::{Edited, charged};
 use super::taxation::RateChange;
+use crate::billing::check_amount;
 use crate::billing::lines::{EnteredLines, assign};
 use crate::billing::query::book::{calculations, signed_parts};
 use crate::billing::query::pro_rata;
 use crate::billing::set_off::query::{Penalty, penalties};
 use crate::billing::types::{Billed, BilledPart, BillingDraft, BillingFee};
-use crate::billing::{check_amount, money_text};
 use crate::pricing::{Calculation, Discount, FeeKind, apportion};
 use base::error::{ErrorCode, Result, UserError};
+use formats::currencies::money_text;
 
 /// An order with its share of what was entered for the whole invoice.
 struct Share<'a> {
