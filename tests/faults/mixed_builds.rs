@@ -1,5 +1,5 @@
-//! Tests an alliance of two builds and its rolling upgrade to the newer one. `cargo xtask builds` builds each
-//! release, and names its program in a variable.
+//! Tests an alliance of two builds and its rolling upgrade to the newer one. `cargo xtask builds` builds the
+//! previous release, and names its program in a variable.
 
 use crate::processes::{VALIDATORS, ValidatorProcess, admit, create_network, query_height, validator_dir, wait_until};
 use crate::support::query_rows;
@@ -16,39 +16,17 @@ fn format_version(data: &str) -> i64 {
     }
 }
 
-#[test]
-#[ignore = "needs SEALROAD_OTHER_BUILD: `cargo xtask builds` sets it"]
-fn validators_of_two_builds_agree() {
-    assert_update_keeps_format("SEALROAD_OTHER_BUILD", 6);
-}
-
+/// Only a switch of the rule set raises the format.
 #[test]
 #[ignore = "needs SEALROAD_RELEASED_BUILD: `cargo xtask builds` sets it"]
-fn alliance_on_set_2_goes_on_with_the_second_release() {
-    assert_update_keeps_format("SEALROAD_RELEASED_BUILD", 7);
-}
-
-#[test]
-#[ignore = "needs SEALROAD_THIRD_BUILD: `cargo xtask builds` sets it"]
-fn alliance_on_set_3_goes_on_with_the_third_release() {
-    assert_update_keeps_format("SEALROAD_THIRD_BUILD", 8);
-}
-
-#[test]
-#[ignore = "needs SEALROAD_FOURTH_BUILD: `cargo xtask builds` sets it"]
-fn alliance_on_set_4_goes_on_with_the_fourth_release() {
-    assert_update_keeps_format("SEALROAD_FOURTH_BUILD", 9);
-}
-
-/// Updates an alliance of the build that a variable names. Only a switch of the rule set raises the format.
-fn assert_update_keeps_format(variable: &str, format: i64) {
-    let released = std::env::var(variable).expect(variable);
+fn validators_of_two_builds_agree() {
+    let released = std::env::var("SEALROAD_RELEASED_BUILD").unwrap();
     let scratch = TempFolder::new("builds");
     // The older build creates the network, because it refuses the newer build's format.
     create_network(scratch.path(), Some(&released));
     update_one_by_one(&scratch, &released);
     for at in 0..VALIDATORS {
-        assert_eq!(format_version(&validator_dir(scratch.path(), at)), format);
+        assert_eq!(format_version(&validator_dir(scratch.path(), at)), 10);
     }
 }
 

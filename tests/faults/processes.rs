@@ -55,6 +55,13 @@ impl ValidatorProcess {
         Self::start_wrapped(&[], data)
     }
 
+    pub fn start_with(data: &str, options: &[&str]) -> Self {
+        Self::spawn(sealroad_command(
+            &[],
+            &[&["validator", "--data", data], options].concat(),
+        ))
+    }
+
     pub fn start_wrapped(wrapper: &[String], data: &str) -> Self {
         Self::spawn(sealroad_command(wrapper, &["validator", "--data", data]))
     }

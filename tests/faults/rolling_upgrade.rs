@@ -1,4 +1,4 @@
-//! Tests that an alliance at work goes from the program of a release to this one, a machine at a time, and then to the
+//! Tests that an alliance at work goes from the previous release to this one, a machine at a time, and then to the
 //! newest rule set.
 
 use crate::processes::{VALIDATORS, ValidatorProcess, create_network, validator_dir, wrapped_command};
@@ -156,25 +156,8 @@ fn assert_lists(scratch: &TempFolder, open_amount: &str) {
 
 #[test]
 #[ignore = "needs SEALROAD_RELEASED_BUILD: `cargo xtask builds` sets it"]
-fn working_alliance_is_updated_from_the_second_release() {
-    update_working_alliance("SEALROAD_RELEASED_BUILD", RuleSet::Two);
-}
-
-#[test]
-#[ignore = "needs SEALROAD_THIRD_BUILD: `cargo xtask builds` sets it"]
-fn working_alliance_is_updated_from_the_third_release() {
-    update_working_alliance("SEALROAD_THIRD_BUILD", RuleSet::Three);
-}
-
-#[test]
-#[ignore = "needs SEALROAD_FOURTH_BUILD: `cargo xtask builds` sets it"]
-fn working_alliance_is_updated_from_the_fourth_release() {
-    update_working_alliance("SEALROAD_FOURTH_BUILD", RuleSet::Four);
-}
-
-/// `variable` names the released program, whose newest set is `rules`.
-fn update_working_alliance(variable: &str, rules: RuleSet) {
-    let released = std::env::var(variable).expect(variable);
+fn working_alliance_is_updated_from_the_previous_release() {
+    let released = std::env::var("SEALROAD_RELEASED_BUILD").unwrap();
     let scratch = TempFolder::new("upgrade");
     let run = |line: &str| run(THIS_BUILD, &scratch, line);
     create_network(scratch.path(), Some(&released));
@@ -203,7 +186,7 @@ fn update_working_alliance(variable: &str, rules: RuleSet) {
     assert_lists(&scratch, "32.02");
 
     for at in 1..VALIDATORS {
-        desktop.wait_for("network", |page| page["rules"]["current"] == rules.number());
+        desktop.wait_for("network", |page| page["rules"]["current"] == RuleSet::Five.number());
         run(&format!("network approve-rules --data lane/validator-{at}"));
     }
     desktop.wait_for("network", |page| page["rules"]["current"] == RuleSet::NEWEST.number());

@@ -1,4 +1,4 @@
-//! The `sealroad` command line. Command syntax and exit codes are stable, because scripts rely on them.
+//! The `sealroad` command line.
 
 mod admin;
 mod alliance;

@@ -1,11 +1,25 @@
 //! Tests that what the fifth release stored still opens whole.
 
+use super::fourth_release::serve_website;
+use super::stored_values::{assert_calls_repeat, assert_commands_repeat};
 use super::third_release::assert_same;
 use super::upgrade::{force_rebuild, rule_set_history};
 use super::{assert_runs, confirm_clock, extract, open_workspace, read_json, run_json};
 use systems::RuleSet;
 
 const ARCHIVE: &str = "70a205e07.zip";
+
+#[test]
+fn roots_and_verdicts_are_unchanged() {
+    assert_commands_repeat(&extract(ARCHIVE, "fifth-commands"), 35);
+}
+
+#[test]
+fn stored_values_are_unchanged() {
+    let scratch = extract(ARCHIVE, "fifth-calls");
+    let _store = serve_website(&scratch);
+    assert_calls_repeat(&scratch, 148);
+}
 
 #[test]
 fn solo_ledgers_replay_to_their_roots_and_go_on_under_the_newest_rules() {

@@ -1,7 +1,7 @@
 //! Tests that what was stored when a rule set was frozen still replays, opens and verifies. Its rule vectors are replayed
 //! in `systems`.
 
-use super::interface::assert_commands_repeat;
+use super::stored_values::assert_commands_repeat;
 use super::upgrade::{force_rebuild, replay_story, rule_set_history};
 use super::{confirm_clock, extract, read_json, run, run_json};
 use systems::RuleSet;

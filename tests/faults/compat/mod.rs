@@ -1,16 +1,18 @@
-//! Backward compatibility tests: data stored by each release still opens and can be extended, and scripts written
-//! against it still work.
+//! Compatibility tests: the data of each release opens and can be extended, and what the previous release documented
+//! works or has an upgrade step.
 
+mod alliances;
 mod credit;
 mod fifth_release;
 mod fourth_release;
 mod frozen_sets;
 mod goods;
-mod interface;
+mod previous_docs;
 mod reading;
 mod rollback;
 mod scripts;
 mod second_release;
+mod stored_values;
 mod third_release;
 mod upgrade;
 mod voids;

@@ -1,6 +1,6 @@
-//! Tests that what the second release stored and printed still opens and verifies, and that its scripts still work.
+//! Tests that what the second release stored and printed still opens and verifies.
 
-use super::interface::{assert_calls_repeat, assert_commands_repeat, assert_flags_remain};
+use super::stored_values::{assert_calls_repeat, assert_commands_repeat};
 use super::upgrade::{force_rebuild, rule_set_history};
 use super::{assert_runs, confirm_clock, extract, open_workspace, read_json, read_text, run_json};
 use serde_json::{Value, json};
@@ -9,14 +9,13 @@ use systems::RuleSet;
 const ARCHIVE: &str = "5fc36cd6.zip";
 
 #[test]
-fn commands_keep_their_flags_exit_codes_and_output() {
+fn roots_and_verdicts_are_unchanged() {
     let scratch = extract(ARCHIVE, "commands");
-    assert_flags_remain(&scratch, 120);
     assert_commands_repeat(&scratch, 12);
 }
 
 #[test]
-fn call_replies_keep_their_members() {
+fn stored_values_are_unchanged() {
     assert_calls_repeat(&extract(ARCHIVE, "calls"), 57);
 }
 

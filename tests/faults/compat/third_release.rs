@@ -1,9 +1,8 @@
-//! Tests that what the third release stored and printed still opens, and that its scripts and partner files still work.
+//! Tests that what the third release stored and printed still opens, and that its partner files still work.
 
-use super::interface::{assert_calls_repeat, assert_commands_repeat, assert_flags_remain};
+use super::stored_values::{assert_calls_repeat, assert_commands_repeat};
 use super::upgrade::{force_rebuild, rule_set_history};
 use super::{assert_runs, confirm_clock, extract, open_workspace, read_json, read_text, run_json};
-use crate::processes::wrapped_command;
 use app::App;
 use base::convert::decode_base64;
 use serde_json::{Value, json};
@@ -32,14 +31,13 @@ pub fn assert_same(scratch: &TempFolder, app: &App, folder: &str, name: &str, po
 }
 
 #[test]
-fn commands_keep_their_flags_exit_codes_and_output() {
+fn roots_and_verdicts_are_unchanged() {
     let scratch = extract(ARCHIVE, "third-commands");
-    assert_flags_remain(&scratch, 148);
     assert_commands_repeat(&scratch, 26);
 }
 
 #[test]
-fn call_replies_keep_their_members() {
+fn stored_values_are_unchanged() {
     assert_calls_repeat(&extract(ARCHIVE, "third-calls"), 94);
 }
 
@@ -134,43 +132,4 @@ fn moved_firm_and_its_backup_keep_the_archived_deal() {
         assert_eq!(page["view"]["stage"], "delivered");
         assert_same(&scratch, &app, "moved", "order-sheet", "/total");
     }
-}
-
-#[test]
-#[ignore = "needs SEALROAD_THIRD_BUILD: `cargo xtask builds` sets it"]
-fn third_release_imports_a_partner_file_of_the_newest_rules() {
-    let scratch = extract(ARCHIVE, "third-file");
-    let supplier = open_workspace(&scratch, "supplier");
-    let shipment = own(&supplier, "shipment", "S-1");
-    let mut amendment = supplier.call(json!({ "call": "open", "subject": shipment })).unwrap()["amendment"].take();
-    amendment["body"]["details"]["eta"] = json!("2099-02-20T12:00:00.000Z");
-    let review = supplier
-        .call(json!({ "call": "review", "payloads": [amendment] }))
-        .unwrap();
-    supplier
-        .call(json!({ "call": "sign", "review": review["review"], "draft": null }))
-        .unwrap();
-    let export =
-        json!({ "call": "partner-file", "about": shipment, "partner": own(&supplier, "partner", "B"), "bare": true });
-    let file = supplier.call(export).unwrap();
-    let bytes = decode_base64(file["content"].as_str().unwrap(), "content").unwrap();
-    std::fs::write(scratch.join("new.json"), bytes).unwrap();
-    assert!(read_text(&scratch, "new.json").contains(&RuleSet::NEWEST.hash().to_string()));
-
-    let released = std::env::var("SEALROAD_THIRD_BUILD").unwrap();
-    for line in [
-        "clock --confirm",
-        "import new.json --as evidence",
-        "export --table shipments --out shipments.csv",
-    ] {
-        let mut command = wrapped_command(&released, &[], &Vec::from_iter(line.split(' ')));
-        let output = command
-            .args(["--data", "by-file"])
-            .current_dir(scratch.path())
-            .output()
-            .unwrap();
-        assert!(output.status.success(), "{line}: {output:?}");
-    }
-    let shipments = read_text(&scratch, "shipments.csv");
-    assert!(shipments.contains("2099-02-20"), "{shipments}");
 }

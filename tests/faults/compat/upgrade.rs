@@ -167,17 +167,12 @@ pub fn fresh_invitation(scratch: &TempFolder) -> Invitation {
     Invitation::parse(read_text(scratch, "fresh.json").as_bytes()).unwrap()
 }
 
-/// The validators start on the binary that `SEALROAD_RELEASED_BUILD` names, or else on this build.
 #[test]
 fn alliance_upgrades_one_validator_at_a_time() {
     let scratch = alliance_fixture("released-lane");
     let dir_of = |at: usize| validator_dir(scratch.path(), at);
     let sets_of = |at: usize| rule_set_history(Path::new(&dir_of(at)));
-    let released = std::env::var("SEALROAD_RELEASED_BUILD").ok();
-    let start = |at: usize| match &released {
-        Some(program) => ValidatorProcess::start_build(program, &dir_of(at)),
-        None => ValidatorProcess::start(&dir_of(at)),
-    };
+    let start = |at: usize| ValidatorProcess::start(&dir_of(at));
     let mut running: Vec<Option<ValidatorProcess>> = (0..VALIDATORS).map(|at| Some(start(at))).collect();
     for (at, newcomer) in (0..VALIDATORS).zip(100..) {
         running[at] = None;

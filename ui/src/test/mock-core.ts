@@ -321,7 +321,7 @@ function cannedWebsiteReply(request: Call): unknown {
 function cannedKeysReply(request: Call): unknown {
   switch (request.call) {
     case "passport":
-    return null;
+      return null;
     case "opinions":
       return { tally: null, current: true, own: null, order: null };
     case "shops":

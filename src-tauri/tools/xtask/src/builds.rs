@@ -1,4 +1,4 @@
-//! `cargo xtask builds`: runs validators of older commits and of this checkout in one alliance.
+//! `cargo xtask builds`: runs validators of the previous release and of this checkout in one alliance.
 
 use std::{fs, path::PathBuf};
 
@@ -10,28 +10,22 @@ use crate::{
     threshold::{Metric::Before, Threshold::Min},
 };
 
-const FIRST_RELEASE: &str = "302a253";
-const SECOND_RELEASE: &str = "5fc36cd6";
-const THIRD_RELEASE: &str = "c9197422";
-const FOURTH_RELEASE: &str = "536ddc57";
+const PREVIOUS_RELEASE: &str = "70a205e07";
 
 /// Returns whether both builds reached consensus.
 pub fn run() -> Result<bool> {
     setup::prepare(Level::Cli)?;
     let test = Cmd::new(
-        "cargo test --workspace --test faults -- --ignored mixed_builds rolling_upgrade compat::third_release",
+        "cargo test --workspace --test faults -- --ignored mixed_builds rolling_upgrade",
         60,
     );
-    let test = test.env("SEALROAD_OTHER_BUILD", build_commit(FIRST_RELEASE, "app")?);
-    let test = test.env("SEALROAD_RELEASED_BUILD", build_commit(SECOND_RELEASE, "sealroad")?);
-    let test = test.env("SEALROAD_THIRD_BUILD", build_commit(THIRD_RELEASE, "sealroad")?);
-    let test = test.env("SEALROAD_FOURTH_BUILD", build_commit(FOURTH_RELEASE, "sealroad")?);
+    let test = test.env("SEALROAD_RELEASED_BUILD", build_commit(PREVIOUS_RELEASE)?);
     let step = Step::new("validators of two builds", StepKind::Tests, test);
-    Ok(step.require([Min(Before("passed"), 8.0)]).run().failed == 0)
+    Ok(step.require([Min(Before("passed"), 2.0)]).run().failed == 0)
 }
 
 /// Builds the CLI of a commit, unless an earlier run has.
-fn build_commit(commit: &str, package: &str) -> Result<PathBuf> {
+fn build_commit(commit: &str) -> Result<PathBuf> {
     let program = paths::repo(format!("target/builds/sealroad-{commit}"));
     if program.is_file() {
         return Ok(program);
@@ -45,8 +39,7 @@ fn build_commit(commit: &str, package: &str) -> Result<PathBuf> {
     let archive = dir.join("source.tar");
     Cmd::new("git archive --output", 2).arg(&archive).arg(commit).read()?;
     Cmd::new("tar -xf", 2).arg(&archive).arg("-C").arg(&dir).read()?;
-    Cmd::new("cargo build --locked --bin sealroad --package", 90)
-        .args([package, "--manifest-path"])
+    Cmd::new("cargo build --locked --package sealroad --manifest-path", 90)
         .arg(dir.join("Cargo.toml"))
         .env("CARGO_TARGET_DIR", dir.join("target"))
         .read()?;

@@ -36,8 +36,8 @@ use workspace::records::compose::{Composer, PrivateValues, SaltedFields};
 use workspace::records::details::Change;
 use workspace::records::private;
 use workspace::records::submit::{sign_all, submit_with_timeout};
-use workspace::signing::sanctions::require_no_hit;
 use workspace::roles::guard::check_with_role;
+use workspace::signing::sanctions::require_no_hit;
 
 /// Shipments in one action. Lists show the changes of this many unconfirmed records.
 const MAX_SHIPMENTS: usize = 2_000;
