@@ -134,6 +134,9 @@ static HANDLERS: LazyLock<BTreeMap<String, Handler>> = LazyLock::new(|| {
         .collect()
 });
 
+/// The calls that declare the member `strict`.
+const STRICT_CALLS: [&str; 2] = ["import-preview", "import-start"];
+
 impl App {
     /// Answers one request: a JSON object whose member `call` names one of `docs/reference/calls.md`.
     ///
@@ -153,7 +156,13 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
     let started = Instant::now();
     let _kept = checked_openings::keep();
     let in_count = take_flag(&mut request, "in_count")?;
-    let strictness = match (take_flag(&mut request, "strict")?, take_flag(&mut request, "guarded")?) {
+    // Every call takes `strict`, but only an import has a choice to make.
+    let strict = if STRICT_CALLS.contains(&name.as_str()) {
+        None
+    } else {
+        take_flag(&mut request, "strict")?
+    };
+    let strictness = match (strict, take_flag(&mut request, "guarded")?) {
         (Some(true), _) => Strictness::Strict,
         (_, Some(true)) => Strictness::Guarded,
         _ => Strictness::Lenient,

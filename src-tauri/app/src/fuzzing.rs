@@ -46,7 +46,6 @@ pub fn parse_import(bytes: &[u8], party: Party) -> Result<ParsedImport, UserErro
 /// The text holds no lines, or too many.
 pub fn parse_order_lines(text: &str) -> Result<PastedLines, UserError> {
     let source = LinesSource {
-        ask_columns: Some(true),
         text: Some(text.to_owned()),
         ..Default::default()
     };

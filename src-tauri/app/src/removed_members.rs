@@ -7,6 +7,10 @@ const REMOVED: &[&str] = &[
     // Every call
     "guarded",
     // Imports
+    "ask_columns",
+    "ask_stock",
+    "edited_cells_only",
+    "eta_only",
     // Trade and finance
     "as_printed",
     "basis",

@@ -52,7 +52,7 @@ struct Arguments {
     /// Log level: off, error, warn, info, debug or trace; defaults to SEALROAD_LOG.
     #[arg(long, global = true, value_name = "LEVEL")]
     log_level: Option<LevelFilter>,
-    /// Assume nothing: make every check that the window makes, and stop where it would ask.
+    /// For imports: --strict and --confirmed-only.
     #[arg(long, global = true)]
     strict_mode: bool,
     #[command(subcommand)]

@@ -7,6 +7,7 @@ mod fifth_release;
 mod fourth_release;
 mod frozen_sets;
 mod goods;
+mod imports;
 mod previous_docs;
 mod reading;
 mod rollback;

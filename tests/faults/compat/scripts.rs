@@ -1,6 +1,6 @@
 //! Tests that scripts of the second release get their results in the folders of that release, and later ones in theirs.
 
-use super::{assert_runs, extract, open_workspace, read_text};
+use super::{extract, open_workspace};
 use app::App;
 use serde_json::{Value, json};
 
@@ -68,23 +68,4 @@ fn a_folder_of_the_third_release_reprints_what_was_issued() {
     print(&app, &shipment, None);
     enter(&app, &shipment, "bill_of_lading", "COSU6271184520");
     assert_eq!(print(&app, &shipment, None), json!(["1", "outdated"]));
-}
-
-#[test]
-fn a_shops_export_keeps_its_remembered_mapping() {
-    let scratch = extract("5fc36cd6.zip", "shop-mapping");
-    let mapping = json!({ "defaults": { "currency": "EUR", "incoterm": "FOB Ningbo" },
-        "columns": { "Name": "number", "Billing Company": "customer", "Lineitem sku": "product",
-            "Lineitem quantity": "quantity", "Lineitem price": "price" } });
-    std::fs::write(scratch.join("mapping.json"), mapping.to_string()).unwrap();
-    let headers = "Name,Financial Status,Billing Company,Lineitem sku,Lineitem quantity,Lineitem price";
-    for (number, flag) in [("W1001", "--mapping mapping.json"), ("W1002", "")] {
-        let export = format!("{headers}\n{number},paid,Weber Leuchten GmbH,LAMP,2,12.34\n");
-        std::fs::write(scratch.join("shop.csv"), export).unwrap();
-        assert_runs(&scratch, &format!("import shop.csv --as orders {flag} --data firm"));
-    }
-    assert_runs(&scratch, "export --table orders --out exported.csv --data firm");
-    let orders = read_text(&scratch, "exported.csv");
-    let is_for_weber = |line: &str| line.contains("\"W1002\"") && line.contains("Weber Leuchten GmbH");
-    assert!(orders.lines().any(is_for_weber), "{orders}");
 }

@@ -246,7 +246,7 @@ impl Clerk {
     /// Returns the preview and the final report.
     fn import(&self, kind: &str, sheet: &str) -> Outcome<(Value, Value)> {
         let answers = json!({ "status:returned to sender": "returned" });
-        let options = json!({ "eta_only": true, "language": "en", "answers": answers });
+        let options = json!({ "language": "en", "answers": answers });
         self.office.import(kind, sheet, &options)
     }
 
@@ -287,7 +287,7 @@ impl Clerk {
         for job in &book.jobs {
             answers[job.number.replace('N', "repeated-job:NEW")] = json!("update");
         }
-        let options = json!({ "eta_only": true, "language": "en", "answers": answers });
+        let options = json!({ "language": "en", "answers": answers });
         self.office
             .import("shipments", &job_sheet(book).replace("\nN", "\nNEW"), &options)
             .map(drop)

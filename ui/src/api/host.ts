@@ -44,7 +44,7 @@ export function isTauri(): boolean {
 /** The window asks for every check. Scripts may do without those that are newer than they are. */
 const strict = (core: Transport): Transport => ({
   ...core,
-  send: (request, flags) => core.send({ ...request, ...flags, strict: true }),
+  send: (request, flags) => core.send({ ...request, ...flags, strict: !request.call.startsWith("import-") }),
 });
 
 function getTransport(): Promise<Transport> {

@@ -110,11 +110,7 @@ fn events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<StatusEve
             ..StatusEvent::default()
         };
         for line in &container.history {
-            // Released programs refuse a file with a return.
-            if !matches!(
-                line.kind,
-                StatusKind::Packed | StatusKind::Other | StatusKind::Eta | StatusKind::Returned
-            ) {
+            if !matches!(line.kind, StatusKind::Packed | StatusKind::Other | StatusKind::Eta) {
                 events.push(StatusEvent {
                     conveyance: line.conveyance.clone(),
                     ..event(line.kind, &line.place, &line.at)

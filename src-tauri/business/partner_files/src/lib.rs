@@ -54,7 +54,6 @@ use parking_lot::Mutex;
 use shipping::tracking;
 use systems::shared::goods::LocalText;
 use types::{PartnerFileChoices, PartnerFileReport};
-use workspace::context::is_strict;
 use workspace::local::import_history;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
@@ -110,10 +109,10 @@ fn preview_file(workspace: &Workspace, file: &PartnerFile, choices: &PartnerFile
 
 /// Signs what a file of a confirmed sender calls for. The same file again changes nothing.
 fn take(workspace: &Workspace, name: &str, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFileReport> {
-    take_file(workspace, name, &read(workspace, bytes, choices)?, choices, is_strict())
+    take_file(workspace, name, &read(workspace, bytes, choices)?, choices, true)
 }
 
-/// `can_ask`: whether the caller can answer for goods that may be a return.
+/// `can_ask`: whether to ask about goods that may be a return. A member's mail has no such choice.
 fn take_file(
     workspace: &Workspace,
     name: &str,

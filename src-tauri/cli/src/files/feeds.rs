@@ -1,9 +1,11 @@
 //! `sealroad feeds`: sets up and checks the watched folder and the carriers' endpoints.
 
+use super::import_questions;
 use crate::client::Client;
 use crate::output::{errln, outln};
 use crate::{CliContext, absolute_path, print_output, read_file};
 use app::{ErrorCode, Result};
+use base::convert::decode_base64;
 use clap::{Args, Subcommand};
 use import::feeds::types::{FeedEndpoint, FeedRun, FeedsPage};
 use serde_json::{Value, json};
@@ -216,13 +218,38 @@ pub(crate) fn run(context: &CliContext, args: &FeedsArgs) -> Result<u8> {
     if !matches!(args.command, FeedsCommand::Check { .. }) {
         return Ok(0);
     }
+    for file in page.files.iter().filter(|file| file.questions > 0 && !args.json) {
+        print_questions(context, &client, &file.name)?;
+    }
     let polls = page.endpoints.iter().filter_map(|endpoint| endpoint.last.as_ref());
     let mut runs = page.files.iter().map(|file| &file.run).chain(polls);
     let has_failed = page.folder_failed.is_some() || runs.any(|run| run.failed.is_some());
-    let is_held = page.confirmed_only && (page.new_readings > 0 || page.files.iter().any(|file| file.questions > 0));
+    let is_held = (page.confirmed_only && page.new_readings > 0) || page.files.iter().any(|file| file.questions > 0);
     Ok(u8::from(
         has_failed || is_held || client.request("status-problems")?["total"] != 0,
     ))
+}
+
+/// Prints what a status file waits for, as `import` would. A partner's file has a preview of its own.
+fn print_questions(context: &CliContext, client: &Client, name: &str) -> Result<()> {
+    let mut file = client.call(json!({ "call": "feed-file", "name": name }))?;
+    let content = decode_base64(file["content"].as_str().unwrap_or_default(), "content")?;
+    outln!("{name}");
+    if ::partner_files::file::is_partner_file(&content) {
+        let report = client.call_as(json!({ "call": "partner-file-preview", "file": file["content"].take() }))?;
+        return super::partner_files::print_report(context, &report, false);
+    }
+    let mut preview = client.call(json!({
+        "call": "import-preview",
+        "name": name,
+        "file": file["content"].take(),
+        "as": "events",
+        "options": { "language": context.language.tag() },
+    }))?;
+    let open_formats = import_questions::open_formats(context, &preview);
+    import_questions::add_flags(&mut preview["report"], open_formats);
+    import_questions::print(context, &preview["report"]);
+    Ok(())
 }
 
 fn print_presets(context: &CliContext, page: &FeedsPage) {

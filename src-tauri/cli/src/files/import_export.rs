@@ -63,25 +63,25 @@ pub(crate) struct ImportArgs {
     /// The order of ambiguous dates: dmy, mdy or ymd; for one column FIELD=dmy.
     #[arg(long, value_name = "[FIELD=]ORDER")]
     date_order: Vec<String>,
-    /// The mode of transport of new shipments whose row states none; defaults to road, with a warning.
+    /// The mode of transport of new shipments whose row states none.
     #[arg(long, value_parser = ["rail", "sea", "air", "road", "barge"])]
     mode: Option<String>,
     /// A value for every row that has none, such as customer=Weber, currency=EUR or order=SO-7.
     #[arg(long, value_name = "FIELD=VALUE", value_parser = parse_assignment)]
     set: Vec<(String, String)>,
-    /// What a packing list's weights stand for where their headers do not say; defaults to per-row, with a warning.
+    /// What a packing list's weights stand for where their headers do not say.
     #[arg(long, value_parser = ["per-row", "per-carton"])]
     weights: Option<String>,
     /// Answer a question of the report, which prints this flag. An empty answer forgets the remembered one.
     #[arg(long, value_name = "QUESTION=ANSWER", value_parser = parse_answer)]
     answer: Vec<(String, String)>,
-    /// Sign nothing while any question is open, also one that has a default, such as the currency or the mode.
+    /// Sign all or nothing: no row while another is refused or a question is open.
     #[arg(long)]
     strict: bool,
     /// Print how each column and status is read, with samples and the resulting totals.
     #[arg(long)]
     show_reading: bool,
-    /// Confirm that mapping for the whole firm.
+    /// Confirm that mapping for the whole firm. A column that was recognised by its values alone needs this.
     #[arg(long, conflicts_with = "confirmed_only")]
     confirm: bool,
     /// Hold the rows whose columns or status are read in a way that nobody has confirmed.
@@ -116,7 +116,7 @@ pub(crate) fn parse_answer(text: &str) -> Result<(String, String), &'static str>
 }
 
 impl ImportArgs {
-    fn holds_on_questions(&self) -> bool {
+    fn is_all_or_nothing(&self) -> bool {
         self.strict || crate::client::is_strict()
     }
 
@@ -269,31 +269,22 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
     import_questions::check_answers(&preview["report"])?;
     let open_formats = import_questions::open_formats(context, &preview);
     let has_open = list_field(&preview["report"], "questions").any(|question| question["answer"].is_null());
-    let is_held = import.holds_on_questions() && (has_open || !open_formats.is_empty());
-    let mut report = if import.dry_run || is_held {
-        preview["report"].take()
-    } else {
-        let id = text_field(&preview, "import");
-        drop(preview);
-        run_import(&client, &id).inspect_err(|error| {
-            if error.code == ErrorCode::InstanceSilent {
-                context.eprint("terminal.import-interrupted", &[]);
-            }
-        })?
-    };
+    let is_open = !open_formats.is_empty() || (has_open && import.is_all_or_nothing());
+    let id = text_field(&preview, "import");
+    let mut report = preview["report"].take();
+    drop(preview);
+    let is_held = !import.dry_run && !run_import(context, &client, &id, import.is_all_or_nothing(), &mut report)?;
     import_questions::add_flags(&mut report, open_formats);
     print_outcome(context, import, &mut report)?;
     if is_held {
-        context.eprint("terminal.strict-held", &[]);
-        return Ok(1);
-    }
-    if !import.dry_run {
+        context.eprint("terminal.import-held", &[]);
+    } else if !import.dry_run {
         ensure_not_halted(&client)?;
     }
     let refused = list_field(&report, "refused").count();
     let accepted = report["accepted"].as_u64().unwrap_or_default();
     Ok(match (refused, accepted) {
-        (0, _) => 0,
+        (0, _) => u8::from(is_open),
         // Row 0 stands for the file as a whole, which could not be read.
         (_, 0) if list_field(&report, "refused").all(|problem| problem["row"] == 0) => 2,
         _ => 1,
@@ -329,7 +320,7 @@ fn import_evidence(context: &CliContext, client: &Client, import: &ImportArgs, n
     });
     let mut request = json!({ "call": "partner-file-preview", "file": encode_base64(bytes), "choices": choices });
     let mut report: PartnerFileReport = client.call_as(request.clone())?;
-    let is_held = import.holds_on_questions() && !report.warnings.is_empty();
+    let is_held = import.is_all_or_nothing() && !report.warnings.is_empty();
     if !import.dry_run && !is_held {
         (request["call"], request["name"]) = (json!("partner-file-import"), json!(name));
         report = client.call_as(request)?;
@@ -337,7 +328,7 @@ fn import_evidence(context: &CliContext, client: &Client, import: &ImportArgs, n
     }
     partner_files::print_report(context, &report, import.json)?;
     if is_held {
-        context.eprint("terminal.strict-held", &[]);
+        context.eprint("terminal.import-held", &[]);
     }
     Ok(u8::from(
         is_held || (report.conflict.is_some() && !import.replace_sender),
@@ -358,8 +349,28 @@ fn ensure_not_halted(client: &Client) -> Result<()> {
     }
 }
 
-fn run_import(client: &Client, id: &str) -> Result<Value> {
-    client.call(json!({ "call": "import-start", "import": id, "mapping": null, "mended": [] }))?;
+/// Replaces the preview's report with that of the import. Returns false if the file is held as a whole.
+fn run_import(context: &CliContext, client: &Client, id: &str, strict: bool, report: &mut Value) -> Result<bool> {
+    let start = json!({ "call": "import-start", "import": id, "mapping": null, "mended": [], "strict": strict });
+    match client.call(start).and_then(|_| wait_for_report(client, id)) {
+        Ok(last) => *report = last,
+        Err(error) if error.code == ErrorCode::ImportFormatOpen || error.code == ErrorCode::ImportIncomplete => {
+            report["accepted"] = json!(0);
+            // The tally is that of an import which did not take place.
+            report.as_object_mut().map(|members| members.remove("tally"));
+            return Ok(false);
+        }
+        Err(error) => {
+            if error.code == ErrorCode::InstanceSilent {
+                context.eprint("terminal.import-interrupted", &[]);
+            }
+            return Err(error);
+        }
+    }
+    Ok(true)
+}
+
+fn wait_for_report(client: &Client, id: &str) -> Result<Value> {
     loop {
         let mut progress = client.call(json!({ "call": "import-progress", "import": id }))?;
         match progress["state"].as_str() {

@@ -37,7 +37,7 @@ pub(crate) fn check_answers(report: &Value) -> Result<()> {
     }
 }
 
-/// The preview's open questions on formats and missing terms, for which scripts rely on a default.
+/// The preview's open questions on formats and missing terms. The whole file waits for them.
 pub(crate) fn open_formats(context: &CliContext, preview: &Value) -> Vec<Value> {
     let describe = |question: &Value| {
         let [field, column, example] = ["field", "column", "example"].map(|name| text_field(question, name));

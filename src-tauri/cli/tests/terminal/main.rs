@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, clippy::panic, reason = "tests")]
 
 mod beside_window;
+mod channels;
 mod conformity;
 mod credit;
 mod customs;

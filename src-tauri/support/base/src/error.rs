@@ -366,6 +366,7 @@ error_codes! {
     ImportSeparator = "import.separator",
     ImportFailed = "import.failed",
     ImportFormatOpen = "import.format-open",
+    ImportIncomplete = "import.incomplete",
     ImportFieldTwice = "import.field-twice",
     RulesOutdated = "rules-outdated",
     VersionSuperseded = "version-superseded",

@@ -92,7 +92,7 @@ fn import(folder: &Path) -> Result<Value, UserError> {
     let start = Instant::now();
     let cpu_before = cpu_ms();
     let elapsed = || round_to_thousandths(start.elapsed().as_secs_f64());
-    let options = json!({"eta_only": true, "max_problems": 2000});
+    let options = json!({"max_problems": 2000});
     let mut request = json!({"call": "import-preview", "name": SHEET_FILE, "options": options});
     let file = STANDARD.encode(std::fs::read(folder.join(SHEET_FILE)).map_err(bench_error)?);
     request["file"] = Value::String(file);

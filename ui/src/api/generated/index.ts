@@ -5586,7 +5586,11 @@ mapping: Mapping | null,
 /**
  * Overrides for format detection.
  */
-options?: ImportOptions, }
+options?: ImportOptions, 
+/**
+ * Stands for the option `confirmed_only`, and for `strict` when the import starts.
+ */
+strict?: boolean, }
 | { "call": "import-template", 
 /**
  * `shipments`, `products`, `partners`, `lots`, `orders`, `packing` or `invoices`.
@@ -5608,7 +5612,11 @@ mapping: Mapping | null,
 /**
  * Cells corrected by hand before signing.
  */
-mended: Array<CorrectedCell>, }
+mended: Array<CorrectedCell>, 
+/**
+ * Sign all or nothing: fail while a row is refused or a question is open.
+ */
+strict?: boolean, }
 | { "call": "import-answers", 
 /**
  * Only those that contain this text.
@@ -12964,15 +12972,6 @@ defaults?: { [key in string]: string },
  */
 answers?: { [key in string]: string }, 
 /**
- * Ask about unread columns that may matter; none: only if the call has no mapping.
- */
-ask_columns?: boolean, 
-/**
- * Rows wait for answers about later stock counts and younger lots, and take no expired lot unless they name it.
- * Otherwise they are imported with a warning.
- */
-ask_stock?: boolean, 
-/**
  * A person has seen the report's `reading`: starting the import confirms it for the whole firm.
  */
 confirm?: boolean, 
@@ -12985,21 +12984,13 @@ confirmed_only?: boolean,
  */
 hidden_rows?: boolean, 
 /**
- * An ETA column fills the ETA alone. Otherwise it also gives a new shipment its agreed date, if no column does.
- */
-eta_only?: boolean, 
-/**
  * Conflicts, by row and field, in which the file's value is taken.
  */
 overwrite?: Array<[number, string]>, 
 /**
- * Take the file's value in every conflict, and in cells that are out of date.
+ * Take the file's value in every conflict. A cell that is as it was in the last import is no conflict.
  */
 overwrite_all?: boolean, 
-/**
- * `overwrite_all` passes over the cells that have not changed since their row was last imported.
- */
-edited_cells_only?: boolean, 
 /**
  * Corrected cells. The previewed values include them; the report is that of the file itself.
  */
@@ -14557,10 +14548,6 @@ customer?: PartyRef,
  * What each column holds; without it, that is detected.
  */
 columns?: Array<LineColumn>, 
-/**
- * Leave figures open under headers that are not understood, instead of reading them by their order.
- */
-ask_columns?: boolean, 
 /**
  * It is a price list, whose lines need no quantity.
  */

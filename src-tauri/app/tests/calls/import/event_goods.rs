@@ -107,7 +107,7 @@ fn take_file(firm: &Machine, file: &[u8], options: Value) -> Value {
 
 #[track_caller]
 fn take(firm: &Machine, events: &[Value]) -> Value {
-    take_file(firm, &document(events), json!({}))
+    take_file(firm, &document(events), json!({ "defaults": { "origin": "CN" } }))
 }
 
 /// New products, lots and serial numbers, and changed lots.
@@ -473,11 +473,13 @@ fn preview_says_what_is_missing_and_takes_the_answers() {
         ),
         event(4, "ADD", "commissioning", json!({ "epcList": lamps([5, 70, 900]) })),
     ]);
-    let goods = take_file(&firm, &file, json!({}));
+    let unstated = firm.call(preview_call(&file, json!({})))["report"]["goods"].take();
+    assert_eq!(outcome(&unstated, "7"), "skipped mapping.origin-unknown");
+    let of_cloth = BTreeMap::from([(format!("origin.{CLOTH}"), "CN")]);
+    let goods = take_file(&firm, &file, json!({ "defaults": of_cloth }));
     for (number, expected) in [
         ("BOUGHT", "skipped mapping.no-origin"),
-        ("7", "new mapping.origin-assumed"),
-        (format!("7 ({DYE})").as_str(), "new mapping.renumbered"),
+        ("7", "new -"),
         ("MORE", "new mapping.not-processed"),
         ("POUNDS", "skipped mapping.no-quantity"),
         ("TYPO", "skipped mapping.bad-gtin"),
@@ -488,11 +490,11 @@ fn preview_says_what_is_missing_and_takes_the_answers() {
     }
     let wrong = preview_call(&file, json!({ "defaults": { "origin": "Atlantis" } }));
     assert_eq!(call_error_code(firm.app(), wrong), "unknown-choice");
-    let answers = BTreeMap::from([(format!("origin.{DYE}"), "IN"), (format!("lot.{LAMP}"), "批次7")]);
-    assert_eq!(
-        changes(&take_file(&firm, &file, json!({ "defaults": answers }))),
-        [0, 2, 3, 0]
-    );
+    let answers =
+        json!({ format!("origin.{DYE}"): "IN", format!("origin.{LAMP}"): "CN", format!("lot.{LAMP}"): "批次7" });
+    let answered = take_file(&firm, &file, json!({ "defaults": answers }));
+    assert_eq!(outcome(&answered, &format!("7 ({DYE})")), "new mapping.renumbered");
+    assert_eq!(changes(&answered)[1..], [3, 3, 0]);
     assert_eq!(
         (made_and_left(&firm, "批次7"), &lot(&firm, "BOUGHT")["origin"]),
         ([3, 3], &json!("IN"))

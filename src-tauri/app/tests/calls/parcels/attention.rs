@@ -3,7 +3,7 @@
 use super::fixtures::{ShopFixture, consumer};
 use super::tracking::{dated, import, shipped, statuses};
 use crate::import::files::preview::import_with;
-use crate::import::files::unread_columns::{open_questions, strict_preview};
+use crate::import::files::unread_columns::{open_questions, window_preview};
 use serde_json::{Value, json};
 
 fn problem_count(shop: &ShopFixture) -> Option<Value> {
@@ -45,11 +45,11 @@ fn the_rows_of_an_order_with_two_new_tracking_numbers_wait() {
         "Order No,Tracking No,Status,Time\n#1,YT2600000000000017,In transit,@5\n\
          #1,YT2600000000000025,Held by customs,@4\n#1,YT2600000000000017,Delivered,@2\n",
     );
-    let asked = strict_preview(&shop.app, "events", &sheet, &json!({}));
+    let asked = window_preview(&shop.app, "events", &sheet, &json!({}));
     assert_eq!(asked["report"]["tally"], json!({ "waiting": 3 }));
     let open = open_questions(&asked);
     assert!(open.len() == 1 && open[0].starts_with("parcel-boxes:"), "{open:?}");
-    let same = strict_preview(&shop.app, "events", &sheet, &json!({ &open[0]: "same" }));
+    let same = window_preview(&shop.app, "events", &sheet, &json!({ &open[0]: "same" }));
     assert_eq!(same["report"]["tally"], json!({ "imported": 3 }));
     assert_eq!(import(&shop, &sheet)["tally"], json!({ "imported": 3 }));
 }

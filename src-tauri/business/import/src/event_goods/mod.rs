@@ -29,7 +29,6 @@ pub(crate) fn plan(
     file: Vec<(Subject, &EventSummary)>,
     header: Option<&Json>,
     options: &ImportOptions,
-    may_assume_origin: bool,
     language: Language,
 ) -> Result<GoodsPlan> {
     let mut resolver = Resolver::new(workspace)?;
@@ -61,7 +60,6 @@ pub(crate) fn plan(
     let master = MasterData::read(header);
     let mut planner = Planner::new(workspace, resolver, master, choices, language)?;
     planner.chosen_lots = chosen_lots;
-    planner.may_assume_origin = may_assume_origin;
     planner.plan(&log, &in_file)
 }
 

@@ -50,8 +50,6 @@ pub(super) struct Planner<'a> {
     choices: BTreeMap<String, String>,
     /// The lots whose numbers the user gave.
     pub(super) chosen_lots: BTreeSet<String>,
-    /// Whether a person sees the report, which says what was assumed.
-    pub(super) may_assume_origin: bool,
     /// By GTIN or article number.
     products: BTreeMap<String, Product>,
     /// The name that events give a product with any of its lots.
@@ -82,7 +80,6 @@ impl<'a> Planner<'a> {
             master,
             choices,
             chosen_lots: BTreeSet::new(),
-            may_assume_origin: false,
             products: BTreeMap::new(),
             names: BTreeMap::new(),
             created: BTreeMap::new(),
@@ -208,7 +205,7 @@ impl<'a> Planner<'a> {
         name.origin.as_deref().or(stated).and_then(countries::parse_exact)
     }
 
-    /// The user's origin, or else the product's, with a remark. Only of goods that events make may one be assumed.
+    /// The user's origin, or else the product's, with a remark.
     fn other_origin(&self, lot: &LotTotals<'_>, place: &Place) -> Result<Option<(String, Option<Reason>)>> {
         let Some(key) = lot.name.product_key() else {
             return Ok(None);
@@ -223,9 +220,6 @@ impl<'a> Planner<'a> {
         };
         Ok(match origin {
             Origin::OfProduct(country) => Some((country, Some("mapping.origin-of-product"))),
-            Origin::Assumed(country) if self.may_assume_origin && !lot.is_bought_in => {
-                Some((country, Some("mapping.origin-assumed")))
-            }
             _ => None,
         })
     }

@@ -16,7 +16,6 @@ use shipping::tracking::types::StatusReport;
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::{Duration, SystemTime};
-use workspace::context::{Strictness, is_strict, with_strictness};
 use workspace::local::import_history;
 use workspace::local::import_history::{ANSWERS_NAMESPACE, IMPORTED_NAMESPACE, RUNS_NAMESPACE};
 use workspace::open_ledger::Workspace;
@@ -93,7 +92,7 @@ pub(super) fn status(workspace: &Workspace) -> Result<(Option<String>, Option<Us
     Ok((Some(seen.folder), seen.failed, files))
 }
 
-/// Chooses the folder, or none to stop. The first that a strict caller chooses is read strictly.
+/// Chooses the folder, or none to stop.
 pub(crate) fn choose(workspace: &Workspace, folder: Option<&str>) -> Result<()> {
     require_keys(workspace)?;
     let folder = folder.map(str::trim).filter(|folder| !folder.is_empty());
@@ -101,12 +100,6 @@ pub(crate) fn choose(workspace: &Workspace, folder: Option<&str>) -> Result<()> 
         Some(path) if path.is_absolute() => drop(list(path).map_err(|error| error.at("folder"))?),
         Some(path) => return Err(ErrorCode::KeysPathRelative.at("folder").with("value", path.display())),
         None => workspace.local_store.delete(NAMESPACE, FILES_KEY)?,
-    }
-    let local = &workspace.local_store;
-    let is_first = local.get(NAMESPACE, FOLDER_KEY)?.is_none() && local.get(NAMESPACE, CONFIRMED_ONLY_KEY)?.is_none();
-    // The setting also holds for the carriers, whose polling must go on as it was set up.
-    if is_strict() && is_first && folder.is_some() && super::endpoints::saved(workspace)?.is_empty() {
-        store(workspace, CONFIRMED_ONLY_KEY, &true)?;
     }
     store(workspace, FOLDER_KEY, &folder)
 }
@@ -157,11 +150,6 @@ pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn()
     let folder = Path::new(&before.folder);
     let mut seen = before.clone();
     let confirmed_only = is_confirmed_only(workspace)?;
-    let strictness = if confirmed_only {
-        Strictness::Strict
-    } else {
-        Strictness::Lenient
-    };
     let listed = list(folder);
     seen.failed = listed.as_ref().err().cloned();
     let mut changed: Vec<(String, Stamp)> = Vec::new();
@@ -194,7 +182,7 @@ pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn()
         }
         let path = folder.join(&name);
         if stamp(&path) == Some(listed) {
-            let file = with_strictness(strictness, || import(workspace, &path, &name, listed, confirmed_only));
+            let file = import(workspace, &path, &name, listed, confirmed_only);
             seen.files.insert(name, file);
         }
     }

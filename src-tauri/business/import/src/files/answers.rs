@@ -43,10 +43,15 @@ fn into_reading(mut stored: StoredAnswer, language: Language) -> StoredReading {
     }
 }
 
-/// A damaged answer is asked for again, and then replaced.
+fn is_topic(topic: &str) -> bool {
+    i18n::catalog(Language::En).contains_key(&format!("import.ask.{topic}"))
+}
+
+/// The answers to questions that are still asked. A damaged one is asked for again, and then replaced.
 fn stored(local_store: &LocalStore) -> Result<impl Iterator<Item = (String, StoredAnswer)>> {
     let all = local_store.list_with_damaged::<StoredAnswer>(ANSWERS_NAMESPACE)?;
-    Ok(all.into_iter().filter_map(|(id, stored)| Some((id, stored?))))
+    let readable = all.into_iter().filter_map(|(id, stored)| Some((id, stored?)));
+    Ok(readable.filter(|(_, stored)| is_topic(&stored.topic)))
 }
 
 /// The value, column and answer of each remembered question of a topic.
@@ -60,7 +65,7 @@ pub(super) fn of_topic(local_store: &LocalStore, topic: &str) -> Result<Vec<[Str
 /// The given and the remembered answers. They are loaded once, so that an import signs what its preview showed.
 pub(super) fn load(local_store: &LocalStore, options: &ImportOptions) -> Result<Answers> {
     let given = options.answers.clone().unwrap_or_default();
-    let exists = |(topic, _): (&str, &str)| i18n::catalog(Language::En).contains_key(&format!("import.ask.{topic}"));
+    let exists = |(topic, _): (&str, &str)| is_topic(topic);
     if let Some(id) = given.keys().find(|id| !id.split_once(':').is_some_and(exists)) {
         return Err(ErrorCode::ImportNoSuchQuestion.at("answers").with("value", id));
     }

@@ -28,7 +28,15 @@ calls!(
         /// Overrides for format detection.
         #[ts(optional)]
         options: Option<ImportOptions>,
+        /// Stands for the option `confirmed_only`, and for `strict` when the import starts.
+        #[ts(optional)]
+        strict: Option<bool>,
     ) -> Result<ImportPreview> {
+        let mut options = options.unwrap_or_default();
+        if strict == Some(true) {
+            options.confirmed_only = Some(true);
+            options.is_all_or_nothing = true;
+        }
         super::preview(
             &*host.workspace()?,
             host.local_store(),
@@ -36,7 +44,7 @@ calls!(
             file,
             r#as.as_deref(),
             mapping,
-            options.unwrap_or_default(),
+            options,
         )
     }
 
@@ -51,7 +59,7 @@ calls!(
         template::template_file(&r#as, &language)
     }
 
-    /// Start a previewed import in the background.
+    /// Start a previewed import in the background. Fails while one of the preview's `questions` is open.
     fn import_start(
         workspace: &Arc<Workspace>,
         /// From `ImportPreview`.
@@ -60,8 +68,11 @@ calls!(
         mapping: Option<Mapping>,
         /// Cells corrected by hand before signing.
         mended: Vec<CorrectedCell>,
+        /// Sign all or nothing: fail while a row is refused or a question is open.
+        #[ts(optional)]
+        strict: Option<bool>,
     ) -> Result<ImportProgress> {
-        super::start(workspace, &import, mapping, mended)
+        super::start(workspace, &import, mapping, mended, strict == Some(true))
     }
 
     /// The answers that imports remember.

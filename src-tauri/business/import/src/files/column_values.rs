@@ -53,7 +53,13 @@ pub(super) fn propose(workspace: &Workspace, file: &mut ImportFile) -> Result<()
         file.answers
             .has_answer(&question_id(COLUMN, &column_value(*sheet, header)))
     };
+    let by_header = file.mapping.columns.clone();
     columns::propose(*sheet, table, &mut file.mapping, &known, &is_answered);
+    let mapped = file.mapping.columns.keys();
+    file.guessed_columns = mapped
+        .filter(|header| !by_header.contains_key(*header))
+        .cloned()
+        .collect();
     Ok(())
 }
 
@@ -69,6 +75,10 @@ pub(super) fn standalone_mapping(sheet: SheetKind, table: &Table) -> Mapping {
 /// The unread columns that need an answer, and those that an answer has given a free field: the values that raised its
 /// question need not be in every file.
 pub(super) fn suspects(file: &mut ImportFile, sheet: SheetKind, table: &Table) -> Vec<Suspect> {
+    // The reader of statuses finds milestones and qualifiers among these columns, and asks about those itself.
+    if sheet == SheetKind::Events {
+        return Vec::new();
+    }
     check_balance(file, sheet, table);
     let mut suspects = unread_columns::suspects(sheet, table, &file.mapping);
     if !sheet.has_invoices() {

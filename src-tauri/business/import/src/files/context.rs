@@ -8,11 +8,11 @@ use super::packing::totals::SignedFigures;
 use super::partners::completion::Completion;
 use super::partners::matching::PartnerDirectory;
 use super::products::creation::NEW_PRODUCT;
-use super::products::similar::{PRODUCT_ASSUMED, SIMILAR_PRODUCT, assumed_product, topic_and_choices};
+use super::products::similar::{SIMILAR_PRODUCT, topic_and_choices};
 use super::rows::{Remark, RowParser};
 use super::shipments::streets;
 use super::types::{ImportNote, ImportQuestion, ImportReport};
-use super::{Catalog, ImportFile, Match, notes};
+use super::{Catalog, ImportFile, Match, notes, questions};
 use base::convert::in_language;
 use base::error::{ErrorCode, Result};
 use base::i18n::{self, Language};
@@ -205,10 +205,6 @@ impl<'a> Context<'a> {
             .numbered_by
             .as_ref()
             .map_or_else(|| text.clone(), |customer| format!("{text} ({customer})"));
-        if let Some((product, value)) = assumed_product(&found, &text, (topic, &asked), self.file) {
-            row.warn(field, &value, PRODUCT_ASSUMED);
-            return Some(ProductAnswer::Product(product.clone()));
-        }
         let answer = row.ask_for_text(field, topic, &asked, &offered, |answer| {
             if answer == NEW_PRODUCT && row.sheet == SheetKind::Packing {
                 return Some(ProductAnswer::Choice(NEW_PRODUCT));
@@ -270,14 +266,13 @@ impl<'a> Context<'a> {
         self.defaults.entry(field).or_default().insert(value.to_owned());
     }
 
-    /// Asks once for a field that the sheet leaves out and that is too weighty for a default. Until it is answered, the
-    /// first choice applies and the row gets a warning.
+    /// Asks once for a field that the sheet leaves out. Until it is answered, the row waits.
     pub(super) fn ask(
         &mut self,
         row: &mut RowParser<'_>,
         field: &'static str,
         choices: &[&'static str],
-    ) -> &'static str {
+    ) -> Option<&'static str> {
         let answer = (self.file.options.formats.as_ref()).and_then(|formats| formats.get(field));
         let chosen = choices
             .iter()
@@ -287,9 +282,8 @@ impl<'a> Context<'a> {
             let label = i18n::catalog(self.language).get(&format!("import.choices.{choice}"));
             label.map_or(choice, String::as_str).to_owned()
         };
-        let used = chosen.or(choices.first().copied()).unwrap_or_default();
         if chosen.is_none() {
-            row.warn(field, &label(used), "import.term-assumed");
+            row.push_error(questions::unstated(field));
         }
         let reading = |choice: &&str| ((*choice).to_owned(), ImportValue::Text(label(choice)));
         let question = ImportQuestion {
@@ -300,7 +294,12 @@ impl<'a> Context<'a> {
             chosen: chosen.map(str::to_owned),
         };
         self.questions.insert(field, question);
-        used
+        chosen
+    }
+
+    /// Whether a row has asked for a field, and has no answer.
+    pub(super) fn is_asking(&self, field: &str) -> bool {
+        self.questions.get(field).is_some_and(|asked| asked.chosen.is_none())
     }
 
     /// Whether the user takes the file's value in this conflict.

@@ -1,5 +1,6 @@
 //! Keeps the imports that were previewed or started, with their progress.
 
+use super::gaps::Gaps;
 use super::plan::ImportPlan;
 use super::types::{CorrectedCell, ImportProgress, ImportReport, RowProblem};
 use super::{ImportContent, ImportFile, previous_import, problems, tally};
@@ -54,6 +55,8 @@ impl PlanBasis {
 pub(super) struct ImportJob {
     pub(super) file: Mutex<ImportFile>,
     pub(super) language: Language,
+    /// Those of the preview.
+    pub(super) gaps: Gaps,
     pub(super) progress: Mutex<ImportProgress>,
     pub(super) cancelled: AtomicBool,
     pub(super) thread: Mutex<Option<JoinHandle<()>>>,
@@ -73,6 +76,7 @@ impl ImportJob {
         Self {
             file: Mutex::new(file),
             language,
+            gaps: Gaps::default(),
             progress: Mutex::new(progress),
             cancelled: AtomicBool::new(false),
             thread: Mutex::new(None),

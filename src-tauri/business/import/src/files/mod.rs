@@ -11,6 +11,7 @@ mod documents;
 mod encodings;
 pub mod epcis;
 pub mod field_values;
+mod gaps;
 mod groups;
 mod invoices;
 mod job;
@@ -56,6 +57,7 @@ use formats::answers::Answers;
 use formats::fields::SheetKind;
 use formats::shop_layouts::ShopLayout;
 use formats::table::{self, MAX_FILE_BYTES, Mapping, ReadOptions, Table};
+use gaps::Gaps;
 use job::{ImportJob, PlanBasis};
 use ledger::{Hash, Party, Subject};
 use node::LocalStore;
@@ -66,11 +68,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use systems::Payload;
 use types::{CorrectedCell, ImportOptions, ImportPreview, ImportProgress, RowProblem};
-use workspace::context::{Strictness, strictness, with_strictness};
 use workspace::local::import_history::{IMPORTED_NAMESPACE, MAPPINGS_NAMESPACE, SOURCES_NAMESPACE};
 use workspace::local::settings::language;
 use workspace::open_ledger::Workspace;
-use workspace::query::folder_age::{may_be_early_script, predates_revisions};
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::SourceFile;
 use workspace::query::views;
@@ -96,17 +96,24 @@ pub(crate) struct ImportFile {
     layout_id: String,
     /// The user's import options.
     options: ImportOptions,
-    /// Whether another system sent it, so that nobody sees its report.
-    is_unattended: bool,
     /// The questions and answers of the current pass over it.
     answers: Answers,
-    /// False if a script's mapping leaves columns out on purpose.
-    asks_about_columns: bool,
+    /// The headers that got their fields from their values alone, and that nobody has confirmed.
+    guessed_columns: BTreeSet<String>,
     /// The invoice numbers in the rows that the current pass leaves out.
     left_out_numbers: BTreeMap<u32, String>,
 }
 
 impl ImportFile {
+    /// Replaces the mapping with the caller's. One without columns leaves a shop's export what it is.
+    fn set_mapping(&mut self, mapping: Mapping) {
+        self.shop = self.shop.filter(|_| mapping.columns.is_empty());
+        if self.mapping != mapping {
+            self.guessed_columns.clear();
+        }
+        self.mapping = mapping;
+    }
+
     /// Whether a row is left out because it is hidden.
     fn hides(&self, table: &Table, row: u32) -> bool {
         self.options.hidden_rows != Some(true) && table.source.hidden.contains(&row)
@@ -161,8 +168,6 @@ pub(crate) fn preview(
         return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
     }
     questions::check(&options)?;
-    options.apply_strictness();
-    options.is_early_script = may_be_early_script(workspace)?;
     let mapping = mapping.map(table::normalize_mapping);
     shops::layout::answer_with_mapping(kind, mapping.as_ref(), &mut options);
     let choices = ReadOptions {
@@ -175,7 +180,6 @@ pub(crate) fn preview(
     };
     let mut file = parse_file(&workspace.local_store, name, bytes, &choices, options.clone())?;
     if mapping.is_none() && !shops::layout::is_requested(&choices, &options) {
-        keep_early_mapping(workspace, &mut file)?;
         column_values::propose(workspace, &mut file)?;
     }
     if file.shop.is_some() {
@@ -194,6 +198,7 @@ pub(crate) fn preview(
     // The report of a table is that of the file itself, so that a corrected cell can be corrected again.
     let uncorrected = if values.is_some() && !corrections.is_empty() {
         let mut uncorrected = plan::plan_import(workspace, &file, &[], language)?;
+        uncorrected.questions.clone_from(&plan.questions);
         uncorrected.report.questions.clone_from(&plan.report.questions);
         uncorrected.report.tally.clone_from(&plan.report.tally);
         uncorrected.report.reading.clone_from(&plan.report.reading);
@@ -204,8 +209,8 @@ pub(crate) fn preview(
     let reported = uncorrected.as_ref().unwrap_or(&plan);
     let mut preview = build_preview(&file, reported);
     preview.last_defaults = last_defaults::load(&workspace.local_store, &file)?;
-    file.options.has_open_formats = preview.questions.iter().any(|question| question.chosen.is_none());
-    let job = ImportJob::new(file, language, reported.ready_count());
+    let mut job = ImportJob::new(file, language, reported.ready_count());
+    job.gaps = Gaps::of(&plan);
     *job.plan.lock() = basis.map(|basis| (basis, plan));
     (preview.import, preview.values) = (job::add(workspace, job)?, values);
     Ok(preview)
@@ -278,7 +283,6 @@ fn parse_file(
 ) -> Result<ImportFile> {
     let hash = Hash::of(&bytes);
     let answers = answers::load(local_store, &options)?;
-    let asks_about_columns = options.ask_columns.unwrap_or(choices.mapping.is_none());
     let confirmed = encodings::confirmed(local_store)?;
     let choices = &ReadOptions {
         confirmed_encodings: Some(&confirmed),
@@ -299,8 +303,7 @@ fn parse_file(
                 shop: None,
                 layout_id: String::new(),
                 options,
-                is_unattended: false,
-                asks_about_columns,
+                guessed_columns: BTreeSet::new(),
                 left_out_numbers: BTreeMap::new(),
                 answers,
             });
@@ -340,8 +343,7 @@ fn parse_file(
         content: ImportContent::Sheet(sheet, Arc::new(table)),
         mapping,
         options,
-        is_unattended: false,
-        asks_about_columns,
+        guessed_columns: BTreeSet::new(),
         left_out_numbers: BTreeMap::new(),
         answers,
     })
@@ -407,30 +409,6 @@ fn saved_mapping(local_store: &LocalStore, sheet: SheetKind, headers: &[String])
     Ok(Some(stored))
 }
 
-/// Release 0.1.0 read a shop's export as business orders, by the remembered mapping. Its scripts go on doing so until the
-/// firm has that shop. A caller that sets `ask_columns`, as the window does, is no such script.
-fn keep_early_mapping(workspace: &Workspace, file: &mut ImportFile) -> Result<()> {
-    let (ImportContent::Sheet(sheet, table), Some(layout), None) = (&file.content, file.shop, file.options.ask_columns)
-    else {
-        return Ok(());
-    };
-    let Some(mut mapping) = saved_mapping(&workspace.local_store, *sheet, &table.headers)? else {
-        return Ok(());
-    };
-    let shops = trade::consumers::shops(workspace)?;
-    if !predates_revisions(workspace)? || shops.iter().any(|(_, shop)| shop.platform == layout.platform) {
-        return Ok(());
-    }
-    mapping
-        .defaults
-        .extend(file.options.defaults.clone().unwrap_or_default());
-    check_mapping(*sheet, &table.headers, &mapping)?;
-    file.mapping = mapping;
-    file.shop = None;
-    file.asks_about_columns = false;
-    Ok(())
-}
-
 /// Remembers how the columns of this file were read, that it was imported, and whether rows still wait for an answer.
 fn mark_imported(workspace: &Workspace, file: &ImportFile, rows_wait: bool) -> Result<()> {
     let when = workspace.clock.now();
@@ -438,7 +416,9 @@ fn mark_imported(workspace: &Workspace, file: &ImportFile, rows_wait: bool) -> R
     workspace
         .local_store
         .put(IMPORTED_NAMESPACE, &file.imported_file_key(), &imported)?;
-    if let (ImportContent::Sheet(sheet, table), None) = (&file.content, file.shop) {
+    if let (ImportContent::Sheet(sheet, table), None) = (&file.content, file.shop)
+        && file.guessed_columns.is_empty()
+    {
         // The next file with these headers is for another customer or order.
         let mut mapping = file.mapping.clone();
         let once = file.options.defaults.clone().unwrap_or_default();
@@ -545,6 +525,7 @@ pub(crate) fn start(
     import: &str,
     mapping: Option<Mapping>,
     corrections: Vec<CorrectedCell>,
+    is_all_or_nothing: bool,
 ) -> Result<ImportProgress> {
     let job = job::find(workspace, import)?;
     let mapping = mapping.map(table::normalize_mapping);
@@ -568,12 +549,18 @@ pub(crate) fn start(
         return Err(ErrorCode::ImportNoSuchField.at("mended").with("value", &cell.field));
     }
     crate::undo::require_idle(workspace)?;
-    let options = job.file().options;
-    let strictness = options.strictness.max(strictness());
-    if strictness == Strictness::Strict && options.has_open_formats {
-        return Err(ErrorCode::ImportFormatOpen.at("import"));
-    }
-    with_strictness(strictness, || run::start(workspace, &job, import, mapping, corrections))?;
+    let mut file = job.file();
+    let is_as_previewed = mapping.as_ref().is_none_or(|mapping| *mapping == file.mapping)
+        && job.progress().state == "looked-at"
+        && corrections == file.options.corrections.as_deref().unwrap_or_default();
+    let gaps = if is_as_previewed {
+        job.gaps.clone()
+    } else {
+        mapping.iter().for_each(|mapping| file.set_mapping(mapping.clone()));
+        Gaps::of(&plan::plan_import(workspace, &file, &corrections, job.language)?)
+    };
+    gaps.check(is_all_or_nothing || file.options.is_all_or_nothing)?;
+    run::start(workspace, &job, import, mapping, corrections)?;
     Ok(job.progress())
 }
 

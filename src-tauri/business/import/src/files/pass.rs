@@ -3,8 +3,8 @@
 
 use super::invoices::bare_totals;
 use super::lots::stock_column;
-use super::notes::import_note;
 use super::readings::columns::{hold_unconfirmed, layout_of, without_ignored};
+use super::statuses::status;
 use super::types::{CorrectedCell, ImportNote};
 use super::{ImportContent, ImportFile, column_values, totals};
 use base::error::Result;
@@ -15,7 +15,6 @@ use formats::table::{self, Mapping, Table};
 use formats::unread_columns::{self, Evidence, Suspect};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use workspace::context::Strictness;
 
 /// The topic of an unread column. Its choices are these two and the fields.
 pub(super) const COLUMN: &str = "column";
@@ -77,17 +76,12 @@ fn read_and_ask<T>(
     };
     bare_totals::restore_lines(file, &mut table);
     let mut removed = struck_rows(file, &table);
-    let mut suspects = Vec::new();
-    let mut others = Vec::new();
-    // The reader of statuses judges its other columns itself, since they may be milestones.
-    if file.asks_about_columns && sheet != SheetKind::Events {
-        suspects = column_values::suspects(file, sheet, &table);
-        ask_about_marks(file, sheet, &table, &mut suspects, &mut removed);
-        others = other_columns(file, sheet, &table, &suspects);
-        suspects.extend_from_slice(&others);
-    }
+    let mut suspects = column_values::suspects(file, sheet, &table);
+    ask_about_marks(file, sheet, &table, &mut suspects, &mut removed);
+    let others = other_columns(file, sheet, &table, &suspects);
+    suspects.extend_from_slice(&others);
     let mut open = apply_answers(file, sheet, &table, suspects, &mut removed);
-    let stock_note = stock_column::settle(file, sheet, &table, &mut removed, language);
+    stock_column::settle(file, sheet, &table, &mut removed);
     open.retain(|suspect| !file.mapping.columns.contains_key(&table.headers[suspect.column]));
     removed
         .iter()
@@ -98,10 +92,8 @@ fn read_and_ask<T>(
     file.content = ImportContent::Sheet(sheet, without_rows(file, sheet, &table, &removed));
     let mut outcome = read(file)?;
     let holds = file.answers.hold_count();
-    let ignored_notes = ask_about_open(file, sheet, &table, open, &others, language);
-    let mut notes = totals::check(file, sheet, &table, corrections, language);
-    notes.extend(ignored_notes);
-    notes.extend(stock_note);
+    ask_about_open(file, sheet, &table, open, &others);
+    let notes = totals::check(file, sheet, &table, corrections, language);
     if file.answers.hold_count() > holds {
         drop(outcome);
         outcome = read(file)?;
@@ -114,13 +106,12 @@ fn is_answered(file: &ImportFile, sheet: SheetKind, header: &str) -> bool {
         .has_answer(&question_id(COLUMN, &column_value(sheet, header)))
 }
 
-/// The unread columns against which nothing is known. A script gets them only listed, until somebody has answered.
+/// The unread columns against which nothing is known.
 fn other_columns(file: &ImportFile, sheet: SheetKind, table: &Table, suspects: &[Suspect]) -> Vec<Suspect> {
-    let id = question_id(OTHER_COLUMNS, &layout_of(file, &table.headers));
-    if file.options.strictness != Strictness::Strict && !file.answers.has_answer(&id) {
-        return Vec::new();
-    }
-    let is_other = |column: usize| suspects.iter().all(|suspect| suspect.column != column);
+    let known = status::headers_without_field(file);
+    let is_other = |column: usize| {
+        suspects.iter().all(|suspect| suspect.column != column) && !known.contains(&table.headers[column])
+    };
     unread_columns::informative(sheet, table, &file.mapping, is_other)
 }
 
@@ -161,18 +152,9 @@ fn apply_answers(
 }
 
 /// Asks about the columns that no reader has taken: singly about the suspicious ones, and once about all `others`.
-/// Returns a note for each that is ignored in place of its question.
-fn ask_about_open(
-    file: &ImportFile,
-    sheet: SheetKind,
-    table: &Table,
-    open: Vec<Suspect>,
-    others: &[Suspect],
-    language: Language,
-) -> Vec<ImportNote> {
+fn ask_about_open(file: &ImportFile, sheet: SheetKind, table: &Table, open: Vec<Suspect>, others: &[Suspect]) {
     let left_out = file.answers.left_out();
     let asked = file.answers.asked();
-    let mut notes = Vec::new();
     let mut unexplained = Vec::new();
     for mut suspect in open {
         let header = &table.headers[suspect.column];
@@ -185,9 +167,6 @@ fn ask_about_open(
         match suspect.evidence {
             Evidence::Form if asked.iter().any(|asked| asked.column == *header) => {}
             Evidence::Form => unexplained.push(suspect),
-            Evidence::Values if file.options.is_early_script => {
-                notes.push(import_note("import.column-ignored", header, language));
-            }
             Evidence::Words | Evidence::Values => {
                 ask_about_column(file, sheet, table, &suspect);
             }
@@ -198,7 +177,6 @@ fn ask_about_open(
             ask_about_column(file, sheet, table, suspect);
         }
     }
-    notes
 }
 
 /// The answer holds for the set of headers. All rows wait for it, since an empty cell may mean something too.
@@ -210,8 +188,7 @@ fn ask_about_others(
     others: &[Suspect],
 ) -> Option<String> {
     let layout = layout_of(file, &table.headers);
-    let is_due = file.options.strictness == Strictness::Strict && !unexplained.is_empty();
-    if !is_due && !file.answers.is_given(&question_id(OTHER_COLUMNS, &layout)) {
+    if unexplained.is_empty() && !file.answers.is_given(&question_id(OTHER_COLUMNS, &layout)) {
         return None;
     }
     let is_named = |other: &&Suspect| {

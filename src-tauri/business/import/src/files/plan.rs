@@ -234,7 +234,7 @@ fn plan_documents(
 ) -> Result<ImportPlan> {
     report.rows = saturating_u32(reader.table.rows.len() as u64);
     if reader.sheet == SheetKind::Orders {
-        shops::buyers::ask_if_persons(workspace, file, reader.table, language, &mut report)?;
+        shops::buyers::ask_if_persons(workspace, file, reader.table)?;
     }
     // With values for all rows, the same file may stand for another order.
     let has_defaults = file.options.defaults.iter().flatten().next().is_some();
@@ -374,7 +374,10 @@ impl SheetPlanner<'_> {
         for invalid in &read.invalid {
             let problem = |remark: &Remark| row_problem(invalid.row, &invalid.id, remark, language);
             report.refused.extend(invalid.errors.iter().map(problem));
-            report.doubtful.extend(invalid.warnings.iter().map(problem));
+            // A row that is refused anyway, such as a footnote, must not hold the file for its mode.
+            let warnings = invalid.warnings.iter();
+            let warnings = warnings.filter(|warning| warning.code != questions::MODE_UNSTATED);
+            report.doubtful.extend(warnings.map(problem));
         }
         let skipped = read.skipped.iter();
         let skipped = skipped.map(|(row, id, remark)| row_problem(*row, id, remark, language));

@@ -1,6 +1,7 @@
 //! Builds the questions about ambiguous number or date columns and missing transport modes, and reads the user's
 //! answers.
 
+use super::rows::Remark;
 use super::types::{ImportOptions, ImportQuestion, ImportReport, RowProblem};
 use base::error::{ErrorCode, Result};
 use base::i18n::{self, Language};
@@ -17,16 +18,27 @@ const DATE_ORDERS: [(&str, DateOrder); 3] = [
     ("ymd", DateOrder::Ymd),
 ];
 const MODES: [&str; 5] = ["rail", "sea", "air", "road", "barge"];
-/// The currencies offered for orders that state none; the first is assumed without an answer.
+/// The currencies offered for orders that state none.
 pub(super) const CURRENCIES: [&str; 4] = ["USD", "EUR", "CNY", "GBP"];
-/// Likewise the Incoterms: the first binds the seller to the least.
+/// Likewise the Incoterms.
 pub(super) const INCOTERMS: [&str; 11] = [
     "EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP",
 ];
 /// Likewise what a weight in a packing list stands for.
-pub(super) const WEIGHTS: [&str; 2] = ["per-row", "per-carton"];
-/// The warning on a row that states no mode.
-pub(super) const MODE_ASSUMED: &str = "import.mode-assumed";
+pub(super) const WEIGHTS: [&str; 2] = ["per-row", PER_CARTON];
+pub(super) const PER_CARTON: &str = "per-carton";
+/// Marks a row that states no mode, among its warnings. [`mode_question`] takes it out of the report.
+pub(super) const MODE_UNSTATED: &str = "mode-unstated";
+
+/// The error of a row that leaves out a field for which nothing can stand in. Its message names the option that gives it.
+pub(super) fn unstated(field: &str) -> Remark {
+    let topic = match field {
+        "mode" => "no-mode",
+        "weights" => "no-weights",
+        _ => "no-value",
+    };
+    Remark::open_question(field, topic, "", field)
+}
 
 /// Refuses a format that does not exist.
 pub(super) fn check(options: &ImportOptions) -> Result<()> {
@@ -76,13 +88,11 @@ pub(super) fn chosen_mode(options: &ImportOptions) -> Option<Mode> {
     vocabulary::parse_mode(options.formats.as_ref()?.get("mode")?)
 }
 
-/// Asks once for all new shipments without a mode; the answer settles their warnings. Stored shipments keep theirs.
+/// Asks once for all new shipments without a mode. Stored shipments keep theirs.
 pub(super) fn mode_question(report: &mut ImportReport, options: &ImportOptions) -> Option<ImportQuestion> {
-    report.doubtful.iter().find(|problem| problem.code == MODE_ASSUMED)?;
+    report.doubtful.iter().find(|problem| problem.code == MODE_UNSTATED)?;
     let chosen = options.formats.as_ref().and_then(|formats| formats.get("mode"));
-    if chosen.is_some() {
-        report.doubtful.retain(|problem| problem.code != MODE_ASSUMED);
-    }
+    report.doubtful.retain(|problem| problem.code != MODE_UNSTATED);
     let read = |name: &str| Some((name.to_owned(), ImportValue::Mode(vocabulary::parse_mode(name)?)));
     let readings = MODES.into_iter().filter_map(read).collect();
     Some(build_question("mode", "", "", readings, chosen.map(String::as_str)))
@@ -150,13 +160,8 @@ pub(super) fn explain_warnings(questions: &[ImportQuestion], language: Language,
             "import.date-ambiguous" => "--date-order",
             _ => continue,
         };
-        let of_field = |field: &str| questions.iter().find(|question| question.field == field);
-        // An ETA that serves as the agreed date is reported as `due`.
-        let eta = || of_field("eta").filter(|_| problem.field == "due");
-        if let Some(question) = of_field(&problem.field)
-            .or_else(eta)
-            .filter(|question| question.chosen.is_none())
-        {
+        let is_open = |question: &&ImportQuestion| question.field == problem.field && question.chosen.is_none();
+        if let Some(question) = questions.iter().find(is_open) {
             let flags = question
                 .readings
                 .iter()

@@ -15,7 +15,7 @@ use super::values::conventions::Conventions;
 use super::values::merged::Merge;
 use chrono::NaiveDate;
 use formats::answers::{Answers, Question};
-use formats::fields::{CellType, Field, SheetKind, lacks_agreed_date};
+use formats::fields::{CellType, Field, SheetKind};
 use formats::table::row::Row;
 use formats::table::{self, Cell, Mapping, Table};
 use formats::units::Measure;
@@ -169,7 +169,6 @@ pub(super) struct SheetReader<'a> {
     firm_columns: Vec<FirmColumn>,
     /// The columns without a header.
     nameless: Vec<usize>,
-    eta_is_due: bool,
     reads_hidden: bool,
 }
 
@@ -196,7 +195,6 @@ impl<'a> SheetReader<'a> {
                 .filter(|i| columns[*i].is_none() && table.headers[*i] == table::placeholder_header(*i))
                 .collect(),
             columns,
-            eta_is_due: is_shipments && options.eta_only != Some(true) && lacks_agreed_date(mapping),
             reads_hidden: options.hidden_rows == Some(true),
         }
     }
@@ -227,8 +225,7 @@ impl<'a> SheetReader<'a> {
             }
         }
         for cell in self.corrections.iter().filter(|cell| cell.row == number) {
-            let is_eta = self.eta_is_due && cell.field == "due";
-            row.apply_correction(if is_eta { "eta" } else { &cell.field }, &cell.value);
+            row.apply_correction(&cell.field, &cell.value);
         }
         if self.sheet == SheetKind::Shipments {
             row.seal_addresses();
@@ -287,9 +284,6 @@ pub(super) fn read(reader: &SheetReader<'_>, survey: &Survey, section: &[usize],
         }
     }
     container_lines::merge(&mut parsed, &reader.answers);
-    if reader.eta_is_due {
-        report_eta_as_due(&mut parsed);
-    }
     parsed
 }
 
@@ -297,18 +291,6 @@ pub(super) fn read(reader: &SheetReader<'_>, survey: &Survey, section: &[usize],
 fn column_fields(sheet: SheetKind, table: &Table, mapping: &Mapping) -> Vec<Option<&'static Field>> {
     let field = |header: &String| sheet.public_field(mapping.columns.get(header)?);
     table.headers.iter().map(field).collect()
-}
-
-/// Scripts know the only arrival column of a sheet as the field `due`.
-fn report_eta_as_due(parsed: &mut ParsedSheet) {
-    let valid = parsed.valid.iter_mut().flat_map(|row| &mut row.warnings);
-    let invalid = parsed
-        .invalid
-        .iter_mut()
-        .flat_map(|row| row.errors.iter_mut().chain(&mut row.warnings));
-    for remark in valid.chain(invalid).filter(|remark| remark.field == "eta") {
-        "due".clone_into(&mut remark.field);
-    }
 }
 
 /// Maps a path in a record body (`legs.0.from.name`) to its sheet field; `has` reports which fields have a cell.

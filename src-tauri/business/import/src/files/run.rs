@@ -58,10 +58,7 @@ pub(super) fn start(
     }
     job.cancelled.store(false, Ordering::Release);
     if let Some(mapping) = mapping {
-        let mut file = job.file.lock();
-        file.asks_about_columns &= file.options.ask_columns.unwrap_or(file.mapping == mapping);
-        file.shop = file.shop.filter(|_| mapping.columns.is_empty());
-        file.mapping = mapping;
+        job.file.lock().set_mapping(mapping);
     }
     let workspace = Arc::clone(workspace);
     let worker = Arc::clone(job);

@@ -10,7 +10,6 @@ use shipping::tracking::types::StatusReport;
 use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
-use workspace::context::{Strictness, strictness};
 
 /// A cell that the user corrected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -43,25 +42,17 @@ pub struct ImportOptions {
     pub defaults: Option<BTreeMap<String, String>>,
     /// The `id` of a question or reading → its answer. An empty one sets a remembered answer aside.
     pub answers: Option<BTreeMap<String, String>>,
-    /// Ask about unread columns that may matter; none: only if the call has no mapping.
-    pub ask_columns: Option<bool>,
-    /// Rows wait for answers about later stock counts and younger lots, and take no expired lot unless they name it.
-    /// Otherwise they are imported with a warning.
-    pub ask_stock: Option<bool>,
     /// A person has seen the report's `reading`: starting the import confirms it for the whole firm.
     pub confirm: Option<bool>,
-    /// Rows wait while the reading of a column or of their status is not confirmed.
+    /// Rows wait while the reading of any column, or of their status, is not confirmed. Otherwise they wait only for a
+    /// column that was recognised by its values.
     pub confirmed_only: Option<bool>,
     /// Import hidden rows too.
     pub hidden_rows: Option<bool>,
-    /// An ETA column fills the ETA alone. Otherwise it also gives a new shipment its agreed date, if no column does.
-    pub eta_only: Option<bool>,
     /// Conflicts, by row and field, in which the file's value is taken.
     pub overwrite: Option<Vec<(u32, String)>>,
-    /// Take the file's value in every conflict, and in cells that are out of date.
+    /// Take the file's value in every conflict. A cell that is as it was in the last import is no conflict.
     pub overwrite_all: Option<bool>,
-    /// `overwrite_all` passes over the cells that have not changed since their row was last imported.
-    pub edited_cells_only: Option<bool>,
     /// Corrected cells. The previewed values include them; the report is that of the file itself.
     pub corrections: Option<Vec<CorrectedCell>>,
     /// Store the events of an EPCIS file, and create no products, lots or serial numbers from them.
@@ -71,31 +62,10 @@ pub struct ImportOptions {
     /// List each code of a problem for this many rows, and none while the import runs; the other rows are counted.
     /// None: list all.
     pub max_problems: Option<u32>,
-    /// That of the preview's call, which the import keeps.
+    /// The preview's call was `strict`.
     #[serde(skip)]
     #[ts(skip)]
-    pub strictness: Strictness,
-    /// The caller may be a script from before release 0.3.0, whose rows get a warning in place of the newer questions.
-    #[serde(skip)]
-    #[ts(skip)]
-    pub is_early_script: bool,
-    /// The preview has a question for which a default stands in.
-    #[serde(skip)]
-    #[ts(skip)]
-    pub has_open_formats: bool,
-}
-
-impl ImportOptions {
-    /// Takes the strictness of the running call. A strict one stands for each check that an option asks for singly.
-    pub(super) fn apply_strictness(&mut self) {
-        self.strictness = strictness();
-        if self.strictness == Strictness::Strict {
-            self.ask_columns = Some(true);
-            self.ask_stock = Some(true);
-            self.confirmed_only = Some(true);
-            self.eta_only = Some(true);
-        }
-    }
+    pub is_all_or_nothing: bool,
 }
 
 /// A column that can be read in more than one way, or a field such as `mode` or `currency` that rows leave out.
@@ -109,7 +79,7 @@ pub struct ImportQuestion {
     pub example: String,
     /// Each format that fits, with what the example then means.
     pub readings: Vec<(String, ImportValue)>,
-    /// The format that was chosen. Until there is one, such cells are left out and the mode is road.
+    /// The format that was chosen. The import cannot start until there is one.
     pub chosen: Option<String>,
 }
 

@@ -137,25 +137,13 @@ fn is_figure(cell: &Cell) -> bool {
 }
 
 /// Whether a row names a column of goods and one of figures.
-pub(super) fn names_lines(row: &[Cell]) -> bool {
+fn names_lines(row: &[Cell]) -> bool {
     if row.len() < 2 || row.iter().any(is_figure) {
         return false;
     }
     let roles = roles(row);
     let has = |wanted: [LineColumn; 3]| wanted.iter().any(|role| roles.contains(role));
     has([Number, Name, CustomerArticle]) && has([Quantity, Cartons, Price])
-}
-
-/// Whether running text has a header whose words only single spaces separate.
-pub(super) fn is_in_prose(lines: &[&str]) -> bool {
-    lines.iter().take(SEARCHED_ROWS).any(|line| {
-        let words: Vec<Cell> = line
-            .split_whitespace()
-            .take(FIELDS.len())
-            .map(Cell::from_text)
-            .collect();
-        names_lines(&words)
-    })
 }
 
 /// Whether a row has only words, and some above the figures of the next.

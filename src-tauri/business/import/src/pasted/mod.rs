@@ -58,7 +58,6 @@ pub fn read_lines(
         products: Products::new(products, articles),
         workspace,
         is_price_list: source.price_list == Some(true),
-        asks_columns: workspace::context::is_opted_in(source.ask_columns),
         chosen: source.columns.as_deref(),
     };
     let too_large = |field: &str, mib: usize| ErrorCode::SalesBlockLarge.at(field).with("most", mib);
@@ -84,7 +83,6 @@ struct Reader<'a> {
     products: Products<'a>,
     workspace: Option<&'a Workspace>,
     is_price_list: bool,
-    asks_columns: bool,
     chosen: Option<&'a [LineColumn]>,
 }
 
@@ -130,13 +128,6 @@ impl Reader<'_> {
         ErrorCode::SalesTooManyLines.with("most", self.max_lines())
     }
 
-    /// Released scripts rely on figures being read by their order under unknown headers. Cartons never are.
-    fn find_header(&self, rows: &[Vec<Cell>]) -> Option<usize> {
-        let at = headers::find(rows, &self.products.catalog)?;
-        let names_cartons = rows[at].iter().any(|cell| Header::parse(&cell.text).mentions("carton"));
-        (self.asks_columns || names_cartons || headers::names_lines(&rows[at])).then_some(at)
-    }
-
     /// Reads a text as a table if its lines have separators, and else as running text.
     fn text(&self, text: &str) -> Result<PastedLines> {
         let lines = text.split(['\r', '\n']).map(|line| line.trim_start_matches(['>', ' ']));
@@ -161,7 +152,7 @@ impl Reader<'_> {
             cells.filter(|cell| !cell.text.is_empty()).collect::<Vec<Cell>>()
         };
         let aligned: Vec<Vec<Cell>> = lines.iter().map(cells_of).collect();
-        let header = self.find_header(&aligned).map(|at| &aligned[at]);
+        let header = headers::find(&aligned, &self.products.catalog).map(|at| &aligned[at]);
         let widths = aligned.iter().filter(|row| row.len() > 2 && !self.is_total(row));
         // With a cell left empty, aligned columns cannot be told apart by their order.
         if header.is_some_and(|header| widths.map(Vec::len).all(|width| width == header.len())) {
@@ -172,9 +163,7 @@ impl Reader<'_> {
             prose::split_line(&line, &self.products.catalog, self.is_price_list)
         };
         let mut rows: Vec<Vec<Cell>> = lines.iter().map(split).collect();
-        if self.asks_columns || headers::is_in_prose(&lines) {
-            prose::doubt_bare_quantities(&mut rows);
-        }
+        prose::doubt_bare_quantities(&mut rows);
         let written = |index: usize| row_text(&aligned[index]);
         Ok(self.lines(&rows, &prose::COLUMNS, &[], &written))
     }
@@ -183,7 +172,7 @@ impl Reader<'_> {
         if rows.len() > MAX_ROWS {
             return Err(self.too_many());
         }
-        let (above, body) = rows.split_at(self.find_header(rows).map_or(0, |at| at + 1));
+        let (above, body) = rows.split_at(headers::find(rows, &self.products.catalog).map_or(0, |at| at + 1));
         let header = above.last();
         let has_figure = |row: &&[Cell]| row.len() > 1 && row.iter().any(|cell| Figure::parse(cell).is_some());
         let data = body.iter().map(Vec::as_slice).filter(has_figure);

@@ -25,14 +25,8 @@ fn products() -> Vec<CatalogProduct> {
     ]
 }
 
-/// As the window reads it.
 fn read(text: &str) -> PastedLines {
-    read_asking(text, Some(true))
-}
-
-fn read_asking(text: &str, ask_columns: Option<bool>) -> PastedLines {
     let source = LinesSource {
-        ask_columns,
         text: Some(text.to_owned()),
         ..LinesSource::default()
     };
@@ -227,10 +221,10 @@ fn released_scripts_get_the_lines_that_they_got() {
     for price in ["Rate", "EP", "EXW", "CIF", "Net price", "Cost price", "价格"] {
         blocks.push(format!("SKU\t{price}\tQty\nLT-100\t3\t24"));
     }
-    let results = blocks.iter().map(|block| (block, summary(&read_asking(block, None))));
+    let results = blocks.iter().map(|block| (block, summary(&read(block))));
     let wrong: Vec<_> = results.filter(|(_, lines)| lines != "LT-100 24 3").collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
 
-    let cartons = read_asking("Item Cartons Price\nLT-100 200 14.50", None);
+    let cartons = read("Item Cartons Price\nLT-100 200 14.50");
     assert_eq!(summary(&cartons), "LT-100 200 ? 14.5");
 }

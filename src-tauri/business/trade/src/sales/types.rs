@@ -583,8 +583,6 @@ pub struct LinesSource {
     pub customer: Option<PartyRef>,
     /// What each column holds; without it, that is detected.
     pub columns: Option<Vec<LineColumn>>,
-    /// Leave figures open under headers that are not understood, instead of reading them by their order.
-    pub ask_columns: Option<bool>,
     /// It is a price list, whose lines need no quantity.
     pub price_list: Option<bool>,
 }

@@ -286,18 +286,6 @@ impl SheetKind {
     }
 }
 
-/// Whether the sheet has an ETA but no agreed delivery date, so that the first ETA serves as that date.
-pub fn lacks_agreed_date(mapping: &Mapping) -> bool {
-    let has = |name: &str| {
-        mapping
-            .columns
-            .values()
-            .chain(mapping.defaults.keys())
-            .any(|field| field == name)
-    };
-    has("eta") && !has("due")
-}
-
 fn has_required_fields(sheet: SheetKind, mapping: &Mapping) -> bool {
     let named = || mapping.columns.values().chain(mapping.defaults.keys());
     let has_any = |fields: &[&str]| named().any(|name| fields.contains(&name.as_str()));

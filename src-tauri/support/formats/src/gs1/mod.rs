@@ -5,4 +5,4 @@ pub mod label;
 #[cfg(test)]
 mod tests;
 
-pub use label::{Label, escape, without_symbology};
+pub use label::{Label, escape, link_attributes, without_symbology};

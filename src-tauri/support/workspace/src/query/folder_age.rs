@@ -22,8 +22,3 @@ fn first_rule_set(workspace: &Workspace) -> Result<RuleSet> {
 pub fn predates_revisions(workspace: &Workspace) -> Result<bool> {
     Ok(first_rule_set(workspace)? < RuleSet::Three)
 }
-
-/// Whether the caller may be a script from before release 0.3.0: it is not strict, and the firm began that early.
-pub fn may_be_early_script(workspace: &Workspace) -> Result<bool> {
-    Ok(!crate::context::is_strict() && first_rule_set(workspace)? < RuleSet::Four)
-}

@@ -63,7 +63,7 @@ export function Conflicts({ values, onChoose }: { values: ImportValues; onChoose
       heads={["id", "field", "stored", "file"].map((name) => t(`import.head.${name}`))}
       hiddenRows={values.conflicts - rows.length}
       actions={
-        <SecondaryButton size="xs" onClick={() => onChoose({ overwrite_all: true, edited_cells_only: true })}>
+        <SecondaryButton size="xs" onClick={() => onChoose({ overwrite_all: true })}>
           {t("import.overwrite-all")}
         </SecondaryButton>
       }

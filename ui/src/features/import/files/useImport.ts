@@ -71,7 +71,7 @@ export function useImport(as: string | null) {
   };
   const watched = useCallMutation<"feed-file">(({ name, content }) => {
     reset();
-    read({ file: { name, content }, as: "events", choices: { hidden_rows: true }, preview: null, corrections: [] });
+    read({ file: { name, content }, as: "events", choices: {}, preview: null, corrections: [] });
   });
   const watchedName = useRoute().query.get("watched");
   const openWatched = watched.mutate;

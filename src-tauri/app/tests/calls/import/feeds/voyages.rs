@@ -14,7 +14,7 @@ fn enter(office: &Office<'_>, etd: Option<i64>, eta: Option<i64>) {
         "Shipment;Shipper;Consignee;From;To;Mode;Goods;Packages;Carrier;B/L;Container;ETD;ETA\n\
          SEA;A;B;CNNGB;DEHAM;sea;Lamps;40;CMA CGM;CMDU255000004;{THIRD};{etd};{eta}\n"
     );
-    let seen = import_with(office.app, sheet, json!({ "eta_only": true }));
+    let seen = import_with(office.app, sheet, json!({}));
     assert_eq!(seen["report"]["accepted"], 1, "{seen}");
     office
         .save(&office.preset("cma-cgm"), &json!({ "KeyId": "s3cret" }))

@@ -1,9 +1,10 @@
 //! Tests lists of invoices as accounting programs write them, and columns that only their values explain.
 
+use super::clerk::{completed_preview, own_questions};
 use super::documents::{
     assert_accepted, assert_repeat_changes_nothing, look, note_values, problems, run, with_products,
 };
-use super::preview::preview_with;
+use super::file_types::preview_request;
 use crate::testing::{TestFolder, app_with_firm};
 use app::App;
 use rust_xlsxwriter::Workbook;
@@ -22,8 +23,8 @@ fn open_amounts(preview: &Value) -> String {
 
 /// The preview after the sheet's only question got this answer. With an empty answer it must raise none.
 fn answered(app: &App, kind: &str, sheet: &str, answer: &str) -> Value {
-    let mut preview = look(app, kind, sheet, json!({}));
-    let questions = preview["report"]["questions"].as_array().cloned().unwrap_or_default();
+    let mut preview = look(app, kind, sheet, json!({ "confirm": true }));
+    let questions = own_questions(&preview["report"]);
     assert_eq!(
         questions.len(),
         usize::from(!answer.is_empty()),
@@ -32,7 +33,7 @@ fn answered(app: &App, kind: &str, sheet: &str, answer: &str) -> Value {
     if let Some(question) = questions.first() {
         assert_ne!(preview["report"]["refused"], json!([]), "{sheet}");
         let id = question["id"].as_str().unwrap();
-        preview = look(app, kind, sheet, json!({ "answers": { id: answer } }));
+        preview = look(app, kind, sheet, json!({ "confirm": true, "answers": { id: answer } }));
     }
     assert_eq!(preview["report"]["refused"], json!([]), "{sheet}");
     preview
@@ -79,8 +80,10 @@ fn exports_of_accounting_programs_give_the_right_debts() {
         ("zh-kingdee", "AR00000071 USD 1090.00, AR00000072 USD 425.00"),
     ] {
         let sheet = std::fs::read_to_string(format!("{fixtures}/i-{name}.csv")).unwrap();
-        assert_eq!(open_amounts(&answered(&app, "invoices", &sheet, "")), expected);
-        let report = run(&app, "invoices", &sheet, json!({}));
+        let answer = if name == "instalments" { "whole" } else { "" };
+        assert_eq!(open_amounts(&answered(&app, "invoices", &sheet, answer)), expected);
+        let options = json!({ "confirm": true, "answers": { "instalments:all": "whole" } });
+        let report = run(&app, "invoices", &sheet, options);
         let notes = note_values(&report, "import.first-due-date");
         assert_eq!(notes.len(), usize::from(name == "instalments"), "{name}");
         assert_repeat_changes_nothing(&app, "invoices", &sheet, &json!({}));
@@ -231,6 +234,8 @@ fn our_partners_and_products_show_their_columns() {
     let app = with_products(&folder);
     run(&app, "partners", "Name,Country\nWeber,DE\n", json!({}));
     let sheet = "Order No,Zq,Zr,Qty,Unit price,Zs\nO-1,Weber,L-2,5,2.50,EUR\nO-1,Weber,007,1,3.00,EUR\n";
+    let unconfirmed = look(&app, "orders", sheet, json!({}));
+    assert_eq!(unconfirmed["report"]["tally"], json!({ "waiting": 2 }));
     let preview = answered(&app, "orders", sheet, "");
     let fields = ["Zq", "Zr", "Zs"].map(|header| preview["mapping"]["columns"][header].clone());
     assert_eq!(fields, ["customer", "product", "currency"]);
@@ -251,7 +256,7 @@ fn a_line_below_a_hidden_row_stays_with_its_own_invoice() {
     let mut book = Workbook::new();
     let sheet = book.add_worksheet().write_row_matrix(0, 0, rows).unwrap();
     sheet.set_row_hidden(2).unwrap().set_row_hidden(4).unwrap();
-    let preview = preview_with(&app, book.save_to_buffer().unwrap(), json!({}));
+    let preview = completed_preview(&app, preview_request(&book.save_to_buffer().unwrap(), &json!({})));
     assert_eq!(open_amounts(&preview), "A EUR 100.00");
     assert_eq!(
         problems(&preview["report"]["refused"])[0],

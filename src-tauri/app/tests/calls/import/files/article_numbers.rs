@@ -24,19 +24,16 @@ fn a_similar_number_is_asked_about_once_for_all_kinds_of_sheet() {
     let fill = |sheet: &str, number: &str, sku: &str| sheet.replace('#', number).replace('@', sku);
     for ((kind, sheet), sku) in sheets.into_iter().zip(["l-2+", "l.2", "l/2", "l_2"]) {
         let text = fill(sheet, "1", sku);
-        let asked = look(&app, kind, &text, json!({ "ask_columns": true }));
+        let asked = look(&app, kind, &text, json!({}));
         assert_eq!(asked["report"]["tally"], json!({ "waiting": 1 }), "{text}");
         let answers = json!({ format!("similar-product:{sku}"): "new-product" });
-        assert_accepted(
-            &run(&app, kind, &text, json!({ "ask_columns": true, "answers": answers })),
-            1,
-        );
+        assert_accepted(&run(&app, kind, &text, json!({ "answers": answers })), 1);
         let product = call_ok(&app, json!({ "call": "open", "subject": own(&app, "product", sku) }));
         assert_eq!(product["row"]["number"], sku);
     }
     let mut answers = json!({ "similar-product:0-07": "007" });
     for (kind, sheet) in sheets {
-        let options = json!({ "ask_columns": true, "answers": answers.take() });
+        let options = json!({ "answers": answers.take() });
         assert_accepted(&run(&app, kind, &fill(sheet, "2", "0-07"), options), 1);
     }
     let product = call_ok(&app, json!({ "call": "open", "subject": own(&app, "product", "007") }));

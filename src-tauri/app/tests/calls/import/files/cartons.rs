@@ -162,7 +162,7 @@ fn a_customers_article_number_finds_the_product_next_time() {
     assert_eq!(line["product"]["number"], "LS-330");
     assert_eq!(pasted(&app, json!({ "text": text }))["product"], Value::Null);
 
-    let options = json!({ "ask_columns": true, "answers": { "product:700101 (Lux)": "LS-500" } });
+    let options = json!({ "answers": { "product:700101 (Lux)": "LS-500" } });
     assert_accepted(
         &run(&app, "orders", &file("E", "Item No.,Qty,Price", "700101,5,2"), options),
         1,
@@ -193,7 +193,7 @@ fn two_customers_in_one_file_may_mean_other_goods_by_one_number() {
             &format!("{cells},5,2"),
         );
         let sheet = format!("{first}{number}2,Volt BV,EXW,USD,{cells},5,2\n");
-        let options = json!({ "ask_columns": true, "answers": answers });
+        let options = json!({ "answers": answers });
         assert_accepted(&run(&app, "orders", &sheet, options), 2);
         [1, 2].map(|position| {
             let order = own(&app, "order", &format!("{number}{position}"));

@@ -16,6 +16,10 @@ fn preview_in_english(app: &App, file: impl AsRef<[u8]>, mut options: Value) -> 
     call_ok(app, preview_request(file.as_ref(), &options))
 }
 
+fn by_rail() -> Value {
+    json!({ "formats": { "mode": "rail" } })
+}
+
 fn shipments_csv(headers: &str, more: &str, rows: &[&str]) -> String {
     let rows = rows
         .iter()
@@ -81,7 +85,7 @@ fn header_language_alone_does_not_decide_column_format() {
         (GERMAN_HEADERS, "3/4/2027", "-"),
         (GERMAN_HEADERS, "25.03.27", "2027-03-25"),
     ] {
-        let seen = preview_in_english(&app, shipments_csv(headers, "ETD", &[date]), json!({}));
+        let seen = preview_in_english(&app, shipments_csv(headers, "ETD", &[date]), by_rail());
         assert_eq!(previewed_column(&seen, "departs"), read, "{date}");
     }
 }
@@ -99,11 +103,7 @@ fn missing_year_comes_from_row_file_or_today() {
         "2024-03-10;1 Mar",
         "2026-02-01;29 Feb",
     ];
-    let seen = preview_in_english(
-        &app,
-        shipments_csv(CHINESE_HEADERS, "ETD;ETA", &rows),
-        json!({ "formats": { "mode": "rail" } }),
-    );
+    let seen = preview_in_english(&app, shipments_csv(CHINESE_HEADERS, "ETD;ETA", &rows), by_rail());
     assert_eq!(
         previewed_column(&seen, "departs"),
         "2020-12-14 2020-12-18 2020-12-18 2023-12-18 2023-12-20 2024-03-10 2026-02-01"
@@ -138,7 +138,7 @@ fn missing_year_comes_from_row_file_or_today() {
         "ETD;ETA",
         &[&format!("{past};"), &format!("{soon};{later}")],
     );
-    let seen = preview_in_english(&app, file, json!({}));
+    let seen = preview_in_english(&app, file, by_rail());
     assert_eq!(previewed_column(&seen, "departs"), format!("{} {}", days[0], days[1]));
     assert_eq!(previewed_column(&seen, "eta"), format!("- {}", days[2]));
 
@@ -156,7 +156,10 @@ fn default_mode_applies_only_to_new_rows_without_one() {
     let app = app_with_firm(&folder);
     let file = shipments_csv(CHINESE_HEADERS, "Mode", &["", "air", "TBA"]);
     let seen = preview_in_english(&app, &file, json!({}));
-    assert_eq!(previewed_column(&seen, "mode"), "truck air truck");
+    assert_eq!(previewed_column(&seen, "mode"), "air");
+    assert_eq!(seen["report"]["tally"], json!({ "imported": 1, "waiting": 2 }));
+    let start = json!({ "call": "import-start", "import": seen["import"], "mended": [] });
+    assert_eq!(call_error_code(&app, start), "import.format-open");
     assert_eq!(seen["questions"].as_array().unwrap().len(), 1);
     let seen = preview_in_english(&app, &file, json!({ "formats": { "mode": "rail" } }));
     assert_eq!(
@@ -270,7 +273,7 @@ fn a_date_cell_is_shown_as_a_date() {
             .write_datetime_with_format(1, column, ExcelDateTime::parse_from_str(date).unwrap(), &format)
             .unwrap();
     }
-    let seen = preview_in_english(&app, book.save_to_buffer().unwrap(), json!({}));
+    let seen = preview_in_english(&app, book.save_to_buffer().unwrap(), by_rail());
     assert_eq!(
         json!([seen["sample"][0][5], seen["sample"][0][6]]),
         json!(["2026-12-14", "2027-01-05 08:30:00"])

@@ -1,5 +1,6 @@
 //! Tests the import of partners, lots, orders and packing lists from sheets as firms keep them.
 
+use super::clerk::completed_preview;
 use super::run::{import, preview};
 use crate::testing::{TestFolder, app_with_firm, call_ok, list_table};
 use app::App;
@@ -18,12 +19,19 @@ pub(super) fn with_products(folder: &TestFolder) -> App {
     app
 }
 
+/// A preview, [completed](completed_preview) by the clerk.
 pub(super) fn look(app: &App, kind: &str, text: &str, options: Value) -> Value {
+    completed_preview(app, request(kind, text, &options))
+}
+
+/// A preview with no other facts than these options.
+pub(super) fn look_unaided(app: &App, kind: &str, text: &str, options: Value) -> Value {
+    call_ok(app, request(kind, text, &options))
+}
+
+fn request(kind: &str, text: &str, options: &Value) -> Value {
     let file = STANDARD.encode(text);
-    call_ok(
-        app,
-        json!({ "call": "import-preview", "name": "a.csv", "file": file, "as": kind, "mapping": null, "options": options }),
-    )
+    json!({ "call": "import-preview", "name": "a.csv", "file": file, "as": kind, "mapping": null, "options": options })
 }
 
 /// The report of an import, which must be that of its preview.
@@ -196,12 +204,11 @@ fn lots_need_three_columns_and_name_their_errors() {
     let file = "批号,货号,数量,生产日期,供应商\n0042,007,500件,2024-03-05,\nB-2,电线,12.5,,东方线缆\n";
     let report = run(&app, "lots", file, json!({}));
     assert_accepted(&report, 2);
-    assert_eq!(note_values(&report, "import.default-used"), ["DE"]);
     assert_eq!(note_values(&report, "import.stocktaking"), ["0042, B-2"]);
     let lot = call_ok(&app, json!({ "call": "open", "subject": own(&app, "lot", "0042") }))["view"].clone();
     assert_eq!(
         json!([lot["made"]["value"], lot["origin"], lot["at"]]),
-        json!([500, "DE", { "time": "2024-03-04T23:00:00.000Z", "zone": "+01:00" }])
+        json!([500, "CN", { "time": "2024-03-04T23:00:00.000Z", "zone": "+01:00" }])
     );
     assert_repeat_changes_nothing(&app, "lots", file, &json!({}));
     run(&app, "products", "货号,品名,单位\nTEA,茶,kg\n", json!({}));
@@ -238,8 +245,8 @@ fn an_order_is_taken_whole_with_sealed_prices_or_refused_whole() {
         SO-2,Lux AG,,L-9,1,$1,EXW,\n\
         SO-1,Weber GmbH,,007,50,$12.3456,,\n\
         SO-3,WEBER GMBH,,C-1,2.5,4 €,EXW,\n";
-    let seen = preview(&app, "orders.csv", file.as_bytes(), None);
-    assert_eq!(seen["as"], "orders");
+    assert_eq!(preview(&app, "orders.csv", file.as_bytes(), None)["as"], "orders");
+    let seen = look(&app, "orders", file, json!({}));
     assert_eq!(
         problems(&seen["report"]["refused"]),
         ["4  import.refused-whole SO-2", "5 product import.product-unknown L-9"]
@@ -261,7 +268,7 @@ fn an_order_is_taken_whole_with_sealed_prices_or_refused_whole() {
     assert!(!record.text().contains("185184") && !record.text().contains("Weber"));
 
     let correction = json!([{ "row": 5, "field": "product", "value": "L-2" }]);
-    let again = preview(&app, "orders.csv", file.as_bytes(), None);
+    let again = look(&app, "orders", file, json!({}));
     assert_eq!(import(&app, &again, correction)["report"]["accepted"], 2);
     assert_repeat_changes_nothing(&app, "orders", &file.replace("L-9", "L-2"), &json!({}));
     let changed = look(
@@ -280,9 +287,9 @@ fn an_order_is_taken_whole_with_sealed_prices_or_refused_whole() {
 fn a_mailed_order_gets_questions_and_its_packing_list_a_shipment() {
     let folder = TestFolder::new();
     let app = with_products(&folder);
-    let order = "Pos;Art.-Nr.;Menge;Preis;Betrag\n1;007;1.205;2,50;3.012,50\n2;L-2;24;10;240\n";
+    let order = "Art.-Nr.;Menge;Preis;Betrag\n007;1.205;2,50;3.012,50\nL-2;24;10;240\n";
     let mut options = json!({ "defaults": { "number": "SO-7", "customer": "Weber" } });
-    let seen = look(&app, "orders", order, options.clone());
+    let seen = look_unaided(&app, "orders", order, options.clone());
     let asked: Vec<&Value> = seen["questions"]
         .as_array()
         .unwrap()
@@ -290,12 +297,12 @@ fn a_mailed_order_gets_questions_and_its_packing_list_a_shipment() {
         .map(|one| &one["field"])
         .collect();
     assert_eq!(asked, ["currency", "incoterm"]);
+    options["formats"] = json!({ "currency": "EUR", "incoterm": "FOB" });
     let misread = look(&app, "orders", &order.replace("240", "24"), options.clone());
     assert_eq!(
         problems(&misread["report"]["refused"])[1],
         "3 amount import.amount-differs 24"
     );
-    options["formats"] = json!({ "currency": "EUR", "incoterm": "FOB" });
     assert_accepted(&run(&app, "orders", order, options), 2);
     let next = look(&app, "orders", order, json!({}));
     assert_eq!(
@@ -348,10 +355,14 @@ fn lots_get_their_expiry_dates_and_none_is_guessed() {
     let app = factory.firm.app();
     let file =
         "Lot,SKU,Qty,Expiry date\nL-000,P-0,10,2031-05-06\nB,P-0,1,02/2032\nC,P-0,1,03/04/2031\nD,P-0,1,2031年4月\n";
-    let report = run(app, "lots", file, json!({}));
+    assert_eq!(
+        look(app, "lots", file, json!({}))["questions"][0]["example"],
+        "03/04/2031"
+    );
+    let report = run(app, "lots", &file.replace("03/04/2031", "Q2 2031"), json!({}));
     assert_eq!(
         problems(&report["doubtful"]),
-        ["4 best_before import.expiry-unread 03/04/2031"]
+        ["4 best_before import.expiry-unread Q2 2031"]
     );
     let ask = |call: &str, lot: &str| call_ok(app, json!({ "call": call, "subject": own(app, "lot", lot) }));
     assert_eq!(
@@ -362,6 +373,6 @@ fn lots_get_their_expiry_dates_and_none_is_guessed() {
         ask("notes", "C")["notes"][0]["text"]
             .as_str()
             .unwrap()
-            .ends_with("03/04/2031")
+            .ends_with("Q2 2031")
     );
 }

@@ -108,22 +108,18 @@ fn ambiguous_partner_name_gives_warning() {
 }
 
 #[test]
-fn eta_only_option_does_not_set_due_date() {
+fn an_eta_is_no_agreed_date() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let file = shipments_csv("ETD;ETA", &["2020-03-15;2020-04-20", "2090-05-15;2090-04-20"]);
-    let seen = import_with(&app, file, json!({ "eta_only": true }));
+    let seen = import_with(&app, file, json!({}));
     assert_eq!(seen["report"]["doubtful"][0]["field"], "eta");
     let plan = shipment_details(&app, "S0");
     assert_eq!(
         (&plan["due"], &plan["eta"].as_str().unwrap()[..10]),
         (&Value::Null, "2020-04-20")
     );
-    import_with(
-        &app,
-        shipments_csv("ETA", &["", "2090-06-01"]),
-        json!({ "eta_only": true }),
-    );
+    import_with(&app, shipments_csv("ETA", &["", "2090-06-01"]), json!({}));
     let home = call_ok(&app, json!({ "call": "home" }));
     let watched = home["watch"].as_array().unwrap().iter();
     let watched = watched.filter_map(|entry| entry["row"]["number"].as_str());
@@ -320,11 +316,7 @@ fn a_sheet_imported_again_conflicts_only_in_cells_that_changed() {
     assert_eq!(plan["carrier"], "B");
     assert!(plan["eta"].as_str().unwrap().starts_with("2090-04-28"));
 
-    // The window takes only the conflicts that it showed; `--overwrite` restores the whole row.
+    // Overwriting takes only the conflicts, and no cell that has merely fallen behind.
     let taken = |options| changed_fields(&preview_with(&app, file("2090-04-25;D;R3"), options));
-    assert_eq!(
-        taken(json!({ "overwrite_all": true, "edited_cells_only": true })),
-        "carrier!"
-    );
-    assert_eq!(taken(json!({ "overwrite_all": true })), "eta! carrier!");
+    assert_eq!(taken(json!({ "overwrite_all": true })), "carrier!");
 }

@@ -1,5 +1,6 @@
 //! Tests reading real-world files: formats, encodings, sheets, and tables between titles and totals.
 
+use super::clerk::completed_preview;
 use super::run::{import, preview};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use base64::Engine as _;
@@ -128,7 +129,10 @@ fn the_encoding_of_a_tiny_file_is_asked_once() {
 fn titles_and_totals_are_skipped_and_unread_columns_named() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let seen = preview(&app, "x", &read_fixture("p-packing-list-title.xlsx"), None);
+    let seen = completed_preview(
+        &app,
+        preview_request(&read_fixture("p-packing-list-title.xlsx"), &json!({})),
+    );
     assert_eq!(
         (&seen["header_row"], &seen["report"]["accepted"]),
         (&json!(5), &json!(2))
@@ -168,7 +172,7 @@ fn detects_two_row_header_without_swallowing_data() {
         "SKU,Name,Unit,Net weight\n,,,(kg)\nA-1,Cup,pcs,2\n".into(),
         "SKU,Name,Unit,Net kg\nA-1,Cup,pcs,2\n".into(),
     ] {
-        let seen = preview(&app, "x", &file, None);
+        let seen = completed_preview(&app, preview_request(&file, &json!({})));
         assert!(preview_cells(&seen).starts_with("A-1|Cup|pcs|2"), "{seen}");
         let fourth = seen["columns"][3].as_str().unwrap();
         assert_eq!(seen["mapping"]["columns"][fourth], "net_kg", "{seen}");

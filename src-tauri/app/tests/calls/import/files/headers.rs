@@ -89,12 +89,12 @@ fn a_header_gives_its_dates_their_order_and_zone() {
 fn an_unknown_unit_in_a_header_holds_back_its_rows() {
     let folder = TestFolder::new();
     let app = with_goods(&folder);
-    let shipment = "Job No,Shipper,Consignee,From,To,@\nS,A,B,Ningbo,Hamburg,";
+    let shipment = "Job No,Shipper,Consignee,From,To,Mode,@\nS,A,B,Ningbo,Hamburg,sea,";
     let columns = [
         (
             "lots",
             ["Qty", "数量", "Menge", "数量 Qty"],
-            "Lot,SKU,@\nL,TEA-1,2".to_owned(),
+            "Lot,SKU,Origin,@\nL,TEA-1,CN,2".to_owned(),
         ),
         (
             "products",

@@ -27,7 +27,7 @@ fn look(app: &App, kind: &str, text: &str, answers: Value) -> Value {
     let options = json!({ "confirm": true, "answers": answers });
     call_ok(
         app,
-        json!({ "call": "import-preview", "strict": true, "name": "a.csv", "file": STANDARD.encode(text), "as": kind,
+        json!({ "call": "import-preview", "name": "a.csv", "file": STANDARD.encode(text), "as": kind,
             "mapping": null, "options": options }),
     )
 }
@@ -67,6 +67,17 @@ fn sign(app: &App, request: Value) {
     call_ok(
         app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
+    );
+}
+
+/// Signs a lot as a bare record, which nobody is asked about.
+fn record_lot(app: &App, number: &str, product: &str, origin: &str) {
+    let body = json!({ "number": number, "product": own(app, "product", product), "origin": origin,
+        "quantity": { "value": 5, "scale": 0, "unit": "H87" }, "place": { "name": "Kassel", "country": "DE" },
+        "at": { "time": "2025-01-15T00:00:00.000Z", "zone": "+00:00" } });
+    sign(
+        app,
+        json!({ "call": "review", "payloads": [{ "kind": "supply-chain.lot-made.1", "body": body }] }),
     );
 }
 
@@ -168,7 +179,7 @@ fn lists_and_files_show_of_a_lots_making_only_what_was_given() {
 }
 
 #[test]
-fn an_unknown_origin_is_asked_and_a_script_is_warned() {
+fn an_unknown_origin_is_asked_once() {
     let folder = TestFolder::new();
     let app = importer(&folder);
     let file = "Item,Batch,Quantity\nLAMP-3,W-1,5\n";
@@ -182,7 +193,8 @@ fn an_unknown_origin_is_asked_and_a_script_is_warned() {
         "Item,Batch,Quantity\nLAMP-1,S-1,5\nLAMP-3,S-2,5\n",
         json!({}),
     );
-    assert_eq!(note_values(&report, "import.default-used"), ["DE"]);
+    assert_accepted(&report, 2);
+    assert_eq!(page(&app, "lot", "S-2")["view"]["origin"], "VN");
     assert_eq!(page(&app, "lot", "S-1")["view"]["origin"], "CN");
 }
 
@@ -196,18 +208,14 @@ fn a_contradiction_with_the_product_is_asked_once() {
     assert_eq!(page(&app, "lot", "V-1")["view"]["origin"], "VN");
     assert!(!home_has(&app, "origins-differ"));
 
-    run(
-        &app,
-        "lots",
-        "Item,Batch,Quantity,Origin\nLAMP-1,D-1,5,DE\nLAMP-2,D-2,5,DE\n",
-        json!({}),
-    );
+    record_lot(&app, "D-1", "LAMP-1", "DE");
+    record_lot(&app, "D-2", "LAMP-2", "DE");
     assert!(home_has(&app, "origins-differ"));
     sign(&app, json!({ "call": "review-lot-origins", "product_holds": true }));
     let origins = ["V-1", "D-1", "D-2"].map(|lot| page(&app, "lot", lot)["view"]["origin"].take());
     assert_eq!(origins, ["VN", "CN", "CN"]);
 
-    run(&app, "lots", "Item,Batch,Quantity,Origin\nLAMP-2,T-1,5,TH\n", json!({}));
+    record_lot(&app, "T-1", "LAMP-2", "TH");
     sign(&app, json!({ "call": "review-lot-origins", "product_holds": false }));
     assert_eq!(page(&app, "lot", "T-1")["view"]["origin"], "TH");
     assert!(!home_has(&app, "origins-differ"));
@@ -423,8 +431,8 @@ fn only_the_rest_of_an_order_is_to_ship_and_to_invoice() {
     let folder = TestFolder::new();
     let app = importer(&folder);
     bring(&app, "lots", STOCK, json!({}));
-    let file = "Order No,Customer,Order date,Item,Qty,Delivered Qty,Invoiced Qty,Unit price,Currency,Incoterm,Status\n\
-        SO-4,Brink Wonen BV,2025-11-02,LAMP-1,100,30,30,10,EUR,DAP Utrecht,Partly delivered\n";
+    let file = "Order No,Customer,Order date,Item,Qty,Delivered Qty,Invoiced Qty,Unit price,Currency,Incoterm,Status,Due date\n\
+        SO-4,Brink Wonen BV,2025-11-02,LAMP-1,100,30,30,10,EUR,DAP Utrecht,Partly delivered,2025-12-01\n";
     bring(&app, "orders", file, json!({}));
     let order = own(&app, "order", "SO-4");
     let shipped = call_ok(&app, json!({ "call": "shipped", "order": order }));
@@ -478,16 +486,14 @@ fn a_shipped_order_arrives_closed_and_a_recall_names_its_customer() {
 }
 
 #[test]
-fn a_script_keeps_its_open_orders_and_is_told() {
+fn an_order_with_a_day_of_shipping_is_not_left_to_ship() {
     let folder = TestFolder::new();
     let app = importer(&folder);
     let file = "Order No,Customer,Shipped date,Item,Qty,Unit price,Currency,Incoterm\n\
         SO-1,Auer Licht GmbH,2025-10-08,LAMP-1,40,10,EUR,DAP Kassel\n";
-    assert_eq!(
-        note_values(&run(&app, "orders", file, json!({})), "import.finished-orders"),
-        ["SO-1"]
-    );
-    assert_eq!(list_table(&app, "orders", "unshipped")["total"], 1);
+    bring(&app, "orders", file, json!({ "delivered-invoiced:all": "no" }));
+    assert_eq!(list_table(&app, "orders", "all")["total"], 1);
+    assert_eq!(list_table(&app, "orders", "unshipped")["total"], 0);
 }
 
 #[test]
@@ -505,7 +511,7 @@ fn a_strict_import_starts_with_no_term_assumed() {
 }
 
 #[test]
-fn a_strict_packing_makes_no_lot_of_unknown_origin() {
+fn a_packing_makes_no_lot_of_unknown_origin() {
     let folder = TestFolder::new();
     let app = importer(&folder);
     let orders = "Order No,Customer,Item,Qty,Price,Currency,Incoterm\n\

@@ -1,5 +1,6 @@
 //! Tests the totals and terms that orders get from discounts, taxes, price units, currencies and ERP exports.
 
+use super::clerk::own_questions;
 use super::documents::{assert_accepted, look, own, problems, run};
 use super::preview::import_with;
 use crate::testing::{TestFolder, app_with_firm, call_ok};
@@ -142,7 +143,11 @@ fn money_columns_are_applied_or_asked_about() {
     page.write_with_format(1, 6, 0.1, &Format::new().set_num_format_index(9))
         .unwrap();
     assert_accepted(
-        &import_with(&app, book.save_to_buffer().unwrap(), json!({}))["report"],
+        &import_with(
+            &app,
+            book.save_to_buffer().unwrap(),
+            json!({ "defaults": { "due": "2025-06-30" } }),
+        )["report"],
         1,
     );
     assert_eq!(
@@ -169,7 +174,8 @@ fn layouts_after_those_of_erp_systems_need_no_question() {
          Price List Rate (Items),Discount Amount (Items),Amount (Items)\nA,Lux,EUR,900,171,1071,x1,DV-100,100,9,10,1,900",
     ] {
         let seen = look(&app, "orders", file, json!({}));
-        if seen["values"]["rows"][0]["values"]["total"]["value"] != "1071.00" || !seen["report"]["questions"].is_null()
+        if seen["values"]["rows"][0]["values"]["total"]["value"] != "1071.00"
+            || !own_questions(&seen["report"]).is_empty()
         {
             wrong.push(format!(
                 "{} {:?}",

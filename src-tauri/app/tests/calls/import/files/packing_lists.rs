@@ -157,15 +157,10 @@ fn a_merged_figure_of_an_order_or_shipment_counts_once() {
     let order = merged(
         "Order No|Customer|Ship to Street|Ship to City|Item No|Qty|Price|Amount\n^SO-2|^Weber|^Tor 9|^Kiel|DV-100|2|5|^25\nPC-200|3|5",
     );
-    assert_eq!(
-        run(
-            &app,
-            "orders",
-            &order,
-            json!({ "formats": { "currency": "EUR", "incoterm": "FOB" } })
-        )["refused"],
-        json!([])
-    );
+    let mut options = json!({ "formats": { "currency": "EUR", "incoterm": "FOB" } });
+    let buyers = look(&app, "orders", &order, options.clone())["report"]["questions"][0]["id"].take();
+    options["answers"] = json!({ buyers.as_str().unwrap(): "businesses" });
+    assert_eq!(run(&app, "orders", &order, options)["refused"], json!([]));
     let workspace = app.workspace().unwrap();
     let sheet = trade::sales::query::order_sheet(&workspace, &own(&app, "order", "SO-2")).unwrap();
     assert_eq!(json!(sheet.total)["amount"], 2_500);

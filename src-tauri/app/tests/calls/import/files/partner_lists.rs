@@ -1,5 +1,6 @@
 //! Tests lists of partners as accounting programs export them.
 
+use super::clerk::own_questions;
 use super::documents::{assert_repeat_changes_nothing, look, problems, run};
 use super::packing_lists::case;
 use crate::testing::{TestFolder, app_with_firm, call_ok};
@@ -29,8 +30,8 @@ fn assert_stored(app: &App, expected: &str) {
 fn import_without_question(app: &App, file: &str) -> Value {
     let report = run(app, "partners", file, json!({}));
     assert_eq!(
-        (&report["refused"], &report["questions"]),
-        (&json!([]), &Value::Null),
+        (&report["refused"], own_questions(&report)),
+        (&json!([]), Vec::new()),
         "{file}"
     );
     report

@@ -116,12 +116,15 @@ fn ambiguous_column_raises_question_and_omits_its_values() {
 }
 
 #[test]
-fn reimport_with_answer_adds_omitted_value() {
+fn an_ambiguous_number_holds_the_file_until_it_is_answered() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let file = "SKU;Name;Unit;Net weight\nA;Cup;pcs;1,250\n";
     let grams = || initial_amendment(&app, "product", "A")["body"]["details"]["net_grams"].take();
-    import_with(&app, file, json!({}));
+    import_with(&app, "SKU;Name;Unit\nA;Cup;pcs\n", json!({}));
+    let start =
+        json!({ "call": "import-start", "import": preview_with(&app, file, json!({}))["import"], "mended": [] });
+    assert_eq!(app.call(start).unwrap_err()["field"], "options.formats.net_kg");
     assert_eq!(grams(), Value::Null);
     import_with(&app, file, json!({ "formats": { "numbers": "comma" } }));
     assert_eq!(grams(), 1250);
@@ -139,12 +142,11 @@ fn a_changed_eta_does_not_move_the_agreed_date() {
                 .map_or(String::new(), |time| time[5..10].to_owned())
         })
     };
-    let first = import_with(
+    import_with(
         &app,
-        shipments_csv("ETD;ETA", &["2027-03-15;2027-04-20", "2027-05-15;2027-04-20"]),
+        shipments_csv("ETA;Due date", &["2027-04-20;2027-04-20", "2027-04-20;"]),
         json!({}),
     );
-    assert_eq!(first["report"]["doubtful"][0]["field"], "due");
     let seen = import_with(
         &app,
         shipments_csv("ETA", &["2027-04-25", "2027-04-20", "2027-04-22"]),

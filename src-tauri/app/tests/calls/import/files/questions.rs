@@ -1,7 +1,6 @@
 //! Tests questions about columns, totals and struck rows, remembered answers, and the tally of rows.
 
 use super::documents::{assert_accepted, look, note_values, own, run, with_products};
-use super::run::preview;
 use super::undo::undo;
 use crate::testing::{TestFolder, call_error_code, call_ok};
 use app::App;
@@ -12,7 +11,7 @@ use workspace::local::import_history::STATUS_PROBLEMS_NAMESPACE;
 const HEAD: &str = "Order No,Customer,Country,SKU,Qty,Unit price";
 
 fn options(answers: Value) -> Value {
-    json!({ "defaults": { "currency": "EUR", "incoterm": "FOB" }, "answers": answers, "language": "en" })
+    json!({ "defaults": { "currency": "EUR", "incoterm": "FOB", "due": "2025-06-30" }, "answers": answers, "language": "en" })
 }
 
 fn ids(report: &Value) -> Vec<&str> {
@@ -50,8 +49,8 @@ fn an_answer_brings_in_the_rest_and_is_remembered_until_its_import_is_undone() {
     assert_eq!(seen["report"]["tally"], json!({ "unchanged": 1, "waiting": 1 }));
     let unknown = request(sheet.as_bytes(), &Value::Null, json!({ "revised": "ignore" }));
     assert_eq!(call_error_code(&app, unknown), "import.no-such-question");
-    let by_script = call_ok(&app, request(sheet.as_bytes(), &seen["mapping"], json!({})));
-    assert_accepted(&by_script["report"], 1);
+    let with_mapping = call_ok(&app, request(sheet.as_bytes(), &seen["mapping"], json!({})));
+    assert_eq!(with_mapping["report"]["tally"], json!({ "unchanged": 1, "waiting": 1 }));
 
     let report = run(
         &app,
@@ -166,7 +165,7 @@ fn a_struck_row_is_asked_about_and_leaves_its_order_number_to_the_next() {
         .unwrap();
     let bytes = book.save_to_buffer().unwrap();
     assert_eq!(
-        preview(&app, "a", &bytes, None)["report"]["tally"],
+        call_ok(&app, request(&bytes, &Value::Null, json!({})))["report"]["tally"],
         json!({ "imported": 1, "waiting": 2 })
     );
     let seen = call_ok(&app, request(&bytes, &Value::Null, json!({ "struck:rows": "skip" })));

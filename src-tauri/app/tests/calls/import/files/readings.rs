@@ -87,7 +87,10 @@ fn the_statuses_of_orders_are_counted_and_can_be_changed() {
     let app = with_products(&folder);
     let sheet = "Order No,Customer,SKU,Qty,Unit price,Currency,Status\nA,Weber,007,1,1,EUR,Closed\n\
         B,Weber,007,1,2,EUR,Closed\nC,Weber,007,1,4,EUR,Void\nD,Weber,007,1,8,EUR,Open\n";
-    let report_with = |answers: Value| look(&app, "orders", sheet, json!({ "answers": answers }))["report"].take();
+    let report_with = |mut answers: Value| {
+        answers["delivered-invoiced:all"] = json!("yes");
+        look(&app, "orders", sheet, json!({ "answers": answers }))["report"].take()
+    };
     let report = report_with(json!({}));
     let statuses = report["reading"]["statuses"].as_array().unwrap().iter();
     let counts: Value = statuses.map(|status| json!([status["text"], status["rows"]])).collect();

@@ -1,5 +1,7 @@
 //! Tests imports: valid rows are signed, invalid ones reported, repeated files recognised, and batches atomic.
 
+use super::clerk::completed_preview;
+use super::file_types::preview_request;
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use app::App;
 use base64::Engine as _;
@@ -290,7 +292,7 @@ fn dropped_values_are_reported_as_warnings() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let text = "SKU,Name,Name (en),Unit,Net kg,Net g,EAN\n1,Cup,Mug,pcs,1,1000,4006381333931\n2,Pot,,pcs,1,900,04006381333931\n3,Pan,,pcs,1,,,stray\n";
-    let seen = preview(&app, "told.csv", text.as_bytes(), None);
+    let seen = completed_preview(&app, preview_request(text.as_bytes(), &json!({})));
     assert_eq!(seen["report"]["accepted"], 3);
     assert_eq!(
         row_problems(&seen["report"]["doubtful"]),

@@ -1,6 +1,6 @@
 //! Tests sheets of consumers' orders that have no built-in layout.
 
-use super::documents::{assert_accepted, look, note_values, run, with_products};
+use super::documents::{assert_accepted, look, look_unaided, run, with_products};
 use super::run::{import, preview};
 use super::shops::{SHOPIFY, order};
 use crate::testing::TestFolder;
@@ -56,15 +56,13 @@ fn persons_as_customers_and_prices_that_grow_with_the_quantity_are_asked_about()
     let app = with_products(&folder);
     let text = "Order number,Customer,SKU,Quantity,Price,Currency,Street,Postcode,City,Country\n\
         1,Eva Roth,007,1,10.00,EUR,Weg 1,89073,Ulm,DE\n2,Max Kern,007,3,30.00,EUR,Weg 2,89073,Ulm,DE\n";
-    let scripted = look(&app, "orders", text, json!({}));
-    assert_eq!(note_values(&scripted["report"], "import.shop.persons").len(), 1);
-    let mut options = json!({ "ask_columns": true, "answers": {} });
+    let mut options = json!({ "answers": {} });
     for (topic, answer) in [
         ("buyers", "consumers"),
         ("shop-layout", "Stall"),
         ("shop-price", "amount"),
     ] {
-        let seen = look(&app, "orders", text, options.clone());
+        let seen = look_unaided(&app, "orders", text, options.clone());
         assert_eq!(seen["report"]["tally"], json!({ "waiting": 2 }), "{topic}");
         options["answers"][question(&seen, topic)] = answer.into();
     }

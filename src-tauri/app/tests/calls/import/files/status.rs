@@ -18,7 +18,7 @@ fn add_shipments(app: &App) {
     };
     let header = "Shipment;Shipper;Consignee;From;To;Mode;ETD;ETA;Container;B/L;Goods;Pkgs\n";
     let rows = [row("S1", A, "BL1"), row("S2", B, "BL2"), row("S3", B, "BL3")];
-    import_with(app, format!("{header}{}", rows.concat()), json!({ "eta_only": true }));
+    import_with(app, format!("{header}{}", rows.concat()), json!({}));
 }
 
 fn forwarder(folder: &TestFolder) -> App {

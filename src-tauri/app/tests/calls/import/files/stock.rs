@@ -73,7 +73,7 @@ fn assert_warned(report: &Value, code: &str) {
 }
 
 #[test]
-fn rows_before_a_count_wait_in_the_window_and_warn_a_script() {
+fn rows_before_a_count_wait() {
     let late_lot = format!("{LOTS}B,L-2,50,2025-02-15,\n");
     for (kind, file, found, expected) in [
         ("packing", PACKING, 20, "A 20"),
@@ -82,8 +82,7 @@ fn rows_before_a_count_wait_in_the_window_and_warn_a_script() {
         let folder = TestFolder::new();
         let app = with_lot(&folder, "A,L-2,100,2025-01-15,");
         count(&app, found);
-        assert_warned(&look(&app, kind, file, json!({}))["report"], "import.counted-later");
-        let asked = look(&app, kind, file, json!({ "ask_stock": true }))["report"].take();
+        let asked = look(&app, kind, file, json!({}))["report"].take();
         assert_eq!(asked["tally"], json!({ "waiting": 1 }));
         assert_eq!(asked["questions"][0]["id"], "in-count:2025-04-01");
         let answered = json!({ "answers": { "in-count:2025-04-01": "yes" } });
@@ -98,12 +97,13 @@ fn rows_before_a_count_wait_in_the_window_and_warn_a_script() {
 }
 
 #[test]
-fn a_script_still_packs_an_expired_lot() {
+fn an_expired_lot_is_packed_only_if_a_row_names_it() {
     let folder = TestFolder::new();
     let app = with_lot(&folder, "A,L-2,100,2025-01-15,2025-02-15");
-    let window = look(&app, "packing", PACKING, json!({ "ask_stock": true }));
-    assert_eq!(window["report"]["refused"][0]["code"], "stock.expired");
-    assert_warned(&run(&app, "packing", PACKING, json!({})), "import.expired-packed");
+    let unnamed = look(&app, "packing", PACKING, json!({}));
+    assert_eq!(unnamed["report"]["refused"][0]["code"], "stock.expired");
+    let named = "Shipment No,Item No,Lot No,Cartons,Qty\nS-1,L-2,A,1,80\n";
+    assert_warned(&run(&app, "packing", named, json!({})), "import.expired-packed");
     assert_eq!(stock(&app, "2025-03-15"), "A 20");
 }
 
@@ -112,8 +112,7 @@ fn no_lot_is_made_in_silence_beside_a_younger_one() {
     let folder = TestFolder::new();
     let app = with_lot(&folder, "A,L-2,100,2025-03-20,");
     let report = |options| look(&app, "packing", PACKING, options)["report"].take();
-    assert_warned(&report(json!({})), "import.younger-lot-left");
-    assert_eq!(report(json!({ "ask_stock": true }))["tally"], json!({ "waiting": 1 }));
+    assert_eq!(report(json!({}))["tally"], json!({ "waiting": 1 }));
     let refused = report(json!({ "answers": { "younger-lot:a": "no" } }));
     assert_eq!(refused["refused"][0]["code"], "import.younger-lot");
 }
@@ -135,13 +134,11 @@ fn a_recalled_lot_that_has_left_is_packed_with_a_warning() {
 }
 
 #[test]
-fn the_window_asks_before_past_business_becomes_stock_or_work() {
+fn an_import_asks_before_past_business_becomes_stock_or_work() {
     let folder = TestFolder::new();
     let app = with_products(&folder);
     let lots = "Lot No,Item No,Quantity,In stock,Production date\nA,L-2,500,349,2025-01-15\nB,L-2,20,0,2025-01-15\n";
-    let window = json!({ "ask_columns": true });
-    assert_eq!(look(&app, "lots", lots, window.clone())["report"]["accepted"], 0);
-    assert_accepted(&look(&app, "lots", lots, json!({}))["report"], 2);
+    assert_eq!(look(&app, "lots", lots, json!({}))["report"]["accepted"], 0);
     assert_accepted(
         &run(
             &app,
@@ -162,8 +159,9 @@ fn the_window_asks_before_past_business_becomes_stock_or_work() {
         "E,待发货",
     ];
     orders.extend(heads.map(|head| format!("{head},Weber,L-2,5,1,EUR,FOB Ningbo\n")));
-    assert_eq!(look(&app, "orders", &orders, window)["report"]["accepted"], 2);
-    assert_accepted(&look(&app, "orders", &orders, json!({}))["report"], 5);
-    let answered = json!({ "answers": { "finished-orders:all": "skip" } });
-    assert_accepted(&look(&app, "orders", &orders, answered)["report"], 2);
+    // Only the last is plainly open. Of the one that is partly shipped, the file does not say how much.
+    let tally = |options| look(&app, "orders", &orders, options)["report"]["tally"].take();
+    assert_eq!(tally(json!({})), json!({ "imported": 1, "refused": 1, "waiting": 3 }));
+    let answered = json!({ "answers": { "delivered-invoiced:all": "yes" } });
+    assert_eq!(tally(answered), json!({ "imported": 4, "refused": 1 }));
 }

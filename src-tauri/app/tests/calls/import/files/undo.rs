@@ -229,7 +229,8 @@ fn events_are_captured_again_with_their_goods() {
     let app = app_with_firm(&folder);
     let event = json!({ "type": "ObjectEvent", "action": "ADD", "bizStep": "commissioning", "epcList": [],
         "eventTime": "2025-03-01T10:00:00Z", "eventTimeZoneOffset": "+08:00",
-        "quantityList": [{ "epcClass": "urn:epc:class:lgtin:4012345.012345.L1", "quantity": 20 }] });
+        "quantityList": [{ "epcClass": "urn:epc:class:lgtin:4012345.012345.L1", "quantity": 20 }],
+        "ilmd": { "cbvmda:countryOfOrigin": "CN" } });
     let document = json!({ "@context": ["https://ref.gs1.org/standards/epcis/epcis-context.jsonld"], "type": "EPCISDocument",
         "schemaVersion": "2.0", "creationDate": "2025-03-01T10:00:00Z", "epcisBody": { "eventList": [event] } });
     for import in [1, 2] {

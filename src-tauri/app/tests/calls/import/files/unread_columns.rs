@@ -1,6 +1,6 @@
 //! Tests the one question about the unread columns of a first file.
 
-use super::documents::{assert_accepted, look, note_values, own, with_products};
+use super::documents::{assert_accepted, own, with_products};
 use super::file_types::preview_request;
 use super::run::import;
 use crate::testing::{TestFolder, app_with_firm, call_ok, list_table};
@@ -14,11 +14,9 @@ const CONDITIONS: &str = "Item,Batch,Quantity,Status,Origin,Production date\nL-2
     L-2,B-42,20,Damaged,CN,2025-01-15\nL-2,B-43,30,Destroyed,CN,2025-01-15\nL-2,B-44,5,Lost,CN,2025-01-15\n";
 
 /// A preview as the window asks for it.
-pub(crate) fn strict_preview(app: &App, kind: &str, text: &str, answers: &Value) -> Value {
+pub(crate) fn window_preview(app: &App, kind: &str, text: &str, answers: &Value) -> Value {
     let choices = json!({ "as": kind, "confirm": true, "answers": answers });
-    let mut request = preview_request(text.as_bytes(), &choices);
-    request["strict"] = json!(true);
-    call_ok(app, request)
+    call_ok(app, preview_request(text.as_bytes(), &choices))
 }
 
 pub(crate) fn open_questions(preview: &Value) -> Vec<String> {
@@ -45,15 +43,11 @@ fn only_question(preview: &Value) -> String {
 fn damaged_and_lost_lots_are_left_out_through_questions() {
     let folder = TestFolder::new();
     let app = with_products(&folder);
-    let of_script = look(&app, "lots", CONDITIONS, json!({}));
-    assert_accepted(&of_script["report"], 4);
-    assert_eq!(note_values(&of_script["report"], "import.columns-unread"), ["Status"]);
-
-    let first = strict_preview(&app, "lots", CONDITIONS, &json!({}));
+    let first = window_preview(&app, "lots", CONDITIONS, &json!({}));
     let mut answers = json!({ only_question(&first): "each" });
     let text = first["report"]["questions"][0]["text"].as_str().unwrap();
     assert!(text.contains("Status (OK, Damaged, Destroyed)"), "{text}");
-    let open = |answers: &Value| open_questions(&strict_preview(&app, "lots", CONDITIONS, answers));
+    let open = |answers: &Value| open_questions(&window_preview(&app, "lots", CONDITIONS, answers));
     assert_eq!(open(&answers), ["column:lots/status"]);
     answers["column:lots/status"] = json!("skip");
     let marks = open(&answers);
@@ -64,13 +58,13 @@ fn damaged_and_lost_lots_are_left_out_through_questions() {
     for mark in marks {
         answers[mark] = json!("skip");
     }
-    let done = import(&app, &strict_preview(&app, "lots", CONDITIONS, &answers), json!([]));
+    let done = import(&app, &window_preview(&app, "lots", CONDITIONS, &answers), json!([]));
     assert_eq!(done["report"]["tally"], json!({ "imported": 1, "marked": 3 }));
     let lots = list_table(&app, "lots", "all");
     assert_eq!(lots["rows"].as_array().unwrap().len(), 1, "{lots}");
     assert_eq!(lots["rows"][0]["quantity"]["value"], 100, "{lots}");
 
-    let second = strict_preview(&app, "lots", &CONDITIONS.replace("B-4", "B-5"), &json!({}));
+    let second = window_preview(&app, "lots", &CONDITIONS.replace("B-4", "B-5"), &json!({}));
     assert_eq!(second["report"]["tally"]["marked"], 3);
     assert!(open_questions(&second).iter().all(|id| !id.contains("column")));
 }
@@ -81,9 +75,9 @@ fn a_day_of_delivery_under_an_unknown_header_is_asked_about() {
     let app = app_with_firm(&folder);
     let sheet = "Shipment No,Shipper,Consignee,From,To,Mode,Agreed delivery date,Handed to client on\n\
         S-7,Jilin Textiles,Brink Wonen BV,CNNBO,NLRTM,sea,2025-10-20,2025-10-18\n";
-    only_question(&strict_preview(&app, "shipments", sheet, &json!({})));
+    only_question(&window_preview(&app, "shipments", sheet, &json!({})));
     let answers = json!({ "meaning:Handed to client on": "delivered" });
-    let done = import(&app, &strict_preview(&app, "shipments", sheet, &answers), json!([]));
+    let done = import(&app, &window_preview(&app, "shipments", sheet, &answers), json!([]));
     assert_accepted(&done["report"], 1);
     let shipment = call_ok(&app, json!({ "call": "open", "subject": own(&app, "shipment", "S-7") }));
     let working = &shipment["row"]["transport"]["working"];
@@ -96,16 +90,16 @@ fn ignored_columns_are_remembered_for_their_headers() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let sheet = |sku: &str| format!("SKU,Name,Unit,Shelf,Checked on,Spare\n{sku},Lamp {sku},pcs,17,2025-03-01,\n");
-    let first = strict_preview(&app, "products", &sheet("A"), &json!({}));
+    let first = window_preview(&app, "products", &sheet("A"), &json!({}));
     let answers = json!({ only_question(&first): "ignore" });
     assert_eq!(first["report"]["questions"][0]["column"], "Shelf · Checked on");
     let done = import(
         &app,
-        &strict_preview(&app, "products", &sheet("A"), &answers),
+        &window_preview(&app, "products", &sheet("A"), &answers),
         json!([]),
     );
     assert_accepted(&done["report"], 1);
-    assert_accepted(&strict_preview(&app, "products", &sheet("B"), &json!({}))["report"], 1);
+    assert_accepted(&window_preview(&app, "products", &sheet("B"), &json!({}))["report"], 1);
 }
 
 #[test]

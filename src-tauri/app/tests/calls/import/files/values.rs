@@ -1,5 +1,6 @@
 //! Tests how the cells of real files are interpreted: the signed values and the reported problems.
 
+use super::clerk::completed_preview;
 use super::file_types;
 use super::run::{import, preview};
 use crate::testing::{TestFolder, app_with_firm, call_ok, sign};
@@ -25,6 +26,10 @@ pub(super) fn file_bytes(file: &str) -> Vec<u8> {
     std::fs::read(std::path::Path::new(fixtures).join(file)).unwrap_or_else(|_| file_types::read_fixture(file))
 }
 
+fn preview_of(app: &App, file: &str) -> Value {
+    completed_preview(app, file_types::preview_request(&file_bytes(file), &json!({})))
+}
+
 fn import_fixture(file: &str) -> ImportFixture {
     let folder = TestFolder::new();
     let mut importer = ImportFixture {
@@ -39,9 +44,13 @@ fn import_fixture(file: &str) -> ImportFixture {
 impl ImportFixture {
     /// Imports without a mapping; the preview must predict the run.
     fn import(&mut self, file: &str) {
-        let seen = preview(&self.app, "file", &file_bytes(file), None);
-        self.report = import(&self.app, &seen, json!([]))["report"].clone();
-        assert_eq!(self.report, seen["report"]);
+        let seen = preview_of(&self.app, file);
+        let mut formats = seen["questions"].as_array().into_iter().flatten();
+        // While a format is open, there is only the preview.
+        if formats.all(|question| question["chosen"].is_string()) {
+            assert_eq!(import(&self.app, &seen, json!([]))["report"], seen["report"]);
+        }
+        self.report = seen["report"].clone();
     }
 
     /// The bodies of the records of a kind, with their private fields, by number.
@@ -156,7 +165,7 @@ fn number_format_is_inferred_from_file() {
     assert_cases("product", &[
         ("p-de-three-decimals.csv", "", "", &[("/net_grams", "1250 200")]),
         ("p-one-comma-flips-column.csv", "", "2:number-mixed", &[("/net_grams", "1250 375 200")]),
-        ("SKU;Name;Unit;Net weight\nA;Cup;pcs;1,250\n", "", "2:number-ambiguous", &[("/net_grams", "-")]),
+        ("SKU;Name;Unit;Net weight\nA;Cup;pcs;1,250\n", "", "2:number-ambiguous", &[("/net_grams", "")]),
         ("SKU,Name,Unit,Net weight\nA,Cup,pcs,1.250\n", "", "", &[("/net_grams", "1250")]),
         ("SKU;Name;Unit;Net weight\nA;Cup;pcs;1.25E+00\nB;Cup;pcs;2E-01\nC;Cup;pcs;１．５\nD;Cup;pcs;0,07000000000000001 kg\n", "", "", &[("/net_grams", "1250 200 1500 70")]),
     ]);
@@ -179,12 +188,12 @@ let day = "2027-03-15";
     let forms = format!("{day} {day} {day} 2027-10-15 {}", [day; 7].join(" "));
     assert_cases("shipment", &[
         ("s-date-forms.csv", "", "5:due-before-departure", &[(departs, &forms)]),
-        ("s-two-digit-year-first.csv", "", "", &[(departs, day), ("/due", "2027-04-30")]),
+        ("s-two-digit-year-first.csv", "", "", &[(departs, day), ("/eta", "2027-04-30")]),
         ("s-local-time.csv", "", "", &[(departs, "2027-03-15T12:30")]),
         ("s-offsets.csv", "", "", &[(departs, "2027-03-15 2027-03-15 2027-03-15T08:00 2027-03-15T06:30 2027-03-15")]),
-        ("s-eta-before-etd.csv", "", "2:due-before-departure", &[(departs, "2027-04-02"), ("/due", day), ("/eta", day)]),
+        ("s-eta-before-etd.csv", "", "2:due-before-departure", &[(departs, "2027-04-02"), ("/due", "-"), ("/eta", day)]),
         (&dates(&["3/4/2027,", "5/4/2027,25/4/2027"]), "", "", &[(departs, "2027-04-03 2027-04-05")]),
-        (&dates(&["3/4/2027,5/6/2027"]), "", "2:date-ambiguous 2:date-ambiguous", &[(departs, "-")]),
+        (&dates(&["3/4/2027,5/6/2027"]), "", "2:date-ambiguous 2:date-ambiguous", &[(departs, "")]),
         (&dates(&["２０２７／３／１５,"]), "", "", &[(departs, day)]),
     ]);
 }
@@ -225,7 +234,7 @@ fn every_file_format_imports_displayed_values() {
 #[test]
 fn declaration_lines_give_their_hs_codes_and_ask_for_numbers() {
     let mut done = import_fixture("p-zh-declaration-lines.csv");
-    let seen = preview(&done.app, "file", &file_bytes("p-zh-declaration-lines.csv"), None);
+    let seen = preview_of(&done.app, "p-zh-declaration-lines.csv");
     let numbers = json!([{ "row": 2, "field": "number", "value": "A" }, { "row": 3, "field": "number", "value": "B" }]);
     done.report = import(&done.app, &seen, numbers)["report"].clone();
     assert_eq!(done.remark_codes("refused"), "");

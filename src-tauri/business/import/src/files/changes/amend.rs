@@ -34,8 +34,8 @@ pub(in crate::files) fn apply(row: &ValidRow, amendment: &mut Payload, protected
             merge_product(new, &mut old.details, &mut changes)
         }
         (Payload::ShipmentPlanned(new), Payload::ShipmentAmended(old)) => {
-            let mode_assumed = row.warnings.iter().any(|doubt| doubt.field == "mode");
-            legs::merge_legs(&new.legs, &mut old.details.legs, mode_assumed, &mut changes);
+            let lacks_mode = row.warnings.iter().any(|doubt| doubt.field == "mode");
+            legs::merge_legs(&new.legs, &mut old.details.legs, lacks_mode, &mut changes);
             merge_shipment(new, &mut old.details, &mut changes);
             // With several containers, the private fields may be those of the first line alone.
             if let (None, None, Some(cargo)) = (&new.cargo, &new.more_containers, &mut old.details.cargo) {

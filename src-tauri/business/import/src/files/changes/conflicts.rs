@@ -24,8 +24,7 @@ pub(super) struct Comparison<'a> {
 impl ImportOptions {
     /// Whether the user chose the file's value for a cell that would conflict.
     pub(in crate::files) fn takes_cell(&self, row: u32, field: &str, is_edited: bool) -> bool {
-        let takes_all = self.overwrite_all == Some(true) && (is_edited || self.edited_cells_only != Some(true));
-        takes_all
+        (self.overwrite_all == Some(true) && is_edited)
             || self
                 .overwrite
                 .iter()

@@ -16,12 +16,11 @@ use crate::files::shipments::container_lines::{LISTED_FIELDS, SUMMED_FIELDS};
 use crate::files::shipments::firms;
 use crate::files::shipments::repeats::{JobsAbove, follow_renumbered};
 use crate::files::types::{ImportChange, ImportNote, ImportReport};
-use crate::files::{ImportFile, notes, row_problem};
+use crate::files::{ImportFile, notes, questions, row_problem};
 use crate::undo::marks;
 use base::error::Result;
 use base::i18n::{self, Language};
 use formats::cell_value::ImportValue;
-use formats::fields::lacks_agreed_date;
 use ledger::Subject;
 use parking_lot::Mutex;
 use serde_json::Value;
@@ -34,7 +33,7 @@ use systems::logistics::plan::plan_of;
 use systems::logistics::records::ShipmentPlanned;
 use systems::logistics::state::Stage;
 use systems::shared::amendment::{Amendable as _, Lifecycle};
-use systems::shared::goods::{Mode, PartyRef};
+use systems::shared::goods::PartyRef;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment;
@@ -55,14 +54,10 @@ pub(in crate::files) struct ExistingRow {
     pub(in crate::files) changes: Vec<ImportChange>,
 }
 
-/// For scripts, the first ETA is the date promised to the customer; later ones do not change it.
-fn promise_first_eta(file: &ImportFile, payload: &mut Payload) {
-    if let Payload::ShipmentPlanned(plan) = payload
-        && file.options.eta_only != Some(true)
-        && lacks_agreed_date(&file.mapping)
-    {
-        plan.due = plan.due.or(plan.eta);
-    }
+/// Whether neither a row nor the user has stated its mode of transport.
+fn lacks_mode(file: &ImportFile, row: &ValidRow) -> bool {
+    let is_unstated = |warning: &Remark| warning.code == questions::MODE_UNSTATED;
+    row.warnings.iter().any(is_unstated) && questions::chosen_mode(&file.options).is_none()
 }
 
 /// Reports the remarks on a row that is not signed.
@@ -111,10 +106,13 @@ pub(in crate::files) fn reconcile(
         for doubt in &doubts {
             report.doubtful.push(row_problem(row.row, &row.id, doubt, language));
         }
-        if is_new {
-            promise_first_eta(file, &mut row.payload);
-        }
         if is_new && jobs_above.leaves_out(workspace, &file.answers, &mut row)? {
+            continue;
+        }
+        if is_new && lacks_mode(file, &row) {
+            let open = questions::unstated("mode");
+            report.refused.push(row_problem(row.row, &row.id, &open, language));
+            report_dropped(&row, language, report);
             continue;
         }
         let has_new_container = adds_container(&row, stored);
@@ -392,8 +390,7 @@ impl<'a> Reconciler<'a> {
         for column in self.file.mapping.columns.values() {
             let has_warning = row.warnings.iter().any(|warning| warning.field == *column);
             let is_emptied = match value_field(column) {
-                // Road is the default for a missing mode, in the row and possibly in the stored shipment.
-                "mode" => has_warning && stored.get("mode") != Some(&ImportValue::Mode(Mode::Truck)),
+                "mode" => has_warning,
                 field if row.progress.set_aside.iter().any(|aside| aside == field) => false,
                 field => !has_warning && stored.contains_key(field) && !incoming.contains_key(field),
             };

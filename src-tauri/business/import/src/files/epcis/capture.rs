@@ -8,7 +8,7 @@ use base::i18n::Language;
 use formats::table::Mapping;
 use goods::events::types::EventGoodsState;
 use ledger::Hash;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use workspace::open_ledger::Workspace;
 
@@ -22,8 +22,7 @@ pub fn run(workspace: &Arc<Workspace>, name: &str, bytes: Vec<u8>, language: Lan
         options: ImportOptions::default(),
         shop: None,
         layout_id: String::new(),
-        is_unattended: true,
-        asks_about_columns: false,
+        guessed_columns: BTreeSet::new(),
         left_out_numbers: BTreeMap::new(),
         answers: formats::answers::Answers::default(),
     };

@@ -90,15 +90,7 @@ pub(in crate::files) fn plan_goods(
         events.filter_map(|(row, (_, whole))| Some((created_subjects(&row.payload, &us).pop()?, &whole.summary)));
     let header = document.header.as_ref();
     let options = &file.options;
-    event_goods::plan(
-        workspace,
-        events.collect(),
-        header,
-        options,
-        !file.is_unattended,
-        language,
-    )
-    .map(Some)
+    event_goods::plan(workspace, events.collect(), header, options, language).map(Some)
 }
 
 /// Marks error declarations that retract an event which is stored or comes earlier in the document. A declaration has

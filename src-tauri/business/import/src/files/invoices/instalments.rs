@@ -6,7 +6,6 @@ use crate::files::context::Context;
 use crate::files::groups::RowGroup;
 use crate::files::rows::RowParser;
 use chrono::NaiveDate;
-use formats::answers::question_id;
 use std::collections::{BTreeMap, BTreeSet};
 use trade::payables::instalment_number;
 
@@ -47,7 +46,7 @@ impl Instalments {
     }
 }
 
-/// The entries of a new invoice. The window asks whether instalments are wanted apart; a script has to say so.
+/// The entries of a new invoice. The user says whether instalments are wanted apart.
 /// One on a purchase may not be divided, since it has one share of that purchase and of its deposit.
 pub(super) fn entries(
     context: &mut Context<'_>,
@@ -61,11 +60,8 @@ pub(super) fn entries(
     }
     let adds_up =
         open.values().all(|amount| *amount > 0) && open.values().sum::<i128>() == i128::from(whole.total - whole.paid);
-    let may_ask = context.file.options.ask_columns == Some(true) || row.answers.has_answer(&question_id(TOPIC, VALUE));
-    let is_apart = may_divide
-        && adds_up
-        && may_ask
-        && row.ask("due_date", TOPIC, VALUE, &["apart", "whole"]).as_deref() == Some("apart");
+    let is_apart =
+        may_divide && adds_up && row.ask("due_date", TOPIC, VALUE, &["apart", "whole"]).as_deref() == Some("apart");
     if !is_apart {
         context.note("import.first-due-date", whole.number.clone());
         return vec![whole];

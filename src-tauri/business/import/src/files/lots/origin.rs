@@ -6,7 +6,6 @@ use base::error::Result;
 use formats::countries;
 use goods::supply_chain::lots::origin::Origin;
 use std::collections::BTreeSet;
-use workspace::context::is_strict;
 use workspace::query::pending::PendingView;
 
 const UNKNOWN: &str = "origin";
@@ -50,30 +49,21 @@ pub(super) fn read(
         clues.of_maker.or(clues.made_in),
     )? {
         Origin::Stated(country) | Origin::OfProduct(country) => Some(country),
-        Origin::Assumed(country) => {
-            context.state_default("origin", &country);
-            Some(country)
-        }
-        Origin::Unknown => ask_unknown(row, product, clues.made_in),
         Origin::Contradicted { stated, of_product } => {
             let both = format!("{} ({stated} ≠ {of_product})", product.number);
-            if is_strict() {
-                match row
-                    .ask("origin", "origin-differs", &both, &["product", "file"])
-                    .as_deref()
-                {
-                    Some("file") => {
-                        let countries = context.confirmed_origins.entry(product.subject.clone()).or_default();
-                        confirmed = countries.insert(stated.clone()).then(|| countries.clone());
-                        Some(stated)
-                    }
-                    answer => answer.map(|_| of_product),
+            match row
+                .ask("origin", "origin-differs", &both, &["product", "file"])
+                .as_deref()
+            {
+                Some("file") => {
+                    let countries = context.confirmed_origins.entry(product.subject.clone()).or_default();
+                    confirmed = countries.insert(stated.clone()).then(|| countries.clone());
+                    Some(stated)
                 }
-            } else {
-                context.note("import.origin-differs", both);
-                Some(stated)
+                answer => answer.map(|_| of_product),
             }
         }
+        _ => ask_unknown(row, product, clues.made_in),
     };
     Ok(country.map(|country| LotOrigin { country, confirmed }))
 }

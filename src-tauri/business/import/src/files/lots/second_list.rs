@@ -11,7 +11,6 @@ use formats::cell_value::quantity_value;
 use goods::supply_chain::inventory::counts::{Stock, lot_state};
 use ledger::Subject;
 use systems::shared::goods::Quantity;
-use workspace::context::is_strict;
 use workspace::local::import_history::SOURCES_NAMESPACE;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::SourceFile;
@@ -48,10 +47,10 @@ fn is_applied(context: &Context<'_>, lots: &[Subject]) -> Result<bool> {
     Ok(false)
 }
 
-/// None while the question is open. A row with a day of making is no count, and released scripts list numbered lots again.
+/// None while the question is open. A numbered row with a day of making is no count.
 pub(super) fn ask(context: &Context<'_>, row: &mut RowParser<'_>, lots: &[Subject]) -> Result<Option<Meaning>> {
     let is_answered = row.answers.has_answer(&question_id(TOPIC, VALUE));
-    let is_count = row.cell("number").is_none() || (is_strict() && row.cell("made").is_none());
+    let is_count = row.cell("number").is_none() || row.cell("made").is_none();
     if !is_count && !is_answered {
         return Ok(Some(Meaning::AsMade));
     }

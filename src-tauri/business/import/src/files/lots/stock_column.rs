@@ -1,10 +1,7 @@
 //! Asks which quantity counts in a list that has both what was made of each lot and what is left of it.
 
 use crate::files::ImportFile;
-use crate::files::notes::import_note;
-use crate::files::types::ImportNote;
 use crate::files::values::money::is_among;
-use base::i18n::Language;
 use formats::answers::{Question, question_id};
 use formats::columns::Columns;
 use formats::decimal::Decimal;
@@ -43,22 +40,23 @@ fn find(file: &ImportFile, table: &Table) -> Option<(usize, Vec<u32>)> {
     (columns.numbers(made)? != left).then_some((stock, used_up))
 }
 
-/// Reads the stock as the quantity if the user says so. A script that has not answered gets the note.
+/// Reads the stock as the quantity if the user says so.
 pub(in crate::files) fn settle(
     file: &mut ImportFile,
     sheet: SheetKind,
     table: &Table,
     removed: &mut BTreeMap<u32, &'static str>,
-    language: Language,
-) -> Option<ImportNote> {
+) {
     if sheet != SheetKind::Lots {
-        return None;
+        return;
     }
-    let (stock, used_up) = find(file, table)?;
+    let Some((stock, used_up)) = find(file, table) else {
+        return;
+    };
     let column = &table.headers[stock];
     let is_read = file.mapping.columns.contains_key(column);
-    if !file.answers.has_answer(&question_id(TOPIC, column)) && (is_read || file.options.ask_columns != Some(true)) {
-        return (!is_read).then(|| import_note("import.stock-unread", column, language));
+    if is_read && !file.answers.has_answer(&question_id(TOPIC, column)) {
+        return;
     }
     let answer = file.answers.require(Question {
         topic: TOPIC,
@@ -73,5 +71,4 @@ pub(in crate::files) fn settle(
         file.mapping.columns.insert(column.clone(), "quantity".to_owned());
         removed.extend(used_up.into_iter().map(|row| (row, "used-up")));
     }
-    None
 }

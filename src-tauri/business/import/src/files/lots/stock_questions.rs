@@ -1,11 +1,11 @@
-//! Asks what only a person knows about the stock that a row moves. A script is warned instead, unless it answers.
+//! Asks what only a person knows about the stock that a row moves.
 
 use crate::files::context::Context;
 use crate::files::documents::{Document, changes_of};
 use crate::files::rows::RowParser;
 use base::error::Result;
 use chrono::NaiveDate;
-use formats::answers::{Question, question_id};
+use formats::answers::Question;
 use formats::decimal::Decimal;
 use formats::fields::SheetKind;
 use formats::table;
@@ -23,18 +23,8 @@ use workspace::query::pending::PendingView;
 use workspace::read_model;
 use workspace::reads::if_here;
 
-/// The answer to a question of yes or no. While it is open, the row waits or gets this warning.
-fn ask(
-    context: &Context<'_>,
-    row: &mut RowParser<'_>,
-    topic: &'static str,
-    value: &str,
-    warning: &'static str,
-) -> Option<bool> {
-    if context.file.options.ask_stock != Some(true) && !row.answers.has_answer(&question_id(topic, value)) {
-        row.warn("", value, warning);
-        return None;
-    }
+/// The answer to a question of yes or no. While it is open, the row waits.
+fn ask(row: &mut RowParser<'_>, topic: &'static str, value: &str) -> Option<bool> {
     let question = Question {
         topic,
         value,
@@ -90,7 +80,7 @@ impl<'a> Counts<'a> {
         }
         let workspace = context.workspace;
         let day = late_entries::next_count_day(workspace, || changes_of(workspace, std::slice::from_ref(document)))?;
-        Ok(day.and_then(|day| ask(context, row, "in-count", &day, "import.counted-later")))
+        Ok(day.and_then(|day| ask(row, "in-count", &day)))
     }
 }
 
@@ -168,7 +158,7 @@ pub(in crate::files) fn check_packing(
     }
     note_shortfalls(context, input, &packing.draws);
     for lot in packing.younger {
-        if ask(context, row, "younger-lot", &lot, "import.younger-lot-left") == Some(false) {
+        if ask(row, "younger-lot", &lot) == Some(false) {
             row.add_error("", &lot, "import.younger-lot");
         }
     }

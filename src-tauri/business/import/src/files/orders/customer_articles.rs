@@ -26,8 +26,6 @@ pub(crate) struct CustomerArticles {
     products: BTreeMap<String, Subject>,
     /// `None` for a product with several, as for its colours.
     numbers: BTreeMap<Subject, Option<String>>,
-    /// Unknown numbers in the file count as its own. Released scripts answer them once for all customers.
-    asks_separately: bool,
 }
 
 impl CustomerArticles {
@@ -70,7 +68,7 @@ impl CustomerArticles {
             } else if written.is_none() && row.cell("name").is_none() {
                 // With the name, it matches no number of ours, and its answer holds for this customer only.
                 row.replace_cell("product", Some(&format!("{theirs} ({})", any_language(&customer.name))));
-            } else if self.asks_separately && (written.is_none() || holds_names) {
+            } else if written.is_none() || holds_names {
                 // Goods of one name may have several numbers.
                 let name = written.or_else(|| row.text("name")).unwrap_or_default();
                 if !context.file.answers.has_answer(&question_id("product", &name)) {
@@ -83,10 +81,7 @@ impl CustomerArticles {
         {
             row.replace_cell("product", Some(&number));
             row.replace_cell(FIELD, Some(&theirs));
-        } else if let Some(theirs) = row
-            .text("product")
-            .filter(|text| self.asks_separately && is_foreign(context, text))
-        {
+        } else if let Some(theirs) = row.text("product").filter(|text| is_foreign(context, text)) {
             row.replace_cell(FIELD, Some(&theirs));
             row.numbered_by = Some(any_language(&customer.name).to_owned());
         }
@@ -111,11 +106,10 @@ pub(super) fn apply(
     let articles = match context.customer_articles.get(&subject) {
         Some(known) => Arc::clone(known),
         None => {
-            let mut articles = match customer.new {
+            let articles = match customer.new {
                 Some(_) => CustomerArticles::default(),
                 None => CustomerArticles::load(context.workspace, &customer.who)?,
             };
-            articles.asks_separately = context.file.options.ask_columns == Some(true);
             Arc::new(articles)
         }
     };

@@ -2,7 +2,7 @@
 
 use super::customer_articles;
 use super::lines::{Line, change_value};
-use super::past::{self, Past};
+use super::past::Past;
 use super::pricing::{MONEY_FIELDS, OrderRows};
 use super::sides::OtherSide;
 use super::status::Status;
@@ -13,9 +13,10 @@ use crate::files::documents::{Build, Document};
 use crate::files::field_values;
 use crate::files::groups::RowGroup;
 use crate::files::oversized_order;
-use crate::files::questions::{CURRENCIES, INCOTERMS};
+use crate::files::questions::{self, CURRENCIES, INCOTERMS};
+use crate::files::rows::RowParser;
 use base::error::Result;
-use chrono::{NaiveDate, TimeDelta};
+use chrono::NaiveDate;
 use formats::cell_value::{self, ImportValue};
 use formats::gazetteer::days::last_moment;
 use formats::incoterms::{names_origin, parse_incoterm};
@@ -37,9 +38,6 @@ use workspace::query::{days, names, views};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details;
 
-/// Time from today to the delivery of an order that states no date.
-const DEFAULT_LEAD_TIME: TimeDelta = TimeDelta::days(30);
-
 /// A new order. One that is stored binds both sides, so a file can cancel it but not change it.
 pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
     let stored = match Subject::owned("order", &context.workspace.party(), &group.id) {
@@ -55,13 +53,6 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
     };
     let (status, left_out) = Status::read(group);
     if status == Status::Order {
-        if stored.is_none() && past::is_skipped(context, group, &left_out) {
-            group
-                .rows
-                .iter()
-                .for_each(|row| row.answers.leave_out(row.line, "finished"));
-            return Ok(None);
-        }
         for row in &left_out {
             context.file.answers.leave_out(*row, "cancelled");
             context.note("import.lines-left-out", row.to_string());
@@ -131,6 +122,10 @@ fn read_order(
         None => Arc::default(),
     };
     let read = OrderRows::read(context, group, &currency, &articles, &mut left_out);
+    // An order that waits for its currency is read no further, and both are best answered at once.
+    if context.is_asking("currency") && stored.is_none() && stated.incoterm.or(usual.incoterm).is_none() {
+        context.ask(group.first(), "incoterm", &INCOTERMS);
+    }
     let (Some(number), Some(firm), Some(mut read)) = (number, firm, read) else {
         return Ok(None);
     };
@@ -153,12 +148,7 @@ fn read_order(
         return Ok(Document::keeping(group, kept).filter(|_| !differs));
     }
     stated.currency = has_prices.then_some(currency);
-    // An error names a line by its position, so the first rows of the lines lead.
-    let leading = read.lines.iter().map(|line| line.row);
-    let rows = leading
-        .chain(group.rows.iter().map(|row| row.line))
-        .filter(|row| left_out.insert(*row))
-        .collect();
+    let rows = leading_rows_first(group, &read, left_out);
     if refuses_early_days(group) {
         return Ok(None);
     }
@@ -173,7 +163,14 @@ fn read_order(
         stated,
         usual,
     };
-    order.complete(context, group).map(Some)
+    order.complete(context, group)
+}
+
+/// The rows of an order. An error names a line by its position, so the first rows of the lines lead.
+fn leading_rows_first(group: &RowGroup<'_>, read: &OrderRows, mut left_out: BTreeSet<u32>) -> Vec<u32> {
+    let leading = read.lines.iter().map(|line| line.row);
+    let all = leading.chain(group.rows.iter().map(|row| row.line));
+    all.filter(|row| left_out.insert(*row)).collect()
 }
 
 /// Whether a row gets an error because the ledger's times begin with the year 2000.
@@ -228,7 +225,10 @@ pub(in crate::files) fn choose_currency(
             context.state_default("currency", currency);
             currency.clone()
         }
-        (None, None) => context.ask(group.first(), "currency", &CURRENCIES).to_owned(),
+        (None, None) => context
+            .ask(group.first(), "currency", &CURRENCIES)
+            .unwrap_or_default()
+            .to_owned(),
     }
 }
 
@@ -248,8 +248,8 @@ struct NewOrder {
 }
 
 impl NewOrder {
-    /// Adds what the sheet leaves out.
-    fn complete(mut self, context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Document> {
+    /// Adds what the sheet leaves out. None while that is asked.
+    fn complete(mut self, context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
         if self.stated.currency.is_none() {
             self.apply_price_list(context)?;
         }
@@ -261,12 +261,12 @@ impl NewOrder {
         if self.stated.currency.is_some() {
             self.past.ask_about_invoices(group.first());
         }
-        let (delivery, due) = self.delivery(context, group, ordered)?;
-        if self.stated.payment_text.is_none() && (self.usual.schedule.is_some() || self.usual.payment_text.is_some()) {
-            self.stated.payment_text.clone_from(&self.usual.payment_text);
-            self.stated.schedule.clone_from(&self.usual.schedule);
-            context.note("import.usual-schedule", self.number.clone());
-        }
+        let incoterm = self.incoterm(context, group);
+        let Some((incoterm, due)) = incoterm.zip(self.due_day(context, group, ordered)) else {
+            return Ok(None);
+        };
+        let delivery = self.delivery(context, incoterm, due)?;
+        self.apply_usual_payment_terms(context);
         let reference = group.stating("reference").given_code("reference");
         let completion = self.firm.completion.as_ref();
         let address = completion.and_then(|stated| stated.address.clone());
@@ -300,7 +300,7 @@ impl NewOrder {
         };
         let input = self.input(context, group, pricing, delivery, terms);
         let (build, consent) = self.records(context, input);
-        Ok(Document {
+        Ok(Some(Document {
             values,
             rows: self.rows,
             partner: self.firm.new,
@@ -308,7 +308,7 @@ impl NewOrder {
             build: Some(build),
             follow_up: consent,
             ..Document::default()
-        })
+        }))
     }
 
     /// Builds the order with its past and, if it is finished, the partner's consent to closing it.
@@ -412,29 +412,33 @@ impl NewOrder {
         Ok(())
     }
 
-    /// The terms of delivery, and its day: the latest of the rows.
-    fn delivery(
-        &mut self,
+    fn apply_usual_payment_terms(&mut self, context: &mut Context<'_>) {
+        if self.stated.payment_text.is_none() && (self.usual.schedule.is_some() || self.usual.payment_text.is_some()) {
+            self.stated.payment_text.clone_from(&self.usual.payment_text);
+            self.stated.schedule.clone_from(&self.usual.schedule);
+            context.note("import.usual-schedule", self.number.clone());
+        }
+    }
+
+    /// As stated, as usual for the customer, or as answered.
+    fn incoterm(&self, context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Option<Incoterm> {
+        match (self.stated.incoterm, self.usual.incoterm) {
+            (Some(incoterm), _) => Some(incoterm),
+            (None, Some(incoterm)) => {
+                context.state_default("incoterm", &format!("{incoterm:?}"));
+                Some(incoterm)
+            }
+            (None, None) => parse_incoterm(context.ask(group.first(), "incoterm", &INCOTERMS)?),
+        }
+    }
+
+    /// The day of delivery: the latest of the rows. An open order waits for one, since lateness is counted from it.
+    fn due_day(
+        &self,
         context: &mut Context<'_>,
         group: &mut RowGroup<'_>,
         ordered: Option<NaiveDate>,
-    ) -> Result<(Delivery, NaiveDate)> {
-        let incoterm = match (self.stated.incoterm, self.usual.incoterm) {
-            (Some(incoterm), _) => incoterm,
-            (None, Some(incoterm)) => {
-                context.state_default("incoterm", &format!("{incoterm:?}"));
-                incoterm
-            }
-            (None, None) => parse_incoterm(context.ask(group.first(), "incoterm", &INCOTERMS)).unwrap_or(Incoterm::EXW),
-        };
-        let place = match self.stated.place.take() {
-            Some(place) => place,
-            None => {
-                let place = self.default_place(context, incoterm)?;
-                context.state_default("place", &place.name);
-                place
-            }
-        };
+    ) -> Option<NaiveDate> {
         let mut days: Vec<NaiveDate> = group
             .rows
             .iter_mut()
@@ -448,20 +452,32 @@ impl NewOrder {
         if days.first() != days.last() {
             context.note("import.latest-date", self.number.clone());
         }
-        let day = days.pop().unwrap_or_else(|| {
+        if days.is_empty() && self.past.is_finished() {
             // The record demands a day, which for a finished order is no deadline.
-            let day = if self.past.is_finished() {
-                self.past.last_day().or(ordered).unwrap_or(context.today)
-            } else {
-                context.today + DEFAULT_LEAD_TIME
-            };
+            let day = self.past.last_day().or(ordered).unwrap_or(context.today);
             context.state_default("due", &day.to_string());
-            day
-        });
+            return Some(day);
+        }
+        let is_unreadable = |row: &RowParser<'_>| row.has_errors() && row.given_text("due").is_some();
+        if days.is_empty() && !group.rows.iter().any(is_unreadable) {
+            group.first().push_error(questions::unstated("due"));
+        }
+        days.pop()
+    }
+
+    fn delivery(&mut self, context: &mut Context<'_>, incoterm: Incoterm, day: NaiveDate) -> Result<Delivery> {
+        let place = match self.stated.place.take() {
+            Some(place) => place,
+            None => {
+                let place = self.default_place(context, incoterm)?;
+                context.state_default("place", &place.name);
+                place
+            }
+        };
         let end = zones::to_utc(day.and_time(last_moment()), Some(&place)).0;
         let by = Time::from_millis(end.and_utc().timestamp_millis()).or_else(|_| days::end_of(day))?;
         (self.stated.incoterm, self.stated.place) = (Some(incoterm), Some(place.clone()));
-        Ok((Delivery { incoterm, place, by }, day))
+        Ok(Delivery { incoterm, place, by })
     }
 
     /// The place that goes with the customer's usual Incoterm; else the seller's seat for E and F terms, and the buyer's

@@ -6,13 +6,12 @@ use crate::files::context::Context;
 use crate::files::groups::RowGroup;
 use crate::files::rows::RowParser;
 use chrono::NaiveDate;
-use formats::answers::{Question, question_id};
+use formats::answers::Question;
 use formats::cell_value::{ImportValue, quantity_value};
 use ledger::Subject;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use systems::shared::goods::Quantity;
 use trade::sales::opening::{OpeningLine, OpeningQuantities};
-use workspace::context::is_strict;
 
 /// The past of an order. Quantities are in millionths.
 #[derive(Default)]
@@ -88,34 +87,15 @@ fn shows_progress(group: &RowGroup<'_>) -> bool {
     })
 }
 
-/// Scripts of release 0.3.0 can leave out the orders whose status is finished.
-pub(super) fn is_skipped(context: &Context<'_>, group: &mut RowGroup<'_>, left_out: &BTreeSet<u32>) -> bool {
-    const TOPIC: &str = "finished-orders";
-    let file = context.file;
-    let may_ask = file.options.ask_columns == Some(true) || file.answers.has_answer(&question_id(TOPIC, "all"));
-    if is_strict() || !may_ask {
-        return false;
-    }
-    let head = group.first().given_text("status");
-    let mut standing = group.rows.iter().filter(|row| !left_out.contains(&row.line));
-    standing.all(|row| inherited(row, head.as_ref(), "status").is_some_and(|status| is_finished(&status)))
-        && group
-            .first()
-            .ask("status", TOPIC, "all", &["skip", "import"])
-            .as_deref()
-            == Some("skip")
-}
-
 impl Past {
-    /// Empty for a released script, which may import the packing lists and invoices of these orders next, and with a
-    /// member, who keeps the order too.
+    /// Empty for an order with a member, who keeps the order too.
     pub(super) fn read(
         context: &mut Context<'_>,
         group: &mut RowGroup<'_>,
         lines: &[Line],
         is_ours_alone: bool,
     ) -> Self {
-        if !is_strict() || !is_ours_alone {
+        if !is_ours_alone {
             if shows_progress(group) {
                 context.note("import.finished-orders", group.id.clone());
             }

@@ -2,7 +2,7 @@
 
 use super::rows::{Line, MERGED_FIGURE};
 use crate::files::context::Context;
-use crate::files::questions::WEIGHTS;
+use crate::files::questions::{PER_CARTON, WEIGHTS};
 use crate::files::rows::RowParser;
 use crate::files::values::merged::Merge;
 use base::error::Result;
@@ -62,7 +62,9 @@ pub(in crate::files) fn read(
     ) {
         (None, ..) | (_, Some(_), Some(_)) => {}
         (_, Some(_), None) => total_field = plain,
-        (_, None, None) if is_single || context.ask(row, "weights", &WEIGHTS) == WEIGHTS[0] => total_field = plain,
+        (_, None, None) if is_single || context.ask(row, "weights", &WEIGHTS) != Some(PER_CARTON) => {
+            total_field = plain
+        }
         _ => each_field = plain,
     }
     let mut each = row.parse_rounded_grams(each_field);

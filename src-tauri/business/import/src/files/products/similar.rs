@@ -5,12 +5,9 @@ use super::creation::NEW_PRODUCT;
 use crate::files::rows::{InvalidRow, ParsedSheet, Remark};
 use crate::files::{ImportFile, Match};
 use formats::answers::{Answers, Question, question_id};
-use formats::spelling::article_key;
 use systems::Payload;
 
 pub(in crate::files) const SIMILAR_PRODUCT: &str = "similar-product";
-/// The warning on a row whose product is [`assumed_product`].
-pub(in crate::files) const PRODUCT_ASSUMED: &str = "import.product-assumed";
 
 /// The topic under which a text is asked about, and the numbers to offer. An answer under the `usual` topic stays valid.
 pub(in crate::files) fn topic_and_choices<'a>(
@@ -28,38 +25,7 @@ pub(in crate::files) fn topic_and_choices<'a>(
     }
 }
 
-/// A number without the separators that touch a letter. One between digits changes a figure: `1.5M` is not `15M`.
-fn without_separators(number: &str) -> String {
-    let letters = Vec::from_iter(article_key(number).chars());
-    let separates = |at: usize| match letters.get(at.saturating_sub(1)..=at + 1) {
-        Some([before, ' ' | '-' | '_' | '.' | '/', after]) => before.is_alphabetic() || after.is_alphabetic(),
-        _ => false,
-    };
-    (0..letters.len())
-        .filter(|at| !separates(*at))
-        .map(|at| letters[at])
-        .collect()
-}
-
-/// The product that an early script gets in place of an open question: the only one whose number differs from the
-/// text in nothing but separators. Comes with the value of its warning.
-pub(in crate::files) fn assumed_product<'a>(
-    found: &Match<'a, Product>,
-    text: &str,
-    question: (&str, &str),
-    file: &ImportFile,
-) -> Option<(&'a Product, String)> {
-    let (Match::Similar(all), (SIMILAR_PRODUCT, asked)) = (found, question) else {
-        return None;
-    };
-    let [product] = all[..] else { return None };
-    let is_assumed = file.options.is_early_script
-        && !file.answers.has_answer(&question_id(SIMILAR_PRODUCT, asked))
-        && without_separators(text) == without_separators(&product.number);
-    is_assumed.then(|| (product, format!("{text} → {}", product.number)))
-}
-
-/// Asks whether the new numbers in a list of products are stored ones. Released scripts create them, with a warning.
+/// Asks whether the new numbers in a list of products are stored ones.
 pub(in crate::files) fn ask_about_numbers(catalog: &Catalog, file: &ImportFile, sheet: &mut ParsedSheet) {
     sheet.valid.retain_mut(|row| {
         let Payload::ProductDefined(product) = &mut row.payload else {
@@ -67,11 +33,6 @@ pub(in crate::files) fn ask_about_numbers(catalog: &Catalog, file: &ImportFile, 
         };
         let mut choices = catalog.numbers_like(&product.number);
         if choices.is_empty() {
-            return true;
-        }
-        if file.options.ask_columns != Some(true) {
-            row.warnings
-                .push(Remark::new("number", &choices.join(", "), "import.product-similar"));
             return true;
         }
         choices.push(NEW_PRODUCT);

@@ -54,7 +54,8 @@ pub(in crate::files) fn apply_decisions(
     file: &mut ImportFile,
     has_mapping: bool,
 ) -> Result<()> {
-    let holds_unconfirmed = file.options.confirmed_only == Some(true) && file.options.confirm != Some(true);
+    let is_seen = file.options.confirm == Some(true);
+    let holds_unconfirmed = file.options.confirmed_only == Some(true) && !is_seen;
     let ImportContent::Sheet(sheet, table) = file.content.clone() else {
         file.answers
             .set_decisions(store::status_decisions(local_store, holds_unconfirmed)?);
@@ -85,6 +86,11 @@ pub(in crate::files) fn apply_decisions(
         }
     }
     decisions.chosen_columns.extend(given);
+    file.guessed_columns.retain(|header| {
+        let field = file.mapping.columns.get(header);
+        let is_decided = decisions.chosen_columns.contains_key(header) || decisions.columns.get(header) == field;
+        field.is_some() && !is_seen && !is_decided
+    });
     file.answers.set_decisions(decisions);
     Ok(())
 }
@@ -149,11 +155,17 @@ pub(super) fn readings(file: &ImportFile) -> Vec<ColumnReading> {
     table.headers.iter().enumerate().map(describe).collect()
 }
 
-/// Where only confirmed readings count, makes all rows wait for any other column. Returns whether any row waits.
+/// Makes all rows wait for a column that was recognised by its values alone or, where only confirmed readings count, for
+/// any unconfirmed one. Returns whether any row waits.
 pub(in crate::files) fn hold_unconfirmed(file: &ImportFile) -> bool {
     let decisions = file.answers.decisions();
     let (ImportContent::Sheet(_, table), true) = (&file.content, decisions.holds_unconfirmed) else {
-        return false;
+        let guessed = table::join_names(file.guessed_columns.iter().cloned());
+        let is_held = !guessed.is_empty();
+        if is_held {
+            file.answers.hold_for_columns(guessed);
+        }
+        return is_held;
     };
     let columns = table.headers.iter().zip(readings(file));
     let new =

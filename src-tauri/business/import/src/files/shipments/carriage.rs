@@ -1,7 +1,7 @@
 //! Reads the mode and the route of a shipment row: place of receipt, ports and final destination.
 
 use super::route;
-use crate::files::questions::MODE_ASSUMED;
+use crate::files::questions::MODE_UNSTATED;
 use crate::files::rows::RowParser;
 use formats::freight_words::{Service, parse_service};
 use formats::gazetteer::{self, is_same_place};
@@ -93,8 +93,8 @@ impl RowParser<'_> {
         })
     }
 
-    /// A leg must have a mode. If the row gives none, this uses the chosen one or else road, and warns. It leaves `FCL`,
-    /// `LCL` or nothing in the cell `load`.
+    /// A leg must have a mode. If the row gives none, this uses the chosen one or else a placeholder, and marks the row.
+    /// It leaves `FCL`, `LCL` or nothing in the cell `load`.
     pub(in crate::files) fn parse_mode(&mut self) -> Mode {
         let text = self.given_text("mode");
         let other = self.parse_load_column().unwrap_or_default();
@@ -111,7 +111,7 @@ impl RowParser<'_> {
         });
         let mode = known.or_else(|| {
             let Some(text) = &text else {
-                self.warn("mode", &self.text("mode").unwrap_or_default(), MODE_ASSUMED);
+                self.warn("mode", &self.text("mode").unwrap_or_default(), MODE_UNSTATED);
                 return self.conventions.mode;
             };
             let answered = parse_service(&self.ask("mode", "mode", text, &MODE_CHOICES)?)?;

@@ -50,7 +50,7 @@ fn completed(new: &[Leg], old: &[Leg]) -> Option<Vec<Leg>> {
 }
 
 /// Merges the new legs into the old. A row without stops leaves the stored stops unchanged.
-pub(in crate::files) fn merge_legs(new: &[Leg], old: &mut Vec<Leg>, mode_assumed: bool, changes: &mut Changes<'_>) {
+pub(in crate::files) fn merge_legs(new: &[Leg], old: &mut Vec<Leg>, lacks_mode: bool, changes: &mut Changes<'_>) {
     let new = &completed(new, old).unwrap_or_default();
     let (Some(first), Some(last)) = (new.first(), new.last()) else {
         return;
@@ -69,7 +69,7 @@ pub(in crate::files) fn merge_legs(new: &[Leg], old: &mut Vec<Leg>, mode_assumed
         let legs = with_stops(old, new);
         update_field("via", &legs, old, changes);
     }
-    if !mode_assumed {
+    if !lacks_mode {
         let leg_by_leg = new.len() == old.len();
         for (index, leg) in old.iter_mut().enumerate() {
             let source_leg = new.get(index).filter(|_| leg_by_leg).unwrap_or(first);

@@ -1,9 +1,7 @@
 //! Asks whether the orders of a sheet are consumers', before each buyer becomes a business partner.
 
-use crate::files::types::ImportReport;
-use crate::files::{ImportFile, notes, saved_mapping};
+use crate::files::{ImportFile, saved_mapping};
 use base::error::Result;
-use base::i18n::Language;
 use formats::answers::{Answers, Question, question_id};
 use formats::fields::SheetKind;
 use formats::firm_names::has_legal_form;
@@ -57,14 +55,8 @@ fn names_persons(file: &ImportFile, table: &Table) -> bool {
     columns.contains_key("address") && persons.len() > firms.len()
 }
 
-/// A released script whose sheet names its customers goes on, with a note.
-pub(in crate::files) fn ask_if_persons(
-    workspace: &Workspace,
-    file: &ImportFile,
-    table: &Table,
-    language: Language,
-    report: &mut ImportReport,
-) -> Result<()> {
+/// A sheet that names its customers and was imported as business orders before is not asked about.
+pub(in crate::files) fn ask_if_persons(workspace: &Workspace, file: &ImportFile, table: &Table) -> Result<()> {
     let id = file.layout_id.as_str();
     let mapping = &file.mapping;
     let has = |field: &str| mapping.defaults.contains_key(field) || mapping.columns.values().any(|own| own == field);
@@ -73,11 +65,7 @@ pub(in crate::files) fn ask_if_persons(
         return Ok(());
     }
     let names_customers = has("customer") || has("customer_number");
-    if names_customers && file.options.ask_columns != Some(true) {
-        report
-            .notes
-            .push(notes::import_note("import.shop.persons", "", language));
-    } else if !names_customers || saved_mapping(&workspace.local_store, SheetKind::Orders, &table.headers)?.is_none() {
+    if !names_customers || saved_mapping(&workspace.local_store, SheetKind::Orders, &table.headers)?.is_none() {
         file.answers.require(question(id));
     }
     Ok(())

@@ -7,7 +7,7 @@ use super::sheet::{OrderRows, question};
 use crate::files::Match;
 use crate::files::context::Context;
 use crate::files::products::creation::NEW_PRODUCT;
-use crate::files::products::similar::{PRODUCT_ASSUMED, assumed_product, topic_and_choices};
+use crate::files::products::similar::topic_and_choices;
 use formats::answers::{Question, question_id};
 use formats::currencies::money_text;
 use formats::currencies::{self, Currency};
@@ -275,10 +275,6 @@ impl SaleReader<'_> {
             if let Some(stored) = stored.find(|stored| stored.sku == sold.sku && stored.title == sold.title) {
                 return Some(whole(stored.product.clone()));
             }
-        }
-        if let Some((product, value)) = assumed_product(&found, text, (topic, text), self.context.file) {
-            rows.warn("product", &value, PRODUCT_ASSUMED);
-            return Some(whole(Some(product.subject.clone())));
         }
         // The rest of the order does not wait for a line that needs no shipping.
         if line.is_sent && !is_answered && choices.is_empty() {

@@ -109,23 +109,14 @@ fn deliver_collected(reports: &mut [ParcelReport], rows: &BTreeSet<u32>) {
     }
 }
 
-/// The rows that contradict a history, each with its order's number.
-#[derive(Default)]
-pub(super) struct ConflictingRows {
-    pub(super) waiting: BTreeMap<u32, (String, Remark)>,
-    /// Taken as they are, since an early script cannot answer.
-    pub(super) taken: BTreeMap<u32, String>,
-}
-
 /// Notes in the reports which events the user calls wrong. An answer changes a history, so that is checked again until
-/// no conflict is left or one stays open.
+/// no conflict is left or one stays open. Returns the rows that wait, each with its order's number.
 pub(super) fn check_histories(
     workspace: &Workspace,
     answers: &Answers,
     reports: &mut [ParcelReport],
-    is_early_script: bool,
-) -> Result<ConflictingRows> {
-    let mut rows = ConflictingRows::default();
+) -> Result<BTreeMap<u32, (String, Remark)>> {
+    let mut waiting = BTreeMap::new();
     let mut resolutions = BTreeMap::<Subject, Resolution>::new();
     let mut unchecked: BTreeSet<Subject> = reports.iter().map(|report| report.order.clone()).collect();
     let mut round = 0;
@@ -142,15 +133,10 @@ pub(super) fn check_histories(
             let number = number_of(&conflict.order);
             let mut answer = None;
             for row in &conflict.rows {
-                answer = if is_early_script && !answers.has_answer(&question_id(question.topic, question.value)) {
-                    rows.taken.insert(*row, number.clone());
-                    Some("both".to_owned())
-                } else {
-                    answers.ask(Question {
-                        row: Some(*row),
-                        ..question
-                    })
-                };
+                answer = answers.ask(Question {
+                    row: Some(*row),
+                    ..question
+                });
             }
             match answer.as_deref() {
                 Some("earlier") => resolution.overruled.extend(conflict.later),
@@ -164,8 +150,7 @@ pub(super) fn check_histories(
                 None => {
                     let remark = Remark::open_question("event", question.topic, question.value, "");
                     let held = resolution.rows.iter();
-                    rows.waiting
-                        .extend(held.map(|row| (*row, (number.clone(), remark.clone()))));
+                    waiting.extend(held.map(|row| (*row, (number.clone(), remark.clone()))));
                     continue;
                 }
             }
@@ -177,5 +162,5 @@ pub(super) fn check_histories(
     for report in reports {
         report.overruled = resolutions.remove(&report.order).unwrap_or_default().overruled;
     }
-    Ok(rows)
+    Ok(waiting)
 }

@@ -22,7 +22,6 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
 use trade::consumers::types::{ConsumerOrder, ParcelNumbers, ParcelStatus};
 use trade::consumers::{self, NUMBERS_FIELD, tracking_key};
-use workspace::context::Strictness;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments;
@@ -249,11 +248,8 @@ impl<'a> ParcelRows<'a> {
         }
     }
 
-    /// They may be several boxes, of which one is delivered while another is held. A script only gets a warning.
+    /// They may be several boxes, of which one is delivered while another is held.
     fn note_several_numbers(&mut self) {
-        if self.source.options.strictness != Strictness::Strict {
-            return;
-        }
         let mut first = BTreeMap::new();
         for row in &self.source.table.rows {
             if let Some(numbers) = self.numbers_of(row)

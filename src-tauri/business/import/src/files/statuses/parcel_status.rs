@@ -1,6 +1,6 @@
 //! Hands the parcels' rows of a status sheet to `parcels::tracking`, and reports on them.
 
-use super::cross_checks::{ConflictingRows, check_histories};
+use super::cross_checks::check_histories;
 use super::parcel_rows::ParcelRow;
 use super::rows::Draft;
 use crate::files::notes::import_note;
@@ -33,8 +33,6 @@ pub struct SheetParcels {
     idle: Vec<u32>,
     /// Each with its row and number.
     refused: Vec<(u32, String, Remark)>,
-    /// Rows that are taken although they contradict their parcel's history, with their order's number.
-    contradicting: BTreeMap<u32, String>,
     /// By order: its number and an open question.
     unclear: BTreeMap<Subject, (String, Remark)>,
     numbers: Reported,
@@ -120,15 +118,8 @@ impl SheetParcels {
     }
 
     /// Rows that contradict their parcel's history wait for an answer.
-    pub(super) fn hold_conflicts(
-        &mut self,
-        workspace: &Workspace,
-        answers: &Answers,
-        is_early_script: bool,
-    ) -> Result<()> {
-        let ConflictingRows { waiting, taken } =
-            check_histories(workspace, answers, &mut self.reports, is_early_script)?;
-        self.contradicting = taken;
+    pub(super) fn hold_conflicts(&mut self, workspace: &Workspace, answers: &Answers) -> Result<()> {
+        let waiting = check_histories(workspace, answers, &mut self.reports)?;
         self.reports.retain(|report| !waiting.contains_key(&report.row));
         for (row, (number, remark)) in waiting {
             self.refused.push((row, number, remark));
@@ -184,10 +175,6 @@ impl SheetParcels {
                 .iter()
                 .map(|(row, number, remark)| row_problem(*row, number, remark, language)),
         );
-        for (row, number) in &self.contradicting {
-            let remark = Remark::new("event", number, "import.parcel-contradicts");
-            report.doubtful.push(row_problem(*row, number, &remark, language));
-        }
         let problem = |code: &str, row, id, reason| RowProblem {
             row,
             id,

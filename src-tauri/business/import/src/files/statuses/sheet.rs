@@ -233,8 +233,7 @@ impl Source<'_> {
         read.parcels.hold_deliveries();
         keep_main_movements(&mut read.events, &ranks);
         if let Some(workspace) = self.workspace {
-            read.parcels
-                .hold_conflicts(workspace, &importer.answers, self.options.is_early_script)?;
+            read.parcels.hold_conflicts(workspace, &importer.answers)?;
             check_ports(workspace, &importer.answers, &mut read)?;
         }
         if let (Some(question), Some(draft)) = (read.questions.first_mut(), drafter.drafts.first()) {

@@ -51,12 +51,8 @@ pub fn read_file(
         kind: Some(SheetKind::Events.name()),
         ..ReadOptions::default()
     };
-    // Nobody would see a note that hidden rows were left out.
     let options = ImportOptions {
-        hidden_rows: Some(true),
         confirmed_only: Some(confirmed_only),
-        strictness: workspace::context::strictness(),
-        is_early_script: workspace::query::folder_age::may_be_early_script(workspace)?,
         ..ImportOptions::default()
     };
     let mut file = parse_file(
@@ -69,7 +65,9 @@ pub fn read_file(
     apply_decisions(&workspace.local_store, &mut file, false)?;
     let (mut read, pass) = pass::run(&file, &[], Language::En, |file| read(workspace, file, &[]))?;
     let reading = pass.reading(Language::En).unwrap_or_default();
-    let is_held = confirmed_only && reading.new > 0;
+    let has_hidden_rows = matches!(&file.content, ImportContent::Sheet(_, table) if !table.source.hidden.is_empty());
+    // Hidden rows are left out, as in every import, and nobody would see the note on them.
+    let is_held = (confirmed_only && reading.new > 0) || has_hidden_rows;
     let asked = pass.file.answers.asked();
     let open = asked.iter().filter(|asked| asked.answer.is_none()).count() + usize::from(is_held);
     let open = if was_completed(&workspace.local_store, &file)? {
@@ -83,6 +81,10 @@ pub fn read_file(
         && matches!(&file.content, ImportContent::Sheet(_, table) if !status_layout::fits(&table.headers))
     {
         return Err(ErrorCode::StatusNotASheet.into());
+    }
+    // An open format holds the whole file, as in every import.
+    if !read.questions.is_empty() {
+        read = SheetEvents::default();
     }
     let used = used_in(&reading, &[]);
     store::note_unconfirmed(&workspace.local_store, reading.unconfirmed)?;
@@ -102,10 +104,7 @@ pub fn read_file(
 fn read(workspace: &Workspace, file: &ImportFile, corrections: &[CorrectedCell]) -> Result<SheetEvents> {
     match &file.content {
         ImportContent::Sheet(_, table) => {
-            let completed = file
-                .asks_about_columns
-                .then(|| complete_mapping(table, &file.mapping, &file.answers));
-            let mapping = completed.as_ref().unwrap_or(&file.mapping);
+            let mapping = &complete_mapping(table, &file.mapping, &file.answers);
             let options = &file.options;
             Source {
                 table,
@@ -142,6 +141,17 @@ pub(in crate::files) fn milestone_headers(file: &ImportFile) -> Vec<String> {
     };
     let milestones = milestone_columns(table, &file.mapping).into_iter();
     milestones.map(|(column, _)| table.headers[column].clone()).collect()
+}
+
+/// The headers of a status sheet that are understood although they have no field: its milestones, and what it repeats of
+/// the job, such as the consignee. A job's status or remark may qualify an event, and is not among them.
+pub(in crate::files) fn headers_without_field(file: &ImportFile) -> Vec<String> {
+    let ImportContent::Sheet(SheetKind::Events, table) = &file.content else {
+        return Vec::new();
+    };
+    let mut of_job = SheetKind::Shipments.guess_mapping(&table.headers).columns;
+    of_job.retain(|_, field| !matches!(field.as_str(), "job_status" | "remarks"));
+    of_job.into_keys().chain(milestone_headers(file)).collect()
 }
 
 /// Previews the events of a file, or signs them, and fills in the report.
