@@ -2,7 +2,7 @@
 
 use crate::preproposal::{confirm_batches, prepare_validators};
 use bench::traffic::FIRM_COUNT;
-use ledger::light::page::PageAsked;
+use ledger::light::page::PageRequest;
 use ledger::{Hash, Party, Record, RecordDraft, SecretKey, Subject, Time};
 use node::sans_io::{Message, PeerMessage};
 use sealroad_tests::sim_alliance::{Alliance, SimEvent, VALIDATOR_COUNT, alliance_genesis};
@@ -99,11 +99,11 @@ fn large_block_is_reported_completely_across_pages() {
     let mut named = BTreeSet::new();
     let mut requests = 0;
     while from < height {
-        let request = PageAsked {
+        let request = PageRequest {
             after,
             from: Some(from),
             keys: keys.iter().map(|byte| format!("{byte:02x}")).collect(),
-            ..PageAsked::default()
+            ..PageRequest::default()
         };
         let changes = driver
             .page_for_reader(Some(last.party()), &request)

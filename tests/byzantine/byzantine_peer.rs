@@ -5,7 +5,7 @@ use crate::testnet::{Testnet, node_key, vote_key};
 use bytes::Bytes;
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::light::Certified;
-use ledger::light::page::{HeadersAsked, HeadersTold, Page};
+use ledger::light::page::{HeadersRequest, HeadersResponse, Page};
 use ledger::{CommitCertificate, Hash, Header, PublicKey, SecretKey};
 use node::ValidatorDescriptor;
 use node::sans_io::{ReaderPage, ReadingNotices};
@@ -116,7 +116,7 @@ impl Drop for ByzantinePeer {
 }
 
 /// Tampers with header responses.
-pub fn tamper_headers(tamper: impl Fn(&HeadersAsked, &mut HeadersTold) + Send + Sync + 'static) -> Tamper {
+pub fn tamper_headers(tamper: impl Fn(&HeadersRequest, &mut HeadersResponse) + Send + Sync + 'static) -> Tamper {
     Box::new(move |ask, honest| {
         if ask.path != Path::Light {
             return None;

@@ -7,7 +7,7 @@ use crate::flood::resident_kib;
 use crate::testnet::{LightNode, Testnet, VALIDATORS, wait};
 use bytes::Bytes;
 use ledger::Header;
-use ledger::light::page::HeadersTold;
+use ledger::light::page::HeadersResponse;
 use node::transport::{Limits, Path, PeerRequest, Reply};
 use node::{Clock as _, SystemClock};
 use serde_json::json;
@@ -177,7 +177,7 @@ fn forged_head(testnet: &Testnet) -> Tamper {
 
 /// Always serves its first headers, and pages without the recall.
 fn stale_and_withholding() -> Tamper {
-    let old: Mutex<Option<HeadersTold>> = Mutex::default();
+    let old: Mutex<Option<HeadersResponse>> = Mutex::default();
     let stale = tamper_headers(move |_, response| {
         *response = old.lock().unwrap().get_or_insert_with(|| response.clone()).clone()
     });

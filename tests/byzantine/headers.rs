@@ -6,7 +6,7 @@ use crate::testnet::{Testnet, vote_key};
 use bytes::Bytes;
 use ledger::Hash;
 use ledger::light::Certified;
-use ledger::light::page::HeadersAsked;
+use ledger::light::page::HeadersRequest;
 use node::transport::{Path, PeerRequest, Reply};
 use test_support::TempFolder;
 
@@ -211,7 +211,7 @@ fn syncs_despite_rotating_forgeries() {
 #[test]
 fn stale_head_causes_no_rollback() {
     let testnet = Testnet::create("stale");
-    let newcomer = HeadersAsked { from: 0, known: None };
+    let newcomer = HeadersRequest { from: 0, known: None };
     let request = Bytes::from(serde_json::to_vec(&newcomer).unwrap());
     let honest = testnet.buyer_client(1);
     let old = honest.request(Path::Light, "", request).unwrap();

@@ -2,7 +2,7 @@
 //! messages.
 
 use crate::sim_alliance::{self, Alliance, SimEvent, VALIDATOR_COUNT};
-use ledger::light::page::{HeadersAsked, HeadersTold, Known, Page, PageAsked};
+use ledger::light::page::{HeadersRequest, HeadersResponse, Known, Page, PageRequest};
 use ledger::{Anchor, Genesis, Hash, Header, Party, Record, Subject, Time, Trusted};
 use node::DataFolder;
 use node::sans_io::{DecidedBlock, Driver, DriverConfig, PeerMessage, Timeouts};
@@ -34,9 +34,9 @@ pub struct FuzzFixture {
     /// All blocks.
     pub blocks: Vec<DecidedBlock>,
     /// The header response from genesis to the newest header.
-    pub headers_response: HeadersTold,
+    pub headers_response: HeadersResponse,
     /// A request and its page for each of some subjects.
-    pub pages: Vec<(PageAsked, Page)>,
+    pub pages: Vec<(PageRequest, Page)>,
     /// A company.
     pub party: Party,
     /// The secret key of a recipient of sealed documents.
@@ -85,7 +85,7 @@ fn build_fixture() -> FuzzFixture {
     let now = blocks.last().unwrap().header.time;
     let anchor = Anchor::of(genesis.clone());
     let trusted_genesis = Trusted::from_anchor(&anchor);
-    let headers_response = driver.headers_for(&HeadersAsked { from: 0, known: None }).unwrap();
+    let headers_response = driver.headers_for(&HeadersRequest { from: 0, known: None }).unwrap();
     let mut trusted = trusted_genesis.clone();
     for change in &headers_response.changes {
         trusted = trusted.change(change, now).unwrap();
@@ -157,15 +157,15 @@ fn decided_block(driver: &Driver, height: u64) -> DecidedBlock {
 }
 
 /// Returns a new light node's page for some subjects of each block, and for an absent one.
-fn sample_pages(driver: &mut Driver, blocks: &[DecidedBlock]) -> Vec<(PageAsked, Page)> {
+fn sample_pages(driver: &mut Driver, blocks: &[DecidedBlock]) -> Vec<(PageRequest, Page)> {
     let subjects = blocks.iter().flat_map(|block| block.records.iter().take(2));
     let mut subjects: BTreeSet<Subject> = subjects.flat_map(|record| record.subjects().iter().cloned()).collect();
     subjects.insert(Subject::party(&Party::of(
         sim_alliance::vote_key(RECEIVING_VALIDATOR).public(),
     )));
-    let requests = subjects.into_iter().map(|subject| PageAsked {
+    let requests = subjects.into_iter().map(|subject| PageRequest {
         subjects: vec![Known { have: 0, subject }],
-        ..PageAsked::default()
+        ..PageRequest::default()
     });
     requests
         .filter_map(|requests| Some((requests.clone(), driver.page_for(&requests).unwrap()?)))

@@ -6,7 +6,7 @@ use crate::sim_alliance;
 use bytes::Bytes;
 use consensus::{Effect, Engine, Input, Message, Timeouts, Timer};
 use ledger::Header;
-use ledger::light::page::{self, Follower, HeadersAsked, HeadersTold, Page, PageAsked};
+use ledger::light::page::{self, Follower, HeadersRequest, HeadersResponse, Page, PageRequest};
 use node::fuzzing::{ChunkRequest, ExchangeMessage, parse_records};
 use node::sans_io::{MAX_MESSAGE_BYTES, PeerMessage};
 use node::transport::{decode_frames, encode_frames};
@@ -107,12 +107,12 @@ fn execute_effect(effect: Effect, timers: &mut Vec<Timer>, fixture: &FuzzFixture
 /// Parses and applies light-client header requests and responses.
 pub fn fuzz_headers(bytes: &[u8]) {
     let fixture = FuzzFixture::get();
-    let request = |bytes: &[u8]| serde_json::from_slice::<HeadersAsked>(bytes);
+    let request = |bytes: &[u8]| serde_json::from_slice::<HeadersRequest>(bytes);
     assert_stable_round_trip("question", bytes, request, |request| {
         serde_json::to_vec(request).unwrap()
     });
     with_raw_and_canonical(bytes, |bytes| {
-        let read = |bytes: &[u8]| serde_json::from_slice::<HeadersTold>(bytes);
+        let read = |bytes: &[u8]| serde_json::from_slice::<HeadersResponse>(bytes);
         let Some(response) =
             assert_stable_round_trip("answer", bytes, read, |response| serde_json::to_vec(response).unwrap())
         else {
@@ -142,7 +142,7 @@ pub fn fuzz_headers(bytes: &[u8]) {
 /// Parses and verifies light-client page requests and responses.
 pub fn fuzz_page(bytes: &[u8]) {
     let fixture = FuzzFixture::get();
-    let request = |bytes: &[u8]| serde_json::from_slice::<PageAsked>(bytes);
+    let request = |bytes: &[u8]| serde_json::from_slice::<PageRequest>(bytes);
     assert_stable_round_trip("question", bytes, request, |request| {
         serde_json::to_vec(request).unwrap()
     });

@@ -38,7 +38,9 @@ def imported():
     sheet = Path(os.environ["SEALROAD_CORPUS"]) / SHEET
     with tempfile.TemporaryDirectory() as data:
         words = [program, "--lang", "en", "--data", data, "import", sheet, "--as", "shipments", "--dry-run", "--json"]
-        ended = subprocess.run(words, capture_output=True, text=True, check=False)
+        asked = json.loads(subprocess.run(words, capture_output=True, text=True, check=False).stdout)
+        unread = next(one["id"] for one in asked["questions"] if one["topic"] == "other-columns")
+        ended = subprocess.run([*words, "--answer", f"{unread}=ignore"], capture_output=True, text=True, check=False)
     if ended.returncode != 0:
         raise AssertionError(f"sealroad import ended with {ended.returncode}: {ended.stderr}")
     return json.loads(ended.stdout)

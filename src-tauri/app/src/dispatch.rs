@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 use std::time::Instant;
 use workspace::call::{Context, Handler, Handlers, Host, call_name};
-use workspace::context::{Strictness, with_strictness};
 use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::without_waiting;
@@ -157,20 +156,13 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
     let _kept = checked_openings::keep();
     let in_count = take_flag(&mut request, "in_count")?;
     // Every call takes `strict`, but only an import has a choice to make.
-    let strict = if STRICT_CALLS.contains(&name.as_str()) {
-        None
-    } else {
-        take_flag(&mut request, "strict")?
-    };
-    let strictness = match (strict, take_flag(&mut request, "guarded")?) {
-        (Some(true), _) => Strictness::Strict,
-        (_, Some(true)) => Strictness::Guarded,
-        _ => Strictness::Lenient,
-    };
+    if !STRICT_CALLS.contains(&name.as_str()) {
+        take_flag(&mut request, "strict")?;
+    }
     let waits = take_flag(&mut request, "wait")? != Some(false);
     let run = || {
         crate::renumbered_lots::resolve(app, &mut request)?;
-        with_strictness(strictness, || handler(app, request)).map_err(crate::removed_members::explain)
+        handler(app, request).map_err(crate::removed_members::explain)
     };
     let call = || if waits { run() } else { without_waiting(run) };
     let reply = reporting_stored_records(|| late_entry::answering(in_count, call));

@@ -106,7 +106,7 @@ pub use store::local_store::LocalStore;
 pub use store::protection::KIT_SLOTS_SPACE;
 pub use store::restores::{FRESH_VOTE_MARKER, OpenRestore};
 pub use store::spool::{EntrySpool, RecordSpool, SpooledRecord};
-pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, checkpoint, first_rule_set_before_move};
+pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, checkpoint};
 pub use transport;
 pub use types::{CommitEvent, Head, Outcome};
 pub use views::{

@@ -4,7 +4,6 @@ use super::stored_values::{assert_calls_repeat, assert_commands_repeat};
 use super::upgrade::{force_rebuild, rule_set_history};
 use super::{assert_runs, confirm_clock, extract, open_workspace, read_json, read_text, run_json};
 use app::App;
-use base::convert::decode_base64;
 use serde_json::{Value, json};
 use systems::RuleSet;
 use test_support::TempFolder;

@@ -21,7 +21,6 @@ export interface SavedFile {
 
 /** Members that every call takes. */
 interface CallFlags {
-  strict?: boolean;
   wait?: boolean;
 }
 
@@ -41,17 +40,9 @@ export function isTauri(): boolean {
   return typeof window !== "undefined" && "__TAURI_INTERNALS__" in window;
 }
 
-/** The window asks for every check. Scripts may do without those that are newer than they are. */
-const strict = (core: Transport): Transport => ({
-  ...core,
-  send: (request, flags) => core.send({ ...request, ...flags, strict: !request.call.startsWith("import-") }),
-});
-
 function getTransport(): Promise<Transport> {
   // Load the Tauri transport lazily, so that a browser never fetches it.
-  transport ??= isTauri()
-    ? import("./tauri").then((m) => strict(m.tauriTransport))
-    : Promise.resolve(strict(httpTransport()));
+  transport ??= isTauri() ? import("./tauri").then((m) => m.tauriTransport) : Promise.resolve(httpTransport());
   return transport;
 }
 

@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 use std::sync::Arc;
 use std::time::Duration;
 use workspace::call::{Handlers, Host};
-use workspace::context::{Strictness, strictness, with_strictness};
 use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
 use workspace::signing::review;
@@ -52,8 +51,7 @@ impl Clerk {
         let mut handlers = MODULES.iter().flat_map(|handlers| handlers());
         let found = handlers.find(|(name, _)| *name == function);
         let (_, handler) = found.ok_or_else(|| bad_sample_error(call))?;
-        // The story is a script: nobody could answer a question.
-        with_strictness(strictness().min(Strictness::Guarded), || handler(self, members))
+        handler(self, members)
     }
 
     /// The story gives the file as a header and rows of cells, which hold no commas.

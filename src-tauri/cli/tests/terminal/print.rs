@@ -23,7 +23,7 @@ fn import_order(folder: &TempFolder, data: &str) -> String {
     };
     import("SKU,Name,Unit\n007,Lamp,pcs\n", &["products"]);
     import(
-        "Order,Customer,SKU,Qty,Price\nSO-7,Weber,007,3,2.5\n",
+        "Order,Customer,SKU,Qty,Price,Incoterm,Delivery date\nSO-7,Weber,007,3,2.5,EXW,2090-06-30\n",
         &["orders", "--set", "currency=EUR"],
     );
     let views = rusqlite::Connection::open(Path::new(data).join("views.db")).unwrap();

@@ -13,7 +13,14 @@ fn orders_are_imported_and_exported_without_the_passphrase() {
         std::fs::write(&file, text).unwrap();
         let mut command = sealroad_command(&["import", &file, "--as", kind, "--json", "--data", &data]);
         if kind == "orders" {
-            command.args(["--set", "currency=EUR"]);
+            command.args([
+                "--set",
+                "currency=EUR",
+                "--set",
+                "incoterm=EXW",
+                "--set",
+                "due=2090-06-30",
+            ]);
         }
         command.env("SEALROAD_PASSPHRASE", "correct horse").output().unwrap()
     };

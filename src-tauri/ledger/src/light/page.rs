@@ -312,10 +312,3 @@ fn subject_from_wire(wire: WireSubject) -> Result<Shown, Malformed> {
         proved,
     })
 }
-
-// The first names of these types; public items of this crate are never removed.
-#[doc(hidden)]
-pub use self::{
-    HeadersRequest as HeadersAsked, HeadersResponse as HeadersTold, Hints as Heard, OffersRequest as OffersAsked,
-    PageRequest as PageAsked, VerifiedSubject as Taken,
-};

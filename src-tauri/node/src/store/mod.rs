@@ -41,7 +41,6 @@ pub(crate) use hash_index::{HashIndex, hash_prefix};
 pub use light::RecordPosition;
 pub use parsed_blocks::ParsedBlock;
 pub(crate) use recent_hashes::SharedHashes;
-pub use rule_sets::first_rule_set_before_move;
 pub(crate) use sql::Sql;
 pub use subjects::{HashedSubject, SubjectRow};
 pub use tree::{TreeCache, UnflushedNodes};

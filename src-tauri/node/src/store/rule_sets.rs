@@ -3,11 +3,8 @@
 
 use super::{LEDGER_FILE, LEDGER_SCHEMA_VERSION, Sql, Store, schema_version, to_sql_int};
 use crate::error::{NodeError, Result};
-use crate::folder_move::FORMER_LEDGER_FILE;
 use ledger::Hash;
-use rusqlite::{Connection, OpenFlags};
 use serde::Deserialize;
-use std::path::Path;
 use systems::RuleSet;
 
 /// The database format of a full node's ledger under a rule set. The tables are the same, but a program that lacks the
@@ -26,23 +23,6 @@ pub(super) const fn format_for_rule_set(set: RuleSet) -> i64 {
 #[derive(Deserialize)]
 struct HeaderRules {
     rules: Hash,
-}
-
-/// The rule set under which a firm began its own ledger, if it has moved into an alliance since.
-///
-/// # Errors
-/// That ledger cannot be read.
-pub fn first_rule_set_before_move(folder: &Path) -> Result<Option<RuleSet>> {
-    let path = folder.join(FORMER_LEDGER_FILE);
-    if !path.try_exists().map_err(NodeError::io_at("read", &path))? {
-        return Ok(None);
-    }
-    let connection = Connection::open_with_flags(path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
-    let header: Option<Vec<u8>> = connection.query_optional("SELECT header FROM blocks ORDER BY height LIMIT 1", [])?;
-    let Some(header) = header else { return Ok(None) };
-    let named: HeaderRules =
-        serde_json::from_slice(&header).map_err(|error| NodeError::damaged(FORMER_LEDGER_FILE, error))?;
-    Ok(Some(RuleSet::from_hash(&named.rules).unwrap_or(RuleSet::One)))
 }
 
 impl Store {

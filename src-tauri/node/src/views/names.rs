@@ -53,9 +53,11 @@ pub fn named_row(
         ..*entry
     };
     let mut row = systems::view::row(subject, &entry, last, lookup);
-    if matches!(*entry.state, State::Partner(_)) && is_sealed_partner(subject) {
+    if matches!(*entry.state, State::Partner(_)) {
         let opened = opened_name(views, subject)?.and_then(|opened| Some((opened.number?, opened.generated_number)));
-        row.generated_number = opened.as_ref().is_none_or(|(_, generated)| *generated).then_some(true);
+        if is_sealed_partner(subject) {
+            row.generated_number = opened.as_ref().is_none_or(|(_, generated)| *generated).then_some(true);
+        }
         if let Some((number, _)) = opened {
             row.number = number;
         }

@@ -10,7 +10,7 @@ use super::network::{bench_error, vote_key};
 use super::served_chain::{BYSTANDER, READER, ServedChain};
 use super::solo::scratch_path;
 use app::UserError;
-use ledger::light::page::{HeadersAsked, Known, PageAsked};
+use ledger::light::page::{HeadersRequest, Known, PageRequest};
 use ledger::{Anchor, Party, Subject, Trusted};
 use node::sans_io::{Driver, DriverConfig, Timeouts};
 use node::{Clock, DataFolder, Node, Options, SystemClock};
@@ -58,7 +58,7 @@ fn measure(path: &Path, blocks: u64) -> Result<Value, UserError> {
     })?;
     let top = driver.height();
     let full = fullest_block(&driver)?;
-    let headers = |from: u64| HeadersAsked { from, known: None };
+    let headers = |from: u64| HeadersRequest { from, known: None };
     let followed: Vec<Subject> = shipments.iter().take(64).cloned().collect();
     let one = shipments.iter().find(|one| one.as_str().starts_with("shipment:"));
     let one = one.cloned().ok_or_else(|| bench_error("no shipment"))?;
@@ -93,16 +93,16 @@ fn measure(path: &Path, blocks: u64) -> Result<Value, UserError> {
 }
 
 enum BenchRequest {
-    Headers(HeadersAsked),
+    Headers(HeadersRequest),
     Page(Box<PageCase>),
 }
 
 /// A page request for a range of blocks. The response always extends to the newest header.
 struct PageCase {
     reader: Party,
-    request: PageAsked,
+    request: PageRequest,
     /// A request for only the blocks after the measured one, whose cost is subtracted.
-    baseline: Option<PageAsked>,
+    baseline: Option<PageRequest>,
 }
 
 /// The block with the most records.
@@ -130,11 +130,11 @@ fn scan_case(height: u64, party: Party, watched: &[Subject]) -> PageCase {
         .iter()
         .flat_map(|subject| subject.index_key().0.into_iter().take(4))
         .collect();
-    let from = |from| PageAsked {
+    let from = |from| PageRequest {
         from: Some(from),
         keys: hex::encode(&keys),
         parties: vec![party],
-        ..PageAsked::default()
+        ..PageRequest::default()
     };
     PageCase {
         reader: party,
@@ -149,9 +149,9 @@ fn subject_case(reader: Party, subject: &Subject) -> PageCase {
         have: 0,
         subject: subject.clone(),
     }];
-    let request = PageAsked {
+    let request = PageRequest {
         subjects,
-        ..PageAsked::default()
+        ..PageRequest::default()
     };
     PageCase {
         reader,

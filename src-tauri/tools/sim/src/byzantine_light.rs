@@ -5,7 +5,7 @@ use super::light_sync::dummy_hash;
 use super::rng::SimRng;
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::light::Certified;
-use ledger::light::page::{HeadersAsked, HeadersTold, Page, Proved, Shown};
+use ledger::light::page::{HeadersRequest, HeadersResponse, Page, Proved, Shown};
 use ledger::{
     CommitCertificate, Genesis, Hash, Header, Record, SecretKey, SetChange, Subject, Validator, ValidatorSet,
 };
@@ -18,7 +18,7 @@ const MAX_STALE_RESPONSES: usize = 16;
 #[derive(Default)]
 pub struct LightAdversary {
     newest: Option<Header>,
-    old: Vec<HeadersTold>,
+    old: Vec<HeadersResponse>,
     /// Number of forged responses.
     pub forged_responses: u64,
 }
@@ -118,7 +118,7 @@ fn corrupt_bytes(rng: &mut SimRng, mut bytes: Vec<u8>, eclipsed: bool) -> Vec<u8
 
 impl LightAdversary {
     /// Stores an honest header response for later replay.
-    pub fn remember(&mut self, response: &HeadersTold) {
+    pub fn remember(&mut self, response: &HeadersResponse) {
         if let Some(head) = &response.head {
             self.newest = Some(head.header.clone());
         }
@@ -132,8 +132,8 @@ impl LightAdversary {
         &mut self,
         forger: &Forger<'_>,
         rng: &mut SimRng,
-        request: &HeadersAsked,
-        mut response: HeadersTold,
+        request: &HeadersRequest,
+        mut response: HeadersResponse,
     ) -> Vec<u8> {
         self.forged_responses += 1;
         let eclipsed = forger.eclipsed_at.is_some();
@@ -231,7 +231,7 @@ fn withhold_all(page: &mut Page, notices: &mut ReadingNotices) {
 }
 
 /// Forges a change to the colluders' own set, and the next header signed by that set.
-fn forge_set_change(forger: &Forger<'_>, mut response: HeadersTold, mut forged: Header) -> Vec<u8> {
+fn forge_set_change(forger: &Forger<'_>, mut response: HeadersResponse, mut forged: Header) -> Vec<u8> {
     if let Some(set) = forger.own_set() {
         forged.next_validators = set.hash();
         let mut next = forged_successor(&forged);

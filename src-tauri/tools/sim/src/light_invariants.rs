@@ -4,7 +4,7 @@
 use super::invariants::invariant_violation;
 use super::world::{SimAbort, World};
 use base::error::UserError;
-use ledger::light::page::PageAsked;
+use ledger::light::page::PageRequest;
 use ledger::{Hash, Subject};
 use node::Halt;
 
@@ -50,7 +50,7 @@ impl World {
 
     /// Checks that a light node's records of the requested subjects, or of all, match the chain up to its synced
     /// height.
-    pub(super) fn check_light_records(&mut self, at: usize, request: Option<&PageAsked>) -> Result<(), SimAbort> {
+    pub(super) fn check_light_records(&mut self, at: usize, request: Option<&PageRequest>) -> Result<(), SimAbort> {
         let Some(driver) = &self.light_nodes[at].driver else {
             return Ok(());
         };

@@ -8,7 +8,7 @@ use super::machine::{CrashPoint, Machine};
 use super::plan::Scenario;
 use super::world::{SimAbort, World};
 use base::error::UserError;
-use ledger::light::page::{HeadersAsked, PageAsked};
+use ledger::light::page::{HeadersRequest, PageRequest};
 use ledger::{Hash, SecretKey};
 use node::sans_io::{BftEvent, PeerMessage, SyncRequest};
 use std::collections::BTreeMap;
@@ -210,7 +210,7 @@ impl World {
         };
         let answer = match tag {
             TAG_HEADERS => {
-                let Ok(request) = serde_json::from_slice::<HeadersAsked>(body) else {
+                let Ok(request) = serde_json::from_slice::<HeadersRequest>(body) else {
                     return Ok(());
                 };
                 let response = driver.headers_for(&request).map_err(UserError::from)?;
@@ -223,7 +223,7 @@ impl World {
                 }
             }
             _ => {
-                let Ok(request) = serde_json::from_slice::<PageAsked>(body) else {
+                let Ok(request) = serde_json::from_slice::<PageRequest>(body) else {
                     return Ok(());
                 };
                 let Some(page) = driver

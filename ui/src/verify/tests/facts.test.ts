@@ -142,6 +142,28 @@ test("correcting one output leaves the other unchanged", () => {
   ]);
 });
 
+const counted = { time: "2026-10-01T12:00:00.000Z", zone: "+00:00" };
+const mark = { about: lot, topic: "stocktaking", value: { day: true, place: true } };
+
+test.each<[string, Members, Members[]]>([
+  ["has none", { counted }, []],
+  ["is marked", { at: counted, place: { name: "Office" } }, [mark]],
+])("a lot shows no day or place of making if its record %s", (_, body, marks) => {
+  const ledger = new TestLedger([new Signer("validator")], []);
+  const self = `party:${maker.did}:self`;
+  ledger.commit([ledger.buildRecord(maker, "parties.registered.1", [self])], { [self]: partyState(maker, 1) });
+  const made = ledger.buildRecord(maker, "supply-chain.lot-made.1", [lot], { body });
+  const { proof: _proof, ...unsigned } = made;
+  const more = marks.map((body) => ledger.buildRecord(maker, "supply-chain.published.1", [lot], { body }));
+  const inspection = { about: lot, outcome: "passed", at: { ...counted, time: "2026-10-02T12:00:00.000Z" } };
+  more.push(ledger.buildRecord(maker, "supply-chain.inspected.1", [lot], { body: inspection }));
+  ledger.commit([made, ...more], { [lot]: { form: "thing.1", links: [], founded: hashOf(unsigned) } });
+  const root = renderFile(bytesOf(ledger.evidence(lot)), { isTrusted: true });
+  expect(textsOf(root, "#fact-place, #fact-day")).toEqual([]);
+  expect(textsOf(root, "#journey li")[0]).toMatch(/^Entered in stock.*1 Oct 2026/);
+  expect(root.textContent).not.toContain("Office");
+});
+
 test("an event without a time has that of its signing", () => {
   const packing = { shipment, packages: [{ contents: [lot, other].map(singlePiece) }] };
   const root = buildScenario(() => ({ records: [["logistics.packed.1", shipment, packing]] }))(shipment);

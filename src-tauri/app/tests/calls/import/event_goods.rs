@@ -170,10 +170,12 @@ fn factory_events() -> Vec<Value> {
         event(day, "ADD", "packing", with(json!({ "parentID": parent }), children))
     };
     let origin = json!({ "ilmd": { "cbvmda:countryOfOrigin": "IN" } });
-    let assembled = json!({ "inputQuantityList": [amount(CLOTH, "C1", 12)], "outputEPCList": lamps(1..=12), "ilmd": { "cbvmda:lotNumber": "L1" } });
+    let assembled = json!({ "inputQuantityList": [amount(CLOTH, "C1", 12)], "outputEPCList": lamps(1..=12), 
+        "ilmd": { "cbvmda:lotNumber": "L1", "cbvmda:countryOfOrigin": "CN" } });
+    let woven = transformed(2, kilograms(DYE, "D1", 40), amount(CLOTH, "C1", 500));
     vec![
         with(made(1, kilograms(DYE, "D1", 100)), origin),
-        transformed(2, kilograms(DYE, "D1", 40), amount(CLOTH, "C1", 500)),
+        with(woven, json!({ "ilmd": { "cbvmda:countryOfOrigin": "CN" } })),
         event(3, "", "assembling", assembled),
         pack(4, CARTON, json!({ "childEPCs": lamps(1..=4) })),
         pack(
@@ -381,7 +383,7 @@ fn recall_reaches_the_same_goods_when_events_arrive_in_reverse() {
     let firm = firm();
     name_weber(&firm);
     for event in factory_events().into_iter().rev() {
-        take(&firm, &[event]);
+        take_file(&firm, &document(&[event]), json!({}));
     }
     assert_factory_reach(&firm);
     // No record links these lots, so none inherits the recall.

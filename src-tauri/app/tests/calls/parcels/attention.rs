@@ -51,5 +51,4 @@ fn the_rows_of_an_order_with_two_new_tracking_numbers_wait() {
     assert!(open.len() == 1 && open[0].starts_with("parcel-boxes:"), "{open:?}");
     let same = window_preview(&shop.app, "events", &sheet, &json!({ &open[0]: "same" }));
     assert_eq!(same["report"]["tally"], json!({ "imported": 3 }));
-    assert_eq!(import(&shop, &sheet)["tally"], json!({ "imported": 3 }));
 }

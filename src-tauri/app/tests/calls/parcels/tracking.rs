@@ -250,7 +250,7 @@ fn a_status_sheet_supplies_missing_numbers() {
         json!([["YT260001", "LM260001"], ["YT260002", "LM260002"], [null, null]]),
         "{report}"
     );
-    assert!(report["doubtful"].to_string().contains("#3"), "{report}");
+    assert_eq!(report["questions"][0]["id"], "parcel-boxes:luma-3");
     assert_eq!(statuses(&shop, &orders[..2]), "delivered in-transit");
     assert_eq!(import(&shop, sheet)["accepted"], 0);
 }

@@ -88,11 +88,10 @@ impl Sale {
         plain_evidence(&self.buyer, shipment, &self.supplier)
     }
 
-    fn import(&self, file: &Value, mut choices: Value, is_strict: bool) -> Result<Value, Value> {
+    fn import(&self, file: &Value, mut choices: Value) -> Result<Value, Value> {
         let preview = json!({ "call": "partner-file-preview", "file": file });
         choices["code"] = self.seller.call(preview)["code"].take();
-        let request = json!({ "call": "partner-file-import", "name": "mail", "file": file, "choices": choices,
-            "strict": is_strict });
+        let request = json!({ "call": "partner-file-import", "name": "mail", "file": file, "choices": choices });
         self.seller.app().call(request)
     }
 
@@ -142,10 +141,21 @@ impl Sale {
         tasks.find(|task| task["code"] == "bought-return").cloned()
     }
 
-    /// Imports a return as earlier releases did, and delivers it.
+    /// Leaves a return as earlier releases stored it, a purchase that nobody has confirmed, and delivers it.
     fn take_as_purchase(&self, count: i64) -> (Value, Value) {
         let file = self.unnamed_file_of(&self.send_back(count));
-        let shipment = shipment_in(&take(&self.seller, &file));
+        let shipment = shipment_in(&self.import(&file, json!({ "returned": false })).unwrap());
+        let records = self.seller.call(json!({ "call": "records", "offset": 0, "limit": 50 }));
+        let mut links = records["records"].as_array().unwrap().iter();
+        let is_link =
+            |one: &&Value| one["payload"]["body"]["about"] == shipment && one["private"]["exchange_links"].is_object();
+        let confirmed = links.find(is_link).unwrap();
+        let unconfirmed = confirmed["private"]
+            .to_string()
+            .replace(r#""is_purchase":true"#, r#""is_purchase":false"#);
+        let body = confirmed["payload"]["body"].clone();
+        self.seller
+            .sign("parties.annotated.1", body, serde_json::from_str(&unconfirmed).unwrap());
         deliver(&self.seller, &shipment);
         (file, shipment)
     }
@@ -156,7 +166,7 @@ fn recalled_goods_come_back_to_their_lot_and_stay_blocked() {
     let sale = Sale::new();
     let id = sale.recall();
     let file = sale.file_of(&sale.send_back(95));
-    let report = sale.import(&file, json!({}), true).unwrap();
+    let report = sale.import(&file, json!({})).unwrap();
     assert_eq!(outcomes(&report), "shipment new, return new");
     assert_eq!(report["entries"][1]["id"], sale.lot);
     assert_eq!(sale.places(), [50, 95, 5]);
@@ -238,7 +248,7 @@ fn a_file_that_follows_the_typed_return_adds_nothing() {
         .call(json!({ "call": "partner-file-preview", "file": rest }));
     assert!(outcomes(&preview).contains("partner-file.may-be-entered"), "{preview}");
     let typed = &preview["shipment"]["candidates"][0]["shipment"];
-    sale.import(&rest, json!({ "shipment": typed }), true).unwrap();
+    sale.import(&rest, json!({ "shipment": typed })).unwrap();
     assert_eq!(sale.places(), [149, 0, 1]);
 }
 
@@ -282,16 +292,16 @@ fn a_file_with_only_our_lot_number_asks() {
         .seller
         .call(json!({ "call": "partner-file-preview", "file": file }));
     assert_eq!(preview["may_be_returned"], json!(["B-1"]));
-    let question = sale.import(&file, json!({}), true).unwrap_err();
+    let question = sale.import(&file, json!({})).unwrap_err();
     assert_eq!(question["code"], "partner-file.may-be-returned");
-    sale.import(&file, json!({ "returned": true }), true).unwrap();
-    sale.import(&file, json!({}), true).unwrap();
+    sale.import(&file, json!({ "returned": true })).unwrap();
+    sale.import(&file, json!({})).unwrap();
     assert_eq!(sale.places(), [50, 10, 90]);
 
     let other = sale.unnamed_file_of(&sale.send_back(7));
-    let bought = sale.import(&other, json!({ "returned": false }), true).unwrap();
+    let bought = sale.import(&other, json!({ "returned": false })).unwrap();
     assert_eq!(outcomes(&bought), "shipment new, lot new");
-    sale.import(&other, json!({}), true).unwrap();
+    sale.import(&other, json!({})).unwrap();
     assert_eq!(sale.places(), [50, 17, 90]);
     assert_eq!(sale.task(), None);
 }
@@ -301,17 +311,17 @@ fn no_more_comes_back_than_the_sender_has_got() {
     let sale = Sale::new();
     sale.enter(sale.typed_return(30));
     let file = sale.file_of(&sale.send_back(80));
-    let question = sale.import(&file, json!({ "shipment": "new" }), true).unwrap_err();
+    let question = sale.import(&file, json!({ "shipment": "new" })).unwrap_err();
     assert_eq!(question["code"], "partner-file.may-be-returned");
     let choices = json!({ "shipment": "new", "returned": true });
-    let report = sale.import(&file, choices, true).unwrap();
+    let report = sale.import(&file, choices).unwrap();
     assert_eq!(
         outcomes(&report),
         "shipment new, return new, lot new, partner-file.return-exceeds"
     );
     assert_eq!(report["entries"][1]["goods"], json!([["BAT", pieces(70)]]));
     assert_eq!(report["entries"][2]["goods"], json!([["BAT", pieces(10)]]));
-    sale.import(&file, json!({}), true).unwrap();
+    sale.import(&file, json!({})).unwrap();
     assert_eq!(sale.places(), [80, 80, 0]);
 }
 
@@ -344,7 +354,7 @@ fn goods_that_came_back_as_a_purchase_are_named_held_back_and_put_right() {
     assert_eq!(sale.task().unwrap()["subject"], shipment);
 
     sale.enter(json!({ "call": "review-bought-return", "shipment": shipment, "returned": true }));
-    sale.import(&file, json!({}), true).unwrap();
+    sale.import(&file, json!({})).unwrap();
     assert_eq!(sale.places(), [85, 0, 5]);
     assert_eq!((sale.task(), gaps(), sale.pickable()), (None, json!([]), 0));
     let customers = recalls::case(&sale.seller, &id)["holdings"]["customers"].take();
@@ -360,7 +370,7 @@ fn a_purchase_that_repeats_a_typed_return_is_removed_or_confirmed() {
     sale.enter(sale.typed_return(95));
     assert_eq!(sale.places(), [240, 0, 5]);
     sale.enter(json!({ "call": "review-bought-return", "shipment": shipment, "returned": true }));
-    sale.import(&file, json!({}), true).unwrap();
+    sale.import(&file, json!({})).unwrap();
     assert_eq!(sale.places(), [145, 0, 5]);
 
     let (_, shipment) = sale.take_as_purchase(2);
@@ -393,4 +403,19 @@ fn a_suppliers_serial_numbers_are_shipped_on() {
     take(&dealer, &send(&sale.buyer, &resale, &to_dealer));
     let found = dealer.call(json!({ "call": "search", "text": "V0003", "limit": 10 }));
     assert_eq!(found["rows"][0]["subject"], dealer.subject("lot", "B-1"));
+}
+
+#[test]
+fn a_file_tells_that_a_shipment_has_returned_to_its_sender() {
+    let sale = Sale::undelivered();
+    let time = sale.seller.app().workspace().unwrap().clock.now();
+    let entry = json!({ "kind": "returned", "place": "CNNGB", "time": time, "containers": [] });
+    sale.enter(json!({ "call": "review-status", "shipment": sale.delivery, "entry": entry }));
+    let file = send(&sale.seller, &json!(sale.delivery), &sale.customer);
+    let shipment = shipment_in(&take(&sale.buyer, &file));
+    let progress = sale
+        .buyer
+        .call(json!({ "call": "shipment-progress", "shipment": shipment }));
+    let mut history = progress["containers"][0]["history"].as_array().unwrap().iter();
+    assert!(history.any(|line| line["kind"] == "returned"), "{progress}");
 }

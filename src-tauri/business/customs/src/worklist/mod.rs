@@ -240,7 +240,7 @@ pub(crate) fn export(
     };
     let (bytes, ending) = match format {
         ListFormat::Xlsx => (list_file::xlsx(&sheet).map_err(UserError::bad_reply)?, "xlsx"),
-        ListFormat::Csv => (list_file::csv(&sheet, language), "csv"),
+        ListFormat::Csv => (list_file::csv(&sheet, language)?, "csv"),
     };
     let name = format!("{} {}.{ending}", sheet.title, days::today(workspace));
     Ok(GeneratedFile::inline(name, &bytes))

@@ -206,17 +206,16 @@ impl<'a> Planner<'a> {
     }
 
     /// The user's origin, or else the product's, with a remark.
-    fn other_origin(&self, lot: &LotTotals<'_>, place: &Place) -> Result<Option<(String, Option<Reason>)>> {
+    fn other_origin(&self, lot: &LotTotals<'_>) -> Result<Option<(String, Option<Reason>)>> {
         let Some(key) = lot.name.product_key() else {
             return Ok(None);
         };
         if let Some(chosen) = choice(&self.choices, "origin", key).and_then(countries::parse_exact) {
             return Ok(Some((chosen, None)));
         }
-        let guess = place.country.as_deref();
         let origin = match self.resolver.products(lot.name).first() {
-            Some((product, _)) => Origin::decide(&self.resolver.pending, product, None, guess)?,
-            None => Origin::unstated(self.workspace, guess)?,
+            Some((product, _)) => Origin::decide(&self.resolver.pending, product, None)?,
+            None => Origin::Unknown,
         };
         Ok(match origin {
             Origin::OfProduct(country) => Some((country, Some("mapping.origin-of-product"))),
@@ -254,7 +253,7 @@ impl<'a> Planner<'a> {
         let stated = self.stated_origin(name).map(|origin| (origin, None));
         self.plan.lines[line].option = stated.is_none().then(|| format!("origin.{key}"));
         let (origin, remark) = match stated {
-            None => self.other_origin(lot, &place)?,
+            None => self.other_origin(lot)?,
             stated => stated,
         }
         .unzip();

@@ -182,7 +182,6 @@ impl<'a> SheetReader<'a> {
         importer: &Importer,
     ) -> Self {
         let mut columns = column_fields(sheet, table, mapping);
-        let is_shipments = sheet == SheetKind::Shipments;
         Self {
             sheet,
             table,

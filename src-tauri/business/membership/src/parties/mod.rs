@@ -19,7 +19,7 @@ use base::logging::warn_on_error;
 use ledger::Record;
 use node::RowQuery;
 use systems::Payload;
-use systems::parties::records::PartnerNamed;
+use systems::parties::records::{PartnerNamed, Visibility};
 use systems::view::RowFilter;
 use workspace::hooks::system::{AvailableAction, SigningContext, Viewer};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
@@ -48,7 +48,27 @@ impl PageHooks for Parties {
     }
 }
 
+/// A partner is unlisted unless its profile says otherwise, since validators must not learn a firm's customers. A new
+/// one keeps its number as its id, from which the caller may have built the subject.
+fn seal_by_default(payload: &mut Payload) {
+    match payload {
+        Payload::PartnerNamed(named) if named.profile.visibility.is_none() => {
+            named.profile.visibility = Some(Visibility::Unlisted);
+            named.id.get_or_insert_with(|| named.number.clone());
+        }
+        Payload::PartnerAmended(amendment) => {
+            amendment.details.profile.visibility.get_or_insert(Visibility::Unlisted);
+        }
+        _ => {}
+    }
+}
+
 impl SigningHooks for Parties {
+    fn complete_payload(&self, _: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
+        seal_by_default(payload);
+        Ok(None)
+    }
+
     fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
         identifiers::check_payload(workspace, payload)?;
         match payload {

@@ -303,7 +303,7 @@ pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result
         "consumers.xlsx".to_owned(),
         list_file::xlsx(&sheet).map_err(UserError::bad_reply)?,
     ));
-    files.push(("consumers.csv".to_owned(), list_file::csv(&sheet, language)));
+    files.push(("consumers.csv".to_owned(), list_file::csv(&sheet, language)?));
     let name = file_name("recall-consumers", &page.summary.number, "zip");
     Ok(GeneratedFile::inline(
         name,

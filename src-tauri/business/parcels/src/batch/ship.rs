@@ -161,9 +161,7 @@ impl Plan {
             let departed = lot_unknown.map_or(0, |gone| gone.millionths_in(gone.unit));
             let held_back = plan.stock.hold_back(product, departed);
             if amount > plan.stock.held(product) {
-                let origin = Origin::decide(&pending, product, None, None)?
-                    .country()
-                    .map(str::to_owned);
+                let origin = Origin::decide(&pending, product, None)?.country().map(str::to_owned);
                 let mut shortage = plan.shortage(
                     run,
                     (product, amount),

@@ -96,7 +96,7 @@ pub(super) fn review(workspace: &Workspace, id: &str, subjects: Vec<String>) -> 
     let mut holdings = holdings::without_serials(holdings::of_impact(workspace, impact)?);
     suspects::apply_answers(workspace, suspects::answer_id(&case), &mut holdings)?;
     Ok(RecallReview {
-        id: case.details.id,
+        id: Some(case.details.id),
         review: review_changes(workspace, changes)?,
         holdings,
     })

@@ -84,8 +84,6 @@ pub struct Stock {
     expired: BTreeMap<Subject, Vec<(StockLot, NaiveDate)>>,
     /// Likewise those that may hold recalled goods, each with its carton number.
     suspected: BTreeMap<Subject, Vec<(StockLot, String)>>,
-    /// The doubtful lots among the free ones.
-    admitted: BTreeMap<Subject, Doubt>,
     /// By product, the recalled ones.
     recalled: BTreeMap<Subject, Vec<RecalledLot>>,
     /// By product, the counts since the packing that missed goods.
@@ -240,24 +238,6 @@ impl Stock {
             lots.insert(held.lot.clone(), Doubt::Suspected);
         }
         lots
-    }
-
-    /// Lets the doubtful lots be taken after all others, as released scripts expect.
-    pub(super) fn admit_doubtful(&mut self) {
-        self.admitted = self.doubtful();
-        for (product, lots) in std::mem::take(&mut self.expired) {
-            let lots = lots.into_iter().map(|(held, _)| held);
-            self.free.entry(product).or_default().extend(lots);
-        }
-        for (product, lots) in std::mem::take(&mut self.suspected) {
-            let lots = lots.into_iter().map(|(held, _)| held);
-            self.free.entry(product).or_default().extend(lots);
-        }
-    }
-
-    /// What speaks against a lot that may be taken nevertheless.
-    pub fn doubt(&self, lot: &Subject) -> Option<Doubt> {
-        self.admitted.get(lot).copied()
     }
 
     /// Asks about the later counts that missed goods which these cartons may have taken.

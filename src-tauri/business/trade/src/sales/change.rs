@@ -291,7 +291,7 @@ pub fn add_changes(
         .map(|old| Periods { payment: 0, ..old });
     let periods = periods_of(&input)
         .or(ended)
-        .filter(|periods| Some(*periods) != view.periods && has_set_3(workspace));
+        .filter(|periods| Some(*periods) != view.periods);
     let terms = input.terms.get_or_insert_default();
     terms.ordered = terms.ordered.or(sheet.terms.ordered);
     if sheet.note.is_some() && has_keyless_side(view) {

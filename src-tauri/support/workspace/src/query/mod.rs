@@ -8,7 +8,6 @@ pub mod days;
 pub mod disclosed;
 pub mod disclosures;
 pub mod evidence;
-pub mod folder_age;
 pub mod freight_types;
 pub mod list_file;
 pub mod list_types;

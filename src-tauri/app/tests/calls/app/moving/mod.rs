@@ -287,7 +287,7 @@ fn firm_moves_into_an_alliance_on_an_outdated_set_once_that_has_approved() {
     let preview = firm
         .app()
         .call(json!({ "call": "move-preview", "invitation": invitation }));
-    assert_eq!(preview.unwrap_err().code, "move.rules");
+    assert_eq!(preview.unwrap_err()["code"], "move.rules");
 
     operator.call(json!({ "call": "approve-rules" }));
     operator.wait_until(&json!({ "call": "network" }), "the switch", |page| {

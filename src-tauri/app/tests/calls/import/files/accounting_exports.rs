@@ -195,7 +195,7 @@ fn the_rows_of_one_invoice_count_once_each() {
         ),
         (
             "Due date,Amount,Balance\nA,@,2025-04-01,100,50\nA,@,2025-05-01,100,50",
-            "",
+            "whole",
             "A EUR 100.00",
         ),
     ]);

@@ -135,7 +135,7 @@ fn a_refusal_names_the_line_with_its_old_and_new_value() {
     let folder = TestFolder::new();
     let app = with_products(&folder);
     let order = "Order No,Customer,SKU,Qty,Unit price,Incoterm\nA,Weber,007,10,$2,EXW\n,,L-2,30,$4,\n";
-    let lot = "Lot,SKU,Qty\nB,007,10\n";
+    let lot = "Lot,SKU,Qty,Production date\nB,007,10,2025-03-04\n";
     run(&app, "orders", order, json!({}));
     run(&app, "lots", lot, json!({}));
     for (kind, file, old, new, expected) in [

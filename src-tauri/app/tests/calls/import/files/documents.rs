@@ -43,6 +43,11 @@ pub(crate) fn run(app: &App, kind: &str, text: &str, options: Value) -> Value {
     done["report"].clone()
 }
 
+/// The answer for a list whose stored lots have no day of production, and so may be a count.
+fn keeping_stock() -> Value {
+    json!({ "answers": { "stock-list:all": "keep" } })
+}
+
 pub(super) fn assert_accepted(report: &Value, rows: u32) {
     assert_eq!(
         (&report["accepted"], &report["refused"]),
@@ -210,7 +215,7 @@ fn lots_need_three_columns_and_name_their_errors() {
         json!([lot["made"]["value"], lot["origin"], lot["at"]]),
         json!([500, "CN", { "time": "2024-03-04T23:00:00.000Z", "zone": "+01:00" }])
     );
-    assert_repeat_changes_nothing(&app, "lots", file, &json!({}));
+    assert_repeat_changes_nothing(&app, "lots", file, &keeping_stock());
     run(&app, "products", "货号,品名,单位\nTEA,茶,kg\n", json!({}));
     let supplied = "Charge;Artikelnummer;Menge;Einheit;MHD\nR3;TEA;2;t;01.12.2027\n";
     assert_accepted(&run(&app, "lots", supplied, json!({})), 1);
@@ -220,7 +225,7 @@ fn lots_need_three_columns_and_name_their_errors() {
         json!({ "value": 2_000, "scale": 0, "unit": "KGM" })
     );
     assert_eq!(ask("open")["expires"], "2027-12-01");
-    let bad = "Lot,SKU,Qty\n0042,007,499\nB-3,L-9,1\nB-4,007,2 kg\nB-5,007,1.5\nB-6,007,many\nB-7,007,1\nB-7,台灯,1\n";
+    let bad = "Lot,SKU,Qty,Production date\n0042,007,499,2024-03-05\nB-3,L-9,1\nB-4,007,2 kg\nB-5,007,1.5\nB-6,007,many\nB-7,007,1\nB-7,台灯,1\n";
     assert_eq!(
         problems(&run(&app, "lots", bad, json!({}))["refused"]),
         [
@@ -268,7 +273,7 @@ fn an_order_is_taken_whole_with_sealed_prices_or_refused_whole() {
     assert!(!record.text().contains("185184") && !record.text().contains("Weber"));
 
     let correction = json!([{ "row": 5, "field": "product", "value": "L-2" }]);
-    let again = look(&app, "orders", file, json!({}));
+    let again = look(&app, "orders", file, json!({ "defaults": { "due": "2090-06-30" } }));
     assert_eq!(import(&app, &again, correction)["report"]["accepted"], 2);
     assert_repeat_changes_nothing(&app, "orders", &file.replace("L-9", "L-2"), &json!({}));
     let changed = look(
@@ -316,7 +321,7 @@ fn a_mailed_order_gets_questions_and_its_packing_list_a_shipment() {
         121,007,1,5,6,55.5,60*40*50,2,,\n\
         ,L-2,,24,48,,,,,\n\
         Total,,121,1229,1494,1615.5,,,,\n";
-    let unnamed = look(&app, "packing", list, json!({}));
+    let unnamed = look(&app, "packing", list, json!({ "formats": { "weights": "per-row" } }));
     assert_eq!(
         problems(&unnamed["report"]["refused"])[0],
         "2 order import.order-needed "
@@ -359,7 +364,7 @@ fn lots_get_their_expiry_dates_and_none_is_guessed() {
         look(app, "lots", file, json!({}))["questions"][0]["example"],
         "03/04/2031"
     );
-    let report = run(app, "lots", &file.replace("03/04/2031", "Q2 2031"), json!({}));
+    let report = run(app, "lots", &file.replace("03/04/2031", "Q2 2031"), keeping_stock());
     assert_eq!(
         problems(&report["doubtful"]),
         ["4 best_before import.expiry-unread Q2 2031"]

@@ -65,7 +65,7 @@ fn locate_adds_coordinates_and_time_zone() {
 
 /// Imports a one-row shipment sheet and returns the shipment's view and the import report.
 fn import_shipment(app: &App, row: &str) -> (Value, Value) {
-    let sheet = format!("Shipment,Shipper,Consignee,From,To,Mode,ETD,ETA\n{row}\n");
+    let sheet = format!("Shipment,Shipper,Consignee,From,To,Mode,ETD,Due date\n{row}\n");
     let mut done = import(app, &preview(app, "s.csv", sheet.as_bytes(), None), json!([]));
     let subject = format!("shipment:{}:{}", app.workspace().unwrap().identity().party, &row[..1]);
     let mut page = call_ok(app, json!({ "call": "open", "subject": subject }));
@@ -78,7 +78,7 @@ fn imported_date_means_end_of_local_day() {
     let app = app_with_firm(&folder);
     let (view, report) = import_shipment(&app, "1,A,B,Xi'an,Duisburg,rail,2027-03-15,2027-04-02");
     assert_eq!(view["legs"][0]["departs"], "2027-03-15T15:59:59.999Z");
-    assert_eq!(view["eta"], "2027-04-02T21:59:59.999Z");
+    assert_eq!(view["due"], "2027-04-02T21:59:59.999Z");
     assert_eq!(report["doubtful"], json!([]));
     // The day ends in Shanghai before it ends in Frankfurt, but the date is the same.
     let (_, report) = import_shipment(&app, "2,B,A,FRA,PVG,air,2027-03-15,2027-03-15");
@@ -88,8 +88,8 @@ fn imported_date_means_end_of_local_day() {
         .with_timezone(&chrono_tz::Europe::Berlin)
         .date_naive();
     let (view, _) = import_shipment(&app, &format!("3,A,B,Xi'an,Duisburg,rail,,{today}"));
-    let eta: chrono::DateTime<chrono::Utc> = view["eta"].as_str().unwrap().parse().unwrap();
-    let after = eta + chrono::TimeDelta::milliseconds(1);
+    let due: chrono::DateTime<chrono::Utc> = view["due"].as_str().unwrap().parse().unwrap();
+    let after = due + chrono::TimeDelta::milliseconds(1);
     let after = after.with_timezone(&chrono_tz::Europe::Berlin).naive_local();
     assert_eq!(Some(after), today.succ_opt().unwrap().and_hms_opt(0, 0, 0));
 }

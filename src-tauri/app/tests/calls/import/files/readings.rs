@@ -60,7 +60,9 @@ fn columns_are_confirmed_once_and_only_by_a_person() {
 
     let list = json!({ "call": "import-readings", "text": "zorb", "only_new": false, "offset": 0, "limit": 9,
         "language": "en" });
-    let id = call_ok(&app, list)["readings"][0]["reading"]["id"].take();
+    let known = call_ok(&app, list);
+    let mut listed = known["readings"].as_array().unwrap().iter();
+    let id = &listed.find(|one| one["is_answer"] != true).unwrap()["reading"]["id"];
     let change =
         |meaning: &str| json!({ "call": "import-readings-confirm", "readings": [{ "id": id, "meaning": meaning }] });
     assert_eq!(call_error_code(&app, change("nonsense")), "import.bad-answer");
@@ -110,8 +112,6 @@ fn a_stale_preview_or_list_leaves_a_colleagues_change() {
     let app = with_products(&folder);
     run(&app, "orders", &sheet("O-1"), json!({ "confirm": true }));
     let stale = look(&app, "orders", &sheet("O-2"), json!({ "confirm": true }));
-    change_reading(&app, "zorb", "reference");
-    import(&app, &stale, json!([]));
     let id = format!(
         "meaning:zorb@{}",
         stale["report"]["reading"]["layout"].as_str().unwrap()
@@ -120,6 +120,8 @@ fn a_stale_preview_or_list_leaves_a_colleagues_change() {
         let choice = json!({ "id": id, "meaning": meaning, "shown": "ignore" });
         json!({ "call": "import-readings-confirm", "readings": [choice] })
     };
+    call_ok(&app, confirm("reference"));
+    import(&app, &stale, json!([]));
     assert_eq!(call_error_code(&app, confirm("ignore")), "import.reading-changed");
     let next = look(&app, "orders", &sheet("O-3"), json!({}));
     assert_eq!(next["report"]["reading"]["columns"][8]["meaning"], "reference");

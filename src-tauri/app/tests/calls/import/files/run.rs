@@ -150,7 +150,7 @@ fn real_spreadsheet_imports_with_expected_warnings() {
     let bytes = std::fs::read(std::path::Path::new(&corpus).join("shipments/scms-first-500.csv")).unwrap();
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let seen = preview(&app, "scms.csv", &bytes, Some("shipments"));
+    let seen = completed_preview(&app, preview_request(&bytes, &json!({ "as": "shipments" })));
     let done = import(&app, &seen, json!([]));
     let report = &done["report"];
     assert_eq!(

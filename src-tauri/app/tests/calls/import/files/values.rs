@@ -188,7 +188,7 @@ let day = "2027-03-15";
     let forms = format!("{day} {day} {day} 2027-10-15 {}", [day; 7].join(" "));
     assert_cases("shipment", &[
         ("s-date-forms.csv", "", "5:due-before-departure", &[(departs, &forms)]),
-        ("s-two-digit-year-first.csv", "", "", &[(departs, day), ("/eta", "2027-04-30")]),
+        ("s-two-digit-year-first.csv", "", "", &[(departs, day), ("/due", "2027-04-30")]),
         ("s-local-time.csv", "", "", &[(departs, "2027-03-15T12:30")]),
         ("s-offsets.csv", "", "", &[(departs, "2027-03-15 2027-03-15 2027-03-15T08:00 2027-03-15T06:30 2027-03-15")]),
         ("s-eta-before-etd.csv", "", "2:due-before-departure", &[(departs, "2027-04-02"), ("/due", "-"), ("/eta", day)]),

@@ -3,7 +3,7 @@
 use crate::testing::{TestFolder, test_profile};
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::light::Certified;
-use ledger::light::page::HeadersTold;
+use ledger::light::page::HeadersResponse;
 use ledger::{
     Anchor, Clock, CommitCertificate, Genesis, Hash, Header, Party, Profile, Record, RecordDraft, SecretKey, Trusted,
     Validator, ValidatorSet,
@@ -74,7 +74,7 @@ fn sync_next_header(driver: &mut Driver, genesis: &Genesis, rules: Hash) {
             signature,
         }],
     };
-    let response = HeadersTold {
+    let response = HeadersResponse {
         changes: Vec::new(),
         head: Some(Certified { commit, header }),
         rival: None,

@@ -4,7 +4,6 @@ use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::product_payload;
 use serde_json::{Value, json};
 use systems::RuleSet;
-use workspace::call::Host as _;
 use workspace::signing::outdated_rules::OLDEST_FOR_BUSINESS;
 
 fn notice(firm: &Machine) -> Option<Value> {
@@ -32,10 +31,8 @@ fn business_waits_for_the_approval_while_votes_and_keys_go_on() {
         for machine in [operator, &firm] {
             let review = json!({ "call": "review", "payloads": [product_payload("P-1")] });
             let refusal = machine.app().call(review).unwrap_err();
-            assert_eq!(
-                (refusal.code.as_str(), json!(refusal.values)),
-                ("rules-outdated", values.clone())
-            );
+            assert_eq!(refusal["code"], "rules-outdated");
+            assert_eq!(refusal["values"], values);
             assert_eq!(notice(machine).unwrap()["values"], values);
         }
 

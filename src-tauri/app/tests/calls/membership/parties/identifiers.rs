@@ -1,7 +1,6 @@
 //! Tests `membership::parties::identifiers`.
 
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, test_profile};
-use membership::parties::identifiers;
 use serde_json::{Value, json};
 use workspace::signing::sign::sign_without_review;
 

@@ -228,3 +228,36 @@ fn linked_customer_reads_the_waybill_of_an_earlier_shipment() {
     wait_for_profile(&customer, &partner, json!([NAME, STREET, 0]));
     assert_no_trace(&customer, &["MBL-5530", CONTACT]);
 }
+
+#[test]
+fn a_partner_without_a_visibility_is_sealed_under_the_callers_number() {
+    let network = TestNetwork::new(1);
+    let validator = &network.validators[0];
+    let firm = network.join("Mill", "CN", "exporter");
+    let forwarder = network.join("Forwarder", "CN", "forwarder");
+    let profile = json!({ "name": { "en": NAME }, "country": "DE", "address": STREET, "identifiers": [],
+        "roles": ["buyer"] });
+    firm.sign(
+        "parties.partner-named.1",
+        json!({ "number": "C-1", "profile": profile }),
+        json!({}),
+    );
+    let partner = firm.subject("partner", "C-1");
+    wait_for_profile(&firm, &partner, json!([NAME, STREET, 0]));
+    let shipment = plan_shipment(&firm, &partner, json!({}));
+    hand_over(&firm, &forwarder, &shipment);
+    wait_for_profile(&forwarder, &partner, json!([NAME, STREET, 0]));
+
+    let mut amendment = firm.call(open(&partner))["amendment"]["body"].take();
+    amendment["details"]["profile"] = profile;
+    amendment["details"]["number"] = json!(NUMBER);
+    firm.sign("parties.partner-amended.1", amendment, json!({}));
+    firm.wait_until_sent();
+    firm.wait_until(&open(&partner), "the new number", |page| {
+        page["row"]["number"] == NUMBER
+    });
+
+    let exported = evidence(validator, &partner);
+    assert!(!file_contains(&exported, NAME) && !file_contains(&exported, STREET));
+    assert_no_trace(validator, &[NAME, STREET, NUMBER]);
+}

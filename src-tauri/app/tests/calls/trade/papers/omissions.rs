@@ -59,7 +59,7 @@ const FILES: [(&str, &str, &str); 4] = [
 const IMPORTED: &[Omission] = &[
     ("orders Currency", ASKED),
     ("orders Incoterm", ASKED),
-    ("orders Delivery date", ""),
+    ("orders Delivery date", ASKED),
     ("packing N.W./Ctn", ""),
     ("packing G.W./Ctn", ""),
     ("packing Container No.", ""),

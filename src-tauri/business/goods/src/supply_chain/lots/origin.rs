@@ -6,19 +6,15 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
-use workspace::context::is_strict;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment::private_fields;
-use workspace::query::names::{self, number_of};
+use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::signing::types::SigningEffect;
-
-/// The code of an [`assumption`].
-pub const ORIGIN_ASSUMED: &str = "consequence.stock-origin-assumed";
 
 /// What is known of the origin of a new lot. Countries are ISO 3166-1 alpha-2.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,25 +26,15 @@ pub enum Origin {
         stated: String,
         of_product: String,
     },
-    /// What released scripts get in place of a question. The caller warns of it.
-    Assumed(String),
     Unknown,
 }
 
 impl Origin {
-    /// `guess` is the country that a released script would have got, if not that of our firm.
-    pub fn decide(
-        pending: &PendingView<'_>,
-        product: &Subject,
-        stated: Option<String>,
-        guess: Option<&str>,
-    ) -> Result<Self> {
+    /// Weighs what was stated for the lot against its product's origin.
+    pub fn decide(pending: &PendingView<'_>, product: &Subject, stated: Option<String>) -> Result<Self> {
         let workspace = pending.workspace;
         let Some(stated) = stated else {
-            return match of_product(pending, product)? {
-                Some(country) => Ok(Self::OfProduct(country)),
-                None => Self::unstated(workspace, guess),
-            };
+            return Ok(of_product(pending, product)?.map_or(Self::Unknown, Self::OfProduct));
         };
         // A stated origin stands, also where the product's has not reached this computer.
         Ok(match if_here(of_product(pending, product))?.flatten() {
@@ -59,23 +45,13 @@ impl Origin {
         })
     }
 
-    /// That of a lot for which neither it nor its product states one.
-    pub fn unstated(workspace: &Workspace, guess: Option<&str>) -> Result<Self> {
-        if is_strict() {
-            return Ok(Self::Unknown);
-        }
-        let home = names::row(workspace, &Subject::party(&workspace.party()))?.country;
-        Ok(guess.map(str::to_owned).or(home).map_or(Self::Unknown, Self::Assumed))
-    }
-
     /// The country to sign if nobody is asked.
     #[must_use]
     pub fn country(&self) -> Option<&str> {
         match self {
-            Self::Stated(country)
-            | Self::OfProduct(country)
-            | Self::Assumed(country)
-            | Self::Contradicted { stated: country, .. } => Some(country),
+            Self::Stated(country) | Self::OfProduct(country) | Self::Contradicted { stated: country, .. } => {
+                Some(country)
+            }
             Self::Unknown => None,
         }
     }
@@ -112,21 +88,13 @@ pub fn confirm(workspace: &Workspace, product: &Subject, countries: &BTreeSet<St
     details::change(workspace, product, &OtherOrigins(all))
 }
 
-/// Tells a script which origin it has been given.
-#[must_use]
-pub fn assumption(product: &Subject, country: &str) -> SigningEffect {
-    effect_message(ORIGIN_ASSUMED, [])
-        .with_value("article", number_of(product))
-        .with_value("origin", country)
-}
-
 /// Warns of a lot whose origin contradicts its product.
 pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Option<SigningEffect>> {
     let Payload::LotMade(lot) = signing.payload else {
         return Ok(None);
     };
     let pending = PendingView::new(signing.workspace);
-    let origin = Origin::decide(&pending, &lot.product, Some(lot.origin.clone()), None)?;
+    let origin = Origin::decide(&pending, &lot.product, Some(lot.origin.clone()))?;
     let Origin::Contradicted { stated, of_product } = origin else {
         return Ok(None);
     };

@@ -175,10 +175,6 @@ fn new_lot(
     let clues = OriginClues {
         stated: making.origin.clone(),
         made_in: making.place.as_ref().and_then(|place| place.country.as_deref()),
-        of_maker: maker
-            .as_ref()
-            .map(|maker| maker.country.as_str())
-            .filter(|country| !country.is_empty()),
     };
     let Some(origin) = origin::read(context, group.first(), product, clues)? else {
         return Ok(None);

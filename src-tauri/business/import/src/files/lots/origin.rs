@@ -21,7 +21,6 @@ pub(super) struct OriginClues<'a> {
     pub(super) stated: Option<String>,
     /// The country of the stated place of making.
     pub(super) made_in: Option<&'a str>,
-    pub(super) of_maker: Option<&'a str>,
 }
 
 fn ask_unknown(row: &mut RowParser<'_>, product: &Product, made_in: Option<&str>) -> Option<String> {
@@ -42,12 +41,7 @@ pub(super) fn read(
 ) -> Result<Option<LotOrigin>> {
     let pending = PendingView::new(context.workspace);
     let mut confirmed = None;
-    let country = match Origin::decide(
-        &pending,
-        &product.subject,
-        clues.stated,
-        clues.of_maker.or(clues.made_in),
-    )? {
+    let country = match Origin::decide(&pending, &product.subject, clues.stated)? {
         Origin::Stated(country) | Origin::OfProduct(country) => Some(country),
         Origin::Contradicted { stated, of_product } => {
             let both = format!("{} ({stated} ≠ {of_product})", product.number);

@@ -11,7 +11,6 @@ use super::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
 use super::types::{BankTransfer, Billed, InvoiceSheet};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use formats::currencies::money_text;
 use ledger::{Hash, Subject};
 use print::values;
 use query::{Next, Penalty, penalties};
