@@ -30,7 +30,7 @@ fn options(workspace: &Workspace, record: String) -> Result<CorrectionOptions> {
     let id = record.trim().parse().map_err(unknown)?;
     let original = Step::read(workspace, &id)?;
     let mut entry = match workspace.node.record(&id)? {
-        Some(stored) => timeline::build_entry(workspace, &timeline::decode(stored)?)?,
+        Some(stored) => timeline::build_entry(workspace, &timeline::decode(workspace, stored)?)?,
         None => {
             let signed = subjects::parse_payload(&original.record).ok_or(ErrorCode::BadRecord)?;
             timeline::unconfirmed_entry(workspace, &original.record, signed)?

@@ -85,7 +85,7 @@ pub(crate) fn records_page(workspace: &Workspace, query: RecordQuery) -> Result<
     };
     let mut records = Vec::with_capacity(stored.len());
     for stored in stored {
-        records.push(timeline::build_entry(workspace, &decode(stored)?)?);
+        records.push(timeline::build_entry(workspace, &decode(workspace, stored)?)?);
     }
     Ok(Records {
         records,
@@ -109,7 +109,7 @@ pub(crate) fn record_detail(workspace: &Workspace, id: &str) -> Result<RecordDet
                 Err(error) if error.code == ErrorCode::NodeUnreachable => vec![signature_step(&stored.record)],
                 proof => proof?,
             };
-            let decoded = decode(*stored)?;
+            let decoded = decode(workspace, *stored)?;
             let record = decoded.stored.record.clone();
             // Built from its main subject's history, which shows who confirmed or corrected it.
             let related = match display_subject(&record) {

@@ -79,7 +79,7 @@ pub(crate) fn for_record(workspace: &Workspace, record: &str) -> Result<RecordEf
 fn collect_responses(workspace: &Workspace, stored: StoredRecord) -> Result<(Vec<ResponseNode>, bool)> {
     let mut known = BTreeSet::from([stored.record.id()]);
     let mut queue = VecDeque::from([ResponseNode {
-        record: timeline::decode(stored)?,
+        record: timeline::decode(workspace, stored)?,
         responds_to: None,
         depth: 0,
     }]);
@@ -139,7 +139,10 @@ fn responses_to(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<De
             }
         }
     }
-    found.into_values().map(timeline::decode).collect()
+    found
+        .into_values()
+        .map(|stored| timeline::decode(workspace, stored))
+        .collect()
 }
 
 /// Replays each subject of these records once and collects the transition at each record.
@@ -177,7 +180,7 @@ fn fold_records(
     for at in (0..count).step_by(PAGE_SIZE as usize) {
         let page = workspace.node.history(subject, at, PAGE_SIZE)?;
         for stored in page.into_iter().take(usize::try_from(count - at).unwrap_or(usize::MAX)) {
-            let decoded = timeline::decode(stored)?;
+            let decoded = timeline::decode(workspace, stored)?;
             let after = Arc::new(decoded.state_after(workspace, subject, state.as_deref())?);
             let after = workspace.named_state(subject, after)?;
             let before = state.replace(Arc::clone(&after));

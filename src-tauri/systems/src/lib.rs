@@ -33,6 +33,7 @@ pub mod projection;
 mod properties_tests;
 mod rule_set;
 pub mod rules;
+pub mod sealed_texts;
 pub mod shared;
 mod stake_facts;
 mod stakes;

@@ -131,7 +131,7 @@ fn source_list(
     let mut records = Vec::new();
     for (record, _) in &pdf_data.source_records {
         if let Some(stored) = workspace.node.record(record)? {
-            let decoded = timeline::decode(stored)?;
+            let decoded = timeline::decode(workspace, stored)?;
             let record = &decoded.stored.record;
             // Attribute a record to the PDF's subject where possible: a shipment's reader wants to see that it was
             // packed, not which items were.

@@ -60,7 +60,7 @@ fn current_details(source: &SourceLedger, original: &Payload) -> Result<Option<P
     Ok(
         match stored
             .flatten()
-            .map(timeline::decode)
+            .map(|stored| timeline::decode(&source.ledger, stored))
             .transpose()?
             .map(|one| one.payload)
         {

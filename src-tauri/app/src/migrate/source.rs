@@ -158,7 +158,7 @@ impl SourceLedger {
             let Some(stored) = self.load_creation(&subject)? else {
                 continue;
             };
-            let mut payload = Payload::parse(stored.record.kind(), stored.record.body_json())?;
+            let timeline::DecodedRecord { stored, mut payload } = timeline::decode(&self.ledger, stored)?;
             self.correct_source(&subject, &mut payload)?;
             if let Payload::LotMade(made) = &payload
                 && let Some(PartyRef::Partner(partner)) = &made.maker

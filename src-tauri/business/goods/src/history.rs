@@ -101,7 +101,7 @@ pub(crate) fn standing(pending: &PendingView<'_>, goods: &Subject, kinds: &[Kind
     )?;
     let mut found = confirmed
         .into_iter()
-        .map(timeline::decode)
+        .map(|stored| timeline::decode(pending.workspace, stored))
         .collect::<Result<Vec<_>>>()?;
     found.extend(waiting);
     let mut skipped: BTreeSet<Hash> = found

@@ -1,4 +1,4 @@
-//! What the application needs of a [`Node`] to show sealed names and to find the records that concern them.
+//! What the application needs of a [`Node`] to show sealed names and texts, and to find the records that concern them.
 
 use crate::error::Result;
 use crate::runtime::node::Node;
@@ -7,6 +7,7 @@ use ledger::{Hash, Record, Subject};
 use memchr::memmem::Finder;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use systems::sealed_texts::SealedText;
 
 /// Records examined per call of [`Node::scan_records`].
 const SCAN_RECORDS: u64 = 20_000;
@@ -35,6 +36,22 @@ impl Node {
     /// On storage errors.
     pub fn set_opened_names(&self, names: &[(Subject, Option<OpenedName>)]) -> Result<BTreeSet<Subject>> {
         self.read_with_archive(|ledger| self.views.set_names(ledger, names))
+    }
+
+    /// Like [`Node::set_opened_names`], for sealed places and texts with their tokens.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn add_opened_texts(&self, texts: &[(String, SealedText)]) -> Result<BTreeSet<Subject>> {
+        self.read_with_archive(|ledger| self.views.add_texts(ledger, texts))
+    }
+
+    /// How many of them the views have.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn opened_text_count(&self) -> Result<u32> {
+        self.views.text_count()
     }
 
     /// Removes names that are no longer shown from the bytes of the views.

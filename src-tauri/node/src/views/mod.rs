@@ -13,6 +13,7 @@ mod journey;
 mod links;
 pub mod names;
 mod offers;
+mod opened_texts;
 mod order;
 mod outbox;
 mod participants;

@@ -1,5 +1,6 @@
 //! Lays the sealed names that were opened to this firm over the rows, so that tables, sorting and search show them.
 
+use super::opened_texts;
 use crate::error::Result;
 use crate::store::{Sql, hash_prefix};
 use ledger::{Record, Subject};
@@ -7,6 +8,7 @@ use rusqlite::Connection;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use systems::parties::sealed::{has_sealed_name, is_sealed_partner, with_name};
+use systems::sealed_texts;
 use systems::shared::goods::LocalText;
 use systems::view::Row;
 use systems::{Entry, Lookup, State};
@@ -40,7 +42,7 @@ pub fn named_state(views: &Connection, subject: &Subject, state: Arc<State>) -> 
     })
 }
 
-/// The row of a subject, with its own opened name and number.
+/// The row of a subject, with its own opened name, number and places.
 pub fn named_row(
     views: &Connection,
     subject: &Subject,
@@ -48,8 +50,9 @@ pub fn named_row(
     last: &Record,
     lookup: &Lookup<'_>,
 ) -> Result<Row> {
+    let state = named_state(views, subject, Arc::clone(&entry.state))?;
     let entry = Entry {
-        state: named_state(views, subject, Arc::clone(&entry.state))?,
+        state: sealed_texts::open_state(state, |token| opened_texts::find(views, token))?,
         ..*entry
     };
     let mut row = systems::view::row(subject, &entry, last, lookup);
@@ -82,9 +85,9 @@ pub fn firm_column(firm: &Subject) -> i64 {
     hash_prefix(&firm.index_key())
 }
 
-/// The subjects whose rows show a firm with a sealed name. A collision of prefixes only adds rows to be rewritten.
-pub fn rows_showing(views: &Connection, firm: &Subject) -> Result<Vec<Subject>> {
+/// The subjects whose rows show a sealed name or text, by its column. A collision of prefixes only adds rows to be rewritten.
+pub fn rows_showing(views: &Connection, column: i64) -> Result<Vec<Subject>> {
     let sql = "SELECT subject FROM shown JOIN rows USING(id) WHERE firm = ?1";
-    let found: Vec<String> = views.query_column(sql, [firm_column(firm)])?;
+    let found: Vec<String> = views.query_column(sql, [column])?;
     Ok(found.iter().filter_map(|subject| subject.parse().ok()).collect())
 }

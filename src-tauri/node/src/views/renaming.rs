@@ -3,14 +3,15 @@
 use super::names::{self, OpenedName};
 use super::rows::RowWriter;
 use super::writer::{BUSY_TIMEOUT, UNCONFIRMED_ROWS, note_rewritten};
-use super::{VIEWS_FILE, Views, text_index};
+use super::{VIEWS_FILE, Views, opened_texts, text_index};
 use crate::error::Result;
 use crate::inputs::{self, Input};
 use crate::store::scrub::scrub;
-use crate::store::{Store, open_writer};
+use crate::store::{Sql, Store, open_writer};
 use ledger::Subject;
 use rusqlite::TransactionBehavior;
 use std::collections::BTreeSet;
+use systems::sealed_texts::SealedText;
 
 impl Views {
     /// The opened name of a subject.
@@ -25,7 +26,7 @@ impl Views {
             let mut stale = BTreeSet::new();
             for (subject, name) in names {
                 if names::set_name(views, subject, name.as_ref())? {
-                    stale.extend(names::rows_showing(views, subject)?);
+                    stale.extend(names::rows_showing(views, names::firm_column(subject))?);
                     stale.insert(subject.clone());
                     note_rewritten(views, UNCONFIRMED_ROWS)?;
                 }
@@ -33,6 +34,27 @@ impl Views {
             RowWriter::new(views, ledger).rewrite(stale.clone())?;
             Ok(stale)
         })
+    }
+
+    /// Stores texts with their tokens and rewrites the rows that show them. Returns the subjects of those rows.
+    pub fn add_texts(&self, ledger: &Store, texts: &[(String, SealedText)]) -> Result<BTreeSet<Subject>> {
+        self.write(|views| {
+            let mut stale = BTreeSet::new();
+            for (token, text) in texts {
+                if opened_texts::insert(views, token, text)? {
+                    stale.extend(names::rows_showing(views, opened_texts::shown_column(token))?);
+                }
+            }
+            note_rewritten(views, UNCONFIRMED_ROWS)?;
+            RowWriter::new(views, ledger).rewrite(stale.clone())?;
+            Ok(stale)
+        })
+    }
+
+    /// The number of opened texts.
+    pub fn text_count(&self) -> Result<u32> {
+        let sql = "SELECT count(*) FROM opened_texts";
+        self.read_unindexed(|views| Ok(views.query_optional(sql, [])?.unwrap_or_default()))
     }
 
     /// Rewrites the rows of these subjects.

@@ -5,7 +5,10 @@ use super::row_groups::{self, GroupKey};
 use super::terms::{join_languages, search_text};
 use super::text_search::{self, SearchText};
 use super::writer::note_rewritten;
-use super::{chips, deliveries, disclosed, links, names, offers, participants, recalls, shipments, stored_row, words};
+use super::{
+    chips, deliveries, disclosed, links, names, offers, opened_texts, participants, recalls, shipments, stored_row,
+    words,
+};
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
 use ledger::{Hash, Record, Subject};
@@ -19,6 +22,7 @@ use systems::logistics::summary;
 use systems::marketplace::state::{OrderState, ShipmentId};
 use systems::parties::sealed::{has_sealed_name, is_sealed_partner};
 use systems::projection::DisclosedGoods;
+use systems::sealed_texts::{self, SealedText};
 use systems::shared::goods::PartyRef;
 use systems::shared::reservation::expand;
 use systems::view::{Row, has_generated_number, is_fully_packed, name_of, packing_of};
@@ -56,8 +60,8 @@ pub struct RowWriter<'a> {
     state_cache: RefCell<StateCache>,
     /// Cache of the states whose names are sealed, with the opened names.
     named_cache: RefCell<HashMap<Subject, Arc<State>, lru::DefaultHasher>>,
-    /// Firms that the current row shows and whose names are sealed.
-    sealed: RefCell<BTreeSet<Subject>>,
+    /// The sealed names and texts that the current row shows, as the table `shown` has them.
+    sealed: RefCell<BTreeSet<i64>>,
     /// Subjects that the current row refers to and that are not stored locally.
     missing: RefCell<BTreeSet<Subject>>,
     /// Subjects whose rows are out of date because a recall began or ended elsewhere.
@@ -247,12 +251,21 @@ impl<'a> RowWriter<'a> {
         if !has_sealed_name(&found) {
             return Some(found);
         }
-        self.sealed.borrow_mut().insert(subject.clone());
+        self.sealed.borrow_mut().insert(names::firm_column(subject));
         let mut cache = self.named_cache.borrow_mut();
         if !cache.contains_key(subject) {
             cache.insert(subject.clone(), names::named_state(self.views, subject, found).ok()?);
         }
         cache.get(subject).cloned()
+    }
+
+    /// The text behind a token. The current row is rewritten if it is opened later.
+    fn opened_text(&self, token: &str) -> Result<Option<SealedText>> {
+        let found = opened_texts::find(self.views, token)?;
+        if found.is_none() {
+            self.sealed.borrow_mut().insert(opened_texts::shown_column(token));
+        }
+        Ok(found)
     }
 
     /// Subjects whose rows refer to a touched subject that was amended, or was missing when they were written. A light
@@ -262,7 +275,7 @@ impl<'a> RowWriter<'a> {
         for (subject, (_, last)) in touched {
             // An unlisted firm may have published its name.
             if last.kind().as_str() == KindId::Updated.text() {
-                referring.extend(names::rows_showing(self.views, subject)?);
+                referring.extend(names::rows_showing(self.views, names::firm_column(subject))?);
             }
             // The sides may have settled a claim that is before a third party.
             if subject.as_str().starts_with("contract:")
@@ -425,6 +438,8 @@ impl<'a> RowWriter<'a> {
     fn write_row(&self, subject: &Subject, entry: &Entry, last: &Record) -> Result<Option<SearchText>> {
         self.missing.borrow_mut().clear();
         self.sealed.borrow_mut().clear();
+        let state = sealed_texts::open_state(Arc::clone(&entry.state), |token| self.opened_text(token))?;
+        let entry = &Entry { state, ..*entry };
         let existing = self.existing_row(subject)?;
         self.link_sources(subject, &entry.state, existing.is_none())?;
         self.link_reserved(&entry.state)?;
@@ -596,8 +611,8 @@ impl<'a> RowWriter<'a> {
             let sql = "INSERT OR IGNORE INTO awaited(missing, subject) VALUES(?1, ?2)";
             self.views.execute_cached(sql, [missing.as_str(), subject.as_str()])?;
         }
-        for firm in &*self.sealed.borrow() {
-            self.newly_shown.borrow_mut().push((names::firm_column(firm), id));
+        for column in &*self.sealed.borrow() {
+            self.newly_shown.borrow_mut().push((*column, id));
         }
         Ok(())
     }
@@ -623,6 +638,8 @@ impl<'a> RowWriter<'a> {
         let counted: Option<Option<u32>> = self
             .views
             .query_optional("SELECT packages FROM counts WHERE shipment = ?1", [&row.subject])?;
+        let open = |body: &mut Payload| sealed_texts::open(body, |token| self.opened_text(token));
+        bodies.iter_mut().try_for_each(open)?;
         summary::summarise(row, shipment, &bodies, counted.flatten());
         if shipment.version.is_none() {
             match (only, journey.replanned) {
@@ -630,6 +647,7 @@ impl<'a> RowWriter<'a> {
                 (None, Some(plan)) => bodies.extend(self.body_of(&plan)?),
                 (None, None) => bodies.extend(self.creating_payload(subject)?),
             }
+            bodies.last_mut().map_or(Ok(()), open)?;
         }
         let parties = [&shipment.consignor, &shipment.consignee].map(|who| match who {
             PartyRef::Party(party) => Subject::party(party),

@@ -60,7 +60,9 @@ CREATE INDEX backed_offer ON backed(offer);
 CREATE INDEX backed_evidence ON backed(evidence);
 -- The sealed names that were opened to this firm. The app derives them from its private fields.
 CREATE TABLE opened(subject TEXT PRIMARY KEY, name TEXT NOT NULL) WITHOUT ROWID;
--- The rows that show a party or partner whose name is sealed, by the first bytes of its index key.
+-- Likewise the sealed places and texts.
+CREATE TABLE opened_texts(token TEXT PRIMARY KEY, text TEXT NOT NULL) WITHOUT ROWID;
+-- The rows that show a sealed name or text, by the first bytes of the firm's index key or of the token's hash.
 CREATE TABLE shown(firm INTEGER NOT NULL, id INTEGER NOT NULL, PRIMARY KEY(firm, id)) WITHOUT ROWID;
 -- The search texts (text_search.rs): a line for each id of a block, empty for those of other types.
 CREATE TABLE texts(type TEXT NOT NULL, block INTEGER NOT NULL, lines TEXT NOT NULL, UNIQUE(type, block));

@@ -18,6 +18,8 @@ const GENERIC_KEYS: &str =
 /// Keys of words that may precede or follow a town's name.
 const TOWN_PREFIXES: [&str; 3] = ["portof", "flughafen", "hafen"];
 const TOWN_SUFFIXES: &str = "port terminal station airport flughafen hafen 国际港 口岸 机场 港 站 市";
+/// A house number has fewer.
+const MIN_POSTAL_DIGITS: usize = 4;
 const SEPARATORS: [char; 7] = [',', '，', '(', ')', '（', '）', '/'];
 /// Several places have the name.
 pub const PLACE_AMBIGUOUS: &str = "import.place-ambiguous";
@@ -150,11 +152,43 @@ fn place_by_airport(name: &str, parts: &[&str], country: Option<&str>) -> Option
     Some((place, (!entry.is_trade_place()).then_some("import.place-airport")))
 }
 
+/// What may be the town of a postal address: the words after a postal code, those before one at the end, and the city
+/// or county of a Chinese address, which runs from large to small.
+fn towns_of_address<'a>(parts: &'a [&str]) -> impl Iterator<Item = String> + 'a {
+    let digits = |word: &str| word.chars().filter(char::is_ascii_digit).count();
+    parts.iter().enumerate().rev().filter_map(move |(index, part)| {
+        if let Some((before, _)) = part.split_once(['市', '县']) {
+            return before.rsplit(['省', ' ']).next().map(str::to_owned);
+        }
+        let words: Vec<&str> = part.split_whitespace().collect();
+        let postal_code = words.iter().rposition(|word| digits(word) >= MIN_POSTAL_DIGITS);
+        match postal_code.map(|at| &words[at + 1..]) {
+            Some(after) if !after.is_empty() => Some(after.join(" ")),
+            // `London SW1A 1AA`. The first part is a street or a name.
+            _ if index > 0 && digits(part) > 1 => {
+                let before = words.iter().copied().take_while(|word| digits(word) == 0);
+                Some(before.collect::<Vec<_>>().join(" ")).filter(|town| !town.is_empty())
+            }
+            _ => None,
+        }
+    })
+}
+
+/// The town of a firm's address, if the gazetteer knows just one of that name in its country.
+pub fn town_in(address: &str, country: &str) -> Option<Place> {
+    let parts: Vec<&str> = address.split(SEPARATORS).flat_map(str::lines).map(str::trim).collect();
+    match candidate_locations(address, &parts, Some(country)).0[..] {
+        [entry] => Some(entry.to_place()),
+        _ => None,
+    }
+}
+
 /// The keys under which a text may name a town, the most literal first.
 fn town_keys(name: &str, parts: &[&str], country: Option<&str>) -> Vec<String> {
     let mut keys = vec![spelling_key(name)];
     let towns = parts.iter().filter(|part| countries::parse_exact(part).is_none());
     keys.extend(towns.map(|part| spelling_key(part)));
+    keys.extend(towns_of_address(parts).map(|town| spelling_key(&town)));
     if country.is_some() && parts.len() == 1 {
         // `Ludwigshafen Germany`, `德国杜伊斯堡`
         keys.extend(tokenize(name).split_last().map(|(_, before)| before.concat()));
@@ -254,6 +288,8 @@ mod tests {
         let cases = [
             ("Xi'an", "CN CNXIA"), ("西安", "CN CNXIA"), ("XIAN", "CN CNXIA"), ("西安国际港", "CN CNXIA"),
             ("Khorgos", "CN CNHRS"), ("Horgos, Kazakhstan", "KZ KZHOR"), ("Malaszewicze", "PL PLMAA"),
+            ("Am Sandtorkai 41, 20457 Hamburg, Germany", "DE DEHAM"), ("Ruhrorter Straße 187 47119 Duisburg", "DE DEDUI"),
+            ("浙江省宁波市鄞州区中山路1号", "CN CNNBO"), ("12 High Street, London SW1A 1AA", "GB GBLON"), ("Lindenweg 3", ""),
             ("Dostyk", "KZ KZDOS"), ("Altynkol", "KZ"), ("宁波港", "CN CNNBO"), ("Port of Hamburg", "DE DEHAM"),
             ("Duisburg, Germany", "DE DEDUI"), ("Duisburg Germany", "DE DEDUI"), ("德国杜伊斯堡", "DE DEDUI"),
             ("Hamburg (DEHAM)", "DE DEHAM"), ("dedui", "DE DEDUI"), ("CN CGQ", "CN CNCGQ"), ("Muenchen", "DE DEMUC"),

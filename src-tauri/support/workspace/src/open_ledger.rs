@@ -2,6 +2,7 @@
 
 use crate::hooks::Systems;
 use crate::listeners::Listeners;
+use crate::records::texts;
 use crate::{keys, shifted_clock};
 use base::background::BackgroundTask;
 use base::error::Result;
@@ -204,8 +205,9 @@ impl Workspace {
         entry.map(|entry| self.named_state(subject, entry.state)).transpose()
     }
 
-    /// Fills in a sealed name: the opened one, or else the neutral one.
+    /// Fills in a sealed name: the opened one, or else the neutral one. Opens sealed places and labels.
     pub fn named_state(&self, subject: &Subject, state: Arc<systems::State>) -> Result<Arc<systems::State>> {
+        let state = texts::open_state(self, state)?;
         if !sealed::has_sealed_name(&state) {
             return Ok(state);
         }

@@ -1,4 +1,4 @@
-//! Determines who needs which sealed profiles once a record is signed (`docs/protocol.md`, section 27).
+//! Determines who needs which sealed profiles and texts once a record is signed (`docs/protocol.md`, section 27).
 //!
 //! Only a firm's own records introduce it. Otherwise anybody could learn an unlisted name by sending an enquiry.
 
@@ -7,8 +7,8 @@ use crate::shared::context::{Lookup, type_of};
 use crate::shared::disclosure::resolve_party;
 use crate::shared::goods::PartyRef;
 use crate::shared::state_parts::subject_of;
-use crate::{Payload, State};
-use ledger::{Party, Subject};
+use crate::{Payload, State, access};
+use ledger::{Party, Record, Subject};
 
 /// A profile that the author of a record opens to another firm.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -49,14 +49,9 @@ pub fn introductions(payload: &Payload, author: &Party, lookup: &Lookup<'_>) -> 
             contacts: contacts && subject_of(end).owner() == Some(*author),
         }));
     }
-    let referral = match payload {
-        Payload::ClaimReferred(record) => Some((record.against, record.third_party)),
-        Payload::EntryContested(record) => record.third_party.map(|third| (record.against, third)),
-        _ => None,
-    };
-    found.extend(referral.map(|(against, third)| Introduction {
+    found.extend(referral(payload).map(|(against, reader)| Introduction {
         profile: Subject::party(&against),
-        reader: third.party,
+        reader,
         contacts: false,
     }));
     if let Payload::PartnerLinked(linked) = payload {
@@ -72,6 +67,36 @@ pub fn introductions(payload: &Payload, author: &Party, lookup: &Lookup<'_>) -> 
     }));
     found.retain(|one| one.reader != *author && one.profile.owner() != Some(one.reader));
     found
+}
+
+/// The firms that read a subject's sealed texts because of this record. `lookup` returns the states after it.
+#[must_use]
+pub fn text_readers(record: &Record, payload: &Payload, lookup: &Lookup<'_>) -> Vec<(Subject, Party)> {
+    let mut found = Vec::new();
+    // A credit file has the records of all its firm's deals.
+    for subject in record.subjects().iter().filter(|subject| !crate::is_sink(subject)) {
+        let named = lookup(subject).map(|state| access::named_in(subject, &state, lookup));
+        found.extend(named.into_iter().flatten().map(|reader| (subject.clone(), reader)));
+    }
+    if let Some((shipment, reader, _)) = handler_of_goods(payload, record.subjects(), lookup) {
+        found.push((shipment, reader));
+    }
+    // A third party reads the contract, which has the records of its order and shipments.
+    if let Some((_, third_party)) = referral(payload) {
+        let named = record.subjects().iter().chain(record.reads());
+        let contracts = named.filter(|subject| type_of(subject) == "contract");
+        found.extend(contracts.map(|contract| (contract.clone(), third_party)));
+    }
+    found
+}
+
+/// The firm against which a record brings a dispute before a third party, and that party.
+fn referral(payload: &Payload) -> Option<(Party, Party)> {
+    match payload {
+        Payload::ClaimReferred(record) => Some((record.against, record.third_party.party)),
+        Payload::EntryContested(record) => record.third_party.map(|third| (record.against, third.party)),
+        _ => None,
+    }
 }
 
 /// Whether a record turns down what another firm proposed.

@@ -5,6 +5,7 @@ use super::{
     AttestedContent, AttestedEvent, AttestedPlace, AttestedShipment, Committed, NoticeKind, Projector, Result,
 };
 use crate::logistics::records::{CorrectionReason, Package};
+use crate::sealed_texts::is_token;
 use crate::shared::corrections::void_pairs;
 use crate::shared::goods::{EventTime, PartyRef, Place, Quantity};
 use crate::shared::state_parts::StoredPlace;
@@ -81,7 +82,7 @@ impl Projector<'_> {
     fn place(&self, place: &StoredPlace) -> AttestedPlace {
         AttestedPlace {
             locode: place.locode.clone(),
-            name: self.reader.is_some().then(|| place.name.clone()),
+            name: (self.reader.is_some() && !is_token(&place.name)).then(|| place.name.clone()),
         }
     }
 

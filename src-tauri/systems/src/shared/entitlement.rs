@@ -1,6 +1,7 @@
 //! Determines which of a firm's private fields and messages a device may read, from its mandate (section 24 of
 //! `docs/protocol.md`).
 
+use crate::sealed_texts::TEXTS_FIELD;
 use ledger::Kind;
 
 /// The scope of prices and amounts.
@@ -12,11 +13,14 @@ const GOODS_SYSTEMS: [&str; 2] = ["logistics", "supply-chain"];
 /// Private fields that hold money, in whichever record.
 const MONEY_FIELDS: [&str; 3] = ["amount", "freight", "prices"];
 
-/// The scope of a private field: its record's system, unless it holds money.
+/// The scope of a private field: its record's system, unless it holds money. Every device reads the sealed texts, as it
+/// reads the records that they are part of.
 #[must_use]
 pub fn field_scope<'a>(kind: &'a Kind, name: &str) -> &'a str {
     if MONEY_FIELDS.contains(&name) {
         PRICES_SCOPE
+    } else if name == TEXTS_FIELD {
+        "parties"
     } else {
         kind.system()
     }

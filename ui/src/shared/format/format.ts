@@ -3,6 +3,7 @@
 import { useMemo } from "react";
 import { useTranslation } from "react-i18next";
 import type { EventTime, LocalText, Money, PartyRef, Place, Quantity, Row } from "../../api/generated";
+import { isToken } from "../../verify/page/values";
 import { currentTime } from "../time/clock";
 import { DAY_MS } from "../time/day";
 import { asDateOnly, firmDay, firmWallTime, utcOffset } from "../time/zones";
@@ -67,18 +68,21 @@ function nameInUserScript(name: string, language: string): string {
   return (language === "zh" ? match?.[2] : match?.[1]) ?? name;
 }
 
-function placeFormats(language: string) {
+function placeFormats(language: string, notOpened: string) {
   // Where only the country is known, the record has its English name.
   const asCountry = ({ name, country }: Place) =>
     country && /^[A-Z]{2}$/.test(country) && regionNames("en").of(country) === name
       ? regionNames(language).of(country)
       : undefined;
   const town = (place: Place) =>
-    findTradePlace(place.locode)?.name[language as "en"] ?? asCountry(place) ?? nameInUserScript(place.name, language);
+    findTradePlace(place.locode)?.name[language as "en"] ??
+    asCountry(place) ??
+    (isToken(place.name) ? notOpened : nameInUserScript(place.name, language));
   return {
     localPart: (name: string) => nameInUserScript(name, language),
     town,
     place(place: Place) {
+      if (isToken(place.name)) return place.locode ? `${town(place)} (${place.locode})` : notOpened;
       if (!place.locode) return asCountry(place) ?? place.name;
       const known = findTradePlace(place.locode);
       const own = town(place);
@@ -233,7 +237,10 @@ export function useFormats(): Formats {
     };
     return {
       language,
-      local: (text) => localText(text, language),
+      local(text) {
+        const chosen = localText(text, language);
+        return isToken(chosen) ? t("records.not-opened") : chosen;
+      },
       values: (source) => ({
         ...(source.values as Record<string, string>),
         ...Object.fromEntries(
@@ -252,7 +259,7 @@ export function useFormats(): Formats {
       },
       share: (points) => numberFormat(tag, { style: "percent", maximumFractionDigits: 2 }).format(points / 10_000),
       mass: (grams) => `${numberFormat(tag, { maximumFractionDigits: 3 }).format(grams / 1000)} kg`,
-      ...placeFormats(language),
+      ...placeFormats(language, t("records.not-opened")),
       country,
       pair: (name, value) => `${name}${language === "zh" ? "：" : ": "}${value}`,
       list: (names) => listFormat(tag).format(names),

@@ -18,6 +18,7 @@ import type {
 } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Digits, Facts, Link, Mono, Subline } from "../../components/Blocks";
+import { isToken } from "../../verify/page/values";
 import { TariffCode } from "../customs/Tariff";
 import type { Field, Form } from "../form/spec";
 import { displayNumber, type Formats, idOf, joinParts, nameOf, useFormats, useLocale } from "../format/format";
@@ -159,6 +160,7 @@ function TextValue({
 }) {
   const { t, i18n } = useTranslation();
   const { f } = useLocale();
+  if (isToken(text)) return <span title={text}>{t("records.not-opened")}</span>;
   if ((name === "note" || name === "remark") && noteText(t, text) !== text) return <>{noteText(t, text)}</>;
   if (name === "key" || name === "node") return <Mono>{text}</Mono>;
   // Show the full key, since a user who votes on or links a company must compare all of it.

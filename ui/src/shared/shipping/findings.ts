@@ -1,6 +1,7 @@
 // Translates the notes that the core signs for the findings of a receipt, in whichever language it has worded them.
 
 import type { TFunction } from "i18next";
+import { isToken } from "../../verify/page/values";
 
 const FILES = import.meta.glob<string>("../../../../locales/*/shipping/receiving.json", {
   eager: true,
@@ -22,6 +23,7 @@ const PATTERNS = Object.values(FILES)
 
 /** A finding in the reader's language. What a person has written stays as it is. */
 export function noteText(t: TFunction, note: string): string {
+  if (isToken(note)) return t("records.not-opened");
   for (const { key, pattern } of PATTERNS) {
     const found = pattern.exec(note);
     if (found) return t(key, { ...found.groups });

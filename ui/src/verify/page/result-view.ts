@@ -13,6 +13,7 @@ import { columnsView, goodsCards, type Passport } from "../passport/view";
 import { answerFile, answerUnshown, type LedgerKnowledge } from "./answer";
 import { correctionsIn } from "./corrections";
 import { numberOf } from "./evidence-index";
+import { withOpenedTexts } from "./sealed-texts";
 import { factsOf } from "./facts";
 import { companyName, countryName, placeText, quantityText } from "./format";
 import type { Translator } from "./i18n";
@@ -112,7 +113,8 @@ export function resultOf(i18n: Translator, file: CheckedFile, extras: Extras = {
   if (report.verdict !== "accepted" && report.verdict !== "consistent") return refusal(i18n, file, extras.pdf);
   if (evidence === null) return withoutEvidence(i18n, extras.ledger ?? { recalls: [], isRecalledSince: false });
   const translator = new PassportTranslator(i18n.language);
-  const goods = new VerifiedGoods(evidence, report, factsOf(evidence), extras.ledger?.recalls);
+  const opened = withOpenedTexts(evidence);
+  const goods = new VerifiedGoods(opened, report, factsOf(opened), extras.ledger?.recalls);
   const journey = journeyOf(goods);
   const data = withPlaceNames(extras.data ?? {}, goods, journey);
   const view = { translator, goods, data, recorded: recordedFacts(i18n, goods, journey) };

@@ -23,7 +23,13 @@ export function toJson(value: unknown): Json {
   return new Map(Object.entries(value).map(([name, member]) => [name, toJson(member)]));
 }
 
-export const asText = (value: Json): string | null => (typeof value === "string" && value !== "" ? value : null);
+/** Whether a value stands for a sealed place or text. */
+export const isToken = (value: unknown): value is `sealed:${string}` =>
+  typeof value === "string" && /^sealed:[0-9a-f]{40}$/.test(value);
+
+/** A text that the file does not open is as good as none. */
+export const asText = (value: Json): string | null =>
+  typeof value === "string" && value !== "" && !isToken(value) ? value : null;
 export const asList = (value: Json): readonly Json[] => (isArray(value) ? value : []);
 
 export function asLocalText(value: Json): LocalText | null {

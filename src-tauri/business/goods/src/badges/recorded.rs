@@ -117,7 +117,7 @@ fn history(workspace: &Workspace, about: &Subject) -> Result<Vec<DecodedRecord>>
     let mut records = Vec::new();
     for stored in workspace.node.history_of_kinds(about, &KINDS)? {
         pending.retain(|one| one.stored.record.id() != stored.record.id());
-        records.push(timeline::decode(stored)?);
+        records.push(timeline::decode(workspace, stored)?);
     }
     records.extend(pending);
     Ok(records)

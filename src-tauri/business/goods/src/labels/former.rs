@@ -130,7 +130,7 @@ pub(crate) fn owners(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<
     let mut owners = read(workspace, goods)?.owners;
     if owners.is_empty()
         && let Some(first) = workspace.node.history(goods, 0, 1)?.pop()
-        && let Some(provenance) = timeline::decode(first)?.payload.provenance()
+        && let Some(provenance) = timeline::decode(workspace, first)?.payload.provenance()
         && goods.owner() == Some(workspace.party())
         && let Some(file) = BlobStore::in_folder(workspace.data_path()).get(&provenance.evidence)?
     {

@@ -281,7 +281,7 @@ fn trace_node(workspace: &Workspace, subject: &Subject, step: i32) -> Result<Tra
         _ => return Ok(node),
     };
     let founding = workspace.node.creation(subject)?;
-    let founding = Vec::from_iter(founding.map(timeline::decode).transpose()?);
+    let founding = Vec::from_iter(founding.map(|stored| timeline::decode(workspace, stored)).transpose()?);
     let founding = corrected::apply(workspace, founding)?
         .pop()
         .map(|decoded| decoded.payload);

@@ -19,9 +19,11 @@ use ledger::{Anchor, Evidence, Hash, Report, Subject, Time, Trust};
 use node::NodeError;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use std::convert::Infallible;
 use std::sync::Arc;
 use systems::parties::sealed;
 use systems::projection::AttestedFacts;
+use systems::sealed_texts;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::view::RecallView;
@@ -34,6 +36,7 @@ use workspace::query::evidence::with_names;
 use workspace::query::timeline::{self, Backlinks};
 use workspace::query::{disclosed, disclosures, names, recalls};
 use workspace::records::subjects::parse_payload;
+use workspace::records::texts;
 use workspace::records::{private, profiles};
 use workspace::signing::types::TimelineEntry;
 
@@ -261,7 +264,16 @@ fn build_contract_view(evidence: &Evidence, entry: &Entry, lookup: &Lookup<'_>) 
         })
     });
     let committed: Vec<CommittedRecord<'_>> = committed.collect::<Option<_>>()?;
-    systems::view::contract_view(about, entry, &committed, evidence.head.time, lookup)
+    let opened = texts::listed_in(&evidence.openings);
+    let find = |token: &str| Ok::<_, Infallible>(opened.get(token).cloned());
+    let Ok(state) = sealed_texts::open_state(Arc::clone(&entry.state), find);
+    systems::view::contract_view(
+        about,
+        &Entry { state, ..*entry },
+        &committed,
+        evidence.head.time,
+        lookup,
+    )
 }
 
 /// Parses the evidence only if it passed every check; otherwise none of it can be trusted.
@@ -357,10 +369,11 @@ fn witnessed_time(evidence: &Evidence, shown: &ShownRecord) -> Option<Time> {
 }
 
 fn parse_payloads(evidence: &Evidence) -> impl Iterator<Item = (&ShownRecord, Payload)> {
-    evidence.records.iter().filter_map(|shown| {
-        Payload::parse(shown.record.kind(), shown.record.body_json())
-            .ok()
-            .map(|payload| (shown, payload))
+    let opened = texts::listed_in(&evidence.openings);
+    evidence.records.iter().filter_map(move |shown| {
+        let mut payload = parse_payload(&shown.record)?;
+        let Ok(()) = sealed_texts::open(&mut payload, |token| Ok::<_, Infallible>(opened.get(token).cloned()));
+        Some((shown, payload))
     })
 }
 

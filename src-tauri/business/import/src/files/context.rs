@@ -10,7 +10,6 @@ use super::partners::matching::PartnerDirectory;
 use super::products::creation::NEW_PRODUCT;
 use super::products::similar::{SIMILAR_PRODUCT, topic_and_choices};
 use super::rows::{Remark, RowParser};
-use super::shipments::streets;
 use super::types::{ImportNote, ImportQuestion, ImportReport};
 use super::{Catalog, ImportFile, Match, notes, questions};
 use base::convert::in_language;
@@ -236,13 +235,9 @@ impl<'a> Context<'a> {
 
     /// The town in a firm's address, else its country by the English name, which pages and papers translate.
     pub(super) fn seat_of(&self, address: Option<&str>, country: &str) -> Option<Place> {
-        let town = address.and_then(streets::town_of_address);
-        let town = town.filter(|town| town.contains(char::is_alphabetic));
-        let town = town.map(|town| places::parse(&town, false).0);
+        let town = address.and_then(|address| places::town_in(address, country));
         let name = systems::shared::places::country_name(country)?;
-        let mut place = town
-            .filter(|town| town.country.as_deref().is_none_or(|found| found == country))
-            .unwrap_or_else(|| places::unlisted_place(in_language(&name, Language::En), None));
+        let mut place = town.unwrap_or_else(|| places::unlisted_place(in_language(&name, Language::En), None));
         place.country = Some(country.to_owned());
         Some(place)
     }

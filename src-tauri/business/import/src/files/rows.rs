@@ -8,7 +8,7 @@ use super::products::prices::RowPrice;
 use super::products::product;
 use super::shipments::actual_dates::JobProgress;
 use super::shipments::container_lines;
-use super::shipments::{shipment, streets};
+use super::shipments::shipment;
 use super::survey::{Survey, VariantGroups};
 use super::types::{CorrectedCell, ImportOptions};
 use super::values::conventions::Conventions;
@@ -227,7 +227,7 @@ impl<'a> SheetReader<'a> {
             row.apply_correction(&cell.field, &cell.value);
         }
         if self.sheet == SheetKind::Shipments {
-            row.seal_addresses();
+            row.keep_long_addresses();
             row.fill_ends_from_ports();
         }
         row
@@ -428,15 +428,11 @@ impl<'a> RowParser<'a> {
         }
     }
 
-    /// Leaves only the town of a street address in a place, and moves the whole text to a private field.
-    fn seal_addresses(&mut self) {
+    /// Keeps the whole of an address that is too long for a place's name.
+    fn keep_long_addresses(&mut self) {
         for (place, private) in [("from", "from_address"), ("to", "to_address")] {
-            let Some(cell) = self.cells.get(place).filter(|cell| !cell.broken) else {
-                continue;
-            };
-            if let Some(town) = streets::town_of_address(&cell.text) {
-                let address = cell.clone();
-                self.cells.insert(place, Cell::from_text(&town));
+            let is_long = |cell: &&Cell| !cell.broken && cell.text.chars().count() > formats::places::MAX_NAME_CHARS;
+            if let Some(address) = self.cells.get(place).filter(is_long).cloned() {
                 self.cells.entry(private).or_insert(address);
             }
         }

@@ -159,7 +159,9 @@ fn pending_pairs(workspace: &Workspace, outbox: &[Record]) -> BTreeSet<Subject> 
 /// The grants in a `grant:` subject, each with its status on the ledger.
 fn grants_in(workspace: &Workspace, pair: &Subject, outbox: &[Record]) -> Result<Vec<(GrantView, GrantStatus)>> {
     let stored = workspace.node.history(pair, 0, u32::MAX)?.into_iter();
-    let mut records = stored.map(timeline::decode).collect::<Result<Vec<_>>>()?;
+    let mut records = stored
+        .map(|stored| timeline::decode(workspace, stored))
+        .collect::<Result<Vec<_>>>()?;
     let fold = |records: &[DecodedRecord]| {
         let committed: Vec<_> = records.iter().map(DecodedRecord::as_committed).collect();
         let view = grants_view(pair, &committed, workspace.clock.now());

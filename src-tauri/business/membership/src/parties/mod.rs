@@ -26,7 +26,7 @@ use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningH
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
-use workspace::records::profiles;
+use workspace::records::{profiles, texts};
 use workspace::signing::types::SigningEffect;
 
 /// The parties system.
@@ -104,6 +104,7 @@ impl ReviewHooks for Parties {
 impl StorageHooks for Parties {
     fn on_open(&self, workspace: &Workspace) {
         warn_on_error("restore the sealed names", profiles::restore_names(workspace));
+        warn_on_error("restore the sealed texts", texts::restore_rows(workspace));
     }
 }
 

@@ -1,4 +1,4 @@
-//! Opens sealed profiles to the firms that need them, and erases persons from them (`docs/protocol.md`, section 27).
+//! Opens sealed profiles and texts to the firms that need them, and erases persons from them (`docs/protocol.md`, section 27).
 
 mod backups;
 pub mod calls;
@@ -9,6 +9,7 @@ mod mentions;
 mod receipts;
 mod sharing;
 pub mod statements;
+mod texts;
 pub mod types;
 
 pub use destroy::{damaged_erasures, discard_damaged_erasures};
@@ -36,8 +37,8 @@ const SCANS_PER_SAVE: u32 = 200;
 struct Progress {
     cursor: Option<RecordCursor>,
     unsaved_scans: u32,
-    /// The version of the exchange at which transport numbers were last collected.
-    numbers_read: Option<u64>,
+    /// The version of the exchange at which transport numbers and texts were last collected.
+    mail_read: Option<u64>,
     /// Mail that needs no further attention. All of it is examined again after a start, to no further effect.
     handled: BTreeSet<Hash>,
 }
@@ -48,7 +49,8 @@ type SharedProgress = Mutex<Progress>;
 pub fn on_signed(workspace: &Workspace, records: &[Record]) -> Result<()> {
     let progress = workspace.extension::<SharedProgress>();
     let _exclusive = progress.lock();
-    sharing::share_for(workspace, records)
+    sharing::share_for(workspace, records)?;
+    texts::share_for(workspace, records)
 }
 
 /// Finishes the erasures that a crash interrupted, and repeats those that a restore has undone.
@@ -73,9 +75,11 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
     receipts::receive(workspace, network, &mut progress.handled)?;
     sharing::receive(workspace, network, &mut progress.handled)?;
     let version = Some(network.exchange_version());
-    if progress.numbers_read != version {
+    if progress.mail_read != version {
         linked::receive(workspace, network, &mut progress.handled)?;
-        progress.numbers_read = version;
+        texts::receive(workspace, network, &mut progress.handled)?;
+        texts::store_awaited(workspace)?;
+        progress.mail_read = version;
     }
     profiles::refresh_names(workspace, &profiles::awaited_subjects(workspace), &[])?;
     scan_ledger(workspace, &mut progress)
@@ -101,6 +105,8 @@ fn scan_ledger(workspace: &Workspace, progress: &mut Progress) -> Result<()> {
     profiles::refresh_names(workspace, &changed, &[])?;
     sharing::share_for(workspace, &records)?;
     linked::share_for(workspace, &records)?;
+    texts::store_from(workspace, &records)?;
+    texts::share_for(workspace, &records)?;
     progress.cursor = Some(next);
     progress.unsaved_scans += u32::from(next != cursor);
     if !records.is_empty() || progress.unsaved_scans >= SCANS_PER_SAVE {

@@ -247,7 +247,7 @@ fn was_unpacked_since(pending: &PendingView<'_>, shipment: &Subject, time: Time)
         .node
         .history_of_kinds(shipment, &[KindId::LogisticsVoided])?
     {
-        records.push(timeline::decode(stored)?);
+        records.push(timeline::decode(pending.workspace, stored)?);
     }
     Ok(records
         .iter()

@@ -69,7 +69,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, listing: &ListingState) -> Res
     let node = &derivation.workspace.node;
     let mut latest = BTreeMap::new();
     for stored in node.history_of_kinds(derivation.subject, &[KindId::Reviewed])? {
-        let decoded = timeline::decode(stored)?;
+        let decoded = timeline::decode(derivation.workspace, stored)?;
         if let Payload::Reviewed(review) = &decoded.payload {
             latest.insert(*decoded.stored.record.party(), review.stars);
         }

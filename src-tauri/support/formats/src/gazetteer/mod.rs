@@ -174,6 +174,15 @@ fn entry_of(place: &Place) -> Option<GazetteerEntry> {
     found.pop().filter(|_| found.is_empty())
 }
 
+/// Whether a place's name is just that of a town, port or country, or its code.
+pub fn knows_name(place: &Place) -> bool {
+    let name = place.name.as_str();
+    !trade_places_named(name).is_empty()
+        || !by_official_name(name).is_empty()
+        || crate::countries::parse_exact(name).is_some()
+        || place.locode.as_deref() == Some(name)
+}
+
 /// Like [`country_of`], and also for a trade place that was only typed by name.
 pub fn known_country(place: &Place) -> Option<String> {
     let by_name = || Some(entry_of(place)?.country().to_owned());

@@ -2,7 +2,7 @@
 
 use crate::open_ledger::Workspace;
 use crate::records::subjects::parse_payload;
-use crate::records::{private, profiles};
+use crate::records::{private, profiles, texts};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Evidence, Opening, Record, Subject, Trust, Verdict};
 use node::Node;
@@ -32,7 +32,8 @@ pub fn build_named(workspace: &Workspace, subject: &Subject, openings: Vec<Openi
     with_names(workspace, file, |record| *record.party() == us)
 }
 
-/// Adds to full evidence the newest profile that we hold of each unlisted firm and partner whose record is `wanted`.
+/// Adds to full evidence the sealed texts that we hold, and the newest profile of each unlisted firm and partner whose
+/// record is `wanted`.
 pub fn with_names(workspace: &Workspace, bytes: Vec<u8>, wanted: impl Fn(&Record) -> bool) -> Result<Vec<u8>> {
     let mut file = Evidence::parse(&bytes).map_err(UserError::bad_reply)?;
     let mut newest = BTreeMap::new();
@@ -47,10 +48,14 @@ pub fn with_names(workspace: &Workspace, bytes: Vec<u8>, wanted: impl Fn(&Record
             newest.extend(profile.map(|opening| (subject.clone(), opening)));
         }
     }
-    if newest.is_empty() {
+    let mut added = Vec::from_iter(newest.into_values());
+    for shown in &file.records {
+        added.extend(texts::held_opening(workspace, &shown.record)?);
+    }
+    if added.is_empty() {
         return Ok(bytes);
     }
-    let openings = file.openings.drain(..).chain(newest.into_values());
+    let openings = file.openings.drain(..).chain(added);
     let sorted: BTreeMap<_, _> = openings.map(|one| ((one.record, one.name.clone()), one)).collect();
     file.openings = sorted.into_values().collect();
     file.to_bytes().map_err(UserError::bad_reply)

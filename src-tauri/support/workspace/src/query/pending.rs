@@ -5,6 +5,7 @@ use super::timeline::{self, DecodedRecord};
 use super::view_types::View;
 use super::{disclosed, views, voided};
 use crate::open_ledger::Workspace;
+use crate::records::texts;
 use base::error::Result;
 use ledger::{Record, Subject};
 use std::collections::BTreeMap;
@@ -120,7 +121,8 @@ impl<'a> PendingView<'a> {
         let pending = self.pending_entries()?.get(subject).cloned();
         let known = self.workspace.node.entry(subject)?;
         // An entry proved by evidence may be older than the one we have reached since.
-        Ok(known.into_iter().chain(pending).max_by_key(|entry| entry.count))
+        let newest = known.into_iter().chain(pending).max_by_key(|entry| entry.count);
+        newest.map(|entry| texts::open_entry(self.workspace, entry)).transpose()
     }
 
     /// Looks up a subject, with pending records applied if its type is one of `BILATERAL_TYPES`.
@@ -148,7 +150,10 @@ impl<'a> PendingView<'a> {
         let mut found = BTreeMap::new();
         for subject in subjects {
             let (entry, stored) = histories.remove(&subject).unzip();
-            let records = stored.into_iter().flatten().map(timeline::decode);
+            let records = stored
+                .into_iter()
+                .flatten()
+                .map(|stored| timeline::decode(self.workspace, stored));
             let mut records = records.collect::<Result<Vec<DecodedRecord>>>()?;
             let mut waiting = self.unconfirmed(&subject)?;
             waiting.retain(|new| {
@@ -162,6 +167,7 @@ impl<'a> PendingView<'a> {
                 self.entry(&subject)?
             };
             let Some(entry) = entry else { continue };
+            let entry = texts::open_entry(self.workspace, entry)?;
             let confirmed = records.len();
             records.extend(waiting);
             let shipment = PendingSubject::without_voids(&subject, entry, records, confirmed);
@@ -187,6 +193,7 @@ impl<'a> PendingView<'a> {
         if records.len() > confirmed {
             timeline::open_profiles(self.workspace, &mut records)?;
         }
+        let entry = texts::open_entry(self.workspace, entry)?;
         Ok(Some(PendingSubject::without_voids(subject, entry, records, confirmed)))
     }
 

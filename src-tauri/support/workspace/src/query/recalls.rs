@@ -29,7 +29,7 @@ pub fn direct_recalls(workspace: &Workspace, subject: &Subject) -> Result<Vec<Re
         let decoded = workspace
             .node
             .record(&recall.record)?
-            .map(timeline::decode)
+            .map(|stored| timeline::decode(workspace, stored))
             .transpose()?;
         found.extend(decoded.and_then(|decoded| recall_view(&decoded.as_committed())));
     }

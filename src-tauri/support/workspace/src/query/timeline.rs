@@ -4,7 +4,7 @@ use super::{clerks, names, voided};
 use crate::open_ledger::Workspace;
 use crate::reads::Lookups;
 use crate::records::compose::PrivateValues;
-use crate::records::{captured, parts, pieces, private, profiles};
+use crate::records::{captured, parts, pieces, private, profiles, texts};
 use crate::signing::types::TimelineEntry;
 use crate::{device, keys};
 use base::convert::saturating_u32;
@@ -13,6 +13,7 @@ use ledger::{Hash, Record, Subject};
 use node::{ATTACHMENT_PREFIX, StoredRecord};
 use std::collections::BTreeMap;
 use systems::parties::sealed::{self, PROFILE_FIELD};
+use systems::sealed_texts::TEXTS_FIELD;
 use systems::shared::entitlement::field_scope;
 use systems::shared::goods::LocalText;
 use systems::shared::reservation::{self, is_reservation};
@@ -62,15 +63,16 @@ impl DecodedRecord {
     }
 }
 
-/// Parses the body of a stored record.
-pub fn decode(stored: StoredRecord) -> Result<DecodedRecord> {
-    let payload = Payload::parse(stored.record.kind(), stored.record.body_json())?;
+/// Parses the body of a stored record, and opens its sealed texts.
+pub fn decode(workspace: &Workspace, stored: StoredRecord) -> Result<DecodedRecord> {
+    let mut payload = Payload::parse(stored.record.kind(), stored.record.body_json())?;
+    texts::open_record(workspace, &stored.record, &mut payload)?;
     Ok(DecodedRecord { stored, payload })
 }
 
 /// Like [`decode`], and joins a closing record with its parts.
 pub fn decode_whole(workspace: &Workspace, stored: StoredRecord) -> Result<DecodedRecord> {
-    let DecodedRecord { stored, payload } = decode(stored)?;
+    let DecodedRecord { stored, payload } = decode(workspace, stored)?;
     let payload = parts::join(workspace, payload, &[])?;
     Ok(DecodedRecord { stored, payload })
 }
@@ -135,7 +137,7 @@ fn fold_reservations(workspace: &Workspace, records: Vec<DecodedRecord>) -> Resu
         let at = folded.iter().rposition(|known| known.stored.record.id() == id);
         let at = at.unwrap_or(folded.len());
         if at == folded.len() {
-            folded.push(decode(closing)?);
+            folded.push(decode(workspace, closing)?);
         }
         reservation::join(&mut folded[at].payload, part);
     }
@@ -228,7 +230,8 @@ pub fn build_entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Tim
 
 /// Builds the entry of a local record that is signed but not yet in a block.
 pub fn unconfirmed_entry(workspace: &Workspace, record: &Record, payload: Payload) -> Result<TimelineEntry> {
-    let payload = parts::join(workspace, payload, &[])?;
+    let mut payload = parts::join(workspace, payload, &[])?;
+    texts::open_for_display(workspace, record, &mut payload)?;
     let mut entry = base_entry(record, payload, names::party_name(workspace, record.party())?);
     if !entry.committed.is_empty() {
         let mut fields = private::readable_fields(workspace, &record.id())?;
@@ -288,11 +291,12 @@ pub(crate) fn open_profiles(workspace: &Workspace, records: &mut [DecodedRecord]
 
 /// Builds an entry from the record alone, without ledger lookups.
 pub fn base_entry(record: &Record, payload: Payload, party_name: LocalText) -> TimelineEntry {
-    // Attached documents are listed separately.
+    // Attached documents are listed separately, and sealed texts are shown in their places.
     let committed = record
         .commits()
         .iter()
-        .filter(|commit| !commit.name.starts_with(ATTACHMENT_PREFIX) && !pieces::is_piece(&commit.name));
+        .filter(|commit| !commit.name.starts_with(ATTACHMENT_PREFIX) && !pieces::is_piece(&commit.name))
+        .filter(|commit| commit.name != TEXTS_FIELD);
     let committed = committed.map(|commit| (commit.name.clone(), commit.hash.to_string()));
     let committed: BTreeMap<String, String> = committed.collect();
     TimelineEntry {

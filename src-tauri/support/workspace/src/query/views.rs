@@ -6,6 +6,7 @@ use super::view_types::View;
 use super::{disclosed, names};
 use crate::open_ledger::Workspace;
 use crate::reads::Lookups;
+use crate::records::texts;
 use base::error::Result;
 use ledger::Subject;
 use systems::marketplace::state::ListingState;
@@ -38,6 +39,7 @@ pub fn build_view(
     records: &[DecodedRecord],
 ) -> Result<Option<View>> {
     let now = pending.workspace.clock.now();
+    let entry = &texts::open_entry(pending.workspace, entry.clone())?;
     let mut view = Lookups::run(|lookups| {
         view_of(subject, entry, records, now, |other| {
             lookups.value(pending.confirmed_or_new_state(other))
@@ -158,5 +160,8 @@ fn listing_history(
     } else {
         workspace.node.record(&listing.page)?
     };
-    page.into_iter().chain(newest).map(timeline::decode).collect()
+    page.into_iter()
+        .chain(newest)
+        .map(|stored| timeline::decode(workspace, stored))
+        .collect()
 }

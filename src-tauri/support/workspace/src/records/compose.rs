@@ -1,6 +1,8 @@
 //! Turns payloads into record drafts and signs them.
 
 use super::private;
+use super::sealing::{self, SignedForms};
+use super::subjects::parse_payload;
 use crate::open_ledger::{Identity, Workspace};
 use crate::reads::Lookups;
 use base::error::{ErrorCode, Result, UserError};
@@ -8,14 +10,16 @@ use formats::vat;
 use ledger::{Commitment, Hash, Opening, Party, Record, RecordDraft, SecretKey, Subject, Time};
 use node::{Clock, Keystore, Node};
 use parking_lot::MutexGuard;
-use serde_json::Value;
+use serde_json::{Value, json};
+use std::borrow::Cow;
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 use systems::parties::records::{Profile, Registered};
 use systems::parties::sealed;
+use systems::sealed_texts::{self, SealedText, TEXTS_FIELD};
 use systems::shared::{dating, stock};
-use systems::{Access, AccessSet, Alliance, BlockContext, Entry, Payload, State, Violation};
+use systems::{Access, AccessSet, Alliance, BlockContext, Entry, Payload, RuleSet, State, Violation};
 
 /// How long a signed record stays valid while unconfirmed: the 30 days that the protocol allows (section 3).
 const VALIDITY_MILLIS: i64 = ledger::limits::UNTIL_MILLIS;
@@ -31,6 +35,8 @@ pub struct Composer<'a> {
     alliance: Alliance,
     clock: &'a dyn Clock,
     node: &'a Node,
+    /// Where the sealed texts are kept; without it none is sealed.
+    workspace: Option<&'a Workspace>,
     pub(super) network: Hash,
     /// Subject states after the earlier drafts, which may have changed their subscribers.
     states: RefCell<HashMap<Subject, Arc<State>>>,
@@ -48,7 +54,10 @@ pub struct Composer<'a> {
 impl<'a> Composer<'a> {
     /// A composer on the workspace's current state.
     pub fn new(workspace: &'a Workspace) -> Self {
-        Self::for_node(&workspace.node, &*workspace.clock)
+        Self {
+            workspace: Some(workspace),
+            ..Self::for_node(&workspace.node, &*workspace.clock)
+        }
     }
 
     /// A composer on a node that has no workspace.
@@ -66,6 +75,7 @@ impl<'a> Composer<'a> {
             alliance,
             clock,
             node,
+            workspace: None,
             network: node.network(),
             states: RefCell::default(),
             absent: RefCell::default(),
@@ -196,7 +206,7 @@ impl<'a> Composer<'a> {
     }
 
     /// Drafts the record of `payload` by `party` at `claimed`, with commitments to its private fields. Also returns
-    /// their salts and values. A profile is sealed as its visibility says.
+    /// their salts and values. A profile is sealed as its visibility says, and so are unknown places and free text.
     pub fn draft_with_private(
         &mut self,
         party: &Party,
@@ -204,27 +214,56 @@ impl<'a> Composer<'a> {
         private: &PrivateValues,
         claimed: Time,
     ) -> Result<(RecordDraft, SaltedFields)> {
-        let split = match sealed::profile_of(payload) {
-            Some(profile) => {
-                let (sealed, fields) = sealed::seal(payload, party, self.alliance.rules, node::random()?)
-                    .map_err(|violation| profile_error(profile, violation))?;
-                Some((
-                    sealed,
-                    private.clone().into_iter().chain(fields).collect::<PrivateValues>(),
-                ))
-            }
-            None => None,
-        };
-        let (payload, private) = split.as_ref().map_or((payload, private), |(sealed, all)| (sealed, all));
+        let mut private = Cow::Borrowed(private);
+        let mut payload = payload.clone();
+        if let Some(profile) = sealed::profile_of(&payload) {
+            let (sealed, fields) = sealed::seal(&payload, party, self.alliance.rules, node::random()?)
+                .map_err(|violation| profile_error(profile, violation))?;
+            private.to_mut().extend(fields);
+            payload = sealed;
+        }
+        let texts = self.seal_texts(party, &mut payload)?;
+        if !texts.is_empty() {
+            private.to_mut().insert(TEXTS_FIELD.to_owned(), json!(texts));
+        }
         // The readers depend on the states before this record.
         let readers = if private.is_empty() {
             BTreeSet::new()
         } else {
             Lookups::run(|lookups| payload.readers(party, &|subject: &Subject| lookups.value(self.state(subject))))?
         };
-        let mut draft = self.draft_at(party, payload, claimed)?;
-        let salted = private::commit_for_readers(&mut draft, &readers, private)?;
+        let mut draft = self.draft_at(party, &payload, claimed)?;
+        let salted = private::commit_for_readers(&mut draft, &readers, &private)?;
         Ok((draft, salted))
+    }
+
+    /// Replaces unknown places and free text by tokens, and returns the texts. Under an earlier rule set the other
+    /// firms may run a version that cannot open them.
+    fn seal_texts(&self, party: &Party, payload: &mut Payload) -> Result<Vec<SealedText>> {
+        let seals = self.alliance.rules >= RuleSet::Six && sealing::has_secrets(payload);
+        let Some(workspace) = self.workspace.filter(|_| seals) else {
+            return Ok(Vec::new());
+        };
+        // This also checks the texts, which validators no longer can.
+        let access_set = payload.access_set(party)?;
+        let mut forms = SignedForms::default();
+        for id in &access_set.refers {
+            let mut referred = self.node.known_record(id)?.as_ref().and_then(parse_payload);
+            for mut member in referred.iter_mut().flat_map(sealed_texts::sealable) {
+                forms.add(workspace, member.text())?;
+            }
+        }
+        for subject in access_set.subjects().iter().chain(&access_set.reads) {
+            // Only places are compared, and these types have those that count.
+            if matches!(subject.type_name(), "contract" | "order" | "shipment")
+                && let Some(state) = self.state(subject)?
+            {
+                for signed in sealed_texts::texts_of_state(&state) {
+                    forms.add(workspace, signed)?;
+                }
+            }
+        }
+        sealing::seal(workspace, payload, &forms)
     }
 
     /// Drafts a payload as it is: nothing is split, sealed or committed to.

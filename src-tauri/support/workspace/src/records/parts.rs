@@ -1,7 +1,7 @@
 //! Joins a closing record with its parts, so that a large document is read whole (protocol section 30).
 
-use super::reservations;
 use super::subjects::{created_subjects, parse_payload};
+use super::{reservations, texts};
 use crate::open_ledger::Workspace;
 use crate::reads::Lookups;
 use base::error::Result;
@@ -19,8 +19,10 @@ pub(crate) fn documents(records: &[Record]) -> impl Iterator<Item = &[Record]> {
 }
 
 /// The whole document of a closing record. Any other payload is returned unchanged, and so is a closing record whose
-/// parts have not arrived. `signed` are the records signed before it that are not submitted yet.
-pub fn join(workspace: &Workspace, payload: Payload, signed: &[Record]) -> Result<Payload> {
+/// parts have not arrived. `signed` are the records signed before it that are not submitted yet. Sealed texts are
+/// opened.
+pub fn join(workspace: &Workspace, mut payload: Payload, signed: &[Record]) -> Result<Payload> {
+    texts::open(workspace, &mut payload)?;
     Lookups::run(|lookups| join_with(workspace, lookups, payload, signed))
 }
 

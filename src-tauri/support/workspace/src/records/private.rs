@@ -3,7 +3,7 @@
 
 use super::compose::{self, PrivateValues, SaltedFields};
 use super::subjects::{created_subjects, parse_payload};
-use super::{checked_openings, pieces, profiles, transport_numbers};
+use super::{checked_openings, pieces, profiles, texts, transport_numbers};
 use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Opening, Party, Record, RecordDraft};
@@ -15,6 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use systems::Payload;
 use systems::parties::sealed::PROFILE_FIELD;
+use systems::sealed_texts::TEXTS_FIELD;
 
 /// The field that forwards the private fields of several other records.
 pub const ENCLOSED_FIELD: &str = "enclosed";
@@ -86,7 +87,9 @@ pub fn store_openings(workspace: &Workspace, records: &[Record], salted: Vec<Sal
     };
     let opened = records.iter().zip(salted);
     let openings = opened.flat_map(|(record, salted)| compose::record_openings(record.id(), salted));
-    workspace.private.save_own(author, openings.collect())?;
+    let openings: Vec<Opening> = openings.collect();
+    texts::store(workspace, &openings)?;
+    workspace.private.save_own(author, openings)?;
     if let Some(network) = workspace.network() {
         network.send_private_fields(records)?;
         network.publish_pictures(&records.iter().flat_map(listed_pictures).collect::<Vec<_>>())?;
@@ -143,7 +146,7 @@ fn shared_openings(workspace: &Workspace, record: &Hash) -> Result<Rc<Vec<Openin
 pub fn readable_fields(workspace: &Workspace, record: &Hash) -> Result<PrivateValues> {
     let failure = OnceCell::new();
     let mut openings = shared_openings(workspace, record)?;
-    if openings.is_empty() && workspace.is_alliance() {
+    if openings.iter().all(|opening| opening.name == TEXTS_FIELD) && workspace.is_alliance() {
         openings = Rc::new(transport_numbers::verified(workspace, record)?);
     }
     let values = values_of(openings.iter(), |id| {
@@ -160,12 +163,12 @@ pub fn find_record(workspace: &Workspace, id: &Hash) -> Result<Option<Record>> {
     Ok(workspace.node.known_record(id)?)
 }
 
-/// The values of these openings, except those of attached documents. `find` looks up records.
+/// The values of these openings, except those of attached documents and sealed texts. `find` looks up records.
 pub fn values_of<'a>(
     openings: impl IntoIterator<Item = &'a Opening>,
     find: impl Fn(&Hash) -> Option<Record>,
 ) -> PrivateValues {
-    let openings: Vec<&Opening> = openings.into_iter().collect();
+    let openings: Vec<&Opening> = openings.into_iter().filter(|one| one.name != TEXTS_FIELD).collect();
     let field = |opening: &&Opening| Some((opening.name.clone(), PrivateValue::from_opening(opening)?.value));
     let mut values = pieces::join(openings.iter().filter_map(field).collect());
     let value_of = |opening: &Opening| {

@@ -1,4 +1,5 @@
-//! Keeps the sealed transport numbers, and earlier amounts, that a firm has sent us as its linked partner.
+//! Keeps the openings that reach us although we are not among their readers: transport numbers and earlier amounts for
+//! a linked partner, and sealed texts.
 
 use crate::open_ledger::Workspace;
 use base::error::Result;

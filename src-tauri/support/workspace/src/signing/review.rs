@@ -14,6 +14,7 @@ use crate::records::compose::{self, PrivateValues, SaltedFields};
 use crate::records::details::Change;
 use crate::records::private::{self, find_record, is_internal, values_of};
 use crate::records::submit::{sign_all, signed_from_receipts, submit_with_timeout};
+use crate::records::texts;
 use crate::records::{parts, profiles};
 use crate::roles::guard::check_with_role;
 use crate::{follow_up, hooks};
@@ -25,6 +26,7 @@ use parking_lot::Mutex;
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::parties::sealed;
+use systems::sealed_texts::TEXTS_FIELD;
 
 /// Maximum open reviews; older ones are no longer on screen and are evicted.
 const MAX_OPEN_REVIEWS: usize = 16;
@@ -315,6 +317,7 @@ fn review_record(
 ) -> Result<ReviewRecord> {
     let (record, its_parts) = document.split_last().ok_or(ErrorCode::BadRecord)?;
     let mut payload = parts::join(workspace, Payload::parse(record.kind(), record.body_json())?, its_parts)?;
+    texts::open_for_display(workspace, record, &mut payload)?;
     let mut subjects = Vec::new();
     for subject in record.subjects() {
         subjects.push(names::row(workspace, subject)?);
@@ -495,7 +498,8 @@ fn submit_reviewed(
 
 /// A record's private fields and their readers, for its review.
 fn review_fields(workspace: &Workspace, record: &Record, salted: &SaltedFields) -> Result<Option<ReviewPrivateFields>> {
-    let openings = compose::record_openings(record.id(), salted.clone());
+    let mut openings = compose::record_openings(record.id(), salted.clone());
+    openings.retain(|opening| opening.name != TEXTS_FIELD);
     if openings.is_empty() {
         return Ok(None);
     }

@@ -102,7 +102,7 @@ fn import_seals_partners_and_streets_and_finds_them_again() {
     let shipment = firm.call(open(&firm.subject("shipment", "S1")));
     let partner = shipment["view"]["consignee"]["partner"].as_str().unwrap();
     assert_eq!(
-        shipment["timeline"][0]["private"]["to_address"],
+        shipment["row"]["transport"]["destination"]["name"],
         format!("{STREET}, 50667 Köln")
     );
     assert_eq!(firm.call(open(partner))["row"]["generated_number"], true);

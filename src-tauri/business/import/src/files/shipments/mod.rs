@@ -10,4 +10,3 @@ pub(super) mod legs;
 pub(super) mod repeats;
 mod route;
 pub(super) mod shipment;
-pub(super) mod streets;

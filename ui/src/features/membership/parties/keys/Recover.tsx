@@ -113,7 +113,6 @@ function RecoverForm({ recovery }: { recovery: RecoveryState }) {
       />
       <TextInput
         label={t("fields.reason")}
-        description={t("keyring.reason-why")}
         withAsterisk
         value={formInput.reason}
         error={mutation.error?.field === "reason" ? errorMessage(t, mutation.error) : noReason}

@@ -1,5 +1,7 @@
 //! Tests who learns a sealed name in a network, and that an erasure reaches all who did.
 
+mod texts;
+
 use super::*;
 use crate::testing::network::{PASSPHRASE, TestNetwork};
 use crate::testing::trade::{pieces, place};

@@ -1,0 +1,107 @@
+//! Tests that validators read no unknown place and no free text, and that the firms that need them do.
+
+use super::*;
+
+const YARD: &str = "Frau Meier, Rosenhof";
+const CARRIER: &str = "Quittenbaum Express";
+const REFERENCE: &str = "PO-Zirbel-77";
+const DAMAGE: &str = "Crate dropped by Herr Ampfer";
+const CLERK: &str = "Wilma Sanddorn";
+const SECRETS: [&str; 5] = [YARD, CARRIER, REFERENCE, DAMAGE, CLERK];
+
+fn now(firm: &Machine) -> Value {
+    json!({ "time": firm.app().workspace().unwrap().clock.now(), "zone": "+08:00" })
+}
+
+fn plan_to_yard(firm: &Machine, partner: &str) -> String {
+    let leg = json!({ "from": { "name": "Ningbo" }, "to": { "name": YARD, "country": "DE" }, "mode": "rail" });
+    let plan = json!({ "number": "S-1", "consignor": { "party": firm.party }, "consignee": { "partner": partner },
+        "legs": [leg], "carrier": CARRIER, "reference": REFERENCE, "cargo": { "description": "Lamps", "packages": 2 } });
+    firm.sign("logistics.shipment-planned.1", plan, json!({}));
+    firm.subject("shipment", "S-1")
+}
+
+/// Waits until the shipment's page, its row and the search have these texts.
+fn wait_for_texts(reader: &Machine, shipment: &str, texts: &[&str]) {
+    reader.wait_until(&open(shipment), &format!("{texts:?}"), |page| {
+        let page = page.to_string();
+        texts.iter().all(|text| page.contains(text)) && !page.contains("sealed:")
+    });
+    reader.wait_until(&search(REFERENCE), "the row", |found| {
+        found["rows"][0]["transport"]["destination"]["name"] == YARD
+    });
+}
+
+#[test]
+fn places_and_texts_reach_later_readers_and_no_validator() {
+    let network = TestNetwork::new(1);
+    let validator = &network.validators[0];
+    let firm = network.join("Mill", "CN", "exporter");
+    let forwarder = network.join("Forwarder", "CN", "forwarder");
+    let carrier = network.join("Carrier", "DE", "carrier");
+    let broker = network.join("Broker", "DE", "forwarder");
+    let (mut colleague, _) = network.add_device(&firm, CLERK, "logistics.*");
+    let shipment = plan_to_yard(&firm, &add_partner(&firm));
+    let grant = json!({ "subject": shipment, "reader": broker.party });
+    firm.sign("grants.given.1", grant, json!({}));
+    hand_over(&firm, &forwarder, &shipment);
+    wait_for_texts(&forwarder, &shipment, &[YARD, CARRIER]);
+    hand_over(&forwarder, &carrier, &shipment);
+    wait_for_texts(&carrier, &shipment, &[YARD, CARRIER]);
+
+    // The carrier types the place anew, and the rules see the destination in it.
+    for (kind, place) in [("departed", "Ningbo"), ("arrived", YARD)] {
+        let mut movement = json!({ "shipment": shipment, "place": { "name": place }, "at": now(&carrier) });
+        if kind == "departed" {
+            movement["mode"] = json!("rail");
+        }
+        carrier.sign(&format!("logistics.{kind}.1"), movement, json!({}));
+    }
+    let damage = json!({ "shipment": shipment, "code": "damage", "packages": [], "place": { "name": YARD },
+        "at": now(&carrier), "note": DAMAGE });
+    carrier.sign("logistics.exception-raised.1", damage, json!({}));
+    validator.wait_until(&open(&shipment), "the damage", |page| {
+        page["row"]["exceptions"] == 1 && page["row"]["transport"]["at_destination"] == true
+    });
+
+    colleague.start();
+    for reader in [&firm, &forwarder, &broker, &colleague] {
+        wait_for_texts(reader, &shipment, &[YARD, CARRIER, DAMAGE]);
+    }
+    assert_no_trace(validator, &SECRETS);
+    let theirs = evidence(validator, &shipment);
+    assert!(SECRETS.iter().all(|secret| !file_contains(&theirs, secret)));
+    let ours = verify(&firm, &evidence(&firm, &shipment)).to_string();
+    assert!(ours.contains(DAMAGE) && !ours.contains("sealed:"), "{ours}");
+}
+
+#[test]
+fn rebuilt_views_and_an_amendment_keep_the_texts() {
+    let network = TestNetwork::new(1);
+    let mut firm = network.join("Mill", "CN", "exporter");
+    let shipment = plan_to_yard(&firm, &add_partner(&firm));
+    firm.wait_until_sent();
+    let mut amendment = firm.call(open(&shipment))["amendment"]["body"].take();
+    assert_eq!(amendment["details"]["carrier"], CARRIER);
+    amendment["reason"] = json!(DAMAGE);
+    firm.sign("logistics.shipment-amended.1", amendment, json!({}));
+    firm.wait_until_sent();
+
+    firm.stop();
+    std::fs::remove_file(firm.folder.0.join("views.db")).unwrap();
+    firm.start();
+    wait_for_texts(&firm, &shipment, &[YARD, CARRIER, DAMAGE]);
+    assert_no_trace(&network.validators[0], &SECRETS);
+}
+
+#[test]
+fn a_sealed_text_is_checked_like_any_other() {
+    let network = TestNetwork::new(1);
+    let firm = network.join("Mill", "CN", "exporter");
+    let shipment = plan_to_yard(&firm, &add_partner(&firm));
+    let damage = json!({ "shipment": shipment, "code": "damage", "packages": [], "place": { "name": YARD },
+        "at": now(&firm), "note": "x".repeat(5000) });
+    let payloads = [json!({ "kind": "logistics.exception-raised.1", "body": damage })];
+    let checked = firm.call(json!({ "call": "check", "payloads": payloads }));
+    assert_eq!(checked["problems"][0]["field"], "note", "{checked:#}");
+}
