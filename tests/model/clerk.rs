@@ -210,7 +210,7 @@ impl Clerk {
             "delivery": { "incoterm": "FOB", "place": place("CNNBO"), "by": by },
             "terms": { "reference": format!("{}{}", ["PO-", "po"][at % 2], order.product) },
             "discount": (order.discount > 0).then(|| json!({ "rate": 100 * order.discount })),
-            "vat": (order.vat > 0).then(|| json!({ "rate": 100 * order.vat, "included": false })) } })
+            "vat": { "rate": 100 * order.vat, "included": false } } })
     }
 
     fn order_step(&self, at: usize, step: &str) -> Value {

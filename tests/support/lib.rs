@@ -9,12 +9,14 @@ mod midnight;
 pub mod mock_store;
 pub mod ports;
 mod processes;
+mod reviews;
 mod wait;
 
 pub use folder::TempFolder;
 pub use initial_rules::set_initial_rules;
 pub use midnight::avoid_midnight;
 pub use processes::ProcessGroup;
+pub use reviews::sign_all_but_last;
 pub use wait::{TIMEOUT, poll, wait_until};
 
 #[cfg(test)]

@@ -258,14 +258,7 @@ enum Command {
     /// After a restore, say which document numbers were last sent out: exit 0 confirmed, 1 still open.
     LastNumbers(admin::last_numbers::LastNumbersArgs),
     /// Write a backup and verify it.
-    Backup {
-        /// A new or empty folder, or a former backup to replace; defaults to one in `backups` of the data folder.
-        #[arg(long, value_name = "DIR")]
-        out: Option<PathBuf>,
-        /// Go on with this computer although another has restored its backup, as after a trial.
-        #[arg(long)]
-        keep_main_computer: bool,
-    },
+    Backup(maintenance::BackupArgs),
     /// Restore a backup into a folder that has no ledger.
     Restore(maintenance::RestoreArgs),
     /// Look for a newer version and download it; nothing is installed.
@@ -477,10 +470,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
             validator::run(context, options, nothing_later, metrics_port)
         }
         Command::Status { json } => status::show(context, json),
-        Command::Backup {
-            out,
-            keep_main_computer,
-        } => maintenance::backup(context, out.as_deref(), keep_main_computer),
+        Command::Backup(args) => maintenance::backup(context, &args),
         Command::Restore(args) => maintenance::restore(context, &args),
         Command::Update { command } => update::run(context, &command),
         Command::Rollback { to, discard, json } => update::roll_back(context, to.as_deref(), discard, json),

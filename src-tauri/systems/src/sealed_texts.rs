@@ -14,9 +14,11 @@ use std::sync::Arc;
 pub const TEXTS_FIELD: &str = "texts";
 
 /// How every token begins.
-pub const TOKEN_PREFIX: &str = "sealed:";
+const TOKEN_PREFIX: &str = "sealed:";
 /// 160 bits, so that an author cannot find two texts with one token.
 const TOKEN_DIGITS: usize = 40;
+/// The bytes of a token.
+pub const TOKEN_LENGTH: usize = TOKEN_PREFIX.len() + TOKEN_DIGITS;
 const DOMAIN: &[u8] = b"sealroad-text.1";
 
 /// The text behind a token. It proves itself, so anybody may pass it on.

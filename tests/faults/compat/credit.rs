@@ -47,8 +47,7 @@ fn scores_need_consent_from_the_switch_on() {
         let page = call(&credit(about));
         assert_eq!((&page["report"]["party"], page.get("attested")), (&json!(about), None));
     }
-    assert_eq!(call(&review)["problems"][0]["code"], "shared.rule-set");
-    assert_eq!(call(&json!({ "call": "grants" }))["available"], false);
+    assert_eq!(call(&review)["code"], "rules-outdated");
 
     switch_to_newest_set(&scratch);
     wait_for(credit(&us), &|page| page["attested"]["current"] == true);

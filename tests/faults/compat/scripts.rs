@@ -1,4 +1,4 @@
-//! Tests that scripts of the second release get their results in the folders of that release, and later ones in theirs.
+//! Tests that an earlier release's folder behaves like a new one.
 
 use super::{extract, open_workspace};
 use app::App;
@@ -42,27 +42,8 @@ fn print(app: &App, shipment: &str, revision: Option<&str>) -> Value {
 }
 
 #[test]
-fn printing_again_adds_transport_details_that_were_empty() {
+fn a_folder_of_the_second_release_reprints_what_was_issued() {
     let scratch = extract("5fc36cd6.zip", "reprint");
-    let app = open_workspace(&scratch, "firm");
-    let shipment = pack(&app);
-    assert_eq!(print(&app, &shipment, None), json!(["1", null]));
-    enter(&app, &shipment, "bill_of_lading", "COSU6271184520");
-    assert_eq!(print(&app, &shipment, None), json!(["2", null]));
-    assert_eq!(print(&app, &shipment, None), json!(["2", null]));
-    enter(&app, &shipment, "container", "CSQU3054383");
-    assert_eq!(print(&app, &shipment, Some("issued")), json!(["2", "outdated"]));
-    assert_eq!(print(&app, &shipment, None), json!(["3", null]));
-    assert_eq!(print(&app, &shipment, Some("1")), json!(["1", null]));
-
-    enter(&app, &shipment, "bill_of_lading", "COSU6271184521");
-    enter(&app, &shipment, "conveyance", "ARIES 031W");
-    assert_eq!(print(&app, &shipment, None), json!(["3", "outdated"]));
-}
-
-#[test]
-fn a_folder_of_the_third_release_reprints_what_was_issued() {
-    let scratch = extract("c9197422.zip", "reprint-later");
     let app = open_workspace(&scratch, "firm");
     let shipment = pack(&app);
     print(&app, &shipment, None);

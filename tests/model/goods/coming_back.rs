@@ -38,7 +38,9 @@ fn recalled_goods_that_come_back_by_file_stay_recalled_and_count_once() -> Outco
     row["lot"].take();
     let order = json!(supplier.numbered("order", "Other"));
     // The packing makes a new lot, since it finds nothing to pick.
-    supplier.sign(supplier.packing(&order, "Other", vec![row], TODAY)?)?;
+    let mut packing = supplier.packing(&order, "Other", vec![row], TODAY)?;
+    packing["input"]["origin"] = json!("CN");
+    supplier.sign(packing)?;
 
     game.finish(&[Step::MailReturn(0), Step::Update]).map(drop)
 }

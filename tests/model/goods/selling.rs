@@ -114,16 +114,15 @@ impl Clerk {
     }
 
     /// The answer as the window sends it. *Yes* makes a sale, of which goods can come back.
-    fn give_answer(&mut self, invoice: usize, answer: Answer, book: &Book) -> Option<Value> {
+    fn give_answer(&mut self, invoice: usize, answer: Answer, book: &Book) -> Value {
         let bill = book.invoices[invoice].bill;
         match answer {
-            Answer::Unasked => None,
-            Answer::No => Some(json!({ "has_left": false })),
+            Answer::Unasked | Answer::No => json!({ "has_left": false }),
             Answer::Yes { lot } => {
                 self.sales.push(self.sale_of(invoice, book));
                 let line = json!({ "product": self.office.subject("product", bill.product),
                     "quantity": pieces(bill.pieces), "lot": book.carton_number(lot) });
-                Some(json!({ "has_left": true, "day": date(bill.day), "lines": [line] }))
+                json!({ "has_left": true, "day": date(bill.day), "lines": [line] })
             }
         }
     }
@@ -135,9 +134,19 @@ impl Clerk {
             "price": 10_000 });
         let input = json!({ "about": self.office.subject("partner", bill.retailer), "number": invoice_number(invoice),
             "day": date(bill.day), "currency": "USD", "lines": [line] });
-        let mut request = json!({ "call": "billing-review", "input": input });
-        if let Some(goods) = self.give_answer(invoice, answer, book) {
-            request["goods"] = goods;
+        let goods = self.give_answer(invoice, answer, book);
+        let request = json!({ "call": "billing-review", "input": input, "goods": goods });
+        self.sign_answered(request, answer)
+    }
+
+    /// Signs a step with its answer. `Unasked` leaves out the record of the answer.
+    fn sign_answered(&self, request: Value, answer: Answer) -> Outcome {
+        let mut unanswered = request.clone();
+        unanswered["goods"] = Value::Null;
+        if matches!(answer, Answer::Unasked) && self.office.review(unanswered).is_err() {
+            let review = self.office.review(request)?;
+            test_support::sign_all_but_last(&review, |request| self.office.call(request).unwrap());
+            return Ok(());
         }
         self.office.sign(request).map(drop)
     }
@@ -160,11 +169,9 @@ impl Clerk {
 
     pub fn close_order(&mut self, invoice: usize, answer: Answer, book: &Book) -> Outcome {
         let order = self.sale_of(invoice, book);
-        let mut request = json!({ "call": "order-step-review", "orders": [order], "step": "close" });
-        if let Some(goods) = self.give_answer(invoice, answer, book) {
-            request["goods"] = json!({ order: goods });
-        }
-        self.office.sign(request).map(drop)
+        let goods = json!({ &order: self.give_answer(invoice, answer, book) });
+        let request = json!({ "call": "order-step-review", "orders": [order], "step": "close", "goods": goods });
+        self.sign_answered(request, answer)
     }
 
     pub fn answer_later(&mut self, invoice: usize, answer: Answer, book: &Book) -> Outcome {

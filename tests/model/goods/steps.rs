@@ -124,7 +124,7 @@ pub struct Opening {
 /// Whether invoiced goods have left.
 #[derive(Clone, Copy, Debug)]
 pub enum Answer {
-    /// A script is not asked.
+    /// The records are signed one by one, so nobody is asked.
     Unasked,
     Yes {
         lot: usize,

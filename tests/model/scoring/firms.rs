@@ -192,7 +192,7 @@ impl Firms {
         let bill = |input: Value| self.seller.sign(json!({ "call": "billing-review", "input": input }));
         match *step {
             Step::Invoice => bill(json!({ "about": self.order(at, order), "number": number(at),
-                "lines": self.ordered_lines(order), "due": self.date(DUE) })),
+                "lines": self.ordered_lines(order), "due": self.date(DUE), "vat_treatment": "outside-scope" })),
             Step::Answer { is_owed } => {
                 let amount = commitment(&page(&self.buyer, &invoice)?, "amount")?;
                 let answer = json!({ "invoice": invoice, "owed": is_owed, "amount": amount });

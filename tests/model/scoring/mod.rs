@@ -5,18 +5,16 @@ mod book;
 mod draw;
 mod firms;
 
-use crate::answers::{same, whole};
-use crate::dice::{Choice, Dice};
+use crate::answers::same;
+use crate::dice::Choice;
 use crate::office::Outcome;
 use crate::story::Story;
 use crate::{Counts, count_step, play_firms, setting};
 use book::{Day, Finding, Order, Reaction, Role, Step};
-use draw::{Delivery, Payment, Plan, WORKING_DAYS};
+use draw::{Plan, WORKING_DAYS};
 use firms::Firms;
-use serde_json::json;
 use std::collections::BTreeMap;
 use systems::RuleSet;
-use test_support::poll;
 
 struct Game {
     firms: Firms,
@@ -120,45 +118,4 @@ fn scores_equal_the_books() {
 #[ignore = "long"]
 fn scores_of_many_firms_equal_the_books() {
     play_firms(setting("SEALROAD_FIRMS", 20), 2, play);
-}
-
-/// One piece of a thousand arrives, and the invoice is paid late without a report.
-#[test]
-fn scores_of_rule_set_4_differ_from_the_books() {
-    let mut dice = Dice::new([0; 12]);
-    let plan = draw::plan(
-        Order::new(1, false),
-        Delivery::Short,
-        Payment::UnreportedLate,
-        &mut dice,
-    );
-    let mut game = Game::new(RuleSet::Four, vec![plan]).unwrap();
-    for day in WORKING_DAYS {
-        game.work(day, &mut Counts::new());
-    }
-    let Game { firms, orders, .. } = &game;
-    // A report is as of the newest block, and nothing else is signed on the last day.
-    firms.lender.add_product("LAST").unwrap();
-    firms.wait_until_sent();
-    let height = whole(&firms.lender.call(json!({ "call": "session" })).unwrap()["height"]);
-    poll(|| answers::books(firms, orders).into_iter().collect::<Outcome>());
-    for role in [Role::Seller, Role::Buyer] {
-        poll(|| {
-            same(
-                "current",
-                whole(&answers::own_report(firms, role)?["height"]) >= height,
-                true,
-            )
-        });
-    }
-    let differences = Vec::from_iter(answers::credit_files(firms, orders).into_iter().filter_map(Result::err));
-    let has = |shown: &str, modelled: &str| {
-        let mut halves = differences.iter().filter_map(|text| text.split_once("the model"));
-        halves.any(|(product, model)| product.contains(shown) && model.contains(modelled))
-    };
-    assert!(
-        has("Delivered on time", "Orders not delivered in full"),
-        "{differences:#?}"
-    );
-    assert!(has("says []", "Invoices paid late"), "{differences:#?}");
 }

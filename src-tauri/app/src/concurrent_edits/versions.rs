@@ -7,6 +7,7 @@ use node::ATTACHMENT_PREFIX;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use systems::parties::sealed::is_sealed_field;
+use systems::sealed_texts::TEXTS_FIELD;
 use systems::shared::void::voided_by;
 use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
@@ -17,6 +18,7 @@ use workspace::records::details::Change;
 use workspace::records::edits::Target;
 use workspace::records::private::readable_fields;
 use workspace::records::shape::Shape;
+use workspace::records::texts;
 use workspace::records::{pieces, profiles};
 
 const VERSION_KINDS: [KindId; 6] = [
@@ -60,9 +62,9 @@ pub(super) fn voided(pending: &PendingView<'_>, target: &Target) -> Result<BTree
     Ok(voided)
 }
 
-/// The payload of a version, with its sealed profile opened.
+/// The payload of a version, with its sealed profile and texts opened.
 pub(super) fn opened(workspace: &Workspace, record: &Record) -> Result<Payload> {
-    let mut payload = Payload::parse(record.kind(), record.body_json())?;
+    let mut payload = texts::opened_payload(workspace, record)?;
     profiles::open_with([(record, &mut payload)], |record| {
         profiles::held_openings(workspace, record)
     })?;
@@ -74,7 +76,9 @@ pub(super) fn has_arrived(workspace: &Workspace, record: &Record) -> Result<bool
     let held = readable_fields(workspace, &record.id())?;
     for name in record.commits().iter().map(|commitment| &commitment.name) {
         let is_field = !name.starts_with(ATTACHMENT_PREFIX) && !pieces::is_piece(name);
-        if is_field && !held.contains_key(name) && !workspace.private.is_erased(&record.id(), name)? {
+        let is_held =
+            held.contains_key(name) || (name == TEXTS_FIELD && texts::held_opening(workspace, record)?.is_some());
+        if is_field && !is_held && !workspace.private.is_erased(&record.id(), name)? {
             return Ok(false);
         }
     }

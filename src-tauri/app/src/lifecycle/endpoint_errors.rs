@@ -12,6 +12,7 @@ use workspace::local::settings;
 
 /// The questions of the public calls: the call, the error, and the path of the member that answers it.
 const QUESTIONS: &[(&str, ErrorCode, &str)] = &[
+    ("billing-review", ErrorCode::BillingCurrencyNeeded, "input.currency"),
     ("billing-review", ErrorCode::BillingDueNeeded, "input.due"),
     ("billing-review", ErrorCode::BillingExceeds, "input.exceed"),
     ("billing-review", ErrorCode::BillingVatNeeded, "input.vat_treatment"),
@@ -22,7 +23,9 @@ const QUESTIONS: &[(&str, ErrorCode, &str)] = &[
     ("packing-review", ErrorCode::PackingOrigin, "input.origin"),
     ("receipt-review", ErrorCode::AccountPledged, "input.not_pledged"),
     ("receipt-review", ErrorCode::AccountRateMissing, "input.worth"),
+    ("receipt-review", ErrorCode::BillingCurrencyNeeded, "input.currency"),
     ("review-goods-receipt", ErrorCode::PurchaseOrigin, "input.origin"),
+    ("sign", ErrorCode::SanctionsOpenHit, "despite_sanctions"),
 ];
 
 /// The members of a [`UserError`], by which it is known within a reply.

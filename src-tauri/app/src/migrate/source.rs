@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
 use systems::parties::records::PartnerNamed;
-use systems::parties::sealed::{name_or_neutral, partner_id};
+use systems::parties::sealed::{is_sealed_partner, name_or_neutral, partner_id};
 use systems::shared::corrections::Corrections;
 use systems::shared::goods::PartyRef;
 use systems::shared::reservation;
@@ -231,7 +231,10 @@ impl SourceLedger {
             // Derived from a record with a random nonce, so that a repeated migration finds the partner.
             let derived = Hash::of_parts(&[b"sealroad-partner-id.1", creation.stored.record.bytes()]);
             let random = std::array::from_fn(|index| derived.0[index]);
-            partner.id.get_or_insert_with(|| partner_id(random));
+            // An id that is the firm's own number would show that number to the alliance.
+            if !is_sealed_partner(subject) {
+                partner.id = Some(partner_id(random));
+            }
             partner.profile.name = name_or_neutral(&partner.profile.name, subject);
             self.partners.insert(subject.clone(), partner);
         }

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::{Package, Packed, ShipmentPlanned};
 use systems::logistics::state::{ShipmentState, Stage};
+use systems::sealed_texts::TEXTS_FIELD;
 use systems::shared::corrections::creates;
 use systems::shared::goods::PartyRef;
 use systems::{Payload, State};
@@ -168,7 +169,9 @@ impl<'a> Rejected<'a> {
     fn replan(&self, pending: &PendingView<'_>, is_taken: bool) -> Result<Replacement<'a>> {
         let found = match (self.plan(), self.records.first()) {
             (Some((first, _)), _) if !first.needs.is_empty() || self.numbers.orphan_error(first).is_some() => None,
-            (Some((first, _)), _) => Some(first).zip(plan_of(&self.numbers.payload(first.record())?).cloned()),
+            (Some((first, _)), _) => {
+                Some(first).zip(plan_of(&self.numbers.payload(pending.workspace, first.record())?).cloned())
+            }
             (None, Some(&first)) if shipment_of(first) == Some(self.shipment) => {
                 let history = pending.signed_history(self.shipment)?;
                 let plan = history.iter().rev().find_map(|decoded| plan_of(&decoded.payload));
@@ -226,11 +229,11 @@ impl<'a> Rejected<'a> {
         }
         let (mut replaced, movements): (Vec<&Original>, Vec<_>) =
             self.records.iter().copied().partition(|one| is_packing(one));
-        for movement in movements
-            .into_iter()
-            .take_while(|one| one.record().commits().is_empty())
-        {
-            dispatch.movements.push(self.numbers.payload(movement.record())?);
+        let has_no_fields = |one: &&Original| one.record().commits().iter().all(|field| field.name == TEXTS_FIELD);
+        for movement in movements.into_iter().take_while(has_no_fields) {
+            dispatch
+                .movements
+                .push(self.numbers.payload(pending.workspace, movement.record())?);
             replaced.push(movement);
         }
         let changes = vec![dispatches::change(pending.workspace, self.shipment, Some(dispatch))?];

@@ -14,6 +14,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, numbering};
 use workspace::records::subjects::{created_subjects, main_subject, parse_payload};
+use workspace::records::texts;
 
 /// Local store namespace: the numbers that a rejected record has given up, by its id.
 const NAMESPACE: &str = "lost-numbers";
@@ -113,8 +114,10 @@ impl Numbers {
     }
 
     /// A record's payload under the new numbers.
-    pub(super) fn payload(&self, record: &Record) -> Result<Payload> {
-        Ok(Payload::parse(record.kind(), &self.update_body(record)?)?)
+    pub(super) fn payload(&self, workspace: &Workspace, record: &Record) -> Result<Payload> {
+        let mut payload = Payload::parse(record.kind(), &self.update_body(record)?)?;
+        texts::open(workspace, &mut payload)?;
+        Ok(payload)
     }
 
     pub(super) fn load(workspace: &Workspace, originals: &[Original]) -> Result<Self> {

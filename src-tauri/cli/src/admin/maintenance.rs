@@ -173,12 +173,23 @@ pub(crate) fn print_network_id(context: &CliContext, invitation: Option<&Path>) 
     Ok(0)
 }
 
+#[derive(Debug, clap::Args)]
+pub(crate) struct BackupArgs {
+    /// A new or empty folder, or a former backup to replace; defaults to one in `backups` of the data folder.
+    #[arg(long, value_name = "DIR")]
+    out: Option<PathBuf>,
+    /// Go on with this computer although another has restored its backup, as after a trial.
+    #[arg(long)]
+    keep_main_computer: bool,
+}
+
 /// Writes a backup.
-pub(crate) fn backup(context: &CliContext, out: Option<&Path>, keeps_main_computer: bool) -> Result<u8> {
+pub(crate) fn backup(context: &CliContext, args: &BackupArgs) -> Result<u8> {
+    let out = args.out.as_deref();
     ensure_ledger_exists(&context.folder()?)?;
     let target = out.map(BackupTarget::check).transpose()?;
     let client = Client::open_readable(context)?;
-    if keeps_main_computer {
+    if args.keep_main_computer {
         client.request("keep-main-computer")?;
     }
     let written = client.request("backup")?;

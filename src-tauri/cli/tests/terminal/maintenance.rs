@@ -540,7 +540,17 @@ fn invalid_evidence_is_not_written() {
         .query_row("SELECT subject FROM rows WHERE type = 'product'", [], |row| row.get(0))
         .unwrap();
     let out = folder.path_of("evidence.json");
-    let export = ["export", "--subject", &subject, "--data", &data, "--out", &out];
+    let export = [
+        "export",
+        "--subject",
+        &subject,
+        "--for",
+        "full",
+        "--data",
+        &data,
+        "--out",
+        &out,
+    ];
     assert_eq!(run(&export).status.code(), Some(0));
     std::fs::remove_file(&out).unwrap();
     // Make the state disagree with the records: "Cover" becomes "Cower".
@@ -549,7 +559,6 @@ fn invalid_evidence_is_not_written() {
         "UPDATE subjects SET state = CAST(replace(CAST(state AS TEXT), 'Cover', 'Cower') AS BLOB) WHERE name LIKE 'product:%'",
     );
     assert_fails_with(&run(&export), &["fsck"]);
-    assert_fails_with(&run(&[&export[..], &["--for", "full"]].concat()), &["fsck"]);
     assert!(!Path::new(&out).exists());
 }
 

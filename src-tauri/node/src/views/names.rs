@@ -58,9 +58,8 @@ pub fn named_row(
     let mut row = systems::view::row(subject, &entry, last, lookup);
     if matches!(*entry.state, State::Partner(_)) {
         let opened = opened_name(views, subject)?.and_then(|opened| Some((opened.number?, opened.generated_number)));
-        if is_sealed_partner(subject) {
-            row.generated_number = opened.as_ref().is_none_or(|(_, generated)| *generated).then_some(true);
-        }
+        let generated = opened.as_ref().map(|(_, generated)| *generated);
+        row.generated_number = generated.unwrap_or(is_sealed_partner(subject)).then_some(true);
         if let Some((number, _)) = opened {
             row.number = number;
         }

@@ -268,6 +268,11 @@ impl<'a> RowWriter<'a> {
         Ok(found)
     }
 
+    fn opened_entry(&self, entry: &Entry) -> Result<Entry> {
+        let state = sealed_texts::open_state(Arc::clone(&entry.state), |token| self.opened_text(token))?;
+        Ok(Entry { state, ..*entry })
+    }
+
     /// Subjects whose rows refer to a touched subject that was amended, or was missing when they were written. A light
     /// node receives listings before their product and seller; a full node never sees a reference before its target.
     fn referring_subjects(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>> {
@@ -438,8 +443,7 @@ impl<'a> RowWriter<'a> {
     fn write_row(&self, subject: &Subject, entry: &Entry, last: &Record) -> Result<Option<SearchText>> {
         self.missing.borrow_mut().clear();
         self.sealed.borrow_mut().clear();
-        let state = sealed_texts::open_state(Arc::clone(&entry.state), |token| self.opened_text(token))?;
-        let entry = &Entry { state, ..*entry };
+        let entry = &self.opened_entry(entry)?;
         let existing = self.existing_row(subject)?;
         self.link_sources(subject, &entry.state, existing.is_none())?;
         self.link_reserved(&entry.state)?;
@@ -466,7 +470,7 @@ impl<'a> RowWriter<'a> {
             }
             State::Listing(listing) => terms = offers::complete_row(&mut row, self.body_of(&listing.page)?),
             State::Tender(_) => terms = offers::complete_row(&mut row, self.creating_payload(subject)?),
-            State::Partner(_) if !is_sealed_partner(subject) => {
+            State::Partner(_) if !has_sealed_name(&entry.state) && !is_sealed_partner(subject) => {
                 let generated = self
                     .creating_payload(subject)?
                     .as_ref()

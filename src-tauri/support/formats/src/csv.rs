@@ -7,8 +7,8 @@ use csv::{QuoteStyle, Terminator, WriterBuilder};
 /// Which fields are put in quotes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quoting {
-    /// All, so that a spreadsheet can keep texts of digits as they are.
-    Always,
+    /// Those that the caller has quoted, since only it can tell a text of digits from a number.
+    ByCaller,
     /// Those that would break the row, also in a program that takes a semicolon for the separator.
     Necessary,
 }
@@ -23,7 +23,7 @@ where
     Field: AsRef<[u8]>,
 {
     let style = match quoting {
-        Quoting::Always => QuoteStyle::Always,
+        Quoting::ByCaller => QuoteStyle::Never,
         Quoting::Necessary => QuoteStyle::Necessary,
     };
     let mut writer = WriterBuilder::new()

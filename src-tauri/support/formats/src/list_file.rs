@@ -101,13 +101,15 @@ pub fn csv(sheet: &Sheet, language: Language) -> base::error::Result<Vec<u8>> {
     } else {
         (',', ".")
     };
+    let quoted = |text: &str| format!("\"{}\"", text.replace('"', "\"\""));
     let field = |cell: &Cell| match cell {
-        Cell::Text(text) if looks_like_formula(text) => format!("'{text}"),
+        Cell::Text(text) if looks_like_formula(text) => quoted(&format!("'{text}")),
+        Cell::Text(text) => quoted(text),
         Cell::Number(digits) => digits.replace('.', mark),
         other => other.text(),
     };
     let headers: Vec<Cell> = sheet.headers.iter().cloned().map(Cell::Text).collect();
     let rows = std::iter::once(&headers).chain(&sheet.rows);
-    let text = csv::write(rows.map(|cells| cells.iter().map(field)), separator, Quoting::Always)?;
+    let text = csv::write(rows.map(|cells| cells.iter().map(field)), separator, Quoting::ByCaller)?;
     Ok(format!("\u{feff}{text}").into_bytes())
 }

@@ -76,7 +76,7 @@ fn detect(bytes: &[u8]) -> &'static Encoding {
 fn detect_or_ask(bytes: &[u8], confirmed: &[String]) -> Result<&'static Encoding> {
     let detected = detect(bytes);
     if detected != UTF_8 && is_damaged_utf8(bytes) {
-        return Err(ErrorCode::ImportEncoding.at("encoding").with("value", UTF_8.name()));
+        return Ok(UTF_8);
     }
     let Some(words) = scant_evidence(bytes) else {
         return Ok(detected);

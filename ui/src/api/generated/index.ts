@@ -421,13 +421,9 @@ valid_until: string, };
 
 export type AttestedGoods = { 
 /**
- * When a lot or item was made, after corrections.
+ * When a lot or item was made, after corrections, if anybody has said.
  */
 at?: EventTime, 
-/**
- * In place of `at`: when it was counted or received.
- */
-counted?: EventTime, 
 /**
  * Third parties' certificates that name it, oldest first. Those of a product cover its lots.
  */
@@ -436,6 +432,10 @@ certificates: Array<AttestedCertificate>,
  * The `gs1:` code of a product or item.
  */
 code?: string, 
+/**
+ * In place of `at`: when a lot was counted or received.
+ */
+counted?: EventTime, 
 /**
  * A product's description.
  */
@@ -665,11 +665,11 @@ parties: Array<AudienceParty>, };
 
 export type AudienceParty = { 
 /**
- * A did:key, or the subject of a partner.
+ * A did:key, the subject of a partner, `public` or `full`.
  */
 id: string, 
 /**
- * Its name.
+ * The name of a party or partner; otherwise empty.
  */
 name: LocalText, };
 
@@ -1153,7 +1153,7 @@ total: number,
  */
 available: number, 
 /**
- * Of a credit note: what `deduct_reductions` takes off, if anything.
+ * Of a credit note: its goods' share of earlier reductions, if any.
  */
 deductible?: number, 
 /**
@@ -1205,7 +1205,7 @@ number?: string,
  */
 day?: string, 
 /**
- * Of an invoice: the last day for payment.
+ * Of an invoice: the last day for payment; required if the payment terms give none.
  */
 due?: string, 
 /**
@@ -1245,7 +1245,8 @@ note?: string,
  */
 exceed?: boolean, 
 /**
- * Of an invoice: all its orders, at most 20, of one customer and in one currency.
+ * Of an invoice: all its orders, at most 20, of one customer and in one currency. Without them, the customer's
+ * other uninvoiced orders in the shipment are billed too.
  */
 orders?: Array<string>, 
 /**
@@ -1261,11 +1262,12 @@ afresh?: boolean,
  */
 returned?: boolean, 
 /**
- * Of a credit note: its goods and fees are not to be invoiced again.
+ * Of a credit note: its goods and fees are not to be invoiced again. Required if it names some of an order's.
  */
 is_final?: boolean, 
 /**
  * Of a credit note: what was waived is a cash discount, and stays on the rest. Otherwise the note takes its place.
+ * Required if a part of such an invoice is credited.
  */
 keeps_discount?: boolean, 
 /**
@@ -1273,7 +1275,7 @@ keeps_discount?: boolean,
  */
 new_prices?: Array<BillingPrice>, 
 /**
- * Of a credit note: deduct its goods' share of earlier reductions.
+ * Of a credit note: earlier reductions stay in full. Otherwise it deducts its goods' share of them.
  */
 keeps_reductions?: boolean, 
 /**
@@ -1301,7 +1303,7 @@ vat_note?: string,
  */
 supply_day?: string, 
 /**
- * Of an invoice without an order: its ISO 4217 code.
+ * Of an invoice without an order: its ISO 4217 code; required unless the customer's terms name one.
  */
 currency?: string, 
 /**
@@ -1837,8 +1839,8 @@ record: string | null,
  */
 as: string, 
 /**
- * The audience of evidence, or of a subject's credential: `public`, `full`, or a party or partner by id or
- * name; none: `full`, or our own party if that is withheld.
+ * The audience of evidence, of EPCIS events or of a subject's credential: `public`, `full`, or a party or
+ * partner by id or name; none: the one that `audiences` suggests.
  */
 for?: string, }
 | { "call": "partner-file", 
@@ -1908,7 +1910,7 @@ limit?: number,
  */
 expanded?: GroupPage, 
 /**
- * Lists and counts each subject or recall once, by its most urgent entry, which holds the others. Implies `by_cost`.
+ * Lists and counts each subject or recall once, by its most urgent entry, which holds the others.
  */
 by_subject?: boolean, }
 | { "call": "record", 
@@ -3378,8 +3380,7 @@ input: BillingInput,
  */
 corrects?: Correcting, 
 /**
- * Of an invoice without an order: whether its goods have left. A strict call is asked; for any other they
- * count as gone, with their lot unknown.
+ * Of an invoice without an order: whether its goods have left. Required if we keep them in stock.
  */
 goods?: GoodsIssue, }
 | { "call": "payment-review", 
@@ -3616,7 +3617,7 @@ subject: string, }
  */
 shipment: string, 
 /**
- * As for `paper`; none: the language last used for this customer, or else the order's.
+ * As for `paper`; none: the language last used for this customer, or else the order's or the two countries'.
  */
 language?: string, 
 /**
@@ -3744,7 +3745,8 @@ paid: boolean, }
  */
 order: string, 
 /**
- * Absent to remove the one that `replaces` names.
+ * As printed: its total is before the deposit, and `INV-2-R2` replaces `INV-2`. Absent to remove the one that
+ * `replaces` names.
  */
 invoice?: SupplierInvoiceInput, 
 /**
@@ -3928,8 +3930,8 @@ step: OrderStep,
  */
 reason?: string, 
 /**
- * By sale that is closed: whether its invoiced and unshipped goods have left. A strict call is asked; for any
- * other they count as gone, with their lot unknown.
+ * By sale that is closed: whether its invoiced and unshipped goods have left. Required if we keep them in
+ * stock.
  */
 goods?: Record<string, GoodsIssue>, }
 | { "call": "returnable-lots", 
@@ -3951,7 +3953,7 @@ goods: Array<Content>,
  */
 day?: string, 
 /**
- * Whether they are a return that the customer's file has entered; without it, if the quantities are equal.
+ * Whether they are a return that the customer's file has entered. Required if it has entered these lots.
  */
 same_as_file?: boolean, }
 | { "call": "order-amounts", 
@@ -5944,11 +5946,11 @@ lot: string,
  */
 record: string, 
 /**
- * Place of production.
+ * Place of production, if anybody has stated it.
  */
 place: Place | null, 
 /**
- * Time of production.
+ * Time of production, if anybody has stated it.
  */
 at: EventTime | null, 
 /**
@@ -6076,7 +6078,7 @@ moves?: boolean,
  */
 amount?: number, 
 /**
- * ISO 4217 code of `amount` and `charges`.
+ * ISO 4217 code of `amount` and `charges`; by default that of what is open, and required if nothing is.
  */
 currency?: string, 
 /**
@@ -10656,13 +10658,13 @@ export type ExportReply = {
  */
 disclosure?: Disclosure, 
 /**
+ * Of evidence, EPCIS events and the credential of a subject: the audience that it was made for.
+ */
+made_for?: AudienceParty, 
+/**
  * Of a PDF: the firm for which its embedded evidence was made.
  */
 addressee?: LocalText, 
-/**
- * The audience that it was made for.
- */
-made_for?: AudienceParty, 
 /**
  * Of a PDF: true if evidence was requested and could not be obtained.
  */
@@ -11811,7 +11813,7 @@ place?: Place,
  */
 at?: EventTime, 
 /**
- * In place of `at`: when it was counted or received.
+ * In place of `at`: when a lot was counted or received whose day of making nobody knows; from rule set 6 on.
  */
 counted?: EventTime, 
 /**
@@ -12228,7 +12230,7 @@ ended: string | null, };
 
 export type GrantsPage = { 
 /**
- * Whether grants can be given: this is an alliance under rule set 2 or later.
+ * Whether grants can be given: this is an alliance.
  */
 available: boolean, 
 /**
@@ -12422,8 +12424,7 @@ own_value: Money | null,
 /**
  * One for each called clause.
  */
-calls: Array<CalledClause>, 
- };
+calls: Array<CalledClause>, };
 
 export type GuaranteeStage = "offered" | "declined" | "standing" | "released";
 
@@ -12976,7 +12977,8 @@ answers?: { [key in string]: string },
  */
 confirm?: boolean, 
 /**
- * Rows wait while the reading of a column or of their status is not confirmed.
+ * Rows wait while the reading of any column, or of their status, is not confirmed. Otherwise they wait only for a
+ * column that was recognised by its values.
  */
 confirmed_only?: boolean, 
 /**
@@ -13115,7 +13117,7 @@ example: string,
  */
 readings: Array<[string, ImportValue]>, 
 /**
- * The format that was chosen. Until there is one, such cells are left out and the mode is road.
+ * The format that was chosen. The import cannot start until there is one.
  */
 chosen: string | null, };
 
@@ -13774,7 +13776,7 @@ standing: IssuerStanding,
  */
 vouched_by: Array<LocalText>, };
 
-export type IssuerStanding = "vouched" | "vouched-by-owner" | "not-vouched" | "owner" |  "unknown";
+export type IssuerStanding = "vouched" | "vouched-by-owner" | "not-vouched" | "owner" | "unknown";
 
 export type Journey = { 
 /**
@@ -15200,15 +15202,15 @@ quantity: Quantity,
  */
 net_grams?: number, 
 /**
- * Where.
+ * Where it was made. From rule set 6 on it is left out if nobody knows.
  */
 place?: Place, 
 /**
- * When.
+ * When it was made. From rule set 6 on it is left out if nobody knows.
  */
 at?: EventTime, 
 /**
- * In place of `at`: when it was counted or received.
+ * In place of `at`: when it was counted or received. The composer sets it to now if both are left out.
  */
 counted?: EventTime, 
 /**
@@ -15341,11 +15343,11 @@ scrapped?: Quantity,
  */
 found_with?: string, 
 /**
- * Where it was made.
+ * Where it was made, if anybody has said.
  */
 place?: Place, 
 /**
- * When.
+ * When it was made, if anybody has said.
  */
 at?: EventTime, 
 /**
@@ -17584,8 +17586,7 @@ pallets?: Pallets | null,
  */
 marks?: string | null, 
 /**
- * Country of origin of lots that are made because stock is short; none: the product's. Without that a strict
- * call is refused, and any other gets the firm's country with a warning.
+ * Country of origin of lots that are made because stock is short; none: the product's. One of the two is required then.
  */
 origin?: string | null, 
 /**
@@ -21745,7 +21746,11 @@ may_deliver: boolean,
 /**
  * The numbers of our purchases that it could receive with the quantities shipped, if any.
  */
-orders?: Array<string>, };
+orders?: Array<string>, 
+/**
+ * The other firms that will read it.
+ */
+readers: Array<LocalText>, };
 
 export type ReceivedLine = { 
 /**
@@ -26239,7 +26244,7 @@ due: string,
  */
 total: Money, 
 /**
- * What it sets off of the purchase's recorded deposit; by default as much as it can if it was entered `as_printed`.
+ * What it sets off of the purchase's recorded deposit; by default as much as it can.
  */
 deposit?: number, };
 

@@ -3,12 +3,11 @@
 import { useMemo } from "react";
 import { useTranslation } from "react-i18next";
 import type { EventTime, LocalText, Money, PartyRef, Place, Quantity, Row } from "../../api/generated";
-import { isToken } from "../../verify/page/values";
 import { currentTime } from "../time/clock";
 import { DAY_MS } from "../time/day";
 import { asDateOnly, firmDay, firmWallTime, utcOffset } from "../time/zones";
 import { minorDigits } from "./money";
-import { findTradePlace } from "./places";
+import { findTradePlace, isToken } from "./places";
 
 const LOCALES: Record<string, string> = { en: "en-GB", zh: "zh-CN", de: "de-DE" };
 

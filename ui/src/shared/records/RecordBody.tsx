@@ -18,10 +18,10 @@ import type {
 } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Digits, Facts, Link, Mono, Subline } from "../../components/Blocks";
-import { isToken } from "../../verify/page/values";
 import { TariffCode } from "../customs/Tariff";
 import type { Field, Form } from "../form/spec";
 import { displayNumber, type Formats, idOf, joinParts, nameOf, useFormats, useLocale } from "../format/format";
+import { isToken } from "../format/places";
 import { cartonMembers } from "../goods/cartonNumbers";
 import { useFirm } from "../membership/partySearch";
 import { recordUrl, subjectUrl } from "../navigation/route";

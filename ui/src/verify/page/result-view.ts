@@ -13,7 +13,6 @@ import { columnsView, goodsCards, type Passport } from "../passport/view";
 import { answerFile, answerUnshown, type LedgerKnowledge } from "./answer";
 import { correctionsIn } from "./corrections";
 import { numberOf } from "./evidence-index";
-import { withOpenedTexts } from "./sealed-texts";
 import { factsOf } from "./facts";
 import { companyName, countryName, placeText, quantityText } from "./format";
 import type { Translator } from "./i18n";
@@ -21,6 +20,7 @@ import { type JourneyEvent, journeyOf } from "./journey";
 import { eventsView } from "./journey-view";
 import type { PdfProblem } from "./pdf";
 import { type CheckedFile, checksView, failureView } from "./report-view";
+import { withOpenedTexts } from "./sealed-texts";
 import { quantityOf, subjectView } from "./subject-view";
 import { valueAt } from "./values";
 

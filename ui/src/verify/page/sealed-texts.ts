@@ -1,9 +1,10 @@
 // Puts the sealed places and texts that a file opens in place of their tokens (protocol, section 27).
 
+import { isToken } from "../../shared/format/places";
 import { fromHex, hash, toHex, utf8 } from "../bytes";
 import { isArray, isObject, type Json, type JsonObject } from "../canonical";
 import type { Evidence } from "../evidence-parser";
-import { asList, asText, isToken, valueAt } from "./values";
+import { asList, asText, valueAt } from "./values";
 
 /** A text counts only under the token that it hashes to, whichever record lists it. */
 function textsByToken(evidence: Evidence): ReadonlyMap<string, string> {

@@ -1,6 +1,7 @@
 // Extracts typed values from record bodies and states. A ledger's founder controls these, so malformed input gives null
 // and never throws.
 
+import { isToken } from "../../shared/format/places";
 import { isArray, isObject, type Json } from "../canonical";
 import { isTime } from "../schema";
 
@@ -22,10 +23,6 @@ export function toJson(value: unknown): Json {
   if (typeof value !== "object" || value === null || value instanceof Map) return (value ?? null) as Json;
   return new Map(Object.entries(value).map(([name, member]) => [name, toJson(member)]));
 }
-
-/** Whether a value stands for a sealed place or text. */
-export const isToken = (value: unknown): value is `sealed:${string}` =>
-  typeof value === "string" && /^sealed:[0-9a-f]{40}$/.test(value);
 
 /** A text that the file does not open is as good as none. */
 export const asText = (value: Json): string | null =>

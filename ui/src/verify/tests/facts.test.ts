@@ -2,6 +2,7 @@
 
 // @vitest-environment jsdom
 import { expect, test } from "vitest";
+import { hash, toHex, utf8 } from "../bytes";
 import { verifyEvidence } from "../evidence";
 import type { Evidence } from "../evidence-parser";
 import { correctionsIn } from "../page/corrections";
@@ -220,4 +221,28 @@ test.each<readonly [PlainJson, number]>([
     },
   }));
   for (const subject of [lot, item, shipment]) expect(textsOf(about(subject), ".recall")).toHaveLength(count);
+});
+
+test.each([
+  ["opens", "Rosenhof", ["Rosenhof, Germany"]],
+  ["does not open", null, []],
+  ["lists another text for", "Elsewhere", []],
+])("a file that %s a sealed place shows no token", (_, listed, shown) => {
+  const salt = new Uint8Array(32).fill(7);
+  const token = `sealed:${toHex(hash(utf8("sealroad-text.1"), salt, utf8("Rosenhof"))).slice(0, 40)}`;
+  const ledger = new TestLedger([new Signer("validator")], []);
+  const self = `party:${maker.did}:self`;
+  ledger.commit([ledger.buildRecord(maker, "parties.registered.1", [self])], { [self]: partyState(maker, 1) });
+  const value = { readers: [maker.did], value: [{ salt: toHex(salt), text: listed }] };
+  const zero = Uint8Array.of(0);
+  const commitment = hash(utf8("sealroad-commitment.1"), zero, salt, zero, bytesOf({ name: "texts", value }));
+  const commits = [{ hash: toHex(commitment), name: "texts" }];
+  const body = { at: counted, place: { name: token, country: "DE" } };
+  const made = ledger.buildRecord(maker, "supply-chain.lot-made.1", [lot], { body, commits });
+  const { proof: _proof, ...unsigned } = made;
+  ledger.commit([made], { [lot]: { form: "thing.1", links: [], founded: hashOf(unsigned) } });
+  const openings = listed === null ? [] : [{ name: "texts", record: hashOf(unsigned), salt: toHex(salt), value }];
+  const root = renderFile(bytesOf(ledger.evidence(lot, openings)), { isTrusted: true });
+  expect(textsOf(root, "#fact-place")).toEqual(shown);
+  expect(root.textContent).not.toMatch(/sealed:|Elsewhere/);
 });

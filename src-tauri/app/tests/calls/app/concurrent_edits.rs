@@ -111,8 +111,9 @@ fn offline_edits_of_different_fields_all_count() {
             amend(clerk, &partner, "profile.name.en", json!("Rhine Living"), json!({}));
         },
     );
-    let page = (office.first).wait_until(&open(&shipment), "the ETA", |page| details(page)["eta"] == eta);
-    assert_eq!(details(&page)["carrier"], "Rail Co");
+    let page = (office.first).wait_until(&open(&shipment), "the ETA and the carrier", |page| {
+        details(page)["eta"] == eta && details(page)["carrier"] == "Rail Co"
+    });
     let versions = page["timeline"].as_array().unwrap()[1..].iter();
     let references: Vec<&Value> = versions
         .map(|entry| &entry["payload"]["body"]["details"]["reference"])

@@ -24,7 +24,7 @@ const SHEETS: [(&str, &str, &str); 5] = [
     (
         "lots",
         "lots",
-        "Lot,SKU,Qty,Date,Plant\n0042,007,1500,2024-03-05,Ningbo\n",
+        "Lot,SKU,Qty,Date,Plant,Origin\n0042,007,1500,2024-03-05,Ningbo,CN\n",
     ),
     (
         "orders",
@@ -250,7 +250,7 @@ fn lists_are_filtered_and_sorted_by_their_figures() {
     take(
         &app,
         "lots",
-        b"Lot,SKU,Qty,Date,Plant\n0043,M-3,2000,2024-03-05,Ningbo\n",
+        b"Lot,SKU,Qty,Date,Plant,Origin\n0043,M-3,2000,2024-03-05,Ningbo,CN\n",
     );
     for (table, chip, sort, descending, expected) in [
         ("products", "all", "stock", true, "M-3 007 L-2"),
@@ -280,18 +280,9 @@ fn lists_are_filtered_and_sorted_by_their_figures() {
         json!([{ "amount": 157_140, "currency": "EUR" }])
     );
 
-    let request = json!({ "call": "export-list", "query": query("orders"), "format": "csv", "language": "en" });
-    let file = STANDARD
-        .decode(call_ok(&app, request)["content"].as_str().unwrap())
-        .unwrap();
-    let file = String::from_utf8(file).unwrap();
-    let plain = csv(&app, &query("orders"));
-    let added = file
-        .lines()
-        .zip(plain.lines())
-        .map(|(line, start)| line.strip_prefix(start).unwrap());
-    assert_eq!(
-        Vec::from_iter(added.take(3)),
-        [r#","Left to deliver","Left to invoice""#, ",1200,1571.40", ",2,"]
-    );
+    let file = csv(&app, &query("orders"));
+    let ends = [r#","Left to deliver","Left to invoice""#, ",1200,1571.40", ",2,"];
+    for (line, end) in file.lines().zip(ends) {
+        assert!(line.ends_with(end), "{line}");
+    }
 }

@@ -78,7 +78,8 @@ impl Office {
 
     /// A step that does not fit its order is refused, as it is for a user.
     fn attempt(&mut self, request: Value) -> Option<()> {
-        let review = self.firm.app().call(request).ok()?;
+        let app = self.firm.app();
+        let review = app.call(crate::testing::answer_billing(app, request)).ok()?;
         (review["problems"] == json!([])).then_some(())?;
         let signed = self
             .firm

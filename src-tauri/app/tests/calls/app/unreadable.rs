@@ -75,7 +75,7 @@ fn invoice(firm: &Machine, number: &str) -> String {
     sign(
         firm,
         "billing-review",
-        json!({ "about": sell(firm, number), "number": number, "lines": lines }),
+        json!({ "about": sell(firm, number), "number": number, "lines": lines, "vat_treatment": "outside-scope" }),
     )
 }
 

@@ -314,7 +314,7 @@ fn every_firm_named_on_a_shipment_is_screened() {
 #[test]
 fn the_delivery_address_and_notify_party_of_an_order_are_screened() {
     let firm = firm_with_lists();
-    let sheet = "Order No,Customer,SKU,Qty,Incoterm\nO-0,Weber,P,5,EXW\n";
+    let sheet = "Order No,Customer,SKU,Qty,Incoterm,Delivery date\nO-0,Weber,P,5,EXW,2099-01-01\n";
     import_sheet(firm.app(), "orders", sheet);
     let buyer = firm.call(json!({ "call": "open", "subject": firm.subject("order", "O-0") }))["view"]["buyer"].take();
     let sides = json!({ "buyer": buyer, "seller": { "party": firm.party } });
@@ -327,7 +327,7 @@ fn the_delivery_address_and_notify_party_of_an_order_are_screened() {
     import_sheet(
         firm.app(),
         "packing",
-        "Order No,Shipment No.,Item No.,CTNS,Qty\nO-1,S,P,1,5\n",
+        "Order No,Shipment No.,Item No.,CTNS,Qty,Country of origin\nO-1,S,P,1,5,CN\n",
     );
     for subject in [
         Some(firm.subject("order", "O-1")),
@@ -341,7 +341,7 @@ fn the_delivery_address_and_notify_party_of_an_order_are_screened() {
 #[test]
 fn a_deposit_invoice_and_payment_of_a_listed_buyer_are_warned_of() {
     let firm = firm_with_lists();
-    let sheet = "Order No,Customer,SKU,Qty,Unit price,Incoterm\nO-1,Dandong Lanxiu Trade,P,5,$10,EXW\n";
+    let sheet = "Order No,Customer,SKU,Qty,Unit price,Incoterm,Delivery date\nO-1,Dandong Lanxiu Trade,P,5,$10,EXW,2099-01-01\n";
     import_sheet(firm.app(), "orders", sheet);
     let order = firm.subject("order", "O-1");
     let invoice = firm.subject("invoice", "I-1");

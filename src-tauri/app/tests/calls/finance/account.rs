@@ -70,7 +70,7 @@ impl Seller {
 
     #[track_caller]
     fn sign(&self, call: Value) {
-        self.sign_review(&self.firm.call(call));
+        self.sign_review(&self.firm.call(crate::testing::answer_billing(self.firm.app(), call)));
     }
 
     #[track_caller]

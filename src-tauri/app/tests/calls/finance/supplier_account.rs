@@ -151,8 +151,9 @@ fn a_deposit_and_one_transfer_pay_two_invoices() {
         r#""Total","EUR",,-7.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,-7.00"#
     );
 
-    let transfer =
-        payment(json!({ "about": supplier, "amount": 70_000, "fee": 2_500, "day": "2020-03-05", "reference": "TT 7" }));
+    let transfer = payment(
+        json!({ "about": supplier, "amount": 70_000, "currency": "USD", "fee": 2_500, "day": "2020-03-05", "reference": "TT 7" }),
+    );
     account.sign(transfer.clone());
     assert_eq!(account.open(), [0, 0]);
     assert_eq!(
@@ -385,38 +386,6 @@ fn a_payment_net_of_a_credit_note_settles_all_three() {
         json!({ "about": account.payable("GS-1")["id"], "moves": true }),
     ));
     assert_eq!(account.side("supplier")["balances"], json!([]));
-}
-
-#[test]
-fn a_released_script_enters_totals_after_the_deposit_and_replaces_nothing() {
-    let folder = TestFolder::new();
-    let app = &app_with_firm(&folder);
-    let account = Account::with_partner(app);
-    let purchase = account.order(
-        "purchase",
-        json!({ "partner": account.supplier }),
-        &own(app, "product", "A"),
-    );
-    account.sign(payment(json!({ "about": purchase, "amount": 30_000 })));
-    for (number, replaces, amount) in [
-        ("T", None, 9_000),
-        ("T-R3", None, 20_000),
-        ("T-R2", None, 40_000),
-        ("T", Some("T"), 10_000),
-    ] {
-        let invoice = json!({ "number": number, "day": "2020-01-01", "due": "2020-02-01",
-            "total": { "amount": amount, "currency": "USD" } });
-        call_ok(
-            app,
-            json!({ "call": "supplier-invoice-save", "order": purchase, "invoice": invoice, "replaces": replaces }),
-        );
-    }
-    let list = call_ok(
-        app,
-        json!({ "call": "supplier-invoices", "unpaid": true, "text": "", "offset": 0, "limit": 9 }),
-    );
-    assert_eq!(list["total"], 3);
-    assert_eq!(list["open"][0]["amount"], 70_000);
 }
 
 #[test]

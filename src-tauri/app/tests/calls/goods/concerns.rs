@@ -225,7 +225,8 @@ fn an_invoice_has_the_concerns_of_its_own_shipment() {
         let packed = json!({ "shipment": shipment, "place": from, "at": at(&firm, 0),
             "packages": [{ "mark": "1", "kind": "CT", "contents": contents }] });
         sign(&firm, "logistics.packed", packed);
-        let review = firm.call(json!({ "call": "billing-review", "input": { "about": shipment, "number": number } }));
+        let input = json!({ "about": shipment, "number": number, "vat_treatment": "outside-scope" });
+        let review = firm.call(json!({ "call": "billing-review", "input": input }));
         firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     }
     let recall = json!({ "about": [firm.subject("lot", "B")], "hazard": "serious", "reason": { "en": "Burns" },

@@ -98,6 +98,7 @@ impl Firm {
         let mut input = self.call(json!({ "call": "packing-draft", "subject": self.0.shipment }))["input"].take();
         input["rows"] = json!([{ "product": self.product(), "cartons": 1, "per_carton": count.to_string() }]);
         input["at"] = json!(start_of(self.date(day)).unwrap());
+        input["origin"] = json!("CN");
         json!({ "call": "packing-review", "input": input })
     }
 

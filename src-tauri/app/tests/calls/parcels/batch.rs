@@ -51,6 +51,15 @@ fn oldest_orders_get_oldest_lots_and_no_lot_is_made_unasked() {
     let found = firm.call(json!({ "call": "search", "text": number.to_lowercase(), "limit": 20 }));
     assert_eq!(found["rows"][0]["subject"], json!(orders[0]));
 
+    assert_eq!(
+        ship(&firm, &orders, true)["shipped"],
+        json!([]),
+        "the new lot has no origin"
+    );
+    let mut edit = firm.call(json!({ "call": "open", "subject": firm.subject("product", "LAMP") }))["amendment"].take();
+    edit["body"]["reason"] = json!("Origin");
+    let review = firm.call(json!({ "call": "review", "payloads": [edit], "private": [{ "origin": "CN" }] }));
+    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     assert_eq!(ship(&firm, &orders, true)["shipped"], json!([orders[2]]));
     let lots = packed(&firm, &orders[2]);
     assert_eq!(lots[..2], ["100 CABLE-1", "99 LAMP-1"]);

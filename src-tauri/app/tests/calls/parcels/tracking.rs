@@ -403,8 +403,8 @@ fn a_recalled_parcel_is_the_first_task_until_it_arrives_or_turns_back() {
     );
     assert_eq!(to_stop(), json!([orders[2]]));
     let home = shop.call(json!({ "call": "home" }));
-    let task = home["now"].as_array().unwrap().last().unwrap();
-    assert_eq!(task["code"], "parcels-recalled");
+    let mut tasks = home["now"].as_array().unwrap().iter();
+    let task = tasks.find(|task| task["code"] == "parcels-recalled").unwrap();
     assert_eq!(task["values"]["count"], "1");
     let mut groups = home["groups"].as_array().unwrap().iter();
     let first = groups.find(|group| group["ranks"][0] == 0).unwrap();

@@ -193,7 +193,7 @@ fn a_later_delivery_stands_in_for_one_that_was_used_since() {
 
     let page = open(&trader.firm, &json!(trader.lot()));
     let mut records = page["timeline"].as_array().unwrap().iter();
-    let count = records.find(|one| one["payload"]["body"]["counted"].is_object());
+    let count = records.find(|one| one["payload"]["body"]["counted"]["unit"].is_string());
     trader.submit(json!({ "call": "review-void", "record": count.unwrap()["id"] }));
     assert_eq!([-10, 0].map(|day| trader.stock(day)[0]), [12, 32]);
 }

@@ -103,7 +103,8 @@ fn a_receipt_without_lots_and_its_recount_say_that_stock_is_unchanged() {
     let purchase = Purchase::new();
     for received in [60, 70] {
         let review = purchase.review("IN-1", received, None);
-        assert_eq!(review["correction"][0]["code"], "consequence.purchase-stock-same");
+        let mut effects = review["correction"].as_array().unwrap().iter();
+        assert!(effects.any(|effect| effect["code"] == "consequence.purchase-stock-same"));
         sign(&purchase.buyer, &review);
         assert_eq!(purchase.stock(), 0);
     }

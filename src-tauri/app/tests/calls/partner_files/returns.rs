@@ -100,6 +100,13 @@ impl Sale {
         json!({ "call": "return-review", "order": self.order, "goods": goods })
     }
 
+    /// A return that the clerk types although a file has announced it.
+    fn announced_return(&self, count: i64) -> Value {
+        let mut request = self.typed_return(count);
+        request["same_as_file"] = json!(true);
+        request
+    }
+
     fn enter(&self, request: Value) {
         sign(&self.seller, &self.seller.call(request));
     }
@@ -201,21 +208,19 @@ fn a_return_that_is_typed_after_its_file_counts_once() {
     let sale = Sale::new();
     let first = take(&sale.seller, &sale.file_of(&sale.send_back(10)));
     deliver(&sale.seller, &shipment_in(&first));
-    sale.enter(sale.typed_return(10));
+    sale.enter(sale.announced_return(10));
     assert_eq!(sale.places(), [60, 0, 90]);
 
     let file = sale.file_of(&sale.send_back(20));
     take(&sale.seller, &file);
     let mut typed = sale.typed_return(3);
-    typed["strict"] = json!(true);
     let question = sale.seller.app().call(typed.clone()).unwrap_err();
     assert_eq!(question["code"], "sales.return-in-file");
     typed["same_as_file"] = json!(false);
     sale.enter(typed);
     assert_eq!(sale.places(), [63, 20, 67]);
 
-    let mut counted = sale.typed_return(19);
-    counted["same_as_file"] = json!(true);
+    let counted = sale.announced_return(19);
     sale.enter(counted.clone());
     let again = take(&sale.seller, &file);
     assert_eq!(again["entries"][1]["advised"], json!([["B-1", pieces(20)]]));
@@ -239,7 +244,7 @@ fn a_file_that_follows_the_typed_return_adds_nothing() {
     let second = take(&sale.seller, &sale.file_of(&sale.send_back(10)));
     assert_eq!(outcomes(&second), "shipment new, return new");
     deliver(&sale.seller, &shipment_in(&second));
-    sale.enter(sale.typed_return(10));
+    sale.enter(sale.announced_return(10));
 
     let rest = sale.file_of(&sale.send_back(80));
     sale.enter(sale.typed_return(79));

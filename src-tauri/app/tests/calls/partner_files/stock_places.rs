@@ -484,6 +484,7 @@ fn a_suppliers_notice_blocks_picking_until_the_goods_are_released() {
             buyer.call(json!({ "call": "packing-draft", "subject": buyer.subject("order", "SO") }))["input"].take();
         input["legs"] = json!([sea_leg()]);
         input["rows"][0]["per_carton"] = json!("10");
+        input["origin"] = json!("CN");
         let reply = buyer.call(json!({ "call": "packing-review", "input": input }));
         reply["review"]["records"].to_string().contains(&bought.lot)
     };

@@ -195,3 +195,21 @@ pub fn effect_sentences(review: &Value) -> Vec<String> {
     };
     lines.skip(1).map(render).collect()
 }
+
+/// The request with the answers to those questions of a `billing-review` that most tests are not about: no VAT on goods
+/// that start abroad, and a credit note that is not final and keeps no discount.
+pub fn answer_billing(app: &App, mut request: Value) -> Value {
+    while request["call"] == "billing-review"
+        && let Err(error) = app.call(request.clone())
+    {
+        let (member, answer) = match error["code"].as_str().unwrap() {
+            "billing.vat-needed" => ("vat_treatment", json!("outside-scope")),
+            "billing.finality-needed" => ("is_final", json!(false)),
+            "billing.waiver-unexplained" => ("keeps_discount", json!(false)),
+            _ => break,
+        };
+        assert!(request["input"][member].is_null(), "{error}");
+        request["input"][member] = answer;
+    }
+    request
+}

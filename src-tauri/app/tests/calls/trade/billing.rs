@@ -36,6 +36,7 @@ fn in_days(firm: &Machine, days: i64) -> ledger::Time {
 /// Signs what a reviewing call prepares, once it has no problem, and returns the review.
 #[track_caller]
 fn sign(firm: &Machine, call: Value) -> Value {
+    let call = crate::testing::answer_billing(firm.app(), call);
     let review = firm.wait_until(&call, "review", |review| review["problems"] == json!([]));
     firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     review
@@ -77,10 +78,14 @@ fn replace_account(firm: &Machine) {
 
 /// Signs a document for USD 1,191.43: 3,000 × 0.3335, 7 × 12.99 and 100.00 of freight.
 fn sell(firm: &Machine, purpose: &str, number: &str, customer: &Value) -> String {
+    sell_with_vat(firm, purpose, number, customer, &Value::Null)
+}
+
+fn sell_with_vat(firm: &Machine, purpose: &str, number: &str, customer: &Value, vat: &Value) -> String {
     let line = |product: &str, count: i64, price: i64| json!({ "product": { "known": firm.subject("product", product) }, "quantity": pieces(count), "price": price });
     let schedule = json!([{ "share": 3_000, "due": "deposit" }, { "share": 7_000, "due": "bl-copy" }]);
     let input = json!({ "purpose": purpose, "number": number, "party": customer, "currency": "USD", "freight": 10_000,
-        "lines": [line("A", 3_000, 3_335), line("B", 7, 129_900)], "terms": { "schedule": schedule },
+        "lines": [line("A", 3_000, 3_335), line("B", 7, 129_900)], "terms": { "schedule": schedule }, "vat": vat,
         "until": (purpose == "quotation").then(|| in_days(firm, 10)),
         "delivery": { "incoterm": "CFR", "place": place("Hamburg", "DEHAM"), "by": in_days(firm, 60) } });
     let workspace = firm.app().workspace().unwrap();
@@ -96,6 +101,12 @@ fn define_products(firm: &Machine) {
 
 /// A firm on its own, a customer without a key, and an order of that customer.
 fn factory() -> (Machine, Value, String) {
+    let (firm, customer) = firm_with_customer();
+    let order = sell(&firm, "sale", "SO-1", &customer);
+    (firm, customer, order)
+}
+
+fn firm_with_customer() -> (Machine, Value) {
     let folder = TestFolder::new();
     let firm = Machine::new(app_with_firm(&folder), folder);
     define_products(&firm);
@@ -103,8 +114,7 @@ fn factory() -> (Machine, Value, String) {
     let named = json!({ "number": "K1", "profile": profile });
     firm.sign("parties.partner-named.1", named, json!({}));
     let customer = json!({ "partner": firm.subject("partner", "K1") });
-    let order = sell(&firm, "sale", "SO-1", &customer);
-    (firm, customer, order)
+    (firm, customer)
 }
 
 fn ship(

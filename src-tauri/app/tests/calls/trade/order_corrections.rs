@@ -216,7 +216,8 @@ fn returned_and_credited_goods_are_not_invoiced_again() {
     let folder = TestFolder::new();
     let app = &app_with_firm(&folder);
     let (order, product) = &received_order(app, &partner(app, "Licht"), 1);
-    let bill = |input: Value| run(app, json!({ "call": "billing-review", "input": input }));
+    let request = |input: Value| json!({ "call": "billing-review", "input": input });
+    let bill = |input: Value| run(app, crate::testing::answer_billing(app, request(input)));
     bill(json!({ "about": order, "number": "R1" }));
     let lines = json!([{ "product": product, "quantity": pieces(4) }]);
     let asked = json!({ "order": order, "lines": lines, "reason": "defect" });

@@ -12,6 +12,7 @@ use systems::logistics::state::{ShipmentState, Stage};
 use systems::shared::goods::LocalText;
 use workspace::query::pending::PendingView;
 use workspace::records::private::find_record;
+use workspace::records::texts;
 
 const KINDS: [ConcernKind; 3] = [ConcernKind::Seizure, ConcernKind::Refusal, ConcernKind::Hold];
 
@@ -85,7 +86,7 @@ pub(super) fn check_history(pending: &PendingView<'_>, subject: &Subject, findin
 
 fn add_record(pending: &PendingView<'_>, record: &Record, findings: &mut Findings) -> Result<()> {
     let author = Some(*record.party());
-    match &Payload::parse(record.kind(), record.body_json())? {
+    match &texts::opened_payload(pending.workspace, record)? {
         Payload::CustomsDecided(decided) => {
             let kind = match decided.decision {
                 Decision::Inspect | Decision::Hold => ConcernKind::Hold,

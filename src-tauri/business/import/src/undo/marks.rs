@@ -11,7 +11,7 @@ use workspace::local::import_history::{UNDONE_NAMESPACE, is_undone};
 use workspace::open_ledger::Workspace;
 use workspace::query::voided;
 use workspace::records::private::find_record;
-use workspace::records::subjects::parse_payload;
+use workspace::records::texts;
 
 /// The reason of each step. Stored amendments are recognised by it, so it is not among the messages that may be reworded.
 pub(super) const fn reason(language: Language) -> &'static str {
@@ -45,11 +45,10 @@ pub(crate) fn is_removed(workspace: &Workspace, subject: &Subject) -> Result<boo
     let record = version
         .map(|version| find_record(workspace, &version.record))
         .transpose()?;
-    Ok(record
-        .flatten()
-        .as_ref()
-        .and_then(parse_payload)
-        .is_some_and(|payload| removes(&payload)))
+    match record.flatten() {
+        Some(record) => Ok(removes(&texts::opened_payload(workspace, &record)?)),
+        None => Ok(false),
+    }
 }
 
 /// Stores marks before their steps are submitted. One whose step never reaches the ledger means nothing.

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use systems::parties::capacity::grants_left;
 use systems::parties::records::{Holder, MandateGranted};
-use systems::parties::state::PartyState;
+use systems::sealed_texts::TOKEN_LENGTH;
 use systems::{Payload, RuleSet, State};
 use ts_rs::TS;
 use workspace::local::settings;
@@ -114,10 +114,15 @@ pub(crate) fn open(workspace: &Workspace) -> Result<Vec<ColleagueInvitation>> {
 }
 
 /// How many more colleagues can be invited, in the role that takes the most room.
-pub(crate) fn left(workspace: &Workspace, firm: &PartyState, rules: RuleSet) -> Result<usize> {
+pub(crate) fn left(workspace: &Workspace, rules: RuleSet) -> Result<usize> {
+    // The room is that of the state as it is stored, in which a label is a token.
+    let entry = workspace.node.entry(&Subject::party(&workspace.party()))?;
+    let Some(State::Party(firm)) = entry.as_ref().map(|entry| &*entry.state) else {
+        return Ok(usize::MAX);
+    };
     let largest = MandateGranted {
         key: *workspace.party().root_key(),
-        label: numbered_label(settings::language(&workspace.local_store)?, firm.keys.len()),
+        label: "x".repeat(TOKEN_LENGTH),
         holder: Holder::Clerk,
         kinds: ColleagueRole::Logistics.kinds(),
         until: None,

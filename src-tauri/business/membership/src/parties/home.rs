@@ -5,7 +5,7 @@ use super::{kit, mandates};
 use crate::colleagues::invitations;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Time};
-use systems::parties::state::{Mandate, PartyState};
+use systems::parties::state::Mandate;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::keys;
@@ -67,12 +67,12 @@ pub fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Result<()> 
         Some(key) if !kit::is_tested(&kits, key) => home.watch.push(home_entry("kit-untried", None, None, &[])),
         Some(_) => {}
     }
-    add_few_grants(workspace, &state, home)
+    add_few_grants(workspace, home)
 }
 
-fn add_few_grants(workspace: &Workspace, firm: &PartyState, home: &mut Home) -> Result<()> {
+fn add_few_grants(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let rules = workspace.node.rule_status().current;
-    let left = invitations::left(workspace, firm, rules)?;
+    let left = invitations::left(workspace, rules)?;
     if left <= FEW_GRANTS {
         home.watch
             .push(home_entry("key-grants-few", None, None, &[("left", left.to_string())]));

@@ -19,6 +19,7 @@ use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
 use systems::logistics::state::{ShipmentState, Stage};
+use systems::sealed_texts::is_token;
 use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
 use systems::shared::places::localised_name;
@@ -169,7 +170,7 @@ impl Conditions {
     fn meets_site(&self, place: Option<&StoredPlace>, unstated: Stocktaking) -> Meets {
         match &self.site {
             Some(site) if place.is_some_and(|place| is_site(place, site)) => Meets::Yes,
-            Some(_) if unstated.place => Meets::Unknown,
+            Some(_) if unstated.place || place.is_some_and(|place| is_token(&place.name)) => Meets::Unknown,
             Some(_) => Meets::No,
             None => Meets::Yes,
         }

@@ -18,6 +18,7 @@ use systems::{Entry, KindId, Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, rows, twins};
 use workspace::records::parts;
+use workspace::records::texts;
 
 /// The ledger as it will be once the outbox is confirmed.
 pub(super) struct Snapshot<'a> {
@@ -94,7 +95,7 @@ impl<'a> Snapshot<'a> {
         match self.pending.get(subject) {
             Some(entry) => {
                 self.has_read_outbox.store(true, Ordering::Relaxed);
-                Ok(Some(Arc::clone(&entry.state)))
+                texts::open_state(self.workspace, Arc::clone(&entry.state)).map(Some)
             }
             None => self.workspace.confirmed_state(subject),
         }

@@ -36,6 +36,7 @@ use workspace::records::compose::{Composer, PrivateValues, SaltedFields};
 use workspace::records::details::Change;
 use workspace::records::private;
 use workspace::records::submit::{sign_all, submit_with_timeout};
+use workspace::records::texts;
 use workspace::roles::guard::check_with_role;
 use workspace::signing::sanctions::require_no_hit;
 
@@ -240,13 +241,13 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
 }
 
 impl Prepared {
-    fn changes(&self) -> Result<Vec<Change>> {
+    fn changes(&self, workspace: &Workspace) -> Result<Vec<Change>> {
         let mut changes = Vec::new();
         for (_, (record, salted)) in &self.records {
             let fields = salted
                 .iter()
                 .map(|(name, _, sealed)| (name.clone(), sealed["value"].clone()));
-            changes.push((Payload::parse(record.kind(), record.body_json())?, fields.collect()));
+            changes.push((texts::opened_payload(workspace, record)?, fields.collect()));
         }
         Ok(changes)
     }
@@ -255,7 +256,7 @@ impl Prepared {
 /// What an action would do to each shipment. Nothing is stored.
 pub(crate) fn preview(workspace: &Workspace, input: &BulkInput) -> Result<BulkPreview> {
     let prepared = prepare(workspace, input)?;
-    let changes = prepared.changes()?;
+    let changes = prepared.changes(workspace)?;
     let sanctions = (workspace.systems.questions.sanctions_hits)(workspace, &changes)?;
     let payloads = Vec::from_iter(changes.into_iter().map(|(payload, _)| payload));
     Ok(BulkPreview {
@@ -280,7 +281,7 @@ pub(crate) fn sign(
     if !despite_sanctions {
         require_no_hit(&(workspace.systems.questions.sanctions_hits)(
             workspace,
-            &prepared.changes()?,
+            &prepared.changes(workspace)?,
         )?)?;
     }
     let (owners, (records, salted)): (Vec<usize>, (Vec<Record>, Vec<_>)) = prepared.records.into_iter().unzip();

@@ -12,6 +12,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::timeline::{self, DecodedRecord};
 use workspace::query::voided;
 use workspace::reads::Lookups;
+use workspace::records::texts;
 
 /// Folds all records of a contract and evaluates its clauses at a height, by default the newest.
 pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>) -> Result<ContractReplay> {
@@ -33,7 +34,7 @@ pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>)
     let committed: Vec<CommittedRecord<'_>> = decoded.iter().map(DecodedRecord::as_committed).collect();
 
     let [state, ledger] = [&now, &entry.state].map(|state| Hash::of(&state.to_canonical()).to_string());
-    let entry_at_height = Entry { state: then, ..entry };
+    let entry_at_height = texts::open_entry(workspace, Entry { state: then, ..entry })?;
     let contract = Lookups::run(|lookups| {
         let lookup = |subject: &Subject| lookups.value(workspace.confirmed_state(subject));
         view::contract_view(&subject, &entry_at_height, &committed, time, &lookup)

@@ -17,6 +17,7 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use systems::RuleSet;
+use systems::sealed_texts::TEXTS_FIELD;
 
 /// Namespace of the keys of all items that were ever queued.
 pub(super) const QUEUED_SPACE: &str = "mail-queued";
@@ -311,7 +312,10 @@ struct UnsentFields {
 
 impl SubmissionGate for UnsentFields {
     fn holds(&self, record: &Record) -> Result<bool> {
-        for commitment in record.commits() {
+        // A key must be revoked or replaced at once, also by a device that the mailbox does not know yet.
+        let is_about_keys = record.kind().system() == "parties";
+        let awaited = record.commits().iter();
+        for commitment in awaited.filter(|field| !(is_about_keys && field.name == TEXTS_FIELD)) {
             let key = field_key(&record.id(), &commitment.name);
             // A contact's record: unless we can store its price ourselves, its author submits it.
             let must_hold = *record.party() != self.party && BINDING_FIELDS.contains(&commitment.name.as_str());

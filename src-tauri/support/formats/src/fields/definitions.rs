@@ -228,6 +228,7 @@ pub(super) const PACKING_FIELDS: &[Field] = &[
     optional("width", Number),
     optional("height", Number),
     optional("lot", Code),
+    optional("origin", Text),
     optional("pallet", Code),
     optional("container", Code),
     optional("container_type", Text),

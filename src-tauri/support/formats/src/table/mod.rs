@@ -325,15 +325,13 @@ mod tests {
     }
 
     #[test]
-    fn one_bad_byte_spoils_only_its_cell_once_the_encoding_is_chosen() {
+    fn one_bad_byte_spoils_only_its_cell() {
         let text = "编号,名称\n1,被套\n2,枕?套\n";
         let bytes = Vec::from_iter(text.bytes().map(|byte| if byte == b'?' { 0xff } else { byte }));
-        let mut choices = ReadOptions {
+        let choices = ReadOptions {
             confirmed_encodings: Some(&[]),
             ..ReadOptions::default()
         };
-        assert_eq!(super::read(&bytes, &choices).unwrap_err().code, "import.encoding");
-        choices.encoding = Some("utf-8");
         let table = super::read(&bytes, &choices).unwrap();
         let marks: Vec<bool> = table.rows.iter().map(|(_, cells)| cells.cells()[1].broken).collect();
         assert_eq!(marks, [false, true]);

@@ -65,8 +65,7 @@ impl DecodedRecord {
 
 /// Parses the body of a stored record, and opens its sealed texts.
 pub fn decode(workspace: &Workspace, stored: StoredRecord) -> Result<DecodedRecord> {
-    let mut payload = Payload::parse(stored.record.kind(), stored.record.body_json())?;
-    texts::open_record(workspace, &stored.record, &mut payload)?;
+    let payload = texts::opened_payload(workspace, &stored.record)?;
     Ok(DecodedRecord { stored, payload })
 }
 

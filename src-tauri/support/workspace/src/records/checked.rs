@@ -68,7 +68,8 @@ impl CheckedDraft {
             commits: Vec::new(),
         };
         let salted = commit_private_fields(&mut draft, self.fields)?;
-        let record = draft.sign_with_body(self.body.get(), signer.key()?);
+        let key = signer.key_for(&draft)?;
+        let record = draft.sign_with_body(self.body.get(), key);
         Ok((
             record.map_err(|error| ErrorCode::BadRecord.with("what", error))?,
             salted,

@@ -392,11 +392,17 @@ impl<'a> Signer<'a> {
         keys.get(&self.name).ok_or_else(|| UserError::new(ErrorCode::NoKey))
     }
 
-    /// Signs a draft, unless the ledger's rule set is too old for it.
+    /// The key for a draft, unless the ledger's rule set is too old for it.
+    pub(super) fn key_for(&self, draft: &RecordDraft) -> Result<&SecretKey> {
+        crate::signing::outdated_rules::require_allowed(self.workspace, draft)?;
+        self.key()
+    }
+
+    /// Signs a draft.
     pub fn sign(&self, draft: RecordDraft) -> Result<Record> {
-        crate::signing::outdated_rules::require_allowed(self.workspace, &draft)?;
+        let key = self.key_for(&draft)?;
         draft
-            .sign(self.key()?)
+            .sign(key)
             .map_err(|error| ErrorCode::BadRecord.with("what", error))
     }
 }

@@ -150,7 +150,7 @@ pub fn open(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
 }
 
 /// Like [`open`], and also reads the record's own field, which may have arrived before its texts are stored.
-pub fn open_record(workspace: &Workspace, record: &Record, payload: &mut Payload) -> Result<()> {
+fn open_record(workspace: &Workspace, record: &Record, payload: &mut Payload) -> Result<()> {
     sealed_texts::open(payload, |token| match find(workspace, token)? {
         None => {
             for sealed in listed_in(&held_opening(workspace, record)?).into_values() {
@@ -160,6 +160,13 @@ pub fn open_record(workspace: &Workspace, record: &Record, payload: &mut Payload
         }
         known => Ok(known),
     })
+}
+
+/// The payload of a record, with its texts.
+pub fn opened_payload(workspace: &Workspace, record: &Record) -> Result<Payload> {
+    let mut payload = Payload::parse(record.kind(), record.body_json())?;
+    open_record(workspace, record, &mut payload)?;
+    Ok(payload)
 }
 
 /// Like [`open_record`], and also opens the original that a void repeats. Such a payload must not be signed.

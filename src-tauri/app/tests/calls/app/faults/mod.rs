@@ -75,7 +75,8 @@ fn sell(firm: &Machine, purpose: &str, number: &str) -> String {
 /// Sells and invoices, and returns the invoice.
 fn invoice_a_sale(firm: &Machine) -> Value {
     let order = sell(firm, "sale", "SO-1");
-    review_and_sign(firm, json!({ "call": "billing-review", "input": { "about": order } })).unwrap();
+    let input = json!({ "about": order, "vat_treatment": "outside-scope" });
+    review_and_sign(firm, json!({ "call": "billing-review", "input": input })).unwrap();
     invoice_sheet(firm)["subject"].take()
 }
 

@@ -66,7 +66,8 @@ fn sell(firm: &Machine, number: &str, made: i64) {
     );
     sign(
         firm,
-        json!({ "call": "billing-review", "input": { "about": own("shipment"), "number": number, "due": "2099-01-01" } }),
+        json!({ "call": "billing-review", "input": { "about": own("shipment"), "number": number, "due": "2099-01-01",
+            "vat_treatment": "outside-scope" } }),
     );
     sign(
         firm,

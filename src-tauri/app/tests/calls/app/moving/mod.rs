@@ -128,6 +128,9 @@ fn a_year_later_the_firm_moves_with_its_dates_labels_and_documents() {
     let printed = labels(&firm);
     firm.start_on_day(365);
     network.validators[0].start_on_day(365);
+    for machine in [&firm, &network.validators[0]] {
+        machine.call(json!({ "call": "confirm-clock" }));
+    }
     network.vote(&firm.party, "admitted");
     network.validators[0].wait_until_sent();
     let before = lists(&firm);

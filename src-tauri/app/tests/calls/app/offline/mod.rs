@@ -45,7 +45,13 @@ fn column(lines: &Value, pointer: &str) -> Vec<Value> {
 
 #[track_caller]
 fn review_and_sign(firm: &Machine, call: &str, input: Value) {
-    let review = firm.call(json!({ "call": call, "input": input }));
+    let mut request = json!({ "call": call, "input": input });
+    // The amounts of these tests have no VAT, whichever country the firm is in.
+    let is_invoice = call == "billing-review" && input["about"].as_str().unwrap().starts_with("order:");
+    if is_invoice && firm.call(json!({ "call": "session" }))["party_view"]["profile"]["country"] == "DE" {
+        request["input"]["vat_treatment"] = json!("outside-scope");
+    }
+    let review = firm.call(request);
     firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
 }
 

@@ -23,6 +23,10 @@ fn add_missing_facts(preview: &Value, options: &mut Value) {
             _ => {}
         }
     }
+    let lacks_origin = |problem: &Value| problem["code"] == "packing.origin";
+    if list(&preview["report"]["refused"]).iter().any(lacks_origin) {
+        options["defaults"]["origin"] = json!("CN");
+    }
     let asks_for_due = |problem: &Value| problem["field"] == "due" && problem["code"] == "import.question-open";
     if list(&preview["report"]["refused"]).iter().any(asks_for_due) {
         options["defaults"]["due"] = json!("2090-06-30");

@@ -113,7 +113,8 @@ fn the_encoding_of_a_tiny_file_is_asked_once() {
 
         let chosen = completed_preview(&app, preview_request(&bytes, &json!({ "encoding": encoding })));
         let import = &chosen["import"];
-        app.call(json!({ "call": "import-start", "import": import })).unwrap();
+        let start = json!({ "call": "import-start", "import": import, "mapping": null, "mended": [] });
+        app.call(start).unwrap();
         test_support::wait_until("the import ends", || {
             app.call(json!({ "call": "import-progress", "import": import }))
                 .unwrap()["state"]
@@ -121,7 +122,8 @@ fn the_encoding_of_a_tiny_file_is_asked_once() {
         });
         let next = completed_preview(&app, preview_request(&bytes, &json!({})));
         assert!(preview_cells(&next).contains(expected), "{name}");
-        assert!(preview_notes(&next)[0].starts_with(&format!("encoding-guessed={encoding}")));
+        let notes = preview_notes(&next);
+        assert!(notes.iter().any(|note| note.contains(encoding)), "{notes:?}");
     }
 }
 

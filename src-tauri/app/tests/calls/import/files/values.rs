@@ -27,7 +27,16 @@ pub(super) fn file_bytes(file: &str) -> Vec<u8> {
 }
 
 fn preview_of(app: &App, file: &str) -> Value {
-    completed_preview(app, file_types::preview_request(&file_bytes(file), &json!({})))
+    // These have too few letters to tell their encoding by.
+    let encoding = match file {
+        "p-cp1252-groesse.csv" | "s-de-weights.csv" => Some("windows-1252"),
+        "s-cp1250.csv" => Some("windows-1250"),
+        "p-gbk-short-names.csv" => Some("gbk"),
+        "p-big5.csv" => Some("big5"),
+        _ => None,
+    };
+    let options = json!({ "encoding": encoding });
+    completed_preview(app, file_types::preview_request(&file_bytes(file), &options))
 }
 
 fn import_fixture(file: &str) -> ImportFixture {

@@ -72,7 +72,8 @@ fn four_operators_found_a_network_with_one_invitation() {
     );
     let invitation = bern.call(json!({ "call": "invite" }))["file"]["content"].clone();
     let file: Value = serde_json::from_slice(&STANDARD.decode(invitation.as_str().unwrap()).unwrap()).unwrap();
-    assert_eq!((&file["rules"], &file["seats"][0]["name"]), (&json!(5), &json!("Bern")));
+    assert_eq!(file["rules"], systems::RuleSet::NEWEST.number());
+    assert_eq!(file["seats"][0]["name"], "Bern");
     let names = ["Wien", "Graz", "Linz"];
     let mut others = names.map(|name| apply_with(&invitation, name, &[("validator", address())]));
     let entries = names.map(|name| wait_for_entry(&bern, name));

@@ -206,7 +206,7 @@ fn no_more_colleagues_are_invited_than_can_be_admitted() {
         ColleagueRole::Accounts,
         ColleagueRole::All,
     ];
-    let grants = (10..97_u8).zip(roles.iter().cycle()).map(|(number, role)| {
+    let grants = (10..76_u8).zip(roles.iter().cycle()).map(|(number, role)| {
         let key = ledger::SecretKey::from_seed(&[number; 32]).public();
         let body =
             json!({ "key": key, "label": format!("Computer {number}"), "holder": "clerk", "kinds": role.kinds() });

@@ -19,9 +19,8 @@ fn no() -> Value {
     json!({ "has_left": false })
 }
 
-/// The request as the window sends it.
 fn answered(mut request: Value, goods: Value) -> Value {
-    (request["strict"], request["goods"]) = (json!(true), goods);
+    request["goods"] = goods;
     request
 }
 
@@ -190,9 +189,9 @@ fn no_leaves_a_possible_holding_until_the_goods_issue_is_booked() {
 }
 
 #[test]
-fn a_scripted_sale_gets_its_lot_later_and_can_then_come_back() {
+fn an_unanswered_sale_gets_its_lot_later_and_can_then_come_back() {
     let firm = Firm::with_lots(&[("L1", 50)]);
-    firm.sign_call(firm.invoice("I-1", 10));
+    firm.sign_unanswered(firm.invoice("I-1", 10));
     let invoice = firm.own("invoice", "I-1");
     firm.bill(&invoice, 2, json!({}));
     assert_eq!(firm.whereabouts("L1"), json!([{}, { "A": 10 }, [10]]));
@@ -213,7 +212,7 @@ fn a_scripted_sale_gets_its_lot_later_and_can_then_come_back() {
 #[test]
 fn a_later_packing_for_the_customer_is_the_sale_unless_it_has_an_invoice_of_its_own() {
     let mut firm = Firm::with_lots(&[("L1", 20)]);
-    firm.sign_call(firm.invoice("I-1", 10));
+    firm.sign_unanswered(firm.invoice("I-1", 10));
     firm.sign_call(answered(firm.invoice("I-2", 3), yes()));
     for (number, count) in [("S1", 4), ("S2", 2)] {
         firm.ship(
@@ -238,7 +237,7 @@ fn a_count_since_the_sale_stands_when_its_lot_is_named() {
     let mut firm = Firm::with_lots(&[("L1", 50)]);
     let mut request = firm.invoice("I-1", 10);
     request["input"]["day"] = json!(firm.go_back(3));
-    firm.sign_call(request);
+    firm.sign_unanswered(request);
     let lines = json!([{ "lot": firm.own("lot", "L1"), "quantity": pieces(40) }]);
     firm.sign_call(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines }));
 
@@ -304,7 +303,7 @@ fn what_a_closed_order_invoices_beyond_its_packings_has_left() {
     firm.pack_for(&order, 30);
     firm.bill(&order, 50, json!({ "number": "I-1", "exceed": true }));
     assert_eq!(firm.whereabouts("L1"), json!([{ "A": 30 }, { "A": 20 }, []]));
-    firm.sign_call(closing(&[&order]));
+    firm.sign_unanswered(closing(&[&order]));
     assert_eq!(firm.whereabouts("L1"), json!([{ "A": 30 }, { "A": 20 }, [20]]));
 
     firm.sign_call(firm.later(&order, yes()));
@@ -319,12 +318,12 @@ fn a_final_credit_note_brings_no_goods_back_but_a_withdrawn_invoice_does() {
     let firm = Firm::with_lots(&[("L1", 100)]);
     let order = firm.order("sale", "B", 100);
     firm.bill(&order, 50, json!({ "number": "I-1" }));
-    firm.sign_call(closing(&[&order]));
+    firm.sign_unanswered(closing(&[&order]));
     firm.bill(&firm.own("invoice", "I-1"), 50, json!({ "is_final": true }));
     assert_eq!(firm.whereabouts("L1"), json!([{}, { "B": 50 }, [50]]));
 
     for (number, is_final) in [("I-2", false), ("I-3", true)] {
-        firm.sign_call(firm.invoice(number, 7));
+        firm.sign_unanswered(firm.invoice(number, 7));
         firm.bill(&firm.own("invoice", number), 7, json!({ "is_final": is_final }));
     }
     assert_eq!(firm.whereabouts("L1"), json!([{}, { "A": 7, "B": 50 }, [50, 7]]));
@@ -337,7 +336,7 @@ fn a_rest_that_is_credited_before_the_closing_has_not_left() {
     firm.bill(&order, 100, json!({ "number": "I-1" }));
     firm.pack_for(&order, 70);
     firm.bill(&firm.own("invoice", "I-1"), 20, json!({ "is_final": true }));
-    firm.sign_call(closing(&[&order]));
+    firm.sign_unanswered(closing(&[&order]));
     assert_eq!(firm.whereabouts("L1"), json!([{ "A": 70 }, { "A": 30 }, [10]]));
 }
 

@@ -21,12 +21,10 @@ fn customers_without_a_packing_list_may_hold_the_goods_and_get_a_letter() {
     firm.sign_call(json!({ "call": "order-step-review", "orders": [closed], "step": "close", "reason": "Collected" }));
     firm.order("sale", "Waiting", 5);
     let line = json!({ "product": firm.own("product", "P"), "quantity": pieces(4), "price": 10_000 });
-    for input in [
-        json!({ "about": firm.order("sale", "Billed", 30), "number": "I1" }),
-        json!({ "about": firm.own("partner", "Counter"), "number": "I2", "currency": "USD", "lines": [line] }),
-    ] {
-        firm.sign_call(json!({ "call": "billing-review", "input": input }));
-    }
+    let billed = json!({ "about": firm.order("sale", "Billed", 30), "number": "I1" });
+    firm.sign_call(json!({ "call": "billing-review", "input": billed }));
+    let sold = json!({ "about": firm.own("partner", "Counter"), "number": "I2", "currency": "USD", "lines": [line] });
+    firm.sign_unanswered(json!({ "call": "billing-review", "input": sold }));
 
     let scope = json!({ "subjects": [firm.own("lot", "LOT-77")] });
     let holders = firm.impact(scope.clone()).possible_holders.unwrap();
@@ -69,7 +67,9 @@ fn sales_without_a_packing_list_are_gone_until_the_stock_is_counted() {
     firm.add_event("logistics.departed", departure);
     firm.sign();
     assert_eq!(gone(&firm), 10);
-    firm.sign_call(json!({ "call": "order-step-review", "orders": [billed], "step": "close", "reason": "Collected" }));
+    firm.sign_unanswered(
+        json!({ "call": "order-step-review", "orders": [billed], "step": "close", "reason": "Collected" }),
+    );
     assert_eq!(gone(&firm), 40);
     for (lot, found, rest) in [("L1", 70, 10), ("L2", 95, 0)] {
         let lines = json!([{ "lot": firm.own("lot", lot), "quantity": pieces(found) }]);
@@ -109,7 +109,7 @@ fn home_names_a_closed_recall_until_a_customer_that_was_entered_late_is_told() {
 }
 
 #[test]
-fn shipping_warns_before_a_new_lot_stands_in_for_single_items() {
+fn shipping_takes_single_items_before_it_makes_a_lot() {
     let mut firm = Firm::new(&["Shop"]);
     let product = firm.own("product", "P");
     firm.make("L1", 1, None);
@@ -120,17 +120,15 @@ fn shipping_warns_before_a_new_lot_stands_in_for_single_items() {
     let mut input = firm.machine.call(json!({ "call": "packing-draft", "subject": order }))["input"].take();
     input["legs"] = json!([{ "from": firm.site, "to": place("Duisburg", "DEDUI"), "mode": "rail" }]);
     input["rows"] = json!([{ "cartons": 1, "per_carton": "1", "product": product }]);
-    let warns = |firm: &Firm| {
-        let review = firm.machine.call(json!({ "call": "packing-review", "input": input }));
-        review.to_string().contains("consequence.stock-items-short")
-    };
+    input["origin"] = json!("CN");
+    let made = |firm: &Firm| firm.machine.call(json!({ "call": "packing-review", "input": input }))["made"].take();
     let listed = |firm: &Firm| firm.machine.call(json!({ "call": "stock-list" }))["products"].take();
-    assert!(warns(&firm));
+    assert_eq!(made(&firm), json!([]));
     assert_eq!(listed(&firm)[0]["items"], json!([pieces(1)]));
     let packed = firm.take("subject", &firm.own("item", "P.1"), 1, None);
     firm.ship("BY-HAND", [US, "Shop"], &[packed], 0);
     firm.sign();
-    assert!(!warns(&firm));
+    assert_eq!(made(&firm)[0]["quantity"], pieces(1));
     assert_eq!(listed(&firm), json!([]));
 }
 

@@ -143,9 +143,27 @@ impl Firm {
     /// Signs the review that a call prepares.
     #[track_caller]
     fn sign_call(&self, call: Value) {
-        let reply = self.machine.call(call);
+        let reply = self
+            .machine
+            .call(crate::testing::answer_billing(self.machine.app(), call));
         let is_nested = reply["review"].is_object();
         super::cases::sign_review(&self.machine, if is_nested { &reply["review"] } else { &reply });
+    }
+
+    /// Signs an invoice or closes an order without an answer to whether its goods have left. They then count as gone.
+    fn sign_unanswered(&self, mut call: Value) {
+        if self.machine.app().call(call.clone()).is_ok() {
+            return self.sign_call(call);
+        }
+        let answer = json!({ "has_left": false });
+        call["goods"] = match call["orders"][0].as_str() {
+            Some(order) => json!({ order: answer }),
+            None => answer,
+        };
+        let review = self
+            .machine
+            .call(crate::testing::answer_billing(self.machine.app(), call));
+        test_support::sign_all_but_last(&review, |request| self.machine.call(request));
     }
 
     /// Enters a sale or purchase under the number of its partner.

@@ -312,7 +312,11 @@ fn a_train_waits_and_departs_where_it_was_transloaded() {
         assert_eq!(shown["locode"], "KZDOS");
     }
     let home = call_ok(&app, json!({ "call": "home" }));
-    assert_eq!(home["watch"][0]["names"]["place"]["en"], "Dostyk");
+    let mut watched = home["watch"].as_array().unwrap().iter();
+    assert!(
+        watched.any(|entry| entry["names"]["place"]["en"] == "Dostyk"),
+        "{home:#}"
+    );
     let depart = json!({ "depart": { "at": hours_ago(1), "place": place } });
     assert_eq!(apply(&app, train, depart), json!({ "changed": 1, "bulk.held": 1 }));
 }

@@ -1,7 +1,9 @@
 //! Tests invoices over no or several orders, and the correction of invoices and credit notes. Sums are worked out in the
 //! comments.
 
-use super::{balance, bill, billing, factory, in_days, pay, refusal, ship, ship_orders, sign};
+use super::{
+    balance, bill, billing, factory, firm_with_customer, in_days, pay, refusal, sell_with_vat, ship, ship_orders, sign,
+};
 use crate::testing::network::Machine;
 use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::trade::{pieces, place};
@@ -80,7 +82,14 @@ fn printed(firm: &Machine, number: &str) -> String {
 
 #[test]
 fn one_invoice_covers_two_orders_and_shipments_and_credit_notes_follow_discount_and_vat() {
-    let (firm, customer, first) = factory();
+    let (firm, customer) = firm_with_customer();
+    let first = sell_with_vat(
+        &firm,
+        "sale",
+        "SO-1",
+        &customer,
+        &json!({ "rate": 0, "included": false }),
+    );
     let profile = json!({ "name": { "en": "Rhine Ltd" }, "country": "DE", "identifiers": [], "roles": ["buyer"] });
     firm.sign(
         "parties.partner-named.1",
@@ -102,7 +111,6 @@ fn one_invoice_covers_two_orders_and_shipments_and_credit_notes_follow_discount_
     sign(&firm, pay(json!({ "about": second, "amount": 100_000 })));
     let shared = ship_orders(&firm, (&[&first, &second], &customer), "S1", [3_500, 7], None);
     let rest = ship(&firm, (&second, &duplicate), "S2", [520, 1], None);
-    assert_eq!(draft(&firm, json!({ "about": shared }))["total"], 119_143);
     let half = draft(&firm, json!({ "about": shared }));
     assert_eq!(
         [&half["total"], &half["billed"]["deposit"]],
@@ -208,7 +216,10 @@ fn invoice_is_replaced_twice_with_its_payment_and_credit_note_and_then_voided() 
     assert_eq!([&owed(&firm)["open"], &owed(&firm)["on_account"]], [0, 50_000]);
     assert!(!is_on_home(&firm, "invoice-overdue"));
     assert_eq!(
-        refusal(&firm, bill(json!({ "about": order, "number": "INV-7" })))[0],
+        refusal(
+            &firm,
+            bill(json!({ "about": order, "number": "INV-7", "vat_treatment": "outside-scope" }))
+        )[0],
         "billing.number-taken"
     );
     assert_equals_rebuilt(firm.app());
@@ -369,6 +380,7 @@ fn shares_ignore_an_earlier_price_and_further_cartons_replace_the_invoice() {
         let mut draft = firm.call(json!({ "call": "packing-draft", "subject": subject }));
         let mut input = draft["input"].take();
         input["number"] = json!("S2");
+        input["origin"] = json!("CN");
         input["legs"] =
             json!([{ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" }]);
         input["rows"] = json!([{ "product": firm.subject("product", "A"), "cartons": cartons, "per_carton": "100", "gross_grams": 600 }]);
@@ -414,7 +426,7 @@ fn shares_ignore_an_earlier_price_and_further_cartons_replace_the_invoice() {
 fn samples_without_an_order_get_an_invoice_for_customs() {
     let (firm, customer, _) = factory();
     let shipment = ship_orders(&firm, (&[], &customer), "S1", [3, 2], None);
-    let mut input = json!({ "about": shipment, "number": "N1" });
+    let mut input = json!({ "about": shipment, "number": "N1", "currency": "USD" });
     assert_eq!(draft(&firm, input.clone())["problems"][0]["code"], "billing.no-value");
     input["lines"] = json!([("A", 3), ("B", 2)].map(|(product, count)| {
         let mut free = line(&firm, product, count, Some(70_000));

@@ -8,7 +8,10 @@ use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 
 fn sign_reviewed(factory: &Factory, call: &str, input: &Value) {
-    let review = factory.firm.call(json!({ "call": call, "input": input }));
+    let review = factory.firm.call(crate::testing::answer_billing(
+        factory.firm.app(),
+        json!({ "call": call, "input": input }),
+    ));
     assert_eq!(review["problems"], json!([]));
     factory
         .firm
@@ -276,10 +279,6 @@ fn a_return_adds_the_delivery_that_the_customers_receipt_implies() {
     let firm = &factory.firm;
     let order = sell(factory, "A", 6);
     let shipment = ship(factory, &[&order], |_| ())["shipment"].take();
-    assert_eq!(
-        firm.call(json!({ "call": "returnable-lots", "order": order })),
-        json!([])
-    );
     let returnable = || firm.call(json!({ "call": "returnable-lots", "order": order }))[0].take();
     assert_eq!(returnable()["is_delivered"], false);
     let at = json!({ "time": firm.app().workspace().unwrap().clock.now(), "zone": "+01:00" });

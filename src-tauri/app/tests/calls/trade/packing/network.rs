@@ -7,7 +7,8 @@ use ledger::DAY_MILLIS;
 use serde_json::{Value, json};
 
 fn ship(seller: &Machine, input: &Value) -> Value {
-    let call = json!({ "call": "packing-review", "input": input });
+    let mut call = json!({ "call": "packing-review", "input": input });
+    call["input"]["origin"] = json!("CN");
     let review = seller.wait_until(&call, "the packing", |reply| reply["review"]["problems"] == json!([]));
     seller.call(json!({ "call": "sign", "review": review["review"]["review"], "draft": null }));
     seller.wait_until_sent();

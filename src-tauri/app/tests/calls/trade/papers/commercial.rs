@@ -26,14 +26,18 @@ fn ship(export: &Export, number: &str, orders: &[&String], counts: &[i64]) -> St
     });
     let input = json!({ "subject": orders[0], "orders": orders, "number": number, "bill_of_lading": format!("BL-{number}"),
         "legs": [{ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" }],
-        "containers": [], "rows": Vec::from_iter(rows) });
+        "containers": [], "origin": "CN", "rows": Vec::from_iter(rows) });
     export.sign(json!({ "call": "packing-review", "input": input }));
     export.firm.subject("shipment", number)
 }
 
 fn bill(export: &Export, number: &str, mut input: Value) -> Value {
     input["number"] = json!(number);
-    export.sign(json!({ "call": "billing-review", "input": input }));
+    let is_orderless = input["about"]
+        .as_str()
+        .is_some_and(|about| about.starts_with("partner:"));
+    let goods = is_orderless.then(|| json!({ "has_left": false }));
+    export.sign(json!({ "call": "billing-review", "input": input, "goods": goods }));
     let printed = export.reprint("invoice", &export.firm.subject("invoice", number), None);
     assert!(codes(&printed).is_empty(), "{printed}");
     printed["text"].clone()

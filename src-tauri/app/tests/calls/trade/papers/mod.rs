@@ -113,7 +113,7 @@ impl Export {
 
     #[track_caller]
     fn sign(&self, call: Value) {
-        let reply = self.firm.call(call);
+        let reply = self.firm.call(crate::testing::answer_billing(self.firm.app(), call));
         let review = if reply["review"].is_object() {
             &reply["review"]
         } else {
@@ -179,7 +179,7 @@ impl Export {
         };
         let containers = [("CSQU3054383", "CN884411"), ("MSCU6639870", "CN884412")];
         let containers = containers.map(|(number, seal)| json!({ "number": number, "kind": "40HQ", "seal": seal }));
-        let input = json!({ "subject": self.subject("order"), "number": "SH-2026-0004",
+        let input = json!({ "subject": self.subject("order"), "number": "SH-2026-0004", "origin": "CN",
             "legs": [{ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" }],
             "conveyance": "COSCO SHIPPING ARIES 031W", "bill_of_lading": bill_of_lading,
             "containers": containers[..self.pallets()], "marks": "M&S\nB-4711/26\nHAMBURG\nC/NO. 1-UP",

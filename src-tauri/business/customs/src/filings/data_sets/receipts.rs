@@ -31,7 +31,9 @@ pub fn read(bytes: &[u8]) -> Result<Vec<CustomsReceipt>> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(UserError::relayed("format.large"));
     }
-    let text = formats::text::decode(bytes, None, None)?.text;
+    // Only China Customs writes these files, and their few words are too short to detect an encoding by.
+    let encoding = std::str::from_utf8(bytes).is_err().then_some("gb18030");
+    let text = formats::text::decode(bytes, encoding, None)?.text;
     if !text.trim_start().starts_with('<') {
         return Err(ErrorCode::FilingsNoReceipts.into());
     }

@@ -242,6 +242,9 @@ fn fill_in(group: &mut RowGroup<'_>, rows: Vec<PackingRow>, input: &mut PackingI
         let known = input.pallets.unwrap_or_default();
         input.pallets = Some(Pallets { count: 0, ..known });
     }
+    // It is that of the lots that are made for what is short, and so must hold for every row.
+    let mut origins = BTreeSet::from_iter(group.rows.iter_mut().map(|row| row.parse_country("origin")));
+    input.origin = origins.pop_first().flatten().filter(|_| origins.is_empty());
     let marks = group.rows.iter().find_map(|row| row.given_text("marks"));
     (input.marks, input.rows) = (marks.or(input.marks.take()), rows);
 }

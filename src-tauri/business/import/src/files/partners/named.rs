@@ -122,7 +122,13 @@ impl RowParser<'_> {
     }
 
     fn address_key(&self, side: &ShipmentSide) -> Option<String> {
-        Some(spelling::spelling_key(&self.given_text(side.address_field)?))
+        // A place with a number in it is an address.
+        let numbered_place = || {
+            self.given_text(side.place_field)
+                .filter(|place| place.contains(char::is_numeric))
+        };
+        let address = self.given_text(side.address_field).or_else(numbered_place)?;
+        Some(spelling::spelling_key(&address))
     }
 
     /// The country of this row's firm. A place makes no namesake, since firms use the ports of other countries.

@@ -51,10 +51,7 @@ fn places_and_texts_reach_later_readers_and_no_validator() {
 
     // The carrier types the place anew, and the rules see the destination in it.
     for (kind, place) in [("departed", "Ningbo"), ("arrived", YARD)] {
-        let mut movement = json!({ "shipment": shipment, "place": { "name": place }, "at": now(&carrier) });
-        if kind == "departed" {
-            movement["mode"] = json!("rail");
-        }
+        let movement = json!({ "shipment": shipment, "place": { "name": place }, "at": now(&carrier), "mode": "rail" });
         carrier.sign(&format!("logistics.{kind}.1"), movement, json!({}));
     }
     let damage = json!({ "shipment": shipment, "code": "damage", "packages": [], "place": { "name": YARD },
@@ -101,7 +98,7 @@ fn a_sealed_text_is_checked_like_any_other() {
     let shipment = plan_to_yard(&firm, &add_partner(&firm));
     let damage = json!({ "shipment": shipment, "code": "damage", "packages": [], "place": { "name": YARD },
         "at": now(&firm), "note": "x".repeat(5000) });
-    let payloads = [json!({ "kind": "logistics.exception-raised.1", "body": damage })];
-    let checked = firm.call(json!({ "call": "check", "payloads": payloads }));
+    let payload = json!({ "kind": "logistics.exception-raised.1", "body": damage });
+    let checked = firm.call(json!({ "call": "check", "payload": payload }));
     assert_eq!(checked["problems"][0]["field"], "note", "{checked:#}");
 }
