@@ -1,5 +1,4 @@
-//! Tests that a member's desktop calculates credit scores itself and has no grants under rule set 1, and needs
-//! validators and consent after the switch.
+//! Tests that a member's desktop needs consent for another firm's credit score, before and after rule set 1.
 
 use super::reading::switch_to_newest_set;
 use super::upgrade::{alliance_fixture, fresh_invitation};
@@ -8,7 +7,7 @@ use crate::processes::{VALIDATORS, ValidatorProcess, validator_dir, wait_until};
 use serde_json::{Value, json};
 
 #[test]
-fn scores_need_consent_from_the_switch_on() {
+fn scores_need_consent_under_every_rule_set() {
     let scratch = alliance_fixture("released-credit");
     let start = |at: usize| ValidatorProcess::start(&validator_dir(scratch.path(), at));
     let _running: Vec<ValidatorProcess> = (0..VALIDATORS).map(start).collect();
@@ -42,11 +41,7 @@ fn scores_need_consent_from_the_switch_on() {
         session["party_view"].is_object() && session["unsent"] == 0
     });
 
-    for about in [&us, &other] {
-        wait_for(credit(about), &|page| page["missing"] == 0);
-        let page = call(&credit(about));
-        assert_eq!((&page["report"]["party"], page.get("attested")), (&json!(about), None));
-    }
+    assert_eq!(call(&credit(&other))["code"], "credit-no-consent");
     assert_eq!(call(&review)["code"], "rules-outdated");
 
     switch_to_newest_set(&scratch);

@@ -1,5 +1,4 @@
-//! Tests that the validators of the first release serve everything until the switch to rule set 2 and check readers
-//! after it, and that a desktop of that release loses nothing meanwhile.
+//! Tests that the validators of the first release check readers before and after they leave rule set 1.
 
 use super::run_json;
 use super::upgrade::{alliance_fixture, fresh_invitation, rule_set_history};
@@ -23,7 +22,7 @@ fn desktop_key() -> SecretKey {
     SecretKey::from_seed(&[42; 32])
 }
 
-/// The shipper's light node. That of the first release presents no certificate.
+/// The shipper's light node.
 struct LightDesktop {
     network: Network,
     node: Arc<Node>,
@@ -31,7 +30,7 @@ struct LightDesktop {
 }
 
 impl LightDesktop {
-    fn start(scratch: &TempFolder, invitation: &Invitation, party: Party, device: Option<DeviceCertificate>) -> Self {
+    fn start(scratch: &TempFolder, invitation: &Invitation, party: Party, device: DeviceCertificate) -> Self {
         let folder = DataFolder::open(scratch.join("desktop")).unwrap();
         if !folder.has_ledger() {
             Node::prepare_light(&folder, &invitation.trusted_state().unwrap()).unwrap();
@@ -42,7 +41,7 @@ impl LightDesktop {
             listen: None,
             validators: invitation.seats.clone(),
             party: Some(party),
-            device,
+            device: Some(device),
             proxy: None,
             workers: 1,
             limits: Limits::default(),
@@ -143,7 +142,7 @@ pub fn switch_to_newest_set(scratch: &TempFolder) {
 }
 
 #[test]
-fn readers_are_checked_from_the_switch_on() {
+fn readers_are_checked_under_every_rule_set() {
     let scratch = alliance_fixture("released-readers");
     let start = |at: usize| ValidatorProcess::start(&validator_dir(scratch.path(), at));
     let _running: Vec<ValidatorProcess> = (0..VALIDATORS).map(start).collect();
@@ -157,33 +156,26 @@ fn readers_are_checked_from_the_switch_on() {
     let lot = &old[0].subjects()[0];
     let device_of = |firm: usize| PeerClient::as_device(validator, |key: PublicKey| traffic.certificate(firm, key));
 
-    let desktop = LightDesktop::start(&scratch, &invitation, shipper, None);
+    let certificate = traffic.certificate(SHIPPER, desktop_key().public());
+    let desktop = LightDesktop::start(&scratch, &invitation, shipper, certificate);
     desktop.submit(&old);
     desktop.wait_until("its first shipment", |node| holds_all(node, &old));
     let old_evidence = desktop.node.evidence(lot, Vec::new()).unwrap();
-    let stranger = PeerClient::connect(network, validator);
-    let everywhere = || routes_that_serve(&stranger, &old[0]) == [Path::Blocks, Path::Follow, Path::Evidence];
-    wait_until(everywhere, || format!("{:?}", routes_that_serve(&stranger, &old[0])));
+    let assert_only_the_shipper_reads = || {
+        let own_routes = || routes_that_serve(&device_of(SHIPPER), &old[0]);
+        wait_until(
+            || own_routes() == [Path::Follow, Path::Evidence],
+            || format!("{:?}", own_routes()),
+        );
+        assert_eq!(routes_that_serve(&PeerClient::connect(network, validator), &old[0]), []);
+        assert_eq!(routes_that_serve(&device_of(COMPETITOR), &old[0]), []);
+    };
+    assert_only_the_shipper_reads();
 
     switch_to_newest_set(&scratch);
-    assert_eq!(routes_that_serve(&stranger, &old[0]), []);
-    assert_eq!(routes_that_serve(&device_of(COMPETITOR), &old[0]), []);
-    let own_device = device_of(SHIPPER);
-    assert_eq!(routes_that_serve(&own_device, &old[0]), [Path::Follow, Path::Evidence]);
-
-    // The validators confirm what the old desktop signs, but no longer tell it so.
+    assert_only_the_shipper_reads();
     desktop.submit(&new);
-    let is_confirmed = || routes_that_serve(&device_of(SHIPPER), new.last().unwrap()).contains(&Path::Follow);
-    desktop.wait_until("its second shipment is confirmed", |_| is_confirmed());
-    let height = crate::processes::query_height(&validator_dir(scratch.path(), 1));
-    desktop.wait_until("the newest header", |node| node.head().unwrap().height >= height);
-    assert_eq!(desktop.outbox(), new.iter().map(Record::id).collect::<Vec<_>>());
-    assert!(holds_all(&desktop.node, &old) && desktop.node.rejected_records().unwrap().is_empty());
-    desktop.stop();
-
-    let certificate = traffic.certificate(SHIPPER, desktop_key().public());
-    let desktop = LightDesktop::start(&scratch, &invitation, shipper, Some(certificate));
-    desktop.wait_until("after the update", |node| {
+    desktop.wait_until("its second shipment", |node| {
         holds_all(node, &new) && desktop.outbox().is_empty()
     });
     assert!(holds_all(&desktop.node, &old) && desktop.node.rejected_records().unwrap().is_empty());

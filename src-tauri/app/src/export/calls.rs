@@ -75,8 +75,7 @@ calls!(
         #[ts(optional)]
         number: Option<String>,
         /// Of a trade document: an earlier revision such as `1`, `next` to issue one if its data has changed,
-        /// `draft` for the present data without storing it, or `issued` for the revision in force. None is like `issued`,
-        /// but in a folder of release 0.1.0 like `next` if only empty transport details were filled in.
+        /// `draft` for the present data without storing it, or `issued` for the revision in force. None is like `issued`.
         #[ts(optional)]
         revision: Option<String>,
         /// Shows the warnings and what the file discloses, and issues nothing.

@@ -8,7 +8,7 @@ use base::convert::{encode_base64, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n;
 use base::replies::GeneratedFile;
-use ledger::{Evidence, Subject};
+use ledger::Subject;
 use membership::alliance::application::{self, Offer, checked_text, new_application};
 use membership::alliance::connect::{bind_address, listen_address};
 use membership::alliance::local_state::{
@@ -30,7 +30,7 @@ use systems::alliance::records::ValidatorsProposed;
 use systems::parties::records::Profile;
 use systems::shared::goods::LocalText;
 use workspace::local::settings;
-use workspace::open_ledger::{Workspace, founder};
+use workspace::open_ledger::Workspace;
 use workspace::query::views;
 use workspace::roles::ColleagueRole;
 use workspace::signing::sign;
@@ -178,14 +178,10 @@ pub(crate) fn invite_colleague(
 /// as soon as it can get whole blocks. For a validator already in the set, this changes its address.
 pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<GeneratedFile> {
     let at = parse_address(at)?;
-    {
-        // This queries peers, so it runs without the lock that blocks other calls.
-        let workspace = lock_workspace(app)?.1;
-        ensure_can_become_full_node(&workspace)?;
-    }
     let json = {
         let (mut stage, workspace) = lock_workspace(app)?;
-        if workspace.node.is_light()? && !candidacy::are_blocks_public(&workspace.node) {
+        ensure_can_become_full_node(&workspace)?;
+        if workspace.node.is_light()? {
             candidacy::begin(&workspace.local_store)?;
         }
         let descriptor = create_descriptor(&workspace, name, at)?;
@@ -225,30 +221,12 @@ pub(super) fn ensure_not_halted(workspace: &Workspace) -> Result<()> {
     }
 }
 
-/// Checks that this light node can become a full node. Converting would discard the proof that halted it, and blocks
-/// under an unknown rule set could never be validated here.
+/// Checks that this light node can become a full node. Converting would discard the proof that halted it.
 fn ensure_can_become_full_node(workspace: &Workspace) -> Result<()> {
     if !workspace.is_alliance() {
         return Err(UserError::new(ErrorCode::NotInAnAlliance));
     }
-    ensure_not_halted(workspace)?;
-    let light = workspace.node.is_light()? && candidacy::are_blocks_public(&workspace.node);
-    let Some(founder) = founder(&workspace.node).filter(|_| light) else {
-        return Ok(());
-    };
-    // The founder's first record is in one of the first blocks.
-    let evidence = workspace.node.evidence(&Subject::party(&founder), Vec::new())?;
-    let evidence = Evidence::parse(&evidence).map_err(UserError::bad_reply)?;
-    let mut headers = evidence
-        .blocks
-        .iter()
-        .map(|block| &block.header)
-        .chain([&evidence.head]);
-    if headers.all(|header| systems::RuleSet::from_hash(&header.rules).is_some()) {
-        Ok(())
-    } else {
-        Err(UserError::new(ErrorCode::OtherRules))
-    }
+    ensure_not_halted(workspace)
 }
 
 fn create_descriptor(workspace: &Workspace, name: &str, at: Address) -> Result<ValidatorDescriptor> {

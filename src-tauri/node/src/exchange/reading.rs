@@ -28,10 +28,6 @@ impl Node {
         let anchor = self.anchor();
         let cached = |subject: &Subject| self.evidence_cache().get(subject, &anchor);
         let mut shareable = Shareable::default();
-        if !self.checks_reading() {
-            shareable.evidence = wanted.iter().take(MAX_EVIDENCE_FILES).filter_map(cached).collect();
-            return Ok(shareable);
-        }
         if outbox.is_empty() && wanted.is_empty() {
             return Ok(shareable);
         }
@@ -66,7 +62,7 @@ impl Node {
         records: &[Record],
         refusals: &mut [PeerRefusal],
     ) -> Result<()> {
-        if refusals.is_empty() || !self.checks_reading() {
+        if refusals.is_empty() {
             return Ok(());
         }
         let outbox = self.outbox()?;
@@ -151,7 +147,7 @@ pub fn adopt_withheld(
     records: &[Record],
     withheld: &[WithheldSubject],
 ) -> Result<bool> {
-    if withheld.is_empty() || driver.light().is_none() || !driver.checks_reading() {
+    if withheld.is_empty() || driver.light().is_none() {
         return Ok(false);
     }
     let now = driver.wall_time();

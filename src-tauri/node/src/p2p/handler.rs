@@ -129,7 +129,7 @@ impl RequestHandler {
 
     /// Serves the routes that give records, states, evidence or hints.
     fn serve_reader(&self, node: &Node, from: &PublicKey, request: &PeerRequest) -> Result<Reply> {
-        let asking = if !node.checks_reading() || self.validators.is_seated(from) {
+        let asking = if self.validators.is_seated(from) {
             Asking::Validator
         } else {
             Asking::Reader(self.identify(node, from, request)?.party())

@@ -98,7 +98,7 @@ impl ValidatorDirectory {
         let seated = self.seated.read();
         let descriptors = self.descriptors();
         let mut listed = descriptors.iter().filter(|validator| validator.node == *node);
-        *node != self.own && listed.any(|validator| seated.as_ref().is_none_or(|keys| keys.contains(&validator.vote)))
+        *node != self.own && listed.any(|validator| seated.contains(&validator.vote))
     }
 
     /// Records whether a validator refused us blocks because we are none.

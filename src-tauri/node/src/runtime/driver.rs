@@ -339,7 +339,7 @@ impl Driver {
     pub fn check(&mut self, candidates: &[Candidate]) -> Result<Vec<Result<(), systems::Violation>>> {
         self.require_plausible_clock(candidates)?;
         let checked = self.chain.check(self.config.clock.now(), candidates)?;
-        if self.light().is_some() && self.checks_reading() {
+        if self.light().is_some() {
             // The answer brings the subject or shows that it is withheld; either lets a later check go further.
             let mut unknown = Vec::new();
             for (candidate, outcome) in candidates.iter().zip(&checked) {

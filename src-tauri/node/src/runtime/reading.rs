@@ -8,7 +8,6 @@ use crate::runtime::node::Node;
 use crate::store::WithheldMark;
 use ledger::{Hash, Party, PublicKey, Subject, Time};
 use std::collections::BTreeSet;
-use systems::RuleSet;
 use systems::access::{Reading, ReadingReason};
 
 /// Blocks served at once to a former validator.
@@ -24,36 +23,24 @@ pub enum Asking {
 }
 
 impl Driver {
-    /// Whether the reading rules are in force.
-    pub(crate) fn checks_reading(&self) -> bool {
-        self.rule_status().current >= RuleSet::Two
-    }
-
-    /// The vote keys in force or voted in; `None` under rule set 1, where anybody may have blocks.
-    pub(crate) fn seated_keys(&self) -> Option<BTreeSet<PublicKey>> {
+    /// The vote keys in force or voted in.
+    pub(crate) fn seated_keys(&self) -> BTreeSet<PublicKey> {
         let sets = [self.chain.validators(), self.chain.next_validators()].into_iter();
         let keys = sets.flat_map(|set| set.validators()).map(|validator| validator.key);
-        self.checks_reading().then(|| keys.collect())
+        keys.collect()
     }
 
     /// The reader's party and the time at which its grants are judged, so that they expire on an idle ledger too; `None`
-    /// if the reading rules do not apply.
+    /// for a validator.
     pub(crate) fn checked_reader(&self, asking: Asking) -> Option<(Option<Party>, Time)> {
         match asking {
-            Asking::Reader(party) if self.checks_reading() => {
-                Some((party, self.chain.next_block_time(self.wall_time())))
-            }
-            Asking::Reader(_) | Asking::Validator => None,
+            Asking::Reader(party) => Some((party, self.chain.next_block_time(self.wall_time()))),
+            Asking::Validator => None,
         }
     }
 }
 
 impl Node {
-    /// Whether the reading rules are in force.
-    pub(crate) fn checks_reading(&self) -> bool {
-        self.rule_status().current >= RuleSet::Two
-    }
-
     /// The time at which grants are judged.
     pub(crate) fn reading_time(&self) -> Time {
         let now = self.clock.now();
@@ -67,17 +54,13 @@ impl Node {
 
     /// Brings the index of readers up to date ahead of the next request.
     pub(crate) fn update_reader_index(&self) -> Result<()> {
-        if self.checks_reading() {
-            self.read(|store| self.reader_index.update(store))
-        } else {
-            Ok(())
-        }
+        self.read(|store| self.reader_index.update(store))
     }
 
     /// Like [`Self::update_reader_index`], but while more records are on their way it waits for a full batch.
     pub(crate) fn update_reader_index_in_background(&self) -> Result<()> {
         let is_busy = self.shared.gauges.read().mempool_len > 0;
-        if is_busy && self.checks_reading() {
+        if is_busy {
             self.read(|store| self.reader_index.update_in_bulk(store))
         } else {
             self.update_reader_index()
@@ -95,17 +78,12 @@ impl Node {
         self.reader_index.indexed_records()
     }
 
-    /// What a party, or anybody, may read of a subject on this full node; nothing if it does not exist. Under rule set 1
-    /// all subjects are read whole.
+    /// What a party, or anybody, may read of a subject on this full node; nothing if it does not exist.
     ///
     /// # Errors
     /// On storage errors.
     pub fn may_read(&self, reader: Option<&Party>, subject: &Subject) -> Result<Reading> {
-        let reading = if self.checks_reading() {
-            self.with_gate(reader.copied(), |gate| gate.reading(subject))?
-        } else {
-            Reading::Whole
-        };
+        let reading = self.with_gate(reader.copied(), |gate| gate.reading(subject))?;
         Ok(self.entry(subject)?.map_or(Reading::None, |_| reading))
     }
 
@@ -215,7 +193,7 @@ impl Node {
 
     /// The height and block index of each record that is confirmed and that the peer may read.
     pub(crate) fn record_positions_for(&self, asking: Asking, ids: &[Hash]) -> Result<Vec<Option<(u64, u32)>>> {
-        let (Asking::Reader(party), true) = (asking, self.checks_reading()) else {
+        let Asking::Reader(party) = asking else {
             return ids.iter().map(|id| self.record_position(id)).collect();
         };
         let records = ids.iter().map(|id| self.record(id)).collect::<Result<Vec<_>>>()?;

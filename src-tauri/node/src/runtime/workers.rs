@@ -126,8 +126,8 @@ pub trait Attester: Send + Sync {
     fn ask(&self, vote: &PublicKey, request: Vec<u8>) -> Result<Vec<u8>, transport::RequestError>;
 }
 
-/// The vote keys that may have whole blocks; `None` if anybody may.
-pub type SeatedKeys = Arc<RwLock<Option<std::collections::BTreeSet<PublicKey>>>>;
+/// The vote keys that may have whole blocks.
+pub type SeatedKeys = Arc<RwLock<std::collections::BTreeSet<PublicKey>>>;
 
 /// The driver state that is shared with other threads.
 #[derive(Default)]

@@ -528,7 +528,6 @@ error_codes! {
     OpenAlready = "open-already",
     OpenLedgerAhead = "open-ledger-ahead",
     OpenNotSynced = "open.not-synced",
-    OtherRules = "other-rules",
     OutputLost = "output-lost",
     PackingCartonNumber = "packing.carton-number",
     PackingCartonTwice = "packing.carton-twice",

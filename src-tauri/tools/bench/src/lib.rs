@@ -23,7 +23,6 @@ mod network;
 mod oversized;
 mod pacer;
 mod parcels;
-mod reading;
 mod recall;
 mod served_chain;
 mod soak;
@@ -41,7 +40,7 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// catch-up, credit-proof, flood, reading, board, firm, move, recall, exports, parcels, website, soak,
+    /// catch-up, credit-proof, flood, board, firm, move, recall, exports, parcels, website, soak,
     /// travel, oversized.
     pub what: String,
     /// How many records.
@@ -136,7 +135,6 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
             Some(desktops) => light_server::run_desktops(desktops, bench.seconds),
             None => light_server::run(bench.blocks),
         },
-        "reading" => reading::run(records),
         "solo" => solo::run(records, mix),
         "start" => large_ledger::bench_startup(records),
         "search" => large_ledger::bench_search(records),

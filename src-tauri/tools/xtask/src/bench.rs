@@ -112,8 +112,6 @@ const BENCHMARKS: &[Benchmark] = &[
     ("light-10000", Release("light --blocks 10000"), LIGHT_SYNC_THRESHOLDS),
     ("light-100000", Release("light --blocks 100000"), LIGHT_SYNC_THRESHOLDS),
     ("light-1000000", Release("light --blocks 1000000"), LIGHT_SYNC_THRESHOLDS),
-    // A light node's catch-up with the reading checks, against the same without them.
-    ("reading", Release("reading --records 10000"), &[at_least("/records", 10_000.0), at_most("/ratio", 1.10), at_most("/buyer/ratio", 1.10)]),
     // From signing to confirmation, on the author's light node.
     ("confirmation", Release("desktop"), &[at_least("/records", 200.0), at_most("/p50_ms", 300.0), at_most("/p99_ms", 1_000.0)]),
     // The same in an open network, during a flood without stamps against without one.

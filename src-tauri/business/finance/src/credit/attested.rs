@@ -34,7 +34,7 @@ impl StoredReport {
 
 /// Whether reports must come from the validators, because this node may not read the files that they depend on.
 pub(super) fn is_required(workspace: &Workspace) -> Result<bool> {
-    Ok(workspace.node.rule_status().current >= RuleSet::Two && workspace.node.is_light()?)
+    Ok(workspace.node.is_light()?)
 }
 
 /// The attested report, or the last one if the validators give none now.

@@ -8,7 +8,7 @@ use workspace::calls;
 use workspace::open_ledger::Workspace;
 
 calls!(
-    /// A firm's credit report, calculated from our records or, on a light desktop under rule set 2, by the validators
+    /// A firm's credit report, calculated from our records or, on a light desktop, by the validators
     /// with the firm's consent.
     fn credit(
         workspace: &Workspace,

@@ -9,7 +9,7 @@ use node::CreditQuestion;
 use serde_json::json;
 use systems::Payload;
 use systems::credit::deposit_model::{CurveParameter, Trade, deposit_curve, propose_deposit, threshold_note};
-use systems::credit::records::{CreditAnswered, FinanceRequested, credit_file};
+use systems::credit::records::{CreditAnswered, FinanceRequested};
 use systems::credit::report::MAX_CITED_RECORDS;
 use systems::credit::score::AsOf;
 use systems::view::InquiryView;
@@ -22,9 +22,6 @@ use workspace::records::subjects::creating_record;
 
 /// Maximum records cited per reason in a sent report, which must be short.
 const MAX_CITED_IN_REPORT: usize = 20;
-/// Maximum credit files that a light node follows under rule set 1. Each covers all of a firm's trade and stays in sync
-/// once requested. Each partner's contribution is capped, so more files hardly change a score.
-const MAX_FOLLOWED_FILES: u32 = 64;
 /// Points of the curve of deposits: one for every few pixels of the chart.
 const CURVE_POINTS: u16 = 120;
 
@@ -65,25 +62,12 @@ fn build_credit_page(workspace: &Workspace, question: &CreditQuestion) -> Result
     }
     let (party, as_of) = report_target(workspace, question)?;
     let (report, missing) = calculate(workspace, &party, as_of)?;
-    let page = CreditPage {
+    Ok(CreditPage {
         report: report.citing_at_most(MAX_CITED_RECORDS),
         missing: u32::try_from(missing.len()).unwrap_or(u32::MAX),
         answer: None,
         attested: None,
-    };
-    if !missing.is_empty() {
-        let followed = workspace.node.relevant_subjects("credit", MAX_FOLLOWED_FILES)?.len();
-        workspace.request_subjects(subjects_to_request(missing, &credit_file(&party), followed))?;
-    }
-    Ok(page)
-}
-
-/// The missing subjects to request: the file being viewed, and as many others as the limit on followed files allows.
-fn subjects_to_request(missing: Vec<Subject>, file: &Subject, followed: usize) -> Vec<Subject> {
-    let capacity = (MAX_FOLLOWED_FILES as usize).saturating_sub(followed);
-    let missing = missing.into_iter().enumerate();
-    let wanted = missing.filter(|(index, subject)| *index < capacity || subject == file);
-    wanted.map(|(_, subject)| subject).collect()
+    })
 }
 
 /// The newest block.
@@ -119,13 +103,10 @@ pub(super) fn final_report(workspace: &Workspace, question: &CreditQuestion) -> 
 }
 
 /// A complete report from the records held here. This fails while dependencies are missing, because a report
-/// that was sent cannot be retracted; they are requested in batches.
+/// that was sent cannot be retracted.
 pub fn complete_report(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditReport> {
-    let (report, mut missing) = calculate(workspace, party, as_of)?;
-    let count = u32::try_from(missing.len()).unwrap_or(u32::MAX);
-    missing.truncate(MAX_FOLLOWED_FILES as usize);
-    workspace.request_subjects(missing)?;
-    require_complete(report, count)
+    let (report, missing) = calculate(workspace, party, as_of)?;
+    require_complete(report, u32::try_from(missing.len()).unwrap_or(u32::MAX))
 }
 
 pub(super) fn require_complete<T>(report: T, missing: u32) -> Result<T> {
@@ -199,7 +180,6 @@ pub(crate) fn deposit_model(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ledger::SecretKey;
 
     #[test]
     fn report_waits_only_for_dependencies_that_can_arrive() {
@@ -215,16 +195,5 @@ mod tests {
         ] {
             assert_eq!(may_be_incomplete(seen, is_held, 10), expected, "{seen} {is_held}");
         }
-    }
-
-    #[test]
-    fn followed_files_are_capped_but_viewed_file_is_requested() {
-        let file = |of: u8| credit_file(&Party::of(SecretKey::from_seed(&[of; 32]).public()));
-        let missing: Vec<Subject> = (0..100).map(file).collect();
-        let requested = |about: u8, followed: usize| subjects_to_request(missing.clone(), &file(about), followed);
-        assert_eq!(requested(0, 1), missing[..63]);
-        assert_eq!(requested(80, 62), [file(0), file(1), file(80)]);
-        assert_eq!(requested(80, 64), [file(80)]);
-        assert!(requested(100, 64).is_empty());
     }
 }

@@ -1,18 +1,12 @@
-//! Decides when a candidate validator becomes a full node. From rule set 2 on only validators get whole blocks, so it
-//! stays a light node until its vote key is in force, and becomes one again when it is voted out.
+//! Decides when a candidate validator becomes a full node. Only validators get whole blocks, so it stays a
+//! light node until its vote key is in force, and becomes one again when it is voted out.
 
 use super::local_state::{CANDIDATE, FULL_NODE, NAMESPACE, is_candidate, read_validator_file};
 use super::validators::current_validators;
 use base::error::Result;
-use node::{Invitation, LocalStore, Node};
+use node::{Invitation, LocalStore};
 use serde_json::json;
-use systems::RuleSet;
 use workspace::open_ledger::Workspace;
-
-/// Whether the validators are known to serve whole blocks to anyone.
-pub fn are_blocks_public(node: &Node) -> bool {
-    node.head().is_some() && node.rule_status().current == RuleSet::One
-}
 
 /// Keeps the folder a light node although it has a validator file.
 pub fn begin(local_store: &LocalStore) -> Result<()> {
@@ -33,7 +27,7 @@ pub fn is_due(workspace: &Workspace) -> Result<bool> {
     let (node, Some(own)) = (&workspace.node, read_validator_file(&workspace.path)?) else {
         return Ok(false);
     };
-    let is_served = are_blocks_public(node) || current_validators(node)?.get(&own.vote).is_some();
+    let is_served = current_validators(node)?.get(&own.vote).is_some();
     Ok(is_served && node.halt_reason().is_none())
 }
 

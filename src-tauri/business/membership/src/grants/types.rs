@@ -49,7 +49,7 @@ pub enum GrantStatus {
 /// Who reads a subject besides our firm and the validators' operators.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct SubjectReaders {
-    /// Whether anybody reads it, because it is public or the alliance has rule set 1.
+    /// Whether anybody reads it, because it is public.
     pub anybody: bool,
     /// The firms that read it for a reason of their own. Those that read it through business or a grant between other
     /// firms are not known to a member's desktop.

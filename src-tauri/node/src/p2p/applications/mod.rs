@@ -24,7 +24,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock, Weak};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
-use systems::RuleSet;
 use transport::{Path, PeerRequest, Refusal, Reply, RequestError, Transport};
 
 /// Interval between rounds while nobody looks.
@@ -240,8 +239,8 @@ impl Applications {
         }
         if is_watched {
             self.fetch_lists(peers, &[]);
-        } else if node.rule_status().current >= RuleSet::Two && !peers.is_empty() {
-            // An application goes to every validator, so one a round will do. Under set 1 they may lack the route.
+        } else if !peers.is_empty() {
+            // An application goes to every validator, so one a round will do.
             self.fetch_lists(vec![peers[round % peers.len()]], &[]);
         }
         Ok(())

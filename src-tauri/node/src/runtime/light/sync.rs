@@ -404,9 +404,6 @@ impl SyncRound {
         page: &Page,
         mut notices: ReadingNotices,
     ) -> Option<WeighedNotices> {
-        if page.head.header.rules == systems::RuleSet::One.hash() {
-            return None;
-        }
         let mut open: BTreeSet<&Subject> = pending.followers.iter().map(|follower| &follower.subject).collect();
         for shown in &page.subjects {
             open.remove(&shown.subject);

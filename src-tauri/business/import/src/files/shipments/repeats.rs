@@ -79,7 +79,7 @@ impl JobsAbove {
         Ok(stored.or(above).map(|number| (number, is_stored)))
     }
 
-    /// Whether the user leaves this new row out. Without an answer it gets a warning, so that scripts still import it.
+    /// Whether the user leaves this new row out. Without an answer it gets a warning.
     pub(in crate::files) fn leaves_out(
         &mut self,
         workspace: &Workspace,

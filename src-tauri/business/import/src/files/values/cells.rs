@@ -121,11 +121,6 @@ impl RowParser<'_> {
             Some(number).zip(factor(""))
         } else {
             match factor(unit) {
-                // Scripts for the first release rely on the Chinese reading. The UI still asks the user.
-                Some(factor) if self.is_ambiguous(field, digits) && self.conventions.language == Language::Zh => {
-                    self.warn(field, digits, "import.number-ambiguous");
-                    values::parse_decimal(digits, DecimalMark::Dot).zip(Some(factor))
-                }
                 Some(_) if self.is_ambiguous(field, digits) => {
                     self.discard_cell(field, digits, "import.number-ambiguous");
                     return None;
