@@ -133,7 +133,7 @@ pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], langu
         let cell = |(field, _): &(&str, String)| line.get(*field).map_or(Ok(Cell::Empty), |value| reader.cell(value));
         columns.iter().map(cell).collect()
     };
-    // Scripts know the sheet of orders by the name that it was released with.
+    // A sheet's name is part of the exported format, and in German differs from the list's title.
     let title = if name == "orders" {
         "orders.sheet".to_owned()
     } else {

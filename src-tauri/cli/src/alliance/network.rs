@@ -96,7 +96,7 @@ pub(crate) enum NetworkCommand {
     /// Vote for entries of `network pending`, or to admit a party given as did:key; admission takes more than a third of
     /// the validators' weight.
     Admit(AdmitArgs),
-    /// As an operator, vouch for a member in the roles given, in place of your earlier statement; from rule set 4 on.
+    /// As an operator, vouch for a member in the roles given, in place of your earlier statement.
     Vouch(governance::VouchArgs),
     /// Decline applicants, or vote against proposals.
     Decline(EntryArgs),

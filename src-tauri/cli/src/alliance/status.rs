@@ -167,8 +167,7 @@ fn format_counts(codes: &Map<String, Value>) -> String {
 }
 
 pub(crate) fn print_rules(context: &CliContext, page: &Value) {
-    // A node that still runs the first release has no rule sets to report.
-    let Some(rules) = page.get("rules") else { return };
+    let rules = &page["rules"];
     let code = match (
         text_field(rules, "current") == text_field(rules, "newest"),
         rules["approved"] == true,

@@ -9,8 +9,7 @@ use crate::{CliContext, print_json};
 use app::{Result, UserError};
 use serde_json::{Map, Value, json};
 
-/// The tallies of these records and the lapsed proposals. A failure is only reported: the votes are signed already, and
-/// the running instance may be of an earlier version.
+/// The tallies of these records and the lapsed proposals. A failure is only reported: the votes are signed already.
 pub(crate) fn fetch_results(context: &CliContext, client: &Client, records: &[Value]) -> Value {
     let results = client.call(json!({ "call": "vote-results", "records": records }));
     results.unwrap_or_else(|error| {

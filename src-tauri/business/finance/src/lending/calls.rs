@@ -71,7 +71,7 @@ calls!(
         Ok(sheet::read(&PendingView::new(workspace), &parse_subject(&subject)?)?.sheet)
     }
 
-    /// Reviews the report or confirmation of a payment under a guarantee. It needs rule set 4.
+    /// Reviews the report or confirmation of a payment under a guarantee.
     fn guarantee_payment_review(
         workspace: &Workspace,
         /// The payment.

@@ -163,7 +163,6 @@ fn goods_lines(goods: &DisclosedGoods, language: Language) -> Vec<String> {
     });
     let materials = facts.materials.iter().map(|one| material_text(one, language));
     let answers = [
-        // Scripts read this label.
         ("made-by", Some(local(&goods.maker))),
         ("place", town.map(|town| local(&localised_name(&town)))),
         (

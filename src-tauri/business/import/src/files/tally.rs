@@ -34,7 +34,7 @@ pub(super) fn count(file: &ImportFile, mut outcomes: Outcomes, language: Languag
     outcomes.extend(file.answers.left_out());
     outcomes.extend(&table.source.skipped);
     outcomes.extend(report.refused.iter().map(|problem| (problem.row, REFUSED)));
-    // Some errors that a question settles keep the code by which scripts know them.
+    // Some errors that a question settles have a code of their own.
     let has_fallback = |topic: &str| i18n::catalog(language).contains_key(&format!("import.open.{topic}"));
     let open = file
         .answers

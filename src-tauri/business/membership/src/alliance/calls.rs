@@ -58,7 +58,7 @@ calls!(
         ids: Vec<String>,
         /// Our answer to all of them.
         answer: DecisionAnswer,
-        /// Also vouch for the firms that we vote to admit, as trading members; from rule set 4 on.
+        /// Also vouch for the firms that we vote to admit, as trading members.
         #[ts(optional)]
         vouch_trader: Option<bool>,
         /// Also vouch for them as inspectors.

@@ -272,13 +272,6 @@ fn awaits_shop(workspace: &Workspace, id: &str) -> Result<bool> {
     Ok(shops.any(|shop| holdings::answer(case.progress.get(shop), None) == RecallAnswer::Awaited))
 }
 
-/// Whether all customers that a recall had at its start have answered.
-fn have_first_answered(workspace: &Workspace, id: &str) -> Result<bool> {
-    let case = recall_cases::require(workspace, id)?;
-    let first = &case.details.customers;
-    Ok(count_answers(workspace, &case, first, &Answers::read(workspace)?)? as usize == first.len())
-}
-
 /// Adds an entry for each notice to acknowledge and each open recall, before all others.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     for recall in list(workspace)?.into_iter().rev() {
@@ -294,8 +287,6 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
             RecallStatus::Open => ("recall-open", &mut home.watch),
             RecallStatus::Closed | RecallStatus::Withdrawn => continue,
         };
-        // Scripts find such a recall under `watch`, so further holders add an entry and do not move it.
-        let stays_watched = code.starts_with("recall-awaited") && have_first_answered(workspace, &recall.id)?;
         let values = [
             ("recall", recall.id),
             ("number", recall.number),
@@ -308,12 +299,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         if recall.status == RecallStatus::Received && recall.terms.hazard == Hazard::Serious {
             entry.values.insert("hazard".to_owned(), "serious".to_owned());
         }
-        column.insert(0, entry.clone());
-        if stays_watched {
-            entry.code = "recall-open".to_owned();
-            entry.values.insert("count".to_owned(), "0".to_owned());
-            home.watch.insert(0, entry);
-        }
+        column.insert(0, entry);
     }
     warnings::add_home_entries(workspace, home)
 }

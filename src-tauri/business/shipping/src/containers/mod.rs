@@ -52,7 +52,7 @@ impl ShipmentProgress {
         self
     }
 
-    /// Follows each box beyond its cargo to its empty return, as scripts expect.
+    /// Follows each box beyond its cargo to its empty return, as the public call does.
     fn of_boxes(mut self) -> Self {
         for container in self.containers.iter_mut().filter(|one| one.empty_returned.is_some()) {
             let mut events = container.history.iter();

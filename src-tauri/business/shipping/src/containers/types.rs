@@ -169,7 +169,7 @@ pub struct ContainerProgress {
 }
 
 impl ContainerProgress {
-    /// The status of the box, which scripts read.
+    /// The status of the box, which outlasts that of its cargo.
     pub(crate) const fn box_status(&self) -> CargoStatus {
         match self.empty_returned {
             Some(_) => CargoStatus::EmptyReturned,

@@ -171,7 +171,7 @@ impl Freight {
         };
         let parcel = working_status::rows::of_parcel(pending, shipment, plan)?;
         let parcel = parcel.filter(|_| progress.status != CargoStatus::Lost);
-        // Exports print the lines, whose words scripts know. Only a return makes them wrong.
+        // Exports print the lines in freight's words, which have none for a return.
         let returned = parcel.as_ref().filter(|status| status.code == "returned");
         if let Some((line, parcel)) = facts.lines.first_mut().zip(returned) {
             line.working.clone_from(parcel);

@@ -60,7 +60,7 @@ impl Step {
     }
 }
 
-/// Steps that are reviewed, signed and stored together. From rule set 3 on, each counts only after the one before it.
+/// Steps that are reviewed, signed and stored together. Each counts only after the one before it.
 pub struct Correction {
     plan: PlannedRecords,
     batch: Batch,

@@ -1,4 +1,4 @@
-//! Takes back a version of a product, partner or shipment with an amendment, so it works from rule set 2 on.
+//! Takes back a version of a product, partner or shipment with an amendment.
 
 use super::correction::{Correction, Step};
 use crate::hooks::effects::effect_message;

@@ -56,8 +56,8 @@ impl Catalog {
         self.0.find(text)
     }
 
-    /// The product that a person has typed. Answers about unknown products count in any spelling, as released
-    /// scripts give them; `CUP*2` is a multipack, though, and not `CUP-2`.
+    /// The product that a person has typed. Answers about unknown products count in any spelling that fits only
+    /// one product; `CUP*2` is a multipack, though, and not `CUP-2`.
     pub(in crate::files) fn answered(&self, answer: &str, topic: &str) -> Option<&Product> {
         match self.find(answer) {
             Match::Exact(product) => Some(product),

@@ -2,7 +2,6 @@
 
 use crate::files::notes;
 use crate::files::rows::RowParser;
-use base::i18n::Language;
 use chrono::{NaiveDate, NaiveTime};
 use formats::gazetteer::days;
 use formats::values::{self, CodeWarning, Decimal, DecimalMark};
@@ -10,7 +9,7 @@ use formats::{dates, units, vocabulary, zones};
 use ledger::Time;
 use systems::shared::goods::Place;
 
-/// Message code for a negative number. Scripts still see it as `import.not-a-number`.
+/// Message code for a negative number. The report gives it as `import.not-a-number`.
 pub(in crate::files) const NEGATIVE_NUMBER_CODE: &str = "import.negative";
 
 impl RowParser<'_> {
