@@ -4,12 +4,13 @@
 use super::DisclosureScan;
 use crate::export::credential::EVIDENCE_URL_PREFIX;
 use base::convert::{any_language, decode_base64};
-use ledger::{Party, Subject};
+use ledger::{Opening, Party, Subject};
 use serde::Deserialize as _;
 use serde_json::{Map, Value};
 use systems::parties::sealed::PROFILE_FIELD;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::view::Row;
+use workspace::records::texts;
 
 pub(super) const DIGITAL_LINK_PREFIX: &str = "https://id.gs1.org/";
 /// Private fields that hold money.
@@ -22,7 +23,9 @@ const GOODS_MEMBERS: [&str; 5] = ["subject", "goods", "lot", "number", "product"
 impl DisclosureScan {
     /// Scans a JSON file.
     pub fn scan_json(&mut self, bytes: &[u8]) {
-        if let Ok(value) = serde_json::from_slice(bytes) {
+        if let Ok(value) = serde_json::from_slice::<Value>(bytes) {
+            let openings: Vec<Opening> = base::json::from_value(value["openings"].clone()).unwrap_or_default();
+            self.texts.extend(texts::listed_in(&openings));
             self.scan_value(&value);
         }
     }

@@ -11,6 +11,7 @@ use formats::gs1::label::Label;
 use goods::labels::codes;
 use ledger::{Subject, SubjectParts};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::sealed_texts::{SealedText, is_token};
 use systems::shared::goods::{LocalText, Place, Quantity};
 use systems::shared::places::localised_name;
 use systems::shared::state_parts::StoredPlace;
@@ -45,6 +46,8 @@ pub struct DisclosureScan {
     quantities: BTreeMap<(String, String), Quantity>,
     /// By name.
     places: BTreeMap<String, LocalText>,
+    /// The sealed texts that the file opens, by token.
+    texts: BTreeMap<String, SealedText>,
     prices: bool,
     confidential: bool,
 }
@@ -81,6 +84,11 @@ impl DisclosureScan {
     }
 
     fn add_place_named(&mut self, name: &str, locode: Option<&str>) {
+        let name = self.texts.get(name).map_or(name, |opened| &opened.text);
+        // Of a place that stays sealed, the file discloses at most the town.
+        let Some(name) = Some(name).filter(|name| !is_token(name)).or(locode) else {
+            return;
+        };
         let name = localised_name(&StoredPlace {
             gln: None,
             locode: locode.map(str::to_owned),

@@ -257,3 +257,22 @@ fn item_evidence_lists_every_firm_whose_address_it_contains() {
     let found = json!(findings.finish(&app.workspace().unwrap()).unwrap());
     assert_eq!(disclosure_lines(&found), ["Rhine address", "product T-1", "prices"]);
 }
+
+#[test]
+fn a_sealed_place_is_listed_only_for_the_file_that_opens_it() {
+    let folder = TestFolder::new();
+    let app = crate::testing::app_with_firm(&folder);
+    let sheet = "Shipment;Shipper;Consignee;From;To;Mode\nS-1;Maker;Rhine;CNNBO;Rosenhof Tor 4;sea\n";
+    crate::import::files::documents::run(&app, "shipments", sheet, json!({}));
+    let shipment = list_table(&app, "shipments", "all")["rows"][0]["subject"].take();
+    let places = |audience: &str| {
+        let export = json!({ "call": "export", "subject": shipment, "as": "evidence", "for": audience });
+        call_ok(&app, export)["disclosure"]["places"].to_string()
+    };
+    let [full, customers] = ["full", "rhine"].map(places);
+    assert!(full.contains("Rosenhof Tor 4") && !full.contains("sealed:"), "{full}");
+    assert!(
+        !customers.contains("Rosenhof") && !customers.contains("sealed:"),
+        "{customers}"
+    );
+}
