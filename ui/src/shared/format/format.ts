@@ -7,7 +7,8 @@ import { currentTime } from "../time/clock";
 import { DAY_MS } from "../time/day";
 import { asDateOnly, firmDay, firmWallTime, utcOffset } from "../time/zones";
 import { minorDigits } from "./money";
-import { findTradePlace, isToken } from "./places";
+import { findTradePlace } from "./places";
+import { isToken } from "./sealed";
 
 const LOCALES: Record<string, string> = { en: "en-GB", zh: "zh-CN", de: "de-DE" };
 

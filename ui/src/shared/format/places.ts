@@ -23,7 +23,3 @@ for (const line of list.trim().split(/\r?\n/).slice(1)) {
  */
 export const findTradePlace = (locode: string | undefined): TradePlace | undefined =>
   PLACES_BY_LOCODE.get(locode ?? "");
-
-/** Whether a value stands for a sealed place or text. */
-export const isToken = (value: unknown): value is `sealed:${string}` =>
-  typeof value === "string" && /^sealed:[0-9a-f]{40}$/.test(value);

@@ -21,7 +21,7 @@ import { Digits, Facts, Link, Mono, Subline } from "../../components/Blocks";
 import { TariffCode } from "../customs/Tariff";
 import type { Field, Form } from "../form/spec";
 import { displayNumber, type Formats, idOf, joinParts, nameOf, useFormats, useLocale } from "../format/format";
-import { isToken } from "../format/places";
+import { isToken } from "../format/sealed";
 import { cartonMembers } from "../goods/cartonNumbers";
 import { useFirm } from "../membership/partySearch";
 import { recordUrl, subjectUrl } from "../navigation/route";

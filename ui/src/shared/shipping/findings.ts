@@ -1,7 +1,7 @@
 // Translates the notes that the core signs for the findings of a receipt, in whichever language it has worded them.
 
 import type { TFunction } from "i18next";
-import { isToken } from "../format/places";
+import { isToken } from "../format/sealed";
 
 const FILES = import.meta.glob<string>("../../../../locales/*/shipping/receiving.json", {
   eager: true,

@@ -1,6 +1,6 @@
 // Puts the sealed places and texts that a file opens in place of their tokens (protocol, section 27).
 
-import { isToken } from "../../shared/format/places";
+import { isToken } from "../../shared/format/sealed";
 import { fromHex, hash, toHex, utf8 } from "../bytes";
 import { isArray, isObject, type Json, type JsonObject } from "../canonical";
 import type { Evidence } from "../evidence-parser";

@@ -1,7 +1,7 @@
 // Extracts typed values from record bodies and states. A ledger's founder controls these, so malformed input gives null
 // and never throws.
 
-import { isToken } from "../../shared/format/places";
+import { isToken } from "../../shared/format/sealed";
 import { isArray, isObject, type Json } from "../canonical";
 import { isTime } from "../schema";
 
