@@ -42,10 +42,15 @@ pub(crate) fn print(context: &CliContext, report: &Value) {
     }
 }
 
-/// Says how many readings are new, on standard error, since scripts read the report.
+/// Says how many statuses are read for the first time, on standard error, since scripts read the report. A column needs
+/// no such warning: its header is known, or it is asked about.
 pub(crate) fn warn_of_new(context: &CliContext, report: &Value) {
-    if let Some(count) = report["reading"]["new"].as_u64().filter(|count| *count > 0) {
-        context.eprint("terminal.readings-new", &[("n", &count.to_string())]);
+    let reading = &report["reading"];
+    let columns = reading["columns"].as_array().into_iter().flatten();
+    let new_columns = columns.filter(|column| column["is_new"] == true).count() as u64;
+    let new_statuses = reading["new"].as_u64().unwrap_or_default().saturating_sub(new_columns);
+    if new_statuses > 0 {
+        context.eprint("terminal.readings-new", &[("n", &new_statuses.to_string())]);
     }
 }
 
