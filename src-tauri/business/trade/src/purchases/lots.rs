@@ -12,8 +12,8 @@ use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::corrections::{redate_lot, restate_lot};
 use goods::supply_chain::inventory::counts::{Stock, lot_state};
 use goods::supply_chain::lot_identity::{may_hold, new_delivery, renumber};
-use goods::supply_chain::lots::expiry;
 use goods::supply_chain::lots::stocktaking::Stocktaking;
+use goods::supply_chain::lots::{expiry, origin};
 use goods::supply_chain::receiving::receipts::{self, Receipt, ReceiptLine};
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -153,6 +153,9 @@ impl Booking<'_> {
         {
             origin = lot_origin(&pending, lot, &state)?.or(origin);
             expires = expiry::of(&pending, lot)?;
+        }
+        if origin.is_none() {
+            origin = origin::of_product(&pending, &article.our_product)?;
         }
         let view = shipment_view(&pending, &self.delivery.shipment)?;
         let number = self.carton_number(line);

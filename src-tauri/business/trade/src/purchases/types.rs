@@ -42,9 +42,9 @@ pub struct GoodsReceiptInput {
     pub ahead: Option<bool>,
     /// When the goods arrived. Without it: today, or the day of the receipt that is corrected.
     pub day: Option<String>,
-    /// The country of origin of new lots.
+    /// The country of origin of new lots; without it, their product's.
     pub origin: Option<String>,
-    /// The day on which new lots were made; without it, that of the receipt.
+    /// The day on which new lots were made, if it is known.
     pub made_on: Option<String>,
     /// How many packages came, if the shipment does not say; without it, one.
     pub packages: Option<u32>,
