@@ -144,7 +144,7 @@ kinds:
   - logistics.shipment-planned.1
 
 # In a request, a member that may be null can be left out, and so can these.
-defaulted: [Instalment.days, Mapping.defaults, Pricing.fees]
+defaulted: [BillingInput.about, CashReceiptInput.about, Instalment.days, Mapping.defaults, Pricing.fees]
 
 # Every other object in a request refuses unknown members.
 ignore_unknown_members:
@@ -174,7 +174,8 @@ formats:
     ["*.subject", "*.subjects", "*.shipment", "*.orders", "*.former_codes", CommercialLine.product, IssueLine.product,
      LineProduct.known, ListFilter.party, LotMade.product, LotOutput.product, LotUse.lot, LotUse.received_in,
      OrderInput.order, OrderSheetRequest.order, PackingRow.product, PartyRef.partner, Processed.reservations,
-     OrderReviewRequest.articles, TraceRequest.also]
+     OrderReviewRequest.articles, TraceRequest.also, GoodsReceiptInput.order, GoodsReceiptLine.product,
+     GoodsReceiptLine.lot]
   Time:
     [Delivery.by, EventTime.time, Leg.arrives, Leg.departs, OrderInput.until, OrderTerms.ordered, PackingInput.eta,
      Provenance.time, ShipmentPlanned.due, ShipmentPlanned.eta]
@@ -282,7 +283,7 @@ document:
     description: |-
       The public calls of `sealroad serve`. http-api.md says how to start the server. Later versions may add members and values.
 
-      Writing takes two calls. One that replies with a `Review` only prepares records: if it has no `problems`, pass its `review` to `sign`.
+      Writing takes two calls. One that replies with a `Review` only prepares records: if it has no `problems`, pass its `review` to `sign`. A reply with more in it has the `Review` as its member `review`.
 
       The examples work in their order on an empty folder, if each review is signed; `x-example-order` lists them. Replace their `did:key:…` with the `party` that `set-up` returns, and these words with values from earlier replies: `REVIEW` (`review`), `IMPORT` (`import`), `ANCHOR` and `EVIDENCE` (`content` of `export`). `review-void` takes an id from the reply of `sign`.
 

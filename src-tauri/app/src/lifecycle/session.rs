@@ -177,13 +177,13 @@ pub(super) fn create_own_ledger(app: &App, name: &str, profile: Profile, lock: K
     Ok(())
 }
 
-/// Opens the lock and, if the keystore is locked too, reopens our ledger with its keys.
+/// Opens the lock and, if the keystore is locked too, reopens our ledger with its keys. A program need not know whether
+/// another has done so.
 pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
-    let was_closed = lock::is_closed(app);
     {
         let mut stage = app.stage.write();
         let locked = match &*stage {
-            Stage::Ready(workspace) if was_closed || workspace.is_locked() => Arc::clone(workspace),
+            Stage::Ready(workspace) => Arc::clone(workspace),
             _ => return Err(UserError::new(ErrorCode::NotLocked)),
         };
         let lock = KeyLock::Passphrase(passphrase);

@@ -44,7 +44,7 @@ fn locked_ledger_can_be_read_but_not_signed() {
     assert_eq!(list_table(&app, "products", "all")["total"], 1);
     call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
     let unlock = json!({ "call": "unlock", "passphrase": "correct horse" });
-    assert_eq!(call_error_code(&app, unlock), "not-locked");
+    assert_eq!(call_ok(&app, unlock)["locked"], false);
     let review = call_ok(&app, json!({ "call": "review", "payloads": [product_payload("P-2")] }));
     let signed = call_ok(
         &app,
