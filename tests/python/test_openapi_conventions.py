@@ -76,7 +76,7 @@ class Conventions(unittest.TestCase):
         again = {"number": "LAMP-1", "name": {"en": "Floor lamp"}, "unit": "H87"}
         request = {"call": "review", "payloads": [{"kind": "supply-chain.product-defined.1", "body": again}]}
         _, review = post(self.server, "/call", request, {"accept-language": "de"})
-        self.assertIn("bereits", review["problems"][0]["message"])
+        self.assertIn("schon vergeben", review["problems"][0]["message"])
 
     def test_openapi_question_names_the_member_that_answers_it(self) -> None:
         delivery = {"incoterm": "DAP", "place": NINGBO, "by": "2026-03-20T12:00:00.000Z"}

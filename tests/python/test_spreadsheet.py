@@ -40,7 +40,8 @@ def imported():
         words = [program, "--lang", "en", "--data", data, "import", sheet, "--as", "shipments", "--dry-run", "--json"]
         asked = json.loads(subprocess.run(words, capture_output=True, text=True, check=False).stdout)
         unread = next(one["id"] for one in asked["questions"] if one["topic"] == "other-columns")
-        ended = subprocess.run([*words, "--answer", f"{unread}=ignore"], capture_output=True, text=True, check=False)
+        answers = ["--answer", f"{unread}=ignore", "--mode", "air"]
+        ended = subprocess.run([*words, *answers], capture_output=True, text=True, check=False)
     if ended.returncode != 0:
         raise AssertionError(f"sealroad import ended with {ended.returncode}: {ended.stderr}")
     return json.loads(ended.stdout)

@@ -119,14 +119,14 @@ fn register_firms(scratch: &TempFolder, invitation: &Invitation, traffic: &mut T
         client
             .request(Path::Records, "", Bytes::from(lines.join("\n")))
             .unwrap();
-        let ids: Vec<u8> = records[..3].iter().flat_map(|record| record.id().0).collect();
-        let status = || {
-            client
-                .request(Path::RecordStatus, "", Bytes::from(ids.clone()))
-                .unwrap()
-        };
-        let is_confirmed = || !String::from_utf8_lossy(&status()).contains("null");
-        wait_until(is_confirmed, || format!("{:?}", status()));
+        for (firm, record) in records[..3].iter().enumerate() {
+            let status = || {
+                let device = PeerClient::as_device(&invitation.seats[1], |key| traffic.certificate(firm, key));
+                device.request(Path::RecordStatus, "", Bytes::from(record.id().0.to_vec()))
+            };
+            let is_confirmed = || status().is_ok_and(|reply| !String::from_utf8_lossy(&reply).contains("null"));
+            wait_until(is_confirmed, || format!("{:?}", status()));
+        }
     }
 }
 

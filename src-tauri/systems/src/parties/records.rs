@@ -128,7 +128,7 @@ pub struct Profile {
     pub identifiers: Vec<Identifier>,
     /// Sorted, no repeats, at least one.
     pub roles: Vec<Role>,
-    /// From rule set 2 on: what is sealed before signing. Without it the profile is public.
+    /// What is sealed before signing. Without it a partner is unlisted, and a firm's own profile public.
     #[serde(
         default,
         deserialize_with = "deserialize_later_member",

@@ -1892,8 +1892,7 @@ format?: PaperFormat,
 number?: string, 
 /**
  * Of a trade document: an earlier revision such as `1`, `next` to issue one if its data has changed,
- * `draft` for the present data without storing it, or `issued` for the revision in force. None is like `issued`,
- * but in a folder of release 0.1.0 like `next` if only empty transport details were filled in.
+ * `draft` for the present data without storing it, or `issued` for the revision in force. None is like `issued`.
  */
 revision?: string, 
 /**
@@ -3134,7 +3133,7 @@ ids: Array<string>,
  */
 answer: DecisionAnswer, 
 /**
- * Also vouch for the firms that we vote to admit, as trading members; from rule set 4 on.
+ * Also vouch for the firms that we vote to admit, as trading members.
  */
 vouch_trader?: boolean, 
 /**
@@ -11989,11 +11988,11 @@ ahead?: boolean,
  */
 day?: string, 
 /**
- * The country of origin of new lots.
+ * The country of origin of new lots; without it, their product's.
  */
 origin?: string, 
 /**
- * The day on which new lots were made; without it, that of the receipt.
+ * The day on which new lots were made, if it is known.
  */
 made_on?: string, 
 /**
@@ -20748,7 +20747,7 @@ identifiers: Array<Identifier>,
  */
 roles: Array<Role>, 
 /**
- * From rule set 2 on: what is sealed before signing. Without it the profile is public.
+ * What is sealed before signing. Without it a partner is unlisted, and a firm's own profile public.
  */
 visibility?: ProfileVisibility, 
 /**
@@ -25997,7 +25996,7 @@ export type SubjectEffectKind = "began" | "changed" | "noted" | "heard" | "unrea
 
 export type SubjectReaders = { 
 /**
- * Whether anybody reads it, because it is public or the alliance has rule set 1.
+ * Whether anybody reads it, because it is public.
  */
 anybody: boolean, 
 /**

@@ -377,7 +377,7 @@ fn the_consolidated_screening_list_is_read() {
     let app = app_with_firm(&folder);
     assert_eq!(call_ok(&app, import("csl.csv", &text))["entries"], 115);
     let found = hits(&app, "Gui'an New District Huawei Investment");
-    assert!(found[0]["entry"].as_str().unwrap().starts_with("Gui’an New District"));
+    assert!(found[0]["entry"].as_str().unwrap().starts_with("Gui an New District"));
 }
 
 #[test]

@@ -686,6 +686,7 @@ fn a_batch_is_valid_under_the_published_schemas() {
         let output = xmllint.output().unwrap();
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     };
+    shop.lot("LAMP-2", "LAMP", 100, 10);
     // One more than a CEB message holds.
     let sale = |at: usize| shop.sale(&at.to_string(), &[("LAMP", 1), ("CABLE", 1)][..=at % 2]);
     let orders = ship(&shop, &Vec::from_iter((0..101).map(sale)));

@@ -6,7 +6,6 @@ use base::error::{ErrorCode, Result, UserError};
 use node::{CreditQuestion, NodeError};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use systems::RuleSet;
 use systems::grants::grant_subject;
 use workspace::open_ledger::Workspace;
 

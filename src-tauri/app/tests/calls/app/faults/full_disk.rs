@@ -107,8 +107,8 @@ fn an_import_of_rows_reports_what_counts() {
 #[test]
 #[ignore = "needs mount namespaces"]
 fn an_import_of_documents_reports_what_counts() {
-    let file = "Order No,Customer,SKU,Qty,Unit price,Currency,Incoterm\n\
-        B-#,Rhine,A,1,7,USD,FOB Ningbo\nC-#,Rhine,A,2,7,USD,FOB Ningbo\n";
+    let file = "Order No,Customer,SKU,Qty,Unit price,Currency,Incoterm,Delivery date\n\
+        B-#,Rhine,A,1,7,USD,FOB Ningbo,2090-06-30\nC-#,Rhine,A,2,7,USD,FOB Ningbo,2090-06-30\n";
     run_in_child(SMALL_DISK, |disk| import_on_a_filling_disk(disk, "orders", file));
 }
 

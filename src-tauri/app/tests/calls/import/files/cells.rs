@@ -65,16 +65,16 @@ fn describe_legs(app: &App, number: &str) -> String {
 fn header_language_alone_does_not_decide_column_format() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    for (headers, more, unanswered) in [
-        (CHINESE_HEADERS, "运输方式;毛重(kg);件数", "18.5 9.25"),
-        (GERMAN_HEADERS, "Transportart;Gewicht;Kolli", "- -"),
+    for (headers, more) in [
+        (CHINESE_HEADERS, "运输方式;毛重(kg);件数"),
+        (GERMAN_HEADERS, "Transportart;Gewicht;Kolli"),
     ] {
         let file = csv_to_workbook(&shipments_csv(headers, more, &["rail;18.500;1,200", "rail;9.250;100"]));
         let seen = preview_in_english(&app, &file, json!({}));
         assert_eq!(seen["questions"][0]["example"], "18.500");
         assert_eq!(
             (previewed_column(&seen, "weight"), &seen["report"]["accepted"]),
-            (unanswered.to_owned(), &json!(2))
+            ("- -".to_owned(), &json!(2))
         );
         assert_eq!(seen["report"]["doubtful"][0]["code"], "import.number-ambiguous");
         let seen = preview_in_english(&app, &file, json!({ "formats": { "weight": "comma" } }));

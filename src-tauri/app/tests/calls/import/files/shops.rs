@@ -212,8 +212,12 @@ fn each_shops_export_gives_its_expected_totals() {
         let folder = TestFolder::new();
         let app = app_with_firm(&folder);
         let load = |name: &str| {
-            let request = json!({ "call": "import-preview", "name": name, "file": base::convert::encode_base64(&read(name)),
+            let mut request = json!({ "call": "import-preview", "name": name, "file": base::convert::encode_base64(&read(name)),
                 "as": null, "mapping": null, "options": { "answers": { "shop-currency:woocommerce": "EUR" } } });
+            // It has too few accents to tell.
+            if name == "amazon-order-report.txt" {
+                request["options"]["encoding"] = json!("windows-1252");
+            }
             import(&app, &call_ok(&app, request), json!([]))["report"].take()
         };
         load("products.csv");

@@ -33,8 +33,8 @@ fn a_consignee_learns_nothing_of_the_others_on_its_train() {
     forwarder.wait_until_sent();
 
     let open = json!({ "call": "open", "subject": train[0] });
-    ours.wait_until(&open, "the delay", |page| {
-        page["view"]["expected"] == "2099-01-06T22:59:59.999Z"
+    ours.wait_until(&open, "the delay and the sealed reference", |page| {
+        page["view"]["expected"] == "2099-01-06T22:59:59.999Z" && page.to_string().contains("PO-OURS-1")
     });
     let trains = json!({ "call": "trains" });
     ours.wait_until(&trains, "the train", |trains| {
