@@ -33,8 +33,8 @@ function findViolations(path: string, text: string): string[] {
     if (path === "shared/format/places.ts" && from.endsWith(".tsv?raw")) continue;
     if (path === "app/help/documents.ts" && from.endsWith(".md?raw")) continue;
     if (path.startsWith("components/map/") && target.startsWith("../../assets/reference/")) continue;
-    // The verifier page uses the same place names as the app; that list imports no code.
-    if (path.startsWith("verify/page/") && target === "shared/format/places") continue;
+    // The verifier page uses the same place names and tokens as the app; those modules import no code.
+    if (path.startsWith("verify/page/") && /^shared\/format\/(places|sealed)$/.test(target)) continue;
     if (layer === "verify" && /^\.\.\/\.\.\/locales\/\w+\/goods\/(verifier|passport-page)\.json$/.test(target))
       continue;
     if (layer === "verify" && target === "../../assets/consumers/page.json") continue;
