@@ -19,6 +19,8 @@ const key = (text) =>
     .toLowerCase()
     .replaceAll("ß", "ss")
     .replaceAll("ł", "l")
+    .replaceAll("ø", "o")
+    .replaceAll("æ", "ae")
     .replace(/[^\p{Alphabetic}\p{N}]|[\u0300-\u036f]/gu, "");
 
 const cellsOf = (line) =>

@@ -16,6 +16,7 @@ use goods::supply_chain::lots::stocktaking::hide_unstated_place;
 use goods::trace::types::UnknownGoods;
 use goods::{serials, sightings};
 use ledger::{Hash, Subject};
+use membership::parties::duplicates::with_identifier_or_contact;
 use node::{NodeError, Tables};
 use parcels::orders::codes::order_with_code;
 use partner_files::serial_search::lots_advised_with;
@@ -275,6 +276,30 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     Ok(find_parcel(workspace, code)?.unwrap_or(found))
 }
 
+/// Adds the subjects whose words match, best first, and brings the rows found before up to date.
+fn add_word_matches(
+    workspace: &Workspace,
+    query: &ParsedQuery,
+    text: &str,
+    limit: u32,
+    rows: &mut Vec<Row>,
+) -> Result<()> {
+    let mut found = workspace.node.with_outbox(|tables| {
+        names::refresh_rows(workspace, tables, &mut *rows)?;
+        let mut found = search_pages(tables, &query.text, limit)?;
+        if query.text != text {
+            // A firm's own number may look like a code.
+            found.extend(search_pages(tables, text, limit)?);
+        }
+        let us = workspace.party();
+        Ok(Vec::from_iter(found.into_iter().map(|row| row.for_reader(&us))))
+    })?;
+    add_lots(workspace, query, limit, &mut found)?;
+    twins::remove(workspace, &mut found, |row| row)?;
+    rows.extend(ranked(workspace, text, found)?);
+    Ok(())
+}
+
 fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<SearchResults> {
     let limit = check_limit(limit, 100)?;
     let query = parse_query(normalize_query(text));
@@ -300,23 +325,16 @@ fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<Sear
             rows.push(names::row(workspace, subject)?);
         }
     }
-    let mut found = workspace.node.with_outbox(|tables| {
-        names::refresh_rows(workspace, tables, &mut rows)?;
-        let mut found = search_pages(tables, &query.text, limit)?;
-        if query.text != text {
-            // A firm's own number may look like a code.
-            found.extend(search_pages(tables, text, limit)?);
-        }
-        let us = workspace.party();
-        Ok(Vec::from_iter(found.into_iter().map(|row| row.for_reader(&us))))
-    })?;
-    add_lots(workspace, &query, limit, &mut found)?;
-    twins::remove(workspace, &mut found, |row| row)?;
-    rows.extend(ranked(workspace, text, found)?);
+    add_word_matches(workspace, &query, text, limit, &mut rows)?;
     add_filings(workspace, text, limit, &mut rows)?;
     add_shipments(workspace, text, limit, &mut rows)?;
     let is_serial = exact.is_none() && add_series(workspace, text, limit, &mut rows)?;
     add_purchases(workspace, text, limit, &mut rows)?;
+    if rows.is_empty() {
+        for partner in with_identifier_or_contact(workspace, text, limit)? {
+            rows.push(names::row(workspace, &partner)?);
+        }
+    }
     let mut seen = BTreeSet::new();
     rows.retain(|row| has_page(row) && seen.insert(row.subject.clone()));
     if let ([row], true) = (rows.as_slice(), exact.is_none() && resolved.known.is_empty()) {

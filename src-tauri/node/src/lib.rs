@@ -19,6 +19,7 @@ mod folder;
 mod folder_format;
 mod folder_link;
 mod folder_move;
+pub mod folding;
 pub mod fs;
 mod inputs;
 mod keystore;

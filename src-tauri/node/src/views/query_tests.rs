@@ -4,7 +4,7 @@ use super::chips::{CONDITIONAL, flag};
 use super::query::{RowQuery, page_ids};
 use super::row_groups::{self, GroupKey};
 use super::text_search::{self, SearchText, TextQuery};
-use super::{SCHEMA, documents, offers, order, text_index, words};
+use super::{SCHEMA, documents, offers, order, text_index};
 use crate::store::Sql;
 use ledger::{Party, SecretKey};
 use rusqlite::{Connection, params};
@@ -70,7 +70,7 @@ fn set_status(views: &Connection, id: i64, status: &str) {
 fn set_texts(views: &Connection, ids: impl Iterator<Item = i64>, shift: i64) {
     let change = |row: i64| {
         let row_type = ["shipment", "listing"][(row % 2) as usize].to_owned();
-        let words = words::fold_case(&format!("N-{row} {} Jilin", NAMES[((row / 2 + shift) % 5) as usize]));
+        let words = crate::folding::fold(&format!("N-{row} {} Jilin", NAMES[((row / 2 + shift) % 5) as usize]));
         views
             .execute_cached("REPLACE INTO phrases VALUES(?1, ' ' || ?2)", params![row, words])
             .unwrap();
@@ -115,7 +115,7 @@ fn filled_views() -> Connection {
 
 /// The rows that hold each word anywhere, or a short one that is not Chinese at the start of a word.
 fn text_condition(text: &str) -> String {
-    let text = words::fold_case(text).replace('\0', "");
+    let text = crate::folding::fold(text).replace('\0', "");
     let tests = text.split_whitespace().map(|word| {
         if word.chars().count() > 2 || word == "套" {
             format!(" AND instr(words, '{word}')")
@@ -132,7 +132,7 @@ fn the_index_follows_changed_texts_in_any_segment() {
     views.execute_batch(SCHEMA).unwrap();
     let write = |row: i64, words: &str| {
         let row_type = "lot".to_owned();
-        let words = words.to_owned();
+        let words = crate::folding::fold(words);
         text_search::write(&views, &[SearchText { row, row_type, words }]).unwrap();
     };
     let found = |text: &str| TextQuery::parse(text).unwrap().newest(&views, 9).unwrap();

@@ -7,7 +7,6 @@ use super::text_search::{self, SearchText};
 use super::writer::note_rewritten;
 use super::{
     chips, deliveries, disclosed, links, names, offers, opened_texts, participants, recalls, shipments, stored_row,
-    words,
 };
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
@@ -421,7 +420,7 @@ impl<'a> RowWriter<'a> {
         let names = join_languages(&row.name);
         let words = match &state {
             Some(state) => search_text(subject, &row, state, &names, &[], &|other| self.state(other)),
-            None => words::fold_case(&row.number),
+            None => crate::folding::fold(&row.number),
         };
         let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names)?;
         self.save_dependencies(subject, id)?;

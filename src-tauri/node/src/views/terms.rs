@@ -1,8 +1,8 @@
 //! Builds the full-text search terms of a row.
 
-use super::offers;
 use super::text_search::FILTER_ONLY;
-use super::words::fold_case;
+use super::{number_key, offers};
+use crate::folding::fold;
 use ledger::Subject;
 use systems::shared::goods::LocalText;
 use systems::view::{Row, place_search_terms};
@@ -21,22 +21,21 @@ pub const UMLAUTS: [([char; 2], [&str; 2]); 4] = [
     (['ß', 'ẞ'], ["ss", "ss"]),
 ];
 
-/// The words with umlauts as they are typed on a keyboard that has none, each after a space.
-fn without_umlauts(text: &str) -> String {
+/// The words with umlauts as they are written out on a keyboard that has none, each after a space.
+fn written_out(text: &str) -> String {
     let has_umlaut = |word: &&str| !word.is_ascii() && UMLAUTS.iter().any(|(letters, _)| word.contains(letters));
-    let spell = |word: &str, form: usize| {
-        UMLAUTS.iter().fold(format!(" {word}"), |word, (letters, forms)| {
-            word.replace(letters, forms[form])
+    let spell = |word: &str| {
+        UMLAUTS.iter().fold(format!(" {word}"), |word, (letters, [_, long])| {
+            word.replace(letters, long)
         })
     };
-    text.split(' ')
-        .filter(has_umlaut)
-        .flat_map(|word| {
-            // Capitals and Swiss spelling keep the umlauts but have no ß.
-            let swiss = word.contains('ß').then(|| format!(" {}", word.replace('ß', "ss")));
-            [spell(word, 0), spell(word, 1)].into_iter().chain(swiss)
-        })
-        .collect()
+    text.split(' ').filter(has_umlaut).map(spell).collect()
+}
+
+/// An article or lot number without its punctuation, after a space, if it has any: `bw500` finds `BW-500`.
+fn unpunctuated(row: &Row) -> Option<String> {
+    let is_goods = matches!(row.r#type.as_str(), "product" | "lot");
+    (is_goods && !row.number.chars().all(char::is_alphanumeric)).then(|| format!(" {}", number_key(&row.number)))
 }
 
 /// An HS code in both stored and printed form: `630221 6302.21`.
@@ -90,14 +89,15 @@ pub fn search_text(
         }
     }
     let mut text = words.join(" ");
-    text.push_str(&without_umlauts(&text));
+    text.push_str(&written_out(&text));
+    text.extend(unpunctuated(row));
     // A search for an article is to find the product, not its newest lots.
     if let State::Lot(lot) = state
         && let Some(product) = lot.links.iter().find(|link| link.type_name() == "product")
     {
         let article = Row::from_subject(product).number;
         text.push(char::from(FILTER_ONLY));
-        text.extend([article.as_str(), &without_umlauts(&article)]);
+        text.extend([article.as_str(), &written_out(&article)]);
     }
-    fold_case(&text)
+    fold(&text)
 }

@@ -2,8 +2,9 @@
 
 use super::id_set::IdSet;
 use super::text_index;
-use super::words::{Word, fold_case};
+use super::words::Word;
 use crate::error::Result;
+use crate::folding::fold;
 use crate::store::Sql;
 use rusqlite::{Connection, Params, params};
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,7 +15,7 @@ const BLOCK_IDS: u32 = 16;
 /// Precedes the words of a text that only the filter of a list matches. No query holds a control character.
 pub const FILTER_ONLY: u8 = 0x1F;
 
-/// The search text of a row, with its case folded.
+/// The search text of a row, folded.
 pub struct SearchText {
     pub row: i64,
     pub row_type: String,
@@ -55,7 +56,7 @@ pub struct TextQuery(Vec<Word>);
 impl TextQuery {
     /// `None` if the text has no searchable word.
     pub fn parse(text: &str) -> Option<Self> {
-        let words: Vec<Word> = fold_case(text).split_whitespace().filter_map(Word::parse).collect();
+        let words: Vec<Word> = fold(text).split_whitespace().filter_map(Word::parse).collect();
         (!words.is_empty()).then_some(Self(words))
     }
 

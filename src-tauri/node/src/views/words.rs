@@ -27,24 +27,6 @@ fn begins_at(text: &[u8], at: usize) -> bool {
     char_at(at).is_some_and(|one| begins(before, one))
 }
 
-/// Lower case, with one form of letters that have two, such as `ς` and `σ`.
-pub fn fold_case(text: &str) -> String {
-    let fold = |c: char| {
-        let mut upper = c.to_uppercase();
-        let single = upper.next().filter(|_| upper.next().is_none());
-        single.and_then(|upper| upper.to_lowercase().next()).unwrap_or(c)
-    };
-    let mut folded = String::with_capacity(text.len());
-    for c in text.chars() {
-        if c.is_ascii() || is_ideograph(c) {
-            folded.push(c.to_ascii_lowercase())
-        } else {
-            folded.extend(c.to_lowercase().map(fold))
-        }
-    }
-    folded
-}
-
 /// One word of a query.
 pub struct Word {
     finder: Finder<'static>,

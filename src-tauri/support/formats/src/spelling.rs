@@ -1,5 +1,6 @@
 //! Normalises text for comparison, ignoring case, accents and punctuation.
 
+use node::folding::{fold, is_plain};
 use unicode_normalization::UnicodeNormalization as _;
 
 /// Whether this is a Chinese character.
@@ -7,34 +8,18 @@ pub fn is_han(c: char) -> bool {
     matches!(c, '\u{3400}'..='\u{9fff}')
 }
 
-/// Whether Unicode's tables are not needed for a character, as for most.
-const fn is_plain(c: char) -> bool {
-    c.is_ascii() || matches!(c, '\u{4e00}'..='\u{9fff}')
-}
-
 /// The words of a text in lower case and without accents. A change of script ends a word too.
 pub fn tokenize(text: &str) -> Vec<String> {
-    if text.chars().all(is_plain) {
-        split_words(text.chars().map(|c| c.to_ascii_lowercase()))
-    } else {
-        split_words(text.nfkd().flat_map(char::to_lowercase))
-    }
-}
-
-fn split_words(letters: impl Iterator<Item = char>) -> Vec<String> {
     let mut tokens: Vec<String> = Vec::new();
     let mut script = None;
-    for c in letters.filter(|c| !matches!(c, '\u{300}'..='\u{36f}')) {
+    for c in fold(text).chars() {
         let is_in_word = (is_plain(c) && !c.is_ascii()) || c.is_alphanumeric();
         let before = std::mem::replace(&mut script, is_in_word.then(|| is_han(c)));
         if script.is_some() && script != before {
             tokens.push(String::new());
         }
-        match (tokens.last_mut().filter(|_| script.is_some()), c) {
-            (Some(token), 'ß') => token.push_str("ss"),
-            (Some(token), 'ł') => token.push('l'),
-            (Some(token), _) => token.push(c),
-            (None, _) => {}
+        if let Some(token) = tokens.last_mut().filter(|_| script.is_some()) {
+            token.push(c);
         }
     }
     tokens

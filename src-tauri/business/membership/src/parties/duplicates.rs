@@ -17,6 +17,8 @@ use workspace::read_model::{self, Derivation, Role};
 
 /// Our partners in use, by the keys of their names and identifiers. The data is the name.
 pub const KNOWN_AS: Role = Role::new("known-as", &["partner"]);
+/// Our partners in use, by the spelling keys of their contact persons' names.
+const HAS_CONTACT: Role = Role::new("has-contact", &["partner"]);
 /// Partners that a warning names.
 const MAX_SHOWN: usize = 5;
 
@@ -49,7 +51,19 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     for identifier in &partner.profile.identifiers {
         derivation.relate_ranked(KNOWN_AS, &identifier_key(&identifier.value), 0, None);
     }
+    for person in partner.profile.contacts.iter().flatten() {
+        derivation.relate_ranked(HAS_CONTACT, &spelling_key(&person.name), 0, None);
+    }
     Ok(())
+}
+
+/// Our partners that have the text as an identifier or as the name of a contact person. These are sealed, and so are
+/// not in the search index.
+pub fn with_identifier_or_contact(workspace: &Workspace, text: &str, limit: u32) -> Result<Vec<Subject>> {
+    let model = read_model::current(workspace, KNOWN_AS.types)?;
+    let mut rows = model.related(KNOWN_AS.name, &identifier_key(text), 0, limit)?.rows;
+    rows.extend(model.related(HAS_CONTACT.name, &spelling_key(text), 0, limit)?.rows);
+    Ok(rows.into_iter().map(|row| row.subject).collect())
 }
 
 /// The partners with a similar name or one of these identifiers, each with whether it has an identifier.
