@@ -15,7 +15,7 @@ use workspace::open_ledger::Workspace;
 use workspace::read_model::without_waiting;
 use workspace::records::checked_openings;
 use workspace::records::submit::reporting_stored_records;
-use workspace::signing::late_entry;
+use workspace::signing::{grounds, late_entry};
 
 macro_rules! route {
     ($($($module:ident)::+),+ $(,)?) => {
@@ -152,11 +152,29 @@ fn dispatch(app: &App, mut request: Value) -> Result<Value> {
     if let Some(reply) = lock::guard(app, name, &mut request)? {
         return Ok(reply);
     }
+    let is_review = name.split('-').any(|word| word == "review");
+    let Some(Ok(workspace)) = is_review.then(|| app.workspace()) else {
+        return answer(app, name, *handler, request);
+    };
+    let requested_at = workspace.clock.now();
+    let reply = answer(app, name, *handler, request.clone())?;
+    request["call"] = Value::from(name.as_str());
+    grounds::note(&workspace, request, requested_at, &reply)?;
+    Ok(reply)
+}
+
+/// Answers a request that has passed the lock before.
+pub(crate) fn repeat(app: &App, mut request: Value) -> Result<Value> {
+    let (name, handler) = take_handler(&mut request)?;
+    answer(app, name, *handler, request)
+}
+
+fn answer(app: &App, name: &str, handler: Handler, mut request: Value) -> Result<Value> {
     let started = Instant::now();
     let _kept = checked_openings::keep();
     let in_count = take_flag(&mut request, "in_count")?;
     // Every call takes `strict`, but only an import has a choice to make.
-    if !STRICT_CALLS.contains(&name.as_str()) {
+    if !STRICT_CALLS.contains(&name) {
         take_flag(&mut request, "strict")?;
     }
     let waits = take_flag(&mut request, "wait")? != Some(false);

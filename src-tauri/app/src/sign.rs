@@ -1,18 +1,20 @@
 //! The call that signs a review.
 
+use crate::dispatch;
+use crate::lifecycle::app::App;
 use base::error::Result;
 use recall::cases::mail;
 use workspace::calls;
-use workspace::open_ledger::Workspace;
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
 
 calls!(
     /// Sign and submit a review. A repeat signs nothing and fails with `review-gone`. For a week, also after a kill, that
     /// error has the values `outcome` (`signed` or `partly-signed`) and `records` (their ids, separated by spaces) if the
-    /// review was signed.
+    /// review was signed. A review that would now give another result fails with `review-outdated`, or as a fresh one
+    /// would.
     fn sign(
-        workspace: &Workspace,
+        app: &App,
         /// From `Review`.
         review: String,
         /// The draft this came from, discarded when signed.
@@ -21,8 +23,11 @@ calls!(
         #[ts(optional)]
         despite_sanctions: Option<bool>,
     ) -> Result<SignResult> {
-        let signed = review::sign_repeatably(workspace, &review, draft.as_deref(), despite_sanctions == Some(true))?;
-        mail::on_signed(workspace, &signed);
+        let workspace = app.workspace()?;
+        let despite_sanctions = despite_sanctions == Some(true);
+        let call = |request| dispatch::repeat(app, request);
+        let signed = review::sign_repeatably(&workspace, &review, draft.as_deref(), despite_sanctions, call)?;
+        mail::on_signed(&workspace, &signed);
         Ok(signed)
     }
 );

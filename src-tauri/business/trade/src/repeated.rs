@@ -2,7 +2,7 @@
 //! note or its number, a receipt of money. It follows from the records, so every computer shows it.
 
 use crate::billing::query::invoice::{BILLED_FIELD, CREDITED_FIELD};
-use crate::billing::types::{Billed, PaymentLine};
+use crate::billing::types::{BankTransfer, Billed, PaymentLine};
 use crate::sales::query::TERMS_FIELD;
 use crate::sales::types::OrderTerms;
 use base::error::{Result, UserError};
@@ -10,7 +10,7 @@ use ledger::{DAY_MILLIS, Record, Subject};
 use print::values;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use systems::Payload;
 use systems::shared::money::Money;
 use workspace::hooks::home_entries::home_entry;
@@ -34,7 +34,24 @@ struct Work {
     signer: String,
     /// The number of a document, or the id that the parts of a receipt share.
     name: String,
-    money: Option<Money>,
+    payment: Option<Payment>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Payment {
+    money: Money,
+    transfer: BankTransfer,
+}
+
+impl Work {
+    /// Whether later work under the same target may be this again. One computer's form has warned of its own repeats.
+    fn may_be_repeated_by(&self, later: &Self) -> bool {
+        let is_alike = |(first, later): (&Payment, &Payment)| {
+            let BankTransfer { day, reference, .. } = &later.transfer;
+            first.money == later.money && first.transfer.may_be_repeated_by(day, reference)
+        };
+        self.signer != later.signer && self.payment.as_ref().zip(later.payment.as_ref()).is_none_or(is_alike)
+    }
 }
 
 fn is_recent(derivation: &Derivation<'_>, record: &Record) -> bool {
@@ -43,11 +60,11 @@ fn is_recent(derivation: &Derivation<'_>, record: &Record) -> bool {
         && !derivation.is_past(record.claimed().plus_millis(REMINDER_MILLIS))
 }
 
-fn note(derivation: &Derivation<'_>, record: &Record, target: &str, name: &str, money: Option<Money>) {
+fn note(derivation: &Derivation<'_>, record: &Record, target: &str, name: &str, payment: Option<Payment>) {
     let work = Work {
         signer: record.key().to_string(),
         name: name.to_owned(),
-        money,
+        payment,
     };
     derivation.relate_ranked(
         RECENT_WORK,
@@ -140,12 +157,16 @@ pub(crate) fn note_transfer(
         && is_recent(derivation, &record)
     {
         let arrived = line.arrived(currency);
-        let target = format!("{code} {firm} {} {}", line.transfer.day, arrived.currency);
+        let target = format!("{code} {firm} {}", arrived.currency);
         let money = Money {
             amount: arrived.amount,
             currency: arrived.currency,
         };
-        note(derivation, &record, &target, line.receipt(), Some(money));
+        let payment = Payment {
+            money,
+            transfer: line.transfer.clone(),
+        };
+        note(derivation, &record, &target, line.receipt(), Some(payment));
     }
     Ok(())
 }
@@ -154,8 +175,6 @@ pub(crate) fn note_transfer(
 struct Whole {
     work: Work,
     subject: Subject,
-    /// Those parts that billing compares itself.
-    parts: BTreeSet<(Subject, i64)>,
 }
 
 fn wholes(rows: Vec<node::model::Related>) -> Result<Vec<Whole>> {
@@ -163,23 +182,17 @@ fn wholes(rows: Vec<node::model::Related>) -> Result<Vec<Whole>> {
     let mut positions = BTreeMap::new();
     for row in rows {
         let work: Work = serde_json::from_str(&row.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
-        let amount = work.money.as_ref().map(|money| money.amount);
-        // A payment without the id of a receipt goes by that of its record.
-        let compared = amount.filter(|_| work.name.parse::<ledger::Hash>().is_err());
-        let part = compared.map(|amount| (row.subject.clone(), amount));
         let at: usize = *positions
             .entry((work.signer.clone(), work.name.clone()))
             .or_insert(all.len());
         if let Some(known) = all.get_mut(at) {
-            known.parts.extend(part);
-            if let Some(money) = &mut known.work.money {
-                money.amount += amount.unwrap_or_default();
+            if let Some((whole, part)) = known.work.payment.as_mut().zip(work.payment) {
+                whole.money.amount += part.money.amount;
             }
         } else {
             all.push(Whole {
                 work,
                 subject: row.subject,
-                parts: BTreeSet::from_iter(part),
             });
         }
     }
@@ -196,15 +209,14 @@ pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
         let code = target.split(' ').next().unwrap_or_default();
         let all = wholes(model.related(RECENT_WORK.name, target, 0, u32::MAX)?.rows)?;
         for (at, later) in all.iter().enumerate() {
-            let first = all.iter().take(at).find(|first| {
-                first.work.signer != later.work.signer
-                    && first.work.money == later.work.money
-                    && first.parts.is_disjoint(&later.parts)
-            });
+            let first = all
+                .iter()
+                .take(at)
+                .find(|first| first.work.may_be_repeated_by(&later.work));
             let Some(first) = first else { continue };
             let numbers = [("first", first.work.name.clone()), ("second", later.work.name.clone())];
             let mut entry = home_entry(code, Some(names::row(workspace, &later.subject)?), None, &numbers);
-            if let Some(money) = &later.work.money {
+            if let Some(Payment { money, .. }) = &later.work.payment {
                 entry.names.insert("amount".to_owned(), values::money(money));
             }
             home.watch.push(entry);

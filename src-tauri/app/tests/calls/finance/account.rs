@@ -4,7 +4,7 @@ use crate::testing::network::Machine;
 use crate::testing::pdf::{assert_regular_tables, read_pages};
 use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::trade::{pieces, place};
-use crate::testing::{TestFolder, app_with_firm, product_payload};
+use crate::testing::{TestFolder, app_with_firm, product_payload, sign_unaware};
 use base::convert::decode_base64;
 use finance::account::statement;
 use ledger::DAY_MILLIS;
@@ -296,7 +296,7 @@ fn euros_pay_dollars_and_the_rest_is_used_once() {
             .to_string()
             .contains("money-used-twice")
     };
-    seller.sign_review(&colleagues);
+    sign_unaware(seller.firm.app(), &colleagues);
     assert!(is_warned());
     seller.sign(void(&seller.first_payment(&second)));
     assert_eq!((is_warned(), seller.on_account(rhine, "EUR")), (false, 14_091));

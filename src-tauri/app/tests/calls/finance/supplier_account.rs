@@ -3,7 +3,7 @@
 use crate::testing::pdf::read_pages;
 use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::trade::{TradeFixture, create_goods, pieces, place};
-use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product_payload, sign};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product_payload, sign, sign_unaware};
 use app::App;
 use base::convert::decode_base64;
 use serde_json::{Value, json};
@@ -321,10 +321,7 @@ fn home_names_money_that_two_clerks_have_used() {
         };
         let colleagues = call_ok(app, refund(400, "theirs"));
         account.sign(refund(300, "ours"));
-        call_ok(
-            app,
-            json!({ "call": "sign", "review": colleagues["review"], "draft": null }),
-        );
+        sign_unaware(app, &colleagues);
         assert!(is_warned());
         account.sign(void(&account.id("theirs")));
         assert!(!is_warned());

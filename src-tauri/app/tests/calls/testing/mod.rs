@@ -213,3 +213,9 @@ pub fn answer_billing(app: &App, mut request: Value) -> Value {
     }
     request
 }
+
+/// Signs a review as a colleague's computer would, to which the records since it was made have not come.
+pub fn sign_unaware(app: &App, review: &Value) {
+    let id = review["review"].as_str().unwrap();
+    workspace::signing::review::sign(&app.workspace().unwrap(), id, None).unwrap();
+}

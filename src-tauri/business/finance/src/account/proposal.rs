@@ -9,16 +9,12 @@ use node::model::Related;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use trade::billing::roles::{PAYABLE_BY, RECEIPT_FROM};
-use trade::billing::types::{AccountSide, PayableItem, PaymentLine};
+use trade::billing::types::{AccountSide, PayableItem, PaymentLine, REFERENCE_DAYS};
 use workspace::open_ledger::Workspace;
-use workspace::query::days;
 use workspace::read_model;
 
 /// The oldest items, of which every combination is tried.
 const MAX_COMBINED: usize = 14;
-/// Days within which the same amount may be the same receipt, and within which it is with the same reference.
-const NEAR_DAYS: i64 = 5;
-const REFERENCE_DAYS: i64 = 90;
 
 fn data_of<T: DeserializeOwned>(related: &Related) -> Result<T> {
     serde_json::from_str(related.data.as_deref().unwrap_or_default()).map_err(UserError::bad_reply)
@@ -136,13 +132,7 @@ pub(super) fn repeated(
     let mut sums = BTreeMap::<(String, String), i64>::new();
     for (currency, line) in lines {
         let arrived = line.arrived(&currency);
-        let reference = &line.transfer.reference;
-        let days_apart = (days::parse_day(&line.transfer.day, "day")? - day).num_days().abs();
-        let is_alike = if reference.is_empty() || draft.reference.is_empty() {
-            days_apart <= NEAR_DAYS
-        } else {
-            days_apart == 0 || (days_apart <= REFERENCE_DAYS && reference.eq_ignore_ascii_case(&draft.reference))
-        };
+        let is_alike = line.transfer.may_be_repeated_by(&day.to_string(), &draft.reference);
         if is_alike && arrived.currency == draft.currency && Some(line.receipt()) != replaced {
             *sums
                 .entry((line.transfer.day.clone(), line.receipt().to_owned()))

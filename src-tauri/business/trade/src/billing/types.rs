@@ -9,6 +9,7 @@ use super::vat::types::{Supply, VatDraft, VatTreatment};
 use crate::pricing::{Calculation, Discount, FeeKind, PricedLine, TaxGroup, Vat};
 use crate::sales::types::{NamedAddress, UnitPrice};
 use base::error::UserError;
+use formats::spelling::spelling_key;
 use serde::{Deserialize, Serialize};
 use systems::marketplace::view::InvoiceStatus;
 use systems::shared::goods::{LocalText, PartyRef, Quantity};
@@ -274,7 +275,26 @@ pub struct BankTransfer {
     pub set_off: Option<SetOffClause>,
 }
 
+/// Days within which two transfers of one amount may be the same, if one has no reference. Clerks take the day of the
+/// statement, of the booking or of the value.
+const NEAR_DAYS: i64 = 5;
+/// Days within which two transfers of one amount and reference may be the same.
+pub const REFERENCE_DAYS: i64 = 90;
+
 impl BankTransfer {
+    /// Whether an entry of the same amount with this day and reference may be this transfer again.
+    pub fn may_be_repeated_by(&self, day: &str, reference: &str) -> bool {
+        let [Ok(first), Ok(second)] = [self.day.as_str(), day].map(str::parse::<chrono::NaiveDate>) else {
+            return false;
+        };
+        let days_apart = (second - first).num_days().abs();
+        if self.reference.is_empty() || reference.is_empty() {
+            return days_apart <= NEAR_DAYS;
+        }
+        let has_same_reference = spelling_key(&self.reference) == spelling_key(reference);
+        days_apart == 0 || (days_apart <= REFERENCE_DAYS && has_same_reference)
+    }
+
     /// Whether it passed the bank and was not taken back.
     pub const fn is_new_money(&self) -> bool {
         self.moved.is_none() && self.returned.is_none()

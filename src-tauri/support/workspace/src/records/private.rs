@@ -56,7 +56,14 @@ pub(crate) fn commit_for_readers(
         // Such names are reserved for attached documents.
         return Err(ErrorCode::BadCall.with("what", name));
     }
-    let with_readers = |(name, value): (String, Value)| {
+    let with_readers = |(name, mut value): (String, Value)| {
+        // A signed text cannot hold a line break or a tab.
+        if let Value::String(note) = &mut value
+            && [NOTE_FIELD, PARTNER_NOTE, INTERNAL_NOTE].contains(&name.as_str())
+            && note.contains(char::is_control)
+        {
+            *note = note.split_whitespace().collect::<Vec<_>>().join(" ");
+        }
         let private_value = PrivateValue {
             readers: if name == INTERNAL_NOTE {
                 vec![draft.party]

@@ -3,6 +3,7 @@
 pub mod calls;
 pub mod consent;
 pub mod correction;
+pub mod grounds;
 pub mod late_entry;
 pub mod outdated_rules;
 mod repeats;

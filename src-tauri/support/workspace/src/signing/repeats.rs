@@ -19,10 +19,10 @@ struct Attempt {
     records: Vec<Hash>,
 }
 
-/// The reviews that are being signed.
+/// The reviews that are being signed, and their subjects.
 #[derive(Default)]
 struct Running {
-    reviews: Mutex<BTreeSet<String>>,
+    ids: Mutex<BTreeSet<String>>,
     ended: Condvar,
 }
 
@@ -30,23 +30,22 @@ struct Running {
 #[derive(Default)]
 struct LastPruning(Mutex<Option<Time>>);
 
-/// Runs `sign` once no other call signs this review, so that a repeat learns how the first attempt has ended.
-pub(super) fn one_at_a_time<T>(workspace: &Workspace, review: &str, sign: impl FnOnce() -> T) -> T {
-    struct Turn<'a>(&'a Running, &'a str);
+/// Runs `sign` once no other call signs any of these reviews and subjects. A repeat thus learns how the first attempt
+/// has ended, and another review of the same deal sees what the first has signed.
+pub(super) fn one_at_a_time<T>(workspace: &Workspace, ids: &BTreeSet<String>, sign: impl FnOnce() -> T) -> T {
+    struct Turn<'a>(&'a Running, &'a BTreeSet<String>);
     impl Drop for Turn<'_> {
         fn drop(&mut self) {
-            self.0.reviews.lock().remove(self.1);
+            self.0.ids.lock().retain(|id| !self.1.contains(id));
             self.0.ended.notify_all();
         }
     }
     let running = workspace.extension::<Running>();
-    let mut reviews = running.reviews.lock();
-    running
-        .ended
-        .wait_while(&mut reviews, |reviews| reviews.contains(review));
-    reviews.insert(review.to_owned());
-    drop(reviews);
-    let _turn = Turn(&running, review);
+    let mut taken = running.ids.lock();
+    running.ended.wait_while(&mut taken, |taken| !taken.is_disjoint(ids));
+    taken.extend(ids.iter().cloned());
+    drop(taken);
+    let _turn = Turn(&running, ids);
     sign()
 }
 

@@ -3,7 +3,7 @@
 use super::correction::{self, Correction};
 use super::sign::{compose_all, find_problems};
 use super::types::{CheckResult, Review, ReviewPrivateFields, ReviewRecord, SignResult, SigningEffect};
-use super::{late_entry, repeats, sanctions};
+use super::{grounds, late_entry, repeats, sanctions};
 use crate::attachments::attach::{self, ReviewAttachments};
 use crate::hooks::effects::effect_message;
 use crate::local::{contacts, drafts};
@@ -23,13 +23,14 @@ use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Party, Record, RecordDraft, SecretKey};
 use node::PrivateValue;
 use parking_lot::Mutex;
+use serde_json::Value;
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::parties::sealed;
 use systems::sealed_texts::TEXTS_FIELD;
 
 /// Maximum open reviews; older ones are no longer on screen and are evicted.
-const MAX_OPEN_REVIEWS: usize = 16;
+pub(super) const MAX_OPEN_REVIEWS: usize = 16;
 
 /// Open reviews by id, oldest first.
 type OpenReviews = Mutex<Vec<(String, PreparedReview)>>;
@@ -303,7 +304,7 @@ pub(super) fn open(
 
 /// The canonical bytes of a record without its proof.
 fn unsigned_text(record: &Record) -> Option<String> {
-    let mut value: serde_json::Value = serde_json::from_str(record.text()).ok()?;
+    let mut value: Value = serde_json::from_str(record.text()).ok()?;
     value.as_object_mut()?.remove("proof");
     String::from_utf8(ledger::canonical::to_bytes(&value).ok()?).ok()
 }
@@ -360,18 +361,33 @@ pub fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> Result<
     sign_open_review(workspace, review, draft, false, |_| Ok(()))
 }
 
-/// Like [`sign`], for a caller who may get no answer and ask again.
+/// Like [`sign`], for a caller who may have waited since the review, and who may get no answer and ask again. `call`
+/// answers a request, so that the review can be repeated.
 pub fn sign_repeatably(
     workspace: &Workspace,
     review: &str,
     draft: Option<&str>,
     despite_sanctions: bool,
+    call: impl FnOnce(Value) -> Result<Value>,
 ) -> Result<SignResult> {
-    repeats::one_at_a_time(workspace, review, || {
+    let grounds = grounds::find(workspace, review);
+    let subjects = grounds.iter().flat_map(|grounds| grounds.subjects());
+    let turn = subjects.map(ToString::to_string).chain([review.to_owned()]);
+    repeats::one_at_a_time(workspace, &turn.collect(), || {
         sign_open_review(workspace, review, draft, despite_sanctions, |records| {
+            // After an attempt that may have stored the records, they would be the change themselves.
+            if let Some(grounds) = grounds::find(workspace, review) {
+                grounds.require_unchanged(workspace, call)?;
+                grounds::forget(workspace, review);
+            }
             repeats::note(workspace, review, records)
         })
     })
+}
+
+/// Closes a review that nobody will sign.
+pub(super) fn discard(workspace: &Workspace, review: &str) {
+    take_review(workspace, review);
 }
 
 fn take_review(workspace: &Workspace, review: &str) -> Option<PreparedReview> {

@@ -188,11 +188,16 @@ fn copy_of_an_edit_keeps_what_a_colleague_saved() {
 
 #[test]
 fn a_receipt_that_both_have_entered_is_pointed_out() {
-    let receive = |clerk: &Machine| {
-        let input = json!({ "about": clerk.subject("partner", "C-1"), "amount": 700, "currency": "USD" });
+    // One takes the day of the value, the other that of the statement.
+    let receive = |clerk: &Machine, day: &str| {
+        let input = json!({ "about": clerk.subject("partner", "C-1"), "amount": 700, "currency": "USD", "day": day,
+            "reference": "TT 4711" });
         review_and_sign(clerk, "receipt-review", input);
     };
-    let (mut first, second) = work_apart(receive, receive);
+    let (mut first, second) = work_apart(
+        |clerk| receive(clerk, "2025-01-06"),
+        |clerk| receive(clerk, "2025-01-07"),
+    );
     first.start();
     second.wait_until(&json!({ "call": "home" }), "the warning", |home| {
         column(&home["watch"], "/code").contains(&json!("payment-repeated"))

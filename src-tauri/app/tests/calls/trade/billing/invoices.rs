@@ -454,3 +454,35 @@ fn an_invoice_from_before_the_packing_offers_the_set_of_documents() {
     let options = firm.call(json!({ "call": "paper-options", "subject": firm.subject("invoice", "N1") }));
     assert_eq!(options["shipment"], shipment);
 }
+
+#[test]
+fn a_review_is_not_signed_once_its_grounds_have_changed() {
+    let (firm, _, order) = factory();
+    let review = |input: Value| firm.call(crate::testing::answer_billing(firm.app(), bill(input)));
+    let signing = |review: &Value| json!({ "call": "sign", "review": review["review"] });
+    let [first, second] = ["I-1", "I-2"].map(|number| review(json!({ "about": order, "number": number })));
+    firm.call(signing(&first));
+    assert_eq!(refusal(&firm, signing(&second))[0], "billing.empty");
+    assert_eq!(sums(&firm, &order)[1], 119_143);
+
+    let invoice = firm.subject("invoice", "I-1");
+    let payment = |amount: i64| firm.call(pay(json!({ "about": invoice, "amount": amount })));
+    let [part, whole] = [100, 119_143].map(payment);
+    let note = json!({ "call": "review", "payloads": [crate::testing::product_payload("C")] });
+    let unrelated = firm.call(note);
+    firm.call(signing(&part));
+    assert!(firm.app().call(signing(&whole)).is_err());
+    assert_eq!(balance(&firm, &invoice)["open"], 119_043);
+    firm.call(signing(&unrelated));
+}
+
+#[test]
+fn the_lines_of_a_note_are_joined() {
+    let (firm, _, order) = factory();
+    let review = sign(
+        &firm,
+        bill(json!({ "about": order, "note": "Thank you.\r\nSee you\tin May." })),
+    );
+    let note = &review["records"][0]["private"]["fields"]["partner_note"];
+    assert_eq!(note, "Thank you. See you in May.");
+}

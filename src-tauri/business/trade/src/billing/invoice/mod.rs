@@ -92,7 +92,7 @@ impl Request<'_> {
             (None, Some(replaced)) => printed_note(self.workspace, &replaced.record)?,
             (note, _) => note.clone(),
         };
-        let note = note.map(|note| note.trim().replace("\r\n", "\n").replace('\t', " "));
+        let note = note.map(|note| note.trim().to_owned());
         Ok(note.filter(|note| !note.is_empty()))
     }
 
