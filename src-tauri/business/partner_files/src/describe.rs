@@ -12,6 +12,7 @@ use goods::serials::query::{product_of, unit_of};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::expiry;
 use goods::supply_chain::lots::making;
+use goods::supply_chain::lots::origin::lot_origin;
 use goods::supply_chain::products::articles::shipped_product;
 use goods::supply_chain::receiving::suppliers::{Articles, Deliveries};
 use ledger::Subject;
@@ -439,6 +440,7 @@ fn lots(
             _ => content.subject.clone(),
         };
         let state = pending.state_with_outbox(&id)?;
+        let origin = state.as_ref().map(|state| lot_origin(pending, &id, state));
         let product = product_of(workspace, &id)?;
         let (Some(State::Lot(state)), Some(product), Some(leg)) = (state.as_deref(), product, plan.legs.first()) else {
             return Err(ErrorCode::UnknownSubject.with("value", id));
@@ -452,7 +454,7 @@ fn lots(
             shipment: shipment.clone(),
             product: shipped_product(pending, shipment, &content, &product)?,
             quantity: content.quantity,
-            origin: state.origin.clone().unwrap_or_default(),
+            origin: origin.transpose()?.flatten().unwrap_or_default(),
             made: making.map(|one| one.booked).unwrap_or_else(|| EventTime {
                 time: state.at,
                 zone: "+00:00".to_owned(),

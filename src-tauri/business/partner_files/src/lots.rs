@@ -11,6 +11,7 @@ use goods::supply_chain::corrections::restate_lot;
 use goods::supply_chain::inventory::counts::{Stock, lot_state};
 use goods::supply_chain::lot_identity::{carton_number, may_hold, new_delivery, renumber};
 use goods::supply_chain::lots::expiry;
+use goods::supply_chain::lots::origin::Origin;
 use goods::supply_chain::lots::stocktaking::Stocktaking;
 use goods::supply_chain::receiving::inbound::ArrivesIn;
 use goods::supply_chain::receiving::receipts;
@@ -52,21 +53,18 @@ pub(super) fn choose_numbers(intake: &mut Intake<'_>, chosen: Option<bool>) -> R
 
 fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Subject> {
     let workspace = intake.workspace;
-    let mut origin = lot.origin.clone();
     let number = match intake.report.own_lot_numbers {
         Some(true) => numbers::document(workspace, "lot", "LOT", &format!("{} {}", lot.shipment, lot.id))?,
         _ => lot.carton_number(),
     };
     let product = intake.product(&lot.product)?;
     let mut new = new_delivery(workspace, &product, &number, &mut BTreeSet::new())?;
-    if origin.is_empty() {
-        origin.clone_from(&intake.file.advice.head.sender.country);
-        intake.report.warnings.push(
-            ErrorCode::PartnerFileOrigin
-                .with("number", &number)
-                .with("value", &origin),
-        );
-    }
+    let stated = Some(lot.origin.clone()).filter(|origin| !origin.is_empty());
+    let origin = Origin::decide(&PendingView::new(workspace), &product, stated)?;
+    let unknown = || ErrorCode::PartnerFileOrigin.with("number", &number);
+    let origin = origin
+        .country()
+        .ok_or_else(|| unknown().with("product", number_of(&product)))?;
     let made = LotMade {
         number: new.number,
         product,
@@ -79,7 +77,7 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
             zone: lot.made.zone.clone(),
         }),
         counted: None,
-        origin,
+        origin: origin.to_owned(),
         maker: Some(intake.sender.clone()),
         serials: None,
         brought: None,

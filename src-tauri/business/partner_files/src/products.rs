@@ -6,6 +6,7 @@ use super::types::PartnerFileProduct;
 use super::{customs_data, share_a_name};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::products::articles::units_fit;
+use goods::supply_chain::products::barcodes;
 use goods::supply_chain::products::catalog::{Catalog, CatalogProduct};
 use goods::supply_chain::receiving::suppliers::{Articles, foreign_key, own_subject};
 use std::collections::BTreeMap;
@@ -39,26 +40,27 @@ fn propose(catalog: &Catalog<'_>, product: &Product, number: &str) -> (String, b
 /// The record that defines a product, or brings back an archived one.
 fn definition(workspace: &Workspace, product: &Product, number: &str) -> Result<Payload> {
     let found = PendingView::new(workspace).find_with_outbox(&own_subject(workspace, "product", number)?)?;
-    Ok(
-        match found.and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records)) {
-            Some(Payload::ProductAmended(mut next)) => {
-                next.lifecycle = Lifecycle::Active;
-                Payload::ProductAmended(next)
-            }
-            _ => Payload::ProductDefined(ProductDefined {
-                number: number.to_owned(),
-                // In an alliance, a second claim of a GTIN marks its labels as copied.
-                gtin: product.gtin.clone().filter(|_| !workspace.is_alliance()),
-                name: product.name.clone(),
-                description: None,
-                unit: product.unit,
-                net_grams: product.net_grams,
-                hs: product.hs.clone(),
-                tariff: None,
-                brought: None,
-            }),
-        },
-    )
+    let amendment = found.and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records));
+    if let Some(Payload::ProductAmended(mut next)) = amendment {
+        next.lifecycle = Lifecycle::Active;
+        return Ok(Payload::ProductAmended(next));
+    }
+    let mut defined = ProductDefined {
+        number: number.to_owned(),
+        // In an alliance, a second claim of a GTIN marks its labels as copied.
+        gtin: product.gtin.clone().filter(|_| !workspace.is_alliance()),
+        name: product.name.clone(),
+        description: None,
+        unit: product.unit,
+        net_grams: product.net_grams,
+        hs: product.hs.clone(),
+        tariff: None,
+        brought: None,
+    };
+    if barcodes::other_holder(workspace, &defined)?.is_some() {
+        defined.gtin = None;
+    }
+    Ok(Payload::ProductDefined(defined))
 }
 
 pub(super) fn take(

@@ -8,6 +8,7 @@ mod dates;
 mod labels;
 mod loss;
 mod making;
+mod materials;
 mod passport;
 mod read_model;
 mod sightings;

@@ -59,3 +59,20 @@ fn a_surplus_is_as_unknown_as_the_lot_with_which_it_was_found() {
     sign(&maker, &maker.call(void));
     assert_eq!(maker.call(on_hand)["totals"][0], pieces(20));
 }
+
+#[test]
+fn a_processed_lot_keeps_its_origin_and_never_gets_the_senders_country() {
+    let seller = firm("Ningbo Lamps", "CN");
+    let to_buyer = partner(&seller, "B", "Rhein Import", "DE");
+    let lamp = product(&seller, "LAMP", "Lamp");
+    make(&seller, "WIRE", &lamp, 20);
+    let at = json!({ "time": seller.app().workspace().unwrap().clock.now(), "zone": "+07:00" });
+    let step = json!({ "inputs": [{ "lot": seller.subject("lot", "WIRE"), "quantity": pieces(5) }],
+        "outputs": [{ "number": "L", "product": lamp, "quantity": pieces(5) }],
+        "place": { "name": "Workshop 2", "country": "VN" }, "at": at });
+    seller.sign("supply-chain.processed.1", step, json!({}));
+    let shipment = ship(&seller, "S-1", &to_buyer, &[("L", 5)]);
+    let buyer = firm("Rhein Import", "DE");
+    super::take(&buyer, &send(&seller, &shipment, &to_buyer));
+    assert_eq!(open(&buyer, &json!(buyer.subject("lot", "L")))["view"]["origin"], "VN");
+}

@@ -21,7 +21,7 @@ use base::error::{Result, UserError};
 use ledger::Record;
 use lots::expiry;
 use lots::lot_records::LotRecords;
-use products::articles;
+use products::{articles, barcodes};
 use recalls::{blocking, recall_cases};
 use receiving::{inbound, receipts, rejected, suppliers};
 use systems::Payload;
@@ -111,6 +111,9 @@ impl SigningHooks for SupplyChain {
                 serials::query::require_unused(workspace, &item.product, &[item.serial.as_str()].into(), false)
         {
             return Ok(Some(error));
+        }
+        if let Some(refusal) = barcodes::find_taken(workspace, payload, earlier)? {
+            return Ok(Some(refusal));
         }
         if let Some(refusal) = rejected::find_withheld(workspace, payload, earlier)? {
             return Ok(Some(refusal));

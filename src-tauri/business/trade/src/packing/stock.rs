@@ -6,7 +6,7 @@ mod items;
 mod recalled;
 
 use super::checks::package;
-use super::query::catalogue::{Catalogue, lot_origin, plus};
+use super::query::catalogue::{Catalogue, plus};
 use super::rows::Cartons;
 use super::types::LotToMake;
 use base::error::{ErrorCode, Result};
@@ -16,6 +16,7 @@ use goods::supply_chain::inventory::picking::{self, Candidate, Obstacle, Priorit
 use goods::supply_chain::inventory::shelves::labelled_lot;
 use goods::supply_chain::late_entries::making_day;
 use goods::supply_chain::lot_identity::{carton_number, has_number, same_lots};
+use goods::supply_chain::lots::origin::lot_origin;
 use goods::supply_chain::products::articles::{our_product, stock_product};
 use ledger::{Subject, Time};
 use recalled::RecalledLot;

@@ -7,7 +7,6 @@ use super::delivery::{DeliveredLot, Delivery};
 use super::entry::{Entry, Line};
 use super::purchase::{Amounts, Article};
 use super::types::LotSource;
-use crate::packing::query::catalogue::lot_origin;
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::corrections::{redate_lot, restate_lot};
 use goods::supply_chain::inventory::counts::{Stock, lot_state};
@@ -151,7 +150,7 @@ impl Booking<'_> {
         if let Some(lot) = stated
             && let Some(state) = pending.confirmed_or_new_state(lot)?
         {
-            origin = lot_origin(&pending, lot, &state)?.or(origin);
+            origin = origin::lot_origin(&pending, lot, &state)?.or(origin);
             expires = expiry::of(&pending, lot)?;
         }
         if origin.is_none() {

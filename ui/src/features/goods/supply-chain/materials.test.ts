@@ -3,10 +3,10 @@
 import { expect, it } from "vitest";
 import { lotReviewCall, withRowDefaults } from "./materials";
 
-const BLANK = { quantity: { text: "", unit: "H87" }, origin: "CN", received: { text: "", unit: "H87" } };
+const BLANK = { quantity: { text: "", unit: "H87" }, origin: "", received: { text: "", unit: "H87" } };
 const DRIVER = { ...BLANK, material: "Driver", number: "B9", quantity: { text: "500", unit: "H87" } };
 
-it("adds no row by itself, and begins an added one with the origin of the lot", () => {
+it("adds no row by itself, and does not take the origin of the lot for that of a material", () => {
   expect(withRowDefaults({ origin: "CN", materials: [DRIVER] }).materials).toEqual([DRIVER]);
   expect(withRowDefaults({ origin: "CN", materials: [DRIVER, {}] }).materials).toEqual([DRIVER, BLANK]);
 });

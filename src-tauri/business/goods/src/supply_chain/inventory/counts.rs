@@ -362,13 +362,14 @@ impl Stock {
         })
     }
 
-    /// The records that count the deliveries of one lot now, or on a past `day` after which they have not moved; none
-    /// if the books have that total. The first takes a surplus.
+    /// The records that count stocks now, or on a past `day` after which they have not moved. The first takes a surplus,
+    /// and a shortage as far as it can. A stock that stays as it is gets a record only if `confirms_all`.
     pub fn count_together(
         workspace: &Workspace,
         stocks: &[Self],
         counted: i64,
         day: Option<NaiveDate>,
+        confirms_all: bool,
     ) -> Result<Vec<Change>> {
         let mut difference = counted;
         for stock in stocks {
@@ -378,7 +379,7 @@ impl Stock {
         for stock in stocks {
             let booked = stock.total(workspace)?;
             let share = difference.max(-booked);
-            if share != 0 {
+            if share != 0 || (confirms_all && booked > 0) {
                 let at = match day {
                     Some(day) => stock.time_on(workspace, day, AdjustmentReason::Count)?,
                     None => stock.next_time(workspace)?,

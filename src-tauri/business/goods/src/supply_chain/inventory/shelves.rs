@@ -133,6 +133,18 @@ pub(crate) fn balances(workspace: &Workspace, product: &Subject, day: Option<Nai
     }
 }
 
+/// The stocks to count of a product, now or at the end of a past day, each with its carton number and the oldest first.
+pub fn to_count(workspace: &Workspace, product: &Subject, day: Option<NaiveDate>) -> Result<Vec<(String, Stock)>> {
+    let mut found = Vec::new();
+    for shelf in group(&PendingView::new(workspace), balances(workspace, product, day)?)? {
+        for stock in shelf.on_hand {
+            found.push((lot_state(workspace, &stock.lot)?.at, shelf.number.clone(), stock));
+        }
+    }
+    found.sort();
+    Ok(found.into_iter().map(|(_, number, stock)| (number, stock)).collect())
+}
+
 /// All deliveries of the lot of a stock that have arrived, also spent ones. They cover their surplus lots.
 pub(crate) fn deliveries(workspace: &Workspace, stock: &Stock) -> Result<BTreeSet<Stock>> {
     let model = stock_model(workspace)?;

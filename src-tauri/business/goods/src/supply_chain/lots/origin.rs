@@ -1,11 +1,14 @@
 //! Decides the country of origin of a new lot: the stated one, else its product's, else a question.
 
+use super::lot_records::LotRecords;
 use base::error::Result;
+use formats::gazetteer::known_country;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::shared::annotation::Annotation;
+use systems::shared::facts::GoodsFacts;
+use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
@@ -55,6 +58,19 @@ impl Origin {
             Self::Unknown => None,
         }
     }
+}
+
+/// A lot's country of origin. The state of a processed one has it only if its place has a code.
+pub fn lot_origin(pending: &PendingView<'_>, lot: &Subject, state: &State) -> Result<Option<String>> {
+    Ok(match state.goods() {
+        Some(GoodsFacts::Lot {
+            origin: Some(origin), ..
+        }) => Some(origin.to_owned()),
+        Some(GoodsFacts::Lot { .. }) => {
+            LotRecords::read(pending, lot)?.and_then(|made| known_country(&made.making.place?))
+        }
+        _ => None,
+    })
 }
 
 /// The country in which a product is usually made.

@@ -1,12 +1,13 @@
 //! Enters a lot with its materials and files in one signature, and creates what the materials need.
 
+mod clues;
 mod from_stock;
 
 use super::expiry;
 use super::making::{self, country_as_place};
 use super::stocktaking::Stocktaking;
 use crate::supply_chain::inventory::counts::Stock;
-use crate::supply_chain::lot_identity::entered_lot;
+use crate::supply_chain::lot_identity::{entered_lot, new_delivery};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
@@ -16,7 +17,7 @@ use node::RowQuery;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{EventTime, LocalText, PartyRef, Quantity};
 use systems::supply_chain::records::{CorrectionReason, LotMade, Processed};
 use systems::supply_chain::state::LotState;
@@ -58,6 +59,8 @@ struct Batch<'a> {
     changes: Vec<Change>,
     /// The products and suppliers that the batch creates, by type, spelling and country.
     created: BTreeMap<(&'static str, String, Option<String>), Subject>,
+    /// The stored numbers of the lots that it creates.
+    new_lots: BTreeSet<String>,
     /// The millionths that earlier materials take of each stock.
     taken: BTreeMap<Stock, i64>,
     warnings: Vec<SigningEffect>,
@@ -79,6 +82,7 @@ pub(crate) fn review_lot(
         at: lot.booked().cloned().map_or_else(|| making::now(workspace), Ok)?,
         changes: Vec::new(),
         created: BTreeMap::new(),
+        new_lots: BTreeSet::new(),
         taken: BTreeMap::new(),
         warnings: Vec::new(),
     };
@@ -94,6 +98,8 @@ pub(crate) fn review_lot(
         };
         let quantity = material.quantity.as_ref().ok_or_else(|| missing("quantity"))?;
         quantity.check_positive(&format!("materials.{row}.quantity"))?;
+        let at_number = |error: UserError| error.at(&format!("materials.{row}.number"));
+        batch.check_source(material).map_err(at_number)?;
         let picked = batch.pick(material, quantity);
         match picked.map_err(|error| error.at(&format!("materials.{row}.quantity")))? {
             Some(picked) => inputs.extend(picked),
@@ -215,9 +221,7 @@ impl Batch<'_> {
         let name = typed(material.material.as_ref());
         if let Some(state) = self.workspace.pending_state(&lot)?.filter(|state| !state.is_vacant()) {
             // Two suppliers may use the same number.
-            let product = name.map(|name| self.find("product", name, None)).transpose()?;
-            let is_same = product.is_none_or(|found| found.is_some_and(|found| state.links().contains(&found)));
-            if !is_same {
+            if !self.is_of_material(&lot, material)? {
                 return Err(ErrorCode::MaterialDiffers.with("value", number));
             }
             if let (State::Lot(state), Some(received)) = (&*state, &material.received) {
@@ -226,12 +230,18 @@ impl Batch<'_> {
             }
             return Ok(lot);
         }
+        if let Some(similar) = self.similar_number(material, number)? {
+            return Err(ErrorCode::MaterialSimilar
+                .with("value", number)
+                .with("expected", similar));
+        }
         let quantity = material.received.as_ref().unwrap_or(quantity);
         let origin = typed(material.origin.as_ref()).ok_or_else(|| missing("origin"))?;
         let product = self.product(name.ok_or_else(|| missing("material"))?, quantity)?;
         let supplier = typed(material.supplier.as_ref()).map(|name| self.supplier(name, origin));
+        let new = new_delivery(self.workspace, &product, number, &mut self.new_lots)?;
         let made = LotMade {
-            number: number.to_owned(),
+            number: new.number,
             product,
             quantity: quantity.clone(),
             net_grams: None,
@@ -249,7 +259,8 @@ impl Batch<'_> {
             place: false,
         };
         self.changes.extend(unstated.lot_records(self.workspace, made)?);
-        Ok(lot)
+        self.changes.extend(new.changes);
+        Ok(new.lot)
     }
 
     /// Corrects a lot to the quantity received. A smaller one more likely means a further delivery, and is refused.

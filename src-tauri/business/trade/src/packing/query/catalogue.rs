@@ -1,15 +1,12 @@
 //! Looks up the products and origins of packed goods, each once.
 
 use base::error::Result;
-use formats::gazetteer::known_country;
 use goods::supply_chain::lot_identity::carton_number;
-use goods::supply_chain::lots::lot_records::LotRecords;
+use goods::supply_chain::lots::origin::lot_origin;
 use goods::supply_chain::products::articles::shipped_product;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::logistics::records::Package;
-use systems::shared::facts::GoodsFacts;
 use systems::shared::goods::{LocalText, Quantity, Unit};
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -31,19 +28,6 @@ pub struct Catalogue {
     goods: BTreeMap<Subject, (Subject, Option<String>)>,
     /// The carton numbers of packed lots that are stored under another.
     carton_numbers: BTreeMap<Subject, String>,
-}
-
-/// A lot's country of origin. The state of a processed one has it only if its place has a code.
-pub(crate) fn lot_origin(pending: &PendingView<'_>, lot: &Subject, state: &State) -> Result<Option<String>> {
-    Ok(match state.goods() {
-        Some(GoodsFacts::Lot {
-            origin: Some(origin), ..
-        }) => Some(origin.to_owned()),
-        Some(GoodsFacts::Lot { .. }) => {
-            LotRecords::read(pending, lot)?.and_then(|made| known_country(&made.making.place?))
-        }
-        _ => None,
-    })
 }
 
 impl Catalogue {

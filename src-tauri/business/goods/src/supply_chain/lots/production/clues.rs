@@ -1,0 +1,68 @@
+//! Compares what a row of materials states with the lots that we have, so that none is taken or invented in silence.
+
+use super::{Batch, LotMaterial, typed};
+use crate::serials::query::product_of;
+use crate::supply_chain::lots::lot_records::LotRecords;
+use crate::supply_chain::lots::origin::lot_origin;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use node::{RowQuery, number_key};
+use systems::shared::goods::PartyRef;
+use workspace::query::pending::PendingView;
+
+impl Batch<'_> {
+    /// Refuses a row whose supplier or origin is not that of our lot with its number.
+    pub(super) fn check_source(&self, material: &LotMaterial) -> Result<()> {
+        let Some(number) = typed(material.number.as_ref()) else {
+            return Ok(());
+        };
+        let lot = self.own("lot", number)?;
+        let pending = PendingView::new(self.workspace);
+        let Some(state) = pending.state_with_outbox(&lot)?.filter(|state| !state.is_vacant()) else {
+            return Ok(());
+        };
+        if !self.is_of_material(&lot, material)? {
+            return Ok(());
+        }
+        let origins = typed(material.origin.as_ref()).zip(lot_origin(&pending, &lot, &state)?);
+        let mut disagrees = origins.is_some_and(|(stated, stored)| stated != stored);
+        if let Some(supplier) = typed(material.supplier.as_ref())
+            && let Some(maker) = LotRecords::read(&pending, &lot)?.and_then(|records| records.maker)
+        {
+            disagrees |= self.find("partner", supplier, None)?.map(PartyRef::Partner) != Some(maker);
+        }
+        if disagrees {
+            return Err(ErrorCode::MaterialSource.with("value", number));
+        }
+        Ok(())
+    }
+
+    /// Whether a lot is of the product that a row names, if it names one.
+    pub(super) fn is_of_material(&self, lot: &Subject, material: &LotMaterial) -> Result<bool> {
+        let Some(name) = typed(material.material.as_ref()) else {
+            return Ok(true);
+        };
+        let product = self.find("product", name, None)?;
+        Ok(product.is_some() && product == product_of(self.workspace, lot)?)
+    }
+
+    /// The number of our lot of this material that differs from `number` only in case or punctuation.
+    pub(super) fn similar_number(&self, material: &LotMaterial, number: &str) -> Result<Option<String>> {
+        let key = number_key(number);
+        let query = RowQuery {
+            type_filter: vec!["lot".to_owned()],
+            by: self.workspace.party().to_string(),
+            text: key.clone(),
+            limit: u32::MAX,
+            ..RowQuery::default()
+        };
+        for row in self.workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
+            let is_similar = row.number != number && number_key(&row.number) == key;
+            if is_similar && self.is_of_material(&parse_subject(&row.subject)?, material)? {
+                return Ok(Some(row.number));
+            }
+        }
+        Ok(None)
+    }
+}
