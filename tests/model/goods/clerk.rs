@@ -250,7 +250,9 @@ impl Clerk {
             date(opening.expires).unwrap_or_default(),
             opening.counted_on.and_then(date).unwrap_or_default(),
         );
-        let (_, report) = self.office.import("lots", &sheet, &json!({}))?;
+        let (_, report) = self
+            .office
+            .import("lots", &sheet, &json!({ "answers": { "stock-list:all": "add" } }))?;
         same(&report, report["accepted"].as_u64(), Some(1))
     }
 

@@ -45,7 +45,7 @@ const COMPLETE: Case = Case {
 const CASES: &[Case] = &[
     Case {
         kind: "products",
-        text: "SKU,Name,Unit\nLAMP,Lamp,pcs\nSHADE,Shade,pcs\nAB-12,Cable,pcs\n",
+        text: "SKU,Name,Unit\nLAMP,Lamp,pcs\nSHADE,Shade,pcs\nAB-12,Cable,pcs\nBULB,Bulb,pcs\nPLUG,Plug,pcs\n",
         signs: &[r#""number":"LAMP""#],
         ..COMPLETE
     },
@@ -71,14 +71,14 @@ const CASES: &[Case] = &[
     },
     Case {
         kind: "lots",
-        text: "Lot,SKU,Quantity,Origin,Shelf\nL3,SHADE,5,CN,17\n",
+        text: "Lot,SKU,Quantity,Origin,Shelf\nL3,BULB,5,CN,17\n",
         answers: &[("--answer", "other-columns:=ignore")],
         signs: &[r#""number":"L3""#],
         ..COMPLETE
     },
     Case {
         kind: "lots",
-        text: "Lot,Zed,Quantity,Origin\nL4,SHADE,5,CN\n",
+        text: "Lot,Zed,Quantity,Origin\nL4,PLUG,5,CN\n",
         answers: &[("--confirm", "")],
         signs: &[r#""number":"L4""#],
         ..COMPLETE

@@ -1,7 +1,7 @@
 //! Postal addresses in sheets: which part a column holds, the parts as one line, and the country that it names.
 
 use crate::spelling::{is_han, spelling_key, tokenize};
-use crate::{countries, gazetteer, vocabulary};
+use crate::{countries, gazetteer, postcodes, vocabulary};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
@@ -124,6 +124,7 @@ pub fn join(parts: &[(Part, String)], country: &str) -> Option<String> {
         [Part::Street, Part::Line, Part::PostBox, Part::Country].map(|part| all(part, ", "));
     let [house, district, postcode, city, state] =
         [Part::House, Part::District, Part::Postcode, Part::City, Part::State].map(|part| all(part, " "));
+    let postcode = postcodes::with_zeros(&postcode, country);
     // Odoo writes `Sachsen (DE)`.
     let state = state.trim_end_matches(&format!(" ({country})"));
     let state = if state == city { "" } else { state };

@@ -28,6 +28,7 @@ pub mod gs1;
 pub mod incoterms;
 pub mod list_file;
 pub mod places;
+pub mod postcodes;
 pub mod serial_list;
 pub mod serial_ranges;
 pub mod shop_headers;

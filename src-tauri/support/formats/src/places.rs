@@ -183,6 +183,12 @@ pub fn town_in(address: &str, country: &str) -> Option<Place> {
     }
 }
 
+/// Whether the gazetteer knows towns of this name, but none in this country.
+pub fn is_only_abroad(town: &str, country: &str) -> bool {
+    let is_known_in = |country| !candidate_locations(town, &[town], country).0.is_empty();
+    !is_known_in(Some(country)) && is_known_in(None)
+}
+
 /// The keys under which a text may name a town, the most literal first.
 fn town_keys(name: &str, parts: &[&str], country: Option<&str>) -> Vec<String> {
     let mut keys = vec![spelling_key(name)];

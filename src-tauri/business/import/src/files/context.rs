@@ -2,6 +2,7 @@
 //! defaults and questions for what a sheet leaves out.
 
 use super::changes::existing::field_label;
+use super::lots::stock_list::StockList;
 use super::orders::customer_articles::CustomerArticles;
 use super::packing::ordered::PackedForOrders;
 use super::packing::totals::SignedFigures;
@@ -94,6 +95,7 @@ pub(super) struct Context<'a> {
     pub(super) purchases: BTreeMap<(Subject, String), (i64, i64)>,
     /// Opened for the first row of a lot.
     pub(super) lot_index: Option<LotIndex<'a>>,
+    pub(super) stock_list: StockList,
     pub(super) packed: SignedFigures,
     pub(super) packed_for_orders: PackedForOrders,
     /// By product, the millionths that the packing lists so far need.
@@ -136,6 +138,7 @@ impl<'a> Context<'a> {
             supplier_invoices: BTreeMap::new(),
             purchases: BTreeMap::new(),
             lot_index: None,
+            stock_list: StockList::default(),
             packed: SignedFigures::default(),
             packed_for_orders: PackedForOrders::default(),
             stock_needed: BTreeMap::new(),

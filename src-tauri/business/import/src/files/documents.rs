@@ -5,14 +5,14 @@ use super::context::{Context, NewPartner};
 use super::field_values::FieldValues;
 use super::groups::{self, RowGroup};
 use super::invoices::{invoice, supplier};
-use super::lots::lot;
 use super::lots::stock_questions::Counts;
+use super::lots::{lot, stock_list};
 use super::orders::order;
 use super::packing::list;
 use super::partners::completion::{self, Completion};
 use super::partners::profile;
 use super::preview::MAX_PREVIEW_ROWS;
-use super::rows::{Remark, SheetReader};
+use super::rows::{Remark, RowParser, SheetReader};
 use super::shops::ImportShop;
 use super::tally::{self, Outcomes};
 use super::types::{ImportChange, ImportQuestion, ImportReport, ImportRow, ImportValues, RowProblem};
@@ -193,6 +193,20 @@ fn read(
     Ok(document)
 }
 
+/// The rows to read. Each hidden row that is left out gets a warning.
+fn visible_rows<'a>(reader: &'a SheetReader<'_>, language: Language, report: &mut ImportReport) -> Vec<RowParser<'a>> {
+    let hidden = Remark::new("", "", "import.row-hidden");
+    let mut rows = Vec::new();
+    for (number, cells) in &reader.table.rows {
+        if reader.skips(*number) {
+            report.doubtful.push(row_problem(*number, "", &hidden, language))
+        } else {
+            rows.push(reader.row(*number, cells))
+        }
+    }
+    rows
+}
+
 /// Reads all rows and checks each document against the rules.
 pub(super) fn plan(
     mut context: Context<'_>,
@@ -204,19 +218,15 @@ pub(super) fn plan(
     let mut values = ImportValues::default();
     let mut unchecked = Vec::new();
     let mut remarks = Vec::new();
-    let mut rows = Vec::new();
-    let hidden = Remark::new("", "", "import.row-hidden");
-    for (number, cells) in &reader.table.rows {
-        if reader.skips(*number) {
-            report.doubtful.push(row_problem(*number, "", &hidden, language))
-        } else {
-            rows.push(reader.row(*number, cells))
-        }
-    }
+    let rows = visible_rows(reader, language, report);
     let mut identical = 0;
     let mut outcomes = Outcomes::new();
     let counts = Counts::load(context.workspace, sheet)?;
-    for mut group in groups::group_rows(&mut context, sheet, rows) {
+    let mut groups = groups::group_rows(&mut context, sheet, rows);
+    if sheet == SheetKind::Lots {
+        stock_list::survey(&mut context, &mut groups)?;
+    }
+    for mut group in groups {
         let document = read(&mut context, &mut group, reader, counts.as_ref())?;
         // A reader that leaves rows out lists the others.
         let listed = document
@@ -251,7 +261,9 @@ pub(super) fn plan(
     let signed = ready.iter().flat_map(|document| &document.rows);
     outcomes.extend(signed.map(|row| (*row, tally::IMPORTED)));
     let partners = ready.iter().filter_map(|document| document.partner.as_ref());
-    let partners: BTreeMap<_, _> = partners.map(|new| (&new.record.number, &new.record.profile)).collect();
+    let partners: BTreeMap<_, _> = partners
+        .map(|new| ((&new.record.number, &new.subject), &new.record.profile))
+        .collect();
     values.partners = (partners.values())
         .map(|profile| (profile.name.clone(), profile.country.clone()))
         .collect();
@@ -260,6 +272,7 @@ pub(super) fn plan(
     questions::explain_warnings(&questions, language, &mut report.refused);
     questions::explain_warnings(&questions, language, &mut report.doubtful);
     (report.notes).extend(notes::from_cell_remarks(&remarks, &context.file.mapping, language));
+    stock_list::note_totals(&mut context);
     questions.extend(context.finish(report));
     summarize(&values, identical, language, report);
     Ok(DocumentPlan {

@@ -2,12 +2,16 @@
 
 use super::context::Context;
 use super::invoices::grouping;
+use super::partners::firm_cells::IMPLIED_ROLE;
 use super::partners::likeness::{Likeness, Particulars};
 use super::rows::RowParser;
-use formats::countries;
 use formats::fields::SheetKind;
 use formats::spelling::spelling_key;
+use formats::{countries, vocabulary};
+use membership::parties::numbers::NumberSeries;
 use std::collections::BTreeMap;
+
+const PARTNER_NAMES: [&str; 4] = ["name", "name.en", "name.zh", "name.de"];
 
 /// The rows of one document; at least one.
 pub(super) struct RowGroup<'a> {
@@ -83,6 +87,20 @@ fn note_namesakes(context: &mut Context<'_>, rows: &[RowParser<'_>]) {
     }
 }
 
+/// Whether two rows of partners with one number are a customer and a supplier of another name.
+fn is_of_other_series(first: &RowParser<'_>, later: &RowParser<'_>) -> bool {
+    let series = |row: &RowParser<'_>| {
+        let role = row.given_text("role").or_else(|| row.text(IMPLIED_ROLE))?;
+        vocabulary::parse_role(&role).map(NumberSeries::of)
+    };
+    let name = |row: &RowParser<'_>| PARTNER_NAMES.iter().find_map(|field| row.text(field));
+    let differ_in_series = series(first)
+        .zip(series(later))
+        .is_some_and(|(one, other)| one != other);
+    let names = name(first).zip(name(later));
+    differ_in_series && names.is_some_and(|(one, other)| spelling_key(&one) != spelling_key(&other))
+}
+
 /// What names the document of a row.
 fn document_id(sheet: SheetKind, row: &RowParser<'_>) -> Option<String> {
     let fields: &[&str] = match sheet {
@@ -119,6 +137,15 @@ pub(super) fn group_rows<'a>(
                     context.namesakes.insert(("name", spelling_key(name)));
                 }
                 place
+            }
+            (Some(number), _) if sheet == SheetKind::Partners => {
+                let first = *places.entry(number.clone()).or_insert(groups.len());
+                let is_apart = |group: &RowGroup<'a>| is_of_other_series(&group.rows[0], &row);
+                if groups.get(first).is_some_and(is_apart) {
+                    *places.entry(format!("{number}\n")).or_insert(groups.len())
+                } else {
+                    first
+                }
             }
             (Some(number), _) if sheet == SheetKind::Lots => {
                 let product = row.text("product").or_else(|| row.text("name")).unwrap_or_default();

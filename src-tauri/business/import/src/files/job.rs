@@ -13,6 +13,7 @@ use parking_lot::Mutex;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::JoinHandle;
+use std::time::Duration;
 use workspace::open_ledger::Workspace;
 
 /// Maximum import jobs retained for later queries.
@@ -20,8 +21,15 @@ const MAX_JOBS: usize = 8;
 /// Of the sheets with more rows, only the newest two are retained.
 const LARGE_SHEET_ROWS: usize = 20_000;
 
+/// How soon an import that waits for its turn notices that it was cancelled.
+const TURN_POLL: Duration = Duration::from_millis(50);
+
 /// Previewed or started import jobs, oldest first.
 type ImportJobs = Mutex<Vec<(String, Arc<ImportJob>)>>;
+
+/// Held by the import that is being planned and signed. Two at once would both create what neither has seen yet.
+#[derive(Default)]
+struct Turn(Mutex<()>);
 
 /// What the plan of a sheet depends on, apart from its file and options.
 #[derive(PartialEq, Eq)]
@@ -113,6 +121,17 @@ impl ImportJob {
 
     pub(super) fn cancel(&self) {
         self.cancelled.store(true, Ordering::Release);
+    }
+
+    /// Runs `work` once no other import runs. None if this one is cancelled before.
+    pub(super) fn in_turn<T>(&self, workspace: &Workspace, work: impl FnOnce() -> T) -> Option<T> {
+        let turn = workspace.extension::<Turn>();
+        while !self.cancelled.load(Ordering::Acquire) {
+            if let Some(_held) = turn.0.try_lock_for(TURN_POLL) {
+                return Some(work());
+            }
+        }
+        None
     }
 
     /// Waits until the thread has ended.

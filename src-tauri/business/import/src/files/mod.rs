@@ -559,8 +559,9 @@ pub(crate) fn start(
         mapping.iter().for_each(|mapping| file.set_mapping(mapping.clone()));
         Gaps::of(&plan::plan_import(workspace, &file, &corrections, job.language)?)
     };
-    gaps.check(is_all_or_nothing || file.options.is_all_or_nothing)?;
-    run::start(workspace, &job, import, mapping, corrections)?;
+    let is_all_or_nothing = is_all_or_nothing || file.options.is_all_or_nothing;
+    gaps.check(is_all_or_nothing)?;
+    run::start(workspace, &job, import, mapping, corrections, is_all_or_nothing)?;
     Ok(job.progress())
 }
 

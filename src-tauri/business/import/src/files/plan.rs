@@ -12,7 +12,7 @@ use super::partners::matching::PartnerDirectory;
 use super::partners::{duplicates, sanctions};
 use super::products::catalog::Catalog;
 use super::products::prices::{PricePlan, RowPrice};
-use super::products::similar;
+use super::products::{product, similar};
 use super::readings::sums::Sums;
 use super::ready::ReadyRows;
 use super::rows::{self, Importer, Remark, SheetReader};
@@ -370,6 +370,7 @@ impl SheetPlanner<'_> {
         let language = self.language;
         let mut read = rows::read(&self.reader, &self.survey, section, &self.importer);
         similar::ask_about_numbers(&self.catalog, self.file, &mut read);
+        product::refuse_taken_gtins(workspace, &mut read)?;
         let mut report = ImportReport::default();
         for invalid in &read.invalid {
             let problem = |remark: &Remark| row_problem(invalid.row, &invalid.id, remark, language);

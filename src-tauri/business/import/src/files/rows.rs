@@ -167,7 +167,7 @@ pub(super) struct SheetReader<'a> {
     corrections: &'a [CorrectedCell],
     columns: Vec<Option<&'static Field>>,
     firm_columns: Vec<FirmColumn>,
-    /// The columns without a header.
+    /// The columns without a header, from the first that has one. A column of row numbers may precede that.
     nameless: Vec<usize>,
     reads_hidden: bool,
 }
@@ -191,6 +191,7 @@ impl<'a> SheetReader<'a> {
             corrections,
             firm_columns: firm_cells::firm_columns(sheet, table, &columns),
             nameless: (0..columns.len())
+                .skip_while(|i| table.headers[*i] == table::placeholder_header(*i))
                 .filter(|i| columns[*i].is_none() && table.headers[*i] == table::placeholder_header(*i))
                 .collect(),
             columns,
@@ -474,9 +475,8 @@ impl<'a> RowParser<'a> {
         if let Some((payload, _)) = &mut parsed_row {
             self.validate(payload, importer);
         }
-        // The ledger accepts both claims, but scans are then ambiguous.
         if let Some(gtin) = survey.shared_gtins.get(&number) {
-            self.warn("gtin", gtin, "import.gtin-twice");
+            self.add_error("gtin", gtin, "import.gtin-twice");
         }
         parsed.notes.append(&mut self.notes);
         match parsed_row {

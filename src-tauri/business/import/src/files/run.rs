@@ -3,6 +3,7 @@
 use super::changes::last_cells;
 use super::check::{ALREADY_EXISTS, violation_problem};
 use super::documents::{self, DocumentPlan};
+use super::gaps::Gaps;
 use super::job::{ImportJob, PlanBasis};
 use super::plan::{ImportPlan, plan_import};
 use super::ready::DraftedRow;
@@ -39,13 +40,14 @@ const MANY_ROWS: usize = 5_000;
 /// Batches that may wait in memory to be indexed.
 const MAX_VIEWS_LAG: u64 = 6;
 
-/// Starts the import on its own thread.
+/// Starts the import on its own thread, where it waits for those that were started before.
 pub(super) fn start(
     workspace: &Arc<Workspace>,
     job: &Arc<ImportJob>,
     import: &str,
     mapping: Option<Mapping>,
     corrections: Vec<CorrectedCell>,
+    is_all_or_nothing: bool,
 ) -> Result<()> {
     {
         let mut progress = job.progress.lock();
@@ -71,7 +73,8 @@ pub(super) fn start(
         };
         let file = worker.file();
         let run = || {
-            let state = reporting_stored_records(|| run_import(&workspace, &worker, &corrections, &notify));
+            let sign = || run_import(&workspace, &worker, &corrections, is_all_or_nothing, &notify);
+            let state = reporting_stored_records(sign);
             if !matches!(state, Ok("done")) {
                 // The tally is that of the whole plan.
                 worker.update_progress(|progress| progress.report.tally.clear());
@@ -81,7 +84,8 @@ pub(super) fn start(
         };
         let key = Some(file.imported_file_key());
         let recorded = || import_history::record(&workspace, &file.name, file.content.name(), key, run);
-        match run_logged("import", recorded) {
+        let outcome = worker.in_turn(&workspace, || run_logged("import", recorded));
+        match outcome.unwrap_or(Ok("cancelled")) {
             Ok(state) => worker.update_progress(|progress| {
                 tracing::info!(state, accepted = progress.report.accepted, "import ended");
                 progress.state = state.to_owned();
@@ -110,6 +114,7 @@ fn run_import(
     workspace: &Workspace,
     job: &ImportJob,
     corrections: &[CorrectedCell],
+    is_all_or_nothing: bool,
     notify: &dyn Fn(),
 ) -> Result<&'static str> {
     let file = job.file();
@@ -126,6 +131,8 @@ fn run_import(
         Some(previewed) => previewed,
         None => plan_import(workspace, &file, corrections, job.language)?,
     };
+    // Another import may have opened a gap since the preview.
+    Gaps::of(&plan).check(is_all_or_nothing)?;
     let total = plan.ready_count();
     plan.report.accepted = 0;
     job.update_progress(|progress| {

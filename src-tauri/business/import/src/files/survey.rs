@@ -20,7 +20,7 @@ pub(super) type VariantGroups = BTreeMap<String, (u32, BTreeMap<&'static str, Ce
 pub(super) struct Survey {
     pub(super) countries: PartnerCountries,
     pub(super) groups: VariantGroups,
-    /// The rows whose GTIN another row claims too, with its fourteen digits.
+    /// The rows whose GTIN another product claims too, with its fourteen digits.
     pub(super) shared_gtins: BTreeMap<u32, String>,
     /// Positions in the table's rows. Rows of one number or job are in one section, however far apart they are.
     pub(super) sections: Vec<Vec<usize>>,
@@ -59,8 +59,11 @@ impl Survey {
             } else if !reader.skips(*number) {
                 row.open_group(&mut survey.groups);
                 if let Some(Ok(gtin)) = row.parse_gtin().as_deref().map(Gtin::parse) {
-                    let first = *gtins.entry(gtin.as_str().to_owned()).or_insert(*number);
-                    let rows = [first, *number].into_iter().filter(|_| first != *number);
+                    let product = row.text("number");
+                    let (first, holder) = gtins
+                        .entry(gtin.as_str().to_owned())
+                        .or_insert((*number, product.clone()));
+                    let rows = [*first, *number].into_iter().filter(|_| *holder != product);
                     survey
                         .shared_gtins
                         .extend(rows.map(|row| (row, gtin.as_str().to_owned())));

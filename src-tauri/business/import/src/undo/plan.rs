@@ -9,6 +9,7 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::amendment::{Lifecycle, amended_subject};
+use systems::shared::void::is_void;
 use trade::payables::entry_place;
 use workspace::local::import_history;
 use workspace::open_ledger::Workspace;
@@ -79,15 +80,22 @@ pub(super) fn load(workspace: &Workspace, import: u32) -> Result<(Vec<Unit>, Lat
     let mut places = BTreeMap::new();
     let mut first = None;
     let mut imported = BTreeSet::from_iter(ids.iter().copied());
+    let entered_again = voided_entries(workspace, &ids)?;
     for id in &ids {
         let Some(record) = find_record(workspace, id)? else {
             continue;
         };
         let payload = Payload::parse(record.kind(), record.body_json())?;
         // A count that the import has entered again is still a person's work, and stays.
-        if matches!(payload.voided().unwrap_or(&payload), Payload::StockAdjusted(_)) {
-            imported.remove(id);
-            continue;
+        if let Payload::StockAdjusted(entry) = payload.voided().unwrap_or(&payload) {
+            if entered_again.contains(&entry.at.time) {
+                imported.remove(id);
+                continue;
+            }
+            // What a count has taken off a surplus lot goes with that count.
+            if entry.counted.is_none() {
+                continue;
+            }
         }
         first.get_or_insert(*id);
         let entry = entry_place(workspace, &record)?;
@@ -122,6 +130,19 @@ pub(super) fn load(workspace: &Workspace, import: u32) -> Result<(Vec<Unit>, Lat
     };
     later.catch_up(workspace)?;
     Ok((units, later))
+}
+
+/// The times of the counts that an import has voided, to enter them again after its own records.
+fn voided_entries(workspace: &Workspace, ids: &[Hash]) -> Result<BTreeSet<Time>> {
+    let mut times = BTreeSet::new();
+    for id in ids {
+        if let Some(record) = find_record(workspace, id)?.filter(is_void)
+            && let Some(Payload::StockAdjusted(entry)) = Payload::parse(record.kind(), record.body_json())?.voided()
+        {
+            times.insert(entry.at.time);
+        }
+    }
+    Ok(times)
 }
 
 /// Whether the subject's creation was voided after this record, even if its number is in use again.

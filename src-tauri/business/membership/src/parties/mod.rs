@@ -8,19 +8,18 @@ pub mod identifiers;
 pub mod kit;
 pub mod mandates;
 pub mod new_partner;
+pub mod numbers;
 pub mod phrase;
 mod recovery_sheet;
 mod sign_preview;
 pub mod types;
 
 use crate::sealed;
-use base::error::{Result, UserError};
+use base::error::Result;
 use base::logging::warn_on_error;
 use ledger::Record;
-use node::RowQuery;
 use systems::Payload;
-use systems::parties::records::{PartnerNamed, Visibility};
-use systems::view::RowFilter;
+use systems::parties::records::Visibility;
 use workspace::hooks::system::{AvailableAction, SigningContext, Viewer};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
@@ -73,7 +72,7 @@ impl SigningHooks for Parties {
         identifiers::check_payload(workspace, payload)?;
         match payload {
             Payload::RecoveryNamed(named) => kit::require_tested(workspace, &named.key),
-            Payload::PartnerNamed(named) if named.profile.is_unlisted() => require_free_number(workspace, named),
+            Payload::PartnerNamed(named) if named.profile.is_unlisted() => numbers::require_free(workspace, named),
             _ => Ok(()),
         }
     }
@@ -105,29 +104,5 @@ impl StorageHooks for Parties {
     fn on_open(&self, workspace: &Workspace) {
         warn_on_error("restore the sealed names", profiles::restore_names(workspace));
         warn_on_error("restore the sealed texts", texts::restore_rows(workspace));
-    }
-}
-
-/// The rules cannot see a sealed number, so its uniqueness is checked here.
-fn require_free_number(workspace: &Workspace, named: &PartnerNamed) -> Result<()> {
-    let ours = format!("partner:{}:", workspace.party());
-    let query = RowQuery {
-        type_filter: vec!["partner".to_owned()],
-        filter: RowFilter {
-            numbers: Some(vec![named.number.clone()]),
-            ..RowFilter::default()
-        },
-        limit: u32::MAX,
-        ..RowQuery::default()
-    };
-    let rows = workspace.node.page(&query)?.rows;
-    match rows
-        .iter()
-        .find(|row| row.number == named.number && row.subject.starts_with(&ours))
-    {
-        Some(row) => Err(UserError::relayed("shared.already-exists")
-            .at("number")
-            .with("subject", &row.subject)),
-        None => Ok(()),
     }
 }

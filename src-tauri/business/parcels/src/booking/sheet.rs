@@ -14,6 +14,7 @@ use customs::export_declaration::retail::RetailProduct;
 use customs::export_declaration::types::DeclarationCell;
 use customs::packs::Packs;
 use formats::list_file::Cell;
+use formats::postcodes;
 use formats::spelling::tokenize;
 use goods::concerns::Finder;
 use goods::concerns::types::{Concern, ConcernKind};
@@ -236,7 +237,9 @@ pub(super) fn write(
             run.problems.push(problem(order, reason));
             continue;
         }
-        if let Some(key) = doubt(order).filter(|_| !force) {
+        let is_undeliverable = !postcodes::is_possible(&person.postcode, &order.sale.country);
+        let doubt = doubt(order).or(is_undeliverable.then_some("booking.postcode"));
+        if let Some(key) = doubt.filter(|_| !force) {
             run.skip(order, key);
             reply.forceable.push(order.order.clone());
             continue;

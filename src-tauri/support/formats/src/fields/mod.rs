@@ -220,7 +220,9 @@ impl SheetKind {
         }
         let has = |sheet: Self, field: &str| sheet.guess_mapping(headers).columns.values().any(|own| own == field);
         let is_stock_list = has(Self::Lots, "product") && has(Self::Lots, "quantity") && !has(Self::Orders, "number");
-        if is_stock_list && !best.has_required_fields(headers) {
+        // A list of products has more to say of them than a stock list has.
+        let has_only_stock = best == Self::Products && Self::Lots.guess_mapping(headers).columns.len() == headers.len();
+        if is_stock_list && (has_only_stock || !best.has_required_fields(headers)) {
             return Self::Lots;
         }
         best

@@ -19,6 +19,7 @@ fn add_missing_facts(preview: &Value, options: &mut Value) {
         match question["topic"].as_str().unwrap() {
             _ if question["answer"].is_string() => {}
             "origin" => options["defaults"]["origin"] = json!("CN"),
+            "stock-list" => options["answers"]["stock-list:all"] = json!("keep"),
             "other-columns" => options["answers"][question["id"].as_str().unwrap()] = json!("ignore"),
             _ => {}
         }
@@ -34,7 +35,7 @@ fn add_missing_facts(preview: &Value, options: &mut Value) {
 }
 
 /// The reply to an `import-preview` once the clerk has given an Incoterm, a mode, an origin and a delivery date where
-/// they are asked for, and has said that the unread columns do not matter.
+/// they are asked for, and has said that the unread columns do not matter and that a list of lots is no count.
 pub(crate) fn completed_preview(app: &App, mut request: Value) -> Value {
     loop {
         let preview = call_ok(app, request.clone());

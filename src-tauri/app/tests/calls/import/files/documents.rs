@@ -225,7 +225,7 @@ fn lots_need_three_columns_and_name_their_errors() {
         json!({ "value": 2_000, "scale": 0, "unit": "KGM" })
     );
     assert_eq!(ask("open")["expires"], "2027-12-01");
-    let bad = "Lot,SKU,Qty,Production date\n0042,007,499,2024-03-05\nB-3,L-9,1\nB-4,007,2 kg\nB-5,007,1.5\nB-6,007,many\nB-7,007,1\nB-7,台灯,1\n";
+    let bad = "Lot,SKU,Qty,Production date\n0042,007,499,2024-03-05\nB-3,L-9,1\nB-4,007,2 kg\nB-5,007,1.5\nB-6,007,many\nB-7,007,1,2024-03-05\nB-7,台灯,1\n";
     assert_eq!(
         problems(&run(&app, "lots", bad, json!({}))["refused"]),
         [

@@ -63,9 +63,11 @@ fn products_a_section_apart_share_their_name_and_gtin() {
     let seen = preview(&app, "p.csv", text.as_bytes(), Some("products"));
     let rows = [2, SECTION_ROWS as u64 + 3];
     assert_eq!(
-        problems(&seen["report"]["doubtful"]),
+        problems(&seen["report"]["refused"]),
         rows.map(|row| (row, "import.gtin-twice"))
     );
+    let text = text.replacen("4006381333931", "", 1);
+    let seen = preview(&app, "p.csv", text.as_bytes(), Some("products"));
     assert_eq!(seen["values"]["rows"][1]["values"]["name.en"]["value"], "Cup");
 }
 

@@ -1,7 +1,7 @@
 //! Tests that a firm's old files are imported as its past, and that nothing is guessed of them.
 
 use super::documents::{assert_accepted, note_values, own, run};
-use super::run::import;
+use super::run::{import, look};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, list_table};
 use app::App;
 use base64::Engine as _;
@@ -20,16 +20,6 @@ fn importer(folder: &TestFolder) -> App {
     run(&app, "products", PRODUCTS, json!({}));
     run(&app, "partners", CUSTOMERS, json!({}));
     app
-}
-
-/// The preview in the window.
-fn look(app: &App, kind: &str, text: &str, answers: Value) -> Value {
-    let options = json!({ "confirm": true, "answers": answers });
-    call_ok(
-        app,
-        json!({ "call": "import-preview", "name": "a.csv", "file": STANDARD.encode(text), "as": kind,
-            "mapping": null, "options": options }),
-    )
 }
 
 fn bring(app: &App, kind: &str, text: &str, answers: Value) -> Value {

@@ -58,13 +58,11 @@ fn an_order_that_contradicts_a_known_customer_is_not_booked_in_silence() {
     let app = with_products(&folder);
     run(&app, "orders", &orders(&["A,Weber,K-1,DE"]), json!({}));
     let file = orders(&["B,Weber,,AT", "C,Lux,K-1,PL", "D,Weber Licht,K-1,DE", "E,K-1,,DE"]);
-    let report = run(&app, "orders", &file, json!({}));
+    let answers = json!({ "number-or-name:weber licht (k-1)": "number" });
+    let report = run(&app, "orders", &file, json!({ "answers": answers }));
     assert_eq!(
         problems(&report["doubtful"]),
-        [
-            "2 customer import.namesake-created Weber",
-            "4 customer import.firm-assumed Weber Licht"
-        ]
+        ["2 customer import.namesake-created Weber"]
     );
     assert!(
         report["doubtful"][0]["reason"]

@@ -15,6 +15,16 @@ pub fn preview(app: &App, name: &str, text: &[u8], kind: Option<&str>) -> Value 
     )
 }
 
+/// The preview in the window.
+pub fn look(app: &App, kind: &str, text: &str, answers: Value) -> Value {
+    let options = json!({ "confirm": true, "answers": answers });
+    call_ok(
+        app,
+        json!({ "call": "import-preview", "name": "a.csv", "file": STANDARD.encode(text), "as": kind,
+            "mapping": null, "options": options }),
+    )
+}
+
 /// Runs an import to completion, waking on each import event.
 pub fn import(app: &App, preview: &Value, corrections: Value) -> Value {
     let (sender, events) = std::sync::mpsc::channel();
@@ -291,16 +301,14 @@ fn all_invalid_cells_are_reported_also_after_correction() {
 fn dropped_values_are_reported_as_warnings() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
-    let text = "SKU,Name,Name (en),Unit,Net kg,Net g,EAN\n1,Cup,Mug,pcs,1,1000,4006381333931\n2,Pot,,pcs,1,900,04006381333931\n3,Pan,,pcs,1,,,stray\n";
+    let text = "SKU,Name,Name (en),Unit,Net kg,Net g,EAN\n1,Cup,Mug,pcs,1,1000,4006381333931\n2,Pot,,pcs,1,900,\n3,Pan,,pcs,1,,,stray\n";
     let seen = completed_preview(&app, preview_request(text.as_bytes(), &json!({})));
     assert_eq!(seen["report"]["accepted"], 3);
     assert_eq!(
         row_problems(&seen["report"]["doubtful"]),
         [
             (2, "name", "import.name-twice"),
-            (2, "gtin", "import.gtin-twice"),
             (3, "net_g", "import.mass-differs"),
-            (3, "gtin", "import.gtin-twice"),
             (4, "", "import.no-header"),
         ]
     );

@@ -394,3 +394,41 @@ fn a_new_firm_makes_its_products_of_the_export() {
     );
     assert_eq!(product["row"]["name"]["en"], "Pendant");
 }
+
+#[test]
+fn an_orders_day_counts_in_the_firms_zone() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    // One moment, as three shops write it.
+    let file = SHOPIFY
+        .replacen("2025-03-01", "2025-12-31T23:30:00-12:00", 1)
+        .replacen("2025-03-01", "2026-01-02 01:30:00 +1400", 1)
+        .replacen("2025-03-01", "2026-01-01T11:30:00Z", 1);
+    run(&app, "orders", &file, json!({}));
+    let day = workspace::query::days::day_of("2026-01-01T11:30:00.000Z".parse().unwrap()).to_string();
+    assert_eq!(
+        ["#1", "#2", "#3"].map(|number| order(&app, number).sale.ordered_on),
+        [day.as_str(); 3]
+    );
+}
+
+#[test]
+fn an_impossible_postcode_is_named_at_the_import_and_is_not_booked() {
+    for address in [",Berlin", "Leipzig,04109", "041099,Leipzig", "1010,Wien"] {
+        let folder = TestFolder::new();
+        let app = with_products(&folder);
+        run(&app, "lots", "Item,Quantity,Origin\n007,9,CN\nL-2,9,CN\n", json!({}));
+        let report = run(&app, "orders", &SHOPIFY.replace("1067,Dresden", address), json!({}));
+        let postcode = address.split(',').next().unwrap();
+        let expected = format!("2 postcode import.postcode-impossible {postcode}");
+        assert_eq!(problems(&report["doubtful"]), [expected]);
+        let orders = [order(&app, "#1").order];
+        call_ok(&app, json!({ "call": "parcels-ship", "orders": orders }));
+        let booking = call_ok(&app, json!({ "call": "parcels-booking", "orders": orders }));
+        assert_eq!(
+            (&booking["parcels"], &booking["forceable"]),
+            (&json!(0), &json!(orders)),
+            "{address}"
+        );
+    }
+}

@@ -1,7 +1,7 @@
 //! Tests which goods a scope selects, and what the impact and the trace say of their holders.
 
 use super::{Firm, US};
-use crate::import::files::run::{import, preview};
+use crate::import::files::run::{import, look};
 use crate::testing::call_error_code;
 use crate::testing::trade::{pieces, place};
 use recall::impact::types::{GapCode, HolderRole, ImpactStage};
@@ -110,11 +110,8 @@ fn scope_asks_about_lots_whose_day_or_place_of_production_is_unknown() {
         "Item,Batch,Quantity,Origin,Production date,Count date\nP,FOUND,5,CN,,{counted}\nP,DATED,5,CN,{made},\n"
     );
     let app = firm.machine.app();
-    let progress = import(
-        app,
-        &preview(app, "stock.csv", sheet.as_bytes(), Some("lots")),
-        json!([]),
-    );
+    let added = look(app, "lots", &sheet, json!({ "stock-list:all": "add" }));
+    let progress = import(app, &added, json!([]));
     assert_eq!(progress["report"]["accepted"], 2, "{progress}");
     let [product, found] = [("product", "P"), ("lot", "FOUND")].map(|(kind, number)| firm.own(kind, number));
     let trader = firm.own("partner", "Trader");

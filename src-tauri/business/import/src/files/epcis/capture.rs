@@ -27,7 +27,7 @@ pub fn run(workspace: &Arc<Workspace>, name: &str, bytes: Vec<u8>, language: Lan
         answers: formats::answers::Answers::default(),
     };
     let job = Arc::new(ImportJob::new(file, language, 0));
-    run::start(workspace, &job, name, None, Vec::new())?;
+    run::start(workspace, &job, name, None, Vec::new(), false)?;
     job.join();
     let progress = job.progress();
     match progress.error {

@@ -235,11 +235,7 @@ pub(in crate::files) fn read_firm(
         is_seat: true,
         stored,
     };
-    let numbered = cells
-        .number
-        .as_ref()
-        .and_then(|number| context.firms.with_number(number));
-    if numbered.is_none() && row.require(side.field()).is_none() {
+    if cells.number.is_none() && row.require(side.field()).is_none() {
         return Ok(None);
     }
     context.firm(row, &cells)

@@ -1,7 +1,7 @@
 //! Reads a lot from its rows, of which a stock list has one for each bin.
 
 use super::origin::{self, OriginClues};
-use super::second_list::{self, Meaning};
+use super::stock_list::{self, Meaning, RowStocks};
 use crate::files::changes::existing::field_label;
 use crate::files::context::{Context, Firm, Product};
 use crate::files::documents::Document;
@@ -48,6 +48,17 @@ struct Making {
     origin: Option<String>,
 }
 
+impl Making {
+    fn read(context: &Context<'_>, group: &mut RowGroup<'_>) -> Self {
+        Self {
+            day: read_day(context, group.stating("made"), "made", "import.day-ahead"),
+            counted_on: read_day(context, group.stating("counted_on"), "counted_on", "import.count-ahead"),
+            place: group.stating("place").parse_place("place"),
+            origin: group.stating("origin").parse_country("origin"),
+        }
+    }
+}
+
 /// The goods that the rows of one lot add up to.
 struct Listed {
     /// The number on the cartons, or one that stands for none.
@@ -58,15 +69,24 @@ struct Listed {
     parts: Vec<i64>,
 }
 
+impl Listed {
+    /// The goods without those that other lots hold already.
+    fn reduced_to(&self, millionths: i64) -> Self {
+        let mut parts = self.parts.clone();
+        parts[0] -= self.quantity.millionths_in(self.product.unit) - millionths;
+        Self {
+            written: self.written.clone(),
+            product: self.product.clone(),
+            quantity: Quantity::from_millionths(millionths, self.product.unit),
+            parts,
+        }
+    }
+}
+
 /// A new lot. One that is stored keeps its values, since its quantity may have been used, but a stock list may count it.
 pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
     let listed = read_goods(context, group);
-    let making = Making {
-        day: read_day(context, group.stating("made"), "made", "import.day-ahead"),
-        counted_on: read_day(context, group.stating("counted_on"), "counted_on", "import.count-ahead"),
-        place: group.stating("place").parse_place("place"),
-        origin: group.stating("origin").parse_country("origin"),
-    };
+    let making = Making::read(context, group);
     let Some(listed) = listed else { return Ok(None) };
     let Listed {
         written,
@@ -80,33 +100,54 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         None => stored_lot(context, &number)?,
         found => found,
     };
-    let maker = read_maker(
-        context,
-        group.stating("maker"),
-        making.origin.as_deref(),
-        stored.as_ref(),
-    )?;
+    let origin = making.origin.as_deref();
+    let maker = read_maker(context, group.stating("maker"), origin, stored.as_ref())?;
     let best_before = read_best_before(group.stating("best_before"));
     if group.has_errors() {
         return Ok(None);
     }
-    let Some(stored) = stored else {
-        return new_lot(context, group, number, &listed, making, maker, best_before);
-    };
     let row = group.first();
-    let meaning = if deliveries.is_empty() {
+    let stocks = RowStocks::find(context, row, product, written, &deliveries, making.counted_on)?;
+    // A stored lot of another product is no stock of this one.
+    let is_other_lot = stored.is_some() && deliveries.is_empty();
+    let meaning = if is_other_lot {
         Some(Meaning::AsMade)
     } else {
-        second_list::ask(context, row, &deliveries)?
+        stocks.ask(context, row)?
+    };
+    let Some(meaning) = meaning else { return Ok(None) };
+    let Some(stored) = stored.filter(|_| matches!(meaning, Meaning::AsMade | Meaning::Applied)) else {
+        if meaning == Meaning::Applied && stocks.has_named() {
+            return Ok(Some(Document::unchanged()));
+        }
+        let amount = quantity.millionths_in(product.unit);
+        let (counts, left) = stocks.counts(context, row, amount, meaning)?;
+        let mut made = None;
+        if left > 0 {
+            made = new_lot(
+                context,
+                group,
+                number,
+                &listed.reduced_to(left),
+                making,
+                maker,
+                best_before,
+            )?;
+            if made.is_none() {
+                return Ok(None);
+            }
+        }
+        let document = stock_list::with_counts(context, group.first(), product, meaning, counts, (made, left));
+        if document.is_none() && !group.has_errors() {
+            for row in &group.rows {
+                row.answers.leave_out(row.line, "used-up");
+            }
+        }
+        return Ok(document);
     };
     let differences = match meaning {
-        None => return Ok(None),
-        Some(Meaning::AsMade) => other_goods(context, row.line, written, &stored, product, quantity)?,
-        Some(Meaning::Applied) => Vec::new(),
-        Some(meaning) => {
-            let amount = quantity.millionths_in(product.unit);
-            return second_list::count(context, row, &deliveries, product, amount, making.counted_on, meaning);
-        }
+        Meaning::AsMade => other_goods(context, row.line, written, &stored, product, quantity)?,
+        _ => Vec::new(),
     };
     if !differences.is_empty() {
         context.report_differences(row, written, differences);
@@ -164,13 +205,6 @@ fn new_lot(
         quantity,
         parts,
     } = listed;
-    if quantity.value == 0 {
-        group
-            .rows
-            .iter()
-            .for_each(|row| row.answers.leave_out(row.line, "used-up"));
-        return Ok(None);
-    }
     let maker = maker.filter(|maker| maker.who != PartyRef::Party(context.workspace.party()));
     let clues = OriginClues {
         stated: making.origin.clone(),
@@ -294,7 +328,9 @@ fn read_quantities(context: &mut Context<'_>, group: &mut RowGroup<'_>, product:
                 row.add_error("number", &group.id, "import.lot-twice");
             }
         }
-        context.note("import.lot-rows-added", group.id.clone());
+        if product.is_some() {
+            context.note("import.lot-rows-added", group.id.clone());
+        }
     }
     let read = |row: &mut RowParser<'_>| {
         row.require("quantity")?;

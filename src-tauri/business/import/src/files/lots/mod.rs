@@ -2,6 +2,6 @@
 
 pub(super) mod lot;
 mod origin;
-mod second_list;
 pub(super) mod stock_column;
+pub(super) mod stock_list;
 pub(super) mod stock_questions;

@@ -82,8 +82,7 @@ impl OtherSide {
             .filter(|_| has_plain)
             .map(|text| text.split_whitespace().collect::<Vec<_>>().join(" "));
         let row = group.stating(self.field());
-        let numbered = number.as_ref().and_then(|number| context.firms.with_number(number));
-        if numbered.is_none() && row.require(self.field()).is_none() {
+        if number.is_none() && row.require(self.field()).is_none() {
             return Ok(None);
         }
         let cells = FirmCells {

@@ -7,12 +7,14 @@ use crate::files::context::{Context, Firm};
 use crate::files::rows::{Remark, RowParser};
 use base::convert::any_language;
 use base::error::Result;
+use formats::answers::Question;
 use formats::spelling::spelling_key;
 use membership::parties::new_partner::new_partner;
+use membership::parties::numbers::NumberSeries;
+use std::collections::BTreeSet;
 use systems::parties::records::{PartnerNamed, Role};
 use systems::parties::sealed::is_sealed_partner;
 use systems::shared::goods::PartyRef;
-use workspace::query::{names, views};
 
 /// What a document says of a firm beside its name.
 pub(in crate::files) struct FirmCells<'a> {
@@ -29,6 +31,19 @@ pub(in crate::files) struct FirmCells<'a> {
     pub(in crate::files) stored: Option<&'a PartyRef>,
 }
 
+impl FirmCells<'_> {
+    fn series(&self) -> BTreeSet<NumberSeries> {
+        BTreeSet::from([NumberSeries::of(self.role)])
+    }
+
+    fn number_field(&self) -> &'static str {
+        match NumberSeries::of(self.role) {
+            NumberSeries::Customers => "customer_number",
+            NumberSeries::Suppliers => "supplier_number",
+        }
+    }
+}
+
 impl Context<'_> {
     /// Our firm or the partner that a row names; else a new partner.
     pub(in crate::files) fn firm(&mut self, row: &mut RowParser<'_>, cells: &FirmCells<'_>) -> Result<Option<Firm>> {
@@ -40,34 +55,105 @@ impl Context<'_> {
     }
 
     fn named_firm(&mut self, row: &mut RowParser<'_>, cells: &FirmCells<'_>) -> Result<Option<Firm>> {
-        let Some(name) = row.text(cells.field).or_else(|| cells.number.clone()) else {
-            return Ok(None);
+        let Some(name) = row.text(cells.field) else {
+            let number = cells.number.as_deref();
+            return number.map_or(Ok(None), |number| self.firm_by_number(row, cells, number));
         };
         let record = new_partner(&name, cells.role, cells.country.clone());
-        let numbered = (cells.number.as_deref()).and_then(|number| Some((number, self.firms.with_number(number)?)));
-        let Some((number, who)) = numbered else {
+        let named = self.firms.named_like(&record, None);
+        let Some(number) = cells.number.as_deref() else {
+            // A column of names may hold numbers.
+            let is_number = self.firms.is_number_of(&named, &name) && !self.firms.with_number(&name).is_empty();
+            if is_number {
+                return self.firm_by_number(row, cells, &name);
+            }
             return self.firm_by_name(row, cells, record);
         };
-        let known = std::slice::from_ref(&who);
-        let is_renamed = !self.firms.named_like(&record, None).contains(&who);
+        match &self.firms.numbered(self.workspace, number, &cells.series(), &named)?[..] {
+            [] => self.firm_by_name(row, cells, record),
+            [holder] => self.check_holder(row, cells, holder, &name, &named),
+            _ => {
+                row.add_error(cells.number_field(), number, "import.firm-ambiguous");
+                Ok(None)
+            }
+        }
+    }
+
+    /// The firm of a row that has only a number. A customer's number stands for a supplier, or the other way round, only
+    /// if the user says that both share one series.
+    fn firm_by_number(&mut self, row: &mut RowParser<'_>, cells: &FirmCells<'_>, number: &str) -> Result<Option<Firm>> {
+        let holders = self.firms.with_number(number);
+        let mut found = self.firms.in_series(self.workspace, &holders, &cells.series())?;
+        if found.is_empty() && cells.stored.is_some_and(|stored| holders.contains(stored)) {
+            found.extend(cells.stored.cloned());
+        }
+        if found.is_empty() && !holders.is_empty() {
+            match row.ask(cells.number_field(), "number-series", "partners", &["shared", "apart"]) {
+                Some(answer) if answer == "shared" => found = holders,
+                Some(_) => {}
+                None => return Ok(None),
+            }
+        }
+        match &self.firms.likeliest(&found, "")[..] {
+            [only] => return Ok(self.firms.firm(only)),
+            [] => row.add_error(cells.field, number, "import.number-unknown"),
+            _ => row.add_error(cells.number_field(), number, "import.firm-ambiguous"),
+        }
+        Ok(None)
+    }
+
+    /// The firm of a row whose number belongs to `holder`. A name that disagrees is asked about; `named` are the firms
+    /// that have it.
+    fn check_holder(
+        &mut self,
+        row: &mut RowParser<'_>,
+        cells: &FirmCells<'_>,
+        holder: &PartyRef,
+        name: &str,
+        named: &[PartyRef],
+    ) -> Result<Option<Firm>> {
+        let number = cells.number.as_deref().unwrap_or_default();
+        let known = std::slice::from_ref(holder);
+        let described = self.firms.describe(known);
+        let has_name = named.contains(holder);
         let is_abroad = self
             .firms
             .possible_in(self.workspace, known, &cells.country)?
             .is_empty();
-        if is_renamed && is_abroad {
-            let field = if cells.field == "supplier" {
-                "supplier_number"
-            } else {
-                "customer_number"
-            };
-            let error = Remark::new(field, number, "import.number-of-another");
-            row.push_error(error.with_stored(self.firms.describe(known)));
+        if !has_name && is_abroad && named.is_empty() {
+            let error = Remark::new(cells.number_field(), number, "import.number-of-another");
+            row.push_error(error.with_stored(described));
             return Ok(None);
         }
-        if is_renamed || is_abroad {
-            row.warn_of_stored(cells.field, &name, FIRM_ASSUMED, self.firms.describe(known));
+        let is_variant = named.is_empty() && self.firms.resembles(holder, name);
+        if has_name || is_variant || cells.stored == Some(holder) {
+            if !has_name || is_abroad {
+                row.warn_of_stored(cells.field, name, FIRM_ASSUMED, described);
+            }
+            return Ok(self.firms.firm(holder));
         }
-        Ok(self.firms.firm(&who))
+        let namesakes = self.in_role(self.firms.likeliest(named, &cells.country), cells.role)?;
+        let by_name = namesakes.first().filter(|_| namesakes.len() == 1);
+        if by_name.is_some() && by_name == cells.stored {
+            return Ok(by_name.and_then(|who| self.firms.firm(who)));
+        }
+        // It names firms or persons, so its answer is not remembered.
+        let question = Question {
+            topic: "number-or-name",
+            value: &format!("{name} ({number})"),
+            column: &described,
+            choices: if by_name.is_some() {
+                &["number", "name"]
+            } else {
+                &["number"]
+            },
+            ..Question::default()
+        };
+        Ok(match row.ask_with(cells.number_field(), question).as_deref() {
+            Some("name") => by_name.and_then(|who| self.firms.firm(who)),
+            Some(_) => self.firms.firm(holder),
+            None => None,
+        })
     }
 
     fn firm_by_name(
@@ -131,13 +217,12 @@ impl Context<'_> {
     }
 
     /// Of several namesakes, such as one firm's accounts as customer and as supplier, those that have this role, if any.
-    fn in_role(&self, namesakes: Vec<PartyRef>, role: Role) -> Result<Vec<PartyRef>> {
+    fn in_role(&mut self, namesakes: Vec<PartyRef>, role: Role) -> Result<Vec<PartyRef>> {
         let mut fitting = Vec::new();
         for who in namesakes.iter().filter(|_| namesakes.len() > 1) {
-            let view = views::party_view(self.workspace, &names::subject_of(who))?;
             // A supplier may be a manufacturer or an exporter.
             let fits = |own: &Role| *own == role || (role == Role::Manufacturer && *own == Role::Exporter);
-            if view.is_none_or(|view| view.profile.roles.iter().any(fits)) {
+            if self.firms.roles(self.workspace, who)?.iter().any(fits) {
                 fitting.push(who.clone());
             }
         }

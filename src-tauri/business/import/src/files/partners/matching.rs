@@ -5,13 +5,15 @@ use crate::files::context::{Firm, NewPartner};
 use base::convert::{any_language, in_language, parse_subject};
 use base::error::Result;
 use base::i18n::Language;
+use formats::firm_names::FirmName;
 use formats::spelling::spelling_key;
 use ledger::{Party, Subject};
+use membership::parties::numbers::{NumberSeries, roles_of};
 use node::RowQuery;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::KindId;
-use systems::parties::records::{PartnerNamed, Visibility};
+use systems::parties::records::{PartnerNamed, Role, Visibility};
 use systems::parties::sealed::{partner_id, profile_of};
 use systems::shared::goods::{LocalText, PartyRef};
 use workspace::local::import_history::UNDONE_MARK;
@@ -40,6 +42,8 @@ struct KnownParty {
     archived: bool,
     /// The user gave it its number.
     is_numbered: bool,
+    /// Read when a row needs them.
+    roles: Option<Vec<Role>>,
     /// The firm of this file that it stands for, by its number or row.
     claimant: Option<String>,
     /// Set if this file creates it.
@@ -55,13 +59,13 @@ pub(in crate::files) struct PartnerDirectory {
     /// By the key of each name that an amended partner has had. A generated number holds the first name itself.
     by_former_key: BTreeMap<String, BTreeSet<PartyRef>>,
     /// Our partners by their exact number, which the subject of a sealed one does not show.
-    by_number: BTreeMap<String, PartyRef>,
+    by_number: BTreeMap<String, Vec<PartyRef>>,
     /// Read when a row needs them.
     particulars: BTreeMap<PartyRef, Particulars>,
     /// The numbers that [`Self::create`] has given out.
     new_numbers: BTreeSet<String>,
-    /// The random ids of the partners that this file creates, by number.
-    new_ids: BTreeMap<String, String>,
+    /// The random ids of the partners that this file creates, by number and series.
+    new_ids: BTreeMap<(String, Option<NumberSeries>), String>,
 }
 
 impl PartnerDirectory {
@@ -129,7 +133,10 @@ impl PartnerDirectory {
         for key in keys.filter(|key| !key.is_empty()) {
             self.by_key.entry(key).or_default().insert(who.clone());
         }
-        self.by_number.insert(known.number.clone(), who.clone());
+        self.by_number
+            .entry(known.number.clone())
+            .or_default()
+            .push(who.clone());
         self.firms.insert(who, known);
     }
 
@@ -143,6 +150,7 @@ impl PartnerDirectory {
             country: profile.country.clone(),
             label: format!("{} ({})", any_language(&profile.name), new.record.number),
             is_numbered,
+            roles: Some(profile.roles.clone()),
             new: Some(Box::new(new)),
             ..KnownParty::default()
         };
@@ -171,8 +179,62 @@ impl PartnerDirectory {
         })
     }
 
-    pub(in crate::files) fn with_number(&self, number: &str) -> Option<PartyRef> {
-        self.by_number.get(number).cloned()
+    /// The partners that have this number in any series.
+    pub(in crate::files) fn with_number(&self, number: &str) -> Vec<PartyRef> {
+        self.by_number.get(number).cloned().unwrap_or_default()
+    }
+
+    pub(in crate::files) fn roles(&mut self, workspace: &Workspace, who: &PartyRef) -> Result<&[Role]> {
+        let Some(known) = self.firms.get_mut(who) else {
+            return Ok(&[]);
+        };
+        if known.roles.is_none() {
+            known.roles = Some(roles_of(workspace, &names::subject_of(who))?);
+        }
+        Ok(known.roles.as_deref().unwrap_or_default())
+    }
+
+    /// Those of these firms that belong to one of the series.
+    pub(in crate::files) fn in_series(
+        &mut self,
+        workspace: &Workspace,
+        firms: &[PartyRef],
+        series: &BTreeSet<NumberSeries>,
+    ) -> Result<Vec<PartyRef>> {
+        let mut found = Vec::new();
+        for who in firms {
+            if !NumberSeries::of_roles(self.roles(workspace, who)?).is_disjoint(series) {
+                found.push(who.clone());
+            }
+        }
+        Ok(found)
+    }
+
+    /// The partners that a row may mean by a number: those of its `series`, else one of another series that has the
+    /// row's name too. Of several, the name decides.
+    pub(in crate::files) fn numbered(
+        &mut self,
+        workspace: &Workspace,
+        number: &str,
+        series: &BTreeSet<NumberSeries>,
+        named: &[PartyRef],
+    ) -> Result<Vec<PartyRef>> {
+        let holders = self.with_number(number);
+        let with_name = |firms: &[PartyRef]| Vec::from_iter(firms.iter().filter(|who| named.contains(who)).cloned());
+        let of_series = self.in_series(workspace, &holders, series)?;
+        let found = match with_name(&of_series) {
+            _ if of_series.is_empty() => with_name(&holders),
+            agreeing if agreeing.is_empty() => of_series,
+            agreeing => agreeing,
+        };
+        Ok(self.likeliest(&found, ""))
+    }
+
+    /// Whether a name is a slip or a longer or shorter form of a firm's.
+    pub(in crate::files) fn resembles(&self, who: &PartyRef, name: &str) -> bool {
+        let stated = FirmName::new(name);
+        let mut texts = self.firms.get(who).into_iter().flat_map(|known| known.name.texts());
+        texts.any(|text| FirmName::new(text).resembles(&stated))
     }
 
     /// The firms with one of the names of `named`, and those that were renamed since.
@@ -181,7 +243,7 @@ impl PartnerDirectory {
         let keys = named.profile.name.texts().map(spelling_key);
         let by_name = keys.filter_map(|key| self.by_key.get(&key)).flatten();
         let created = [0, 1].map(|attempt| self.by_number.get(&derived_number(named, attempt)));
-        let mut all: BTreeSet<&PartyRef> = by_name.chain(created.into_iter().flatten()).collect();
+        let mut all: BTreeSet<&PartyRef> = by_name.chain(created.into_iter().flatten().flatten()).collect();
         if all.is_empty() {
             let keys = named.profile.name.texts().map(spelling_key);
             all.extend(keys.filter_map(|key| self.by_former_key.get(&key)).flatten());
@@ -335,12 +397,17 @@ impl PartnerDirectory {
     ) -> Result<NewPartner> {
         partner.number = number.map_or_else(|| self.free_number(&partner, false), str::to_owned);
         self.new_numbers.insert(partner.number.clone());
-        self.seal(partner, us)
+        let series = number.and(NumberSeries::of_roles(&partner.profile.roles).first().copied());
+        self.seal_in(series, partner, us)
     }
 
-    /// A partner as it is to be signed: unlisted, with a random id that is the same for one number.
-    pub(in crate::files) fn seal(&mut self, mut record: PartnerNamed, us: &Party) -> Result<NewPartner> {
-        let id = match self.new_ids.entry(record.number.clone()) {
+    /// A partner as it is to be signed: unlisted, with a random id that is the same for one generated number.
+    pub(in crate::files) fn seal(&mut self, record: PartnerNamed, us: &Party) -> Result<NewPartner> {
+        self.seal_in(None, record, us)
+    }
+
+    fn seal_in(&mut self, series: Option<NumberSeries>, mut record: PartnerNamed, us: &Party) -> Result<NewPartner> {
+        let id = match self.new_ids.entry((record.number.clone(), series)) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => new.insert(partner_id(node::random()?)),
         };

@@ -28,9 +28,8 @@ use trade::sales;
 use trade::sales::terms::terms_change;
 use trade::sales::types::{CustomerTerms, NamedAddress};
 use workspace::open_ledger::Workspace;
+use workspace::query::amendment;
 use workspace::query::pending::PendingView;
-use workspace::query::view_types::View;
-use workspace::query::{amendment, names};
 use workspace::records::compose::PrivateValues;
 
 const CONTACT_FIELDS: [&str; 4] = ["contact", "position", "email", "phone"];
@@ -45,11 +44,11 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         .and_then(|role| vocabulary::parse_role(&role));
     let mut record = new_partner(any_language(&profile.name), Role::Buyer, String::new());
     record.profile = profile.clone();
-    let number = free_number(context, group.first(), &record, implied)?;
+    let number = group.first().parse_code("number");
     if group.has_errors() {
         return Ok(None);
     }
-    match profile_match::find(context, group, &record, number.as_deref())? {
+    match profile_match::find(context, group, &record, number.as_deref(), implied)? {
         Some(ProfileMatch {
             who: PartyRef::Partner(subject),
             is_unlikely,
@@ -155,37 +154,6 @@ fn term_values(usual: &CustomerTerms, language: Language) -> FieldValues {
     let mut entries = terms::entries(usual, language);
     entries.push(("ship_to", addresses.map(ImportValue::Text)));
     field_values::collect(entries)
-}
-
-/// Customers and suppliers are often numbered apart, so the number of one does not rename another.
-fn free_number(
-    context: &mut Context<'_>,
-    row: &mut RowParser<'_>,
-    record: &PartnerNamed,
-    role: Option<Role>,
-) -> Result<Option<String>> {
-    let Some(number) = row.parse_code("number") else {
-        return Ok(None);
-    };
-    if let Some((role, who)) = role.zip(context.firms.with_number(&number))
-        && !context.firms.named_like(record, None).contains(&who)
-        && let Some(View::Partner(stored)) =
-            PendingView::new(context.workspace).view_with_outbox(&names::subject_of(&who))?
-        && !stored
-            .profile
-            .roles
-            .iter()
-            .any(|own| *own == role || record.profile.roles.contains(own))
-    {
-        row.warn_of_stored(
-            "number",
-            &number,
-            "import.number-of-other-role",
-            context.firms.describe(&[who]),
-        );
-        return Ok(None);
-    }
-    Ok(Some(number))
 }
 
 /// What the rows state; country and roles may be empty.

@@ -7,7 +7,9 @@ use crate::files::groups::RowGroup;
 use base::convert::any_language;
 use base::error::Result;
 use formats::spelling::spelling_key;
-use systems::parties::records::PartnerNamed;
+use membership::parties::numbers::NumberSeries;
+use std::collections::BTreeSet;
+use systems::parties::records::{PartnerNamed, Role};
 use systems::shared::goods::PartyRef;
 
 /// The warning on rows that change a partner only if the user says so.
@@ -21,11 +23,13 @@ pub(in crate::files) struct ProfileMatch {
 }
 
 /// None for a new partner, or if the rows got an error. `stated` has their profile and the number derived from its name.
+/// `implied` is the role that the headers give them.
 pub(in crate::files) fn find(
     context: &mut Context<'_>,
     group: &mut RowGroup<'_>,
     stated: &PartnerNamed,
     number: Option<&str>,
+    implied: Option<Role>,
 ) -> Result<Option<ProfileMatch>> {
     let workspace = context.workspace;
     let name = any_language(&stated.profile.name);
@@ -34,9 +38,21 @@ pub(in crate::files) fn find(
     let row = group.first();
     let mut particulars = Particulars::default();
     particulars.add_profile(&stated.profile);
-    if let Some(who) = number.and_then(|number| firms.with_number(number)) {
-        let is_unlikely = !firms.named_like(stated, None).contains(&who)
-            && firms.particulars(workspace, &who)?.likeness(&particulars) == Likeness::Other;
+    let mut series = NumberSeries::of_roles(&stated.profile.roles);
+    series.extend(implied.map(NumberSeries::of));
+    if series.is_empty() {
+        series = BTreeSet::from([NumberSeries::Customers, NumberSeries::Suppliers]);
+    }
+    let with_name = firms.named_like(stated, None);
+    let numbered = number.map(|number| firms.numbered(workspace, number, &series, &with_name));
+    let mut numbered = numbered.transpose()?.unwrap_or_default();
+    if numbered.len() > 1 {
+        row.add_error("number", number.unwrap_or_default(), "import.firm-ambiguous");
+        return Ok(None);
+    }
+    if let Some(who) = numbered.pop() {
+        let is_unlikely =
+            !with_name.contains(&who) && firms.particulars(workspace, &who)?.likeness(&particulars) == Likeness::Other;
         if is_unlikely {
             row.warn_of_stored("name", name, MAYBE_ANOTHER, firms.describe(std::slice::from_ref(&who)));
         }

@@ -2,7 +2,7 @@
 
 use crate::files::field_values::{self, FieldValues};
 use crate::files::notes;
-use crate::files::rows::{Remark, RowParser, ValidRow};
+use crate::files::rows::{InvalidRow, ParsedSheet, Remark, RowParser, ValidRow};
 use crate::files::values::quantities::unit_question;
 use base::error::Result;
 use base::i18n::Language;
@@ -12,6 +12,7 @@ use formats::fields::CARTON_FIELDS;
 use formats::spelling::is_han;
 use formats::table::Mapping;
 use formats::vocabulary::{self, GRAM};
+use goods::supply_chain::products::barcodes;
 use ledger::Subject;
 use systems::Payload;
 use systems::shared::codes::Gtin;
@@ -50,7 +51,11 @@ impl RowParser<'_> {
         let gtin = gtin.map(|code| code.replace([' ', '\u{a0}', '-', ',', '.'], ""));
         gtin.filter(|code| {
             let is_valid = Gtin::parse(code).is_ok();
-            if !is_valid {
+            // Spreadsheets drop the zeros with which a UPC begins.
+            let has_lost_zeros = (9..12).contains(&code.len()) && Gtin::parse(&format!("{code:0>12}")).is_ok();
+            if has_lost_zeros {
+                self.add_error("gtin", code, "import.gtin-zeros-lost");
+            } else if !is_valid {
                 self.add_error("gtin", code, "supply-chain.gtin");
             }
             is_valid
@@ -252,4 +257,24 @@ pub(in crate::files) fn replace_invalid(product: &mut ProductDefined, path: &str
         _ => return false,
     }
     true
+}
+
+/// Refuses the rows that would give a product the GTIN of a stored one.
+pub(in crate::files) fn refuse_taken_gtins(workspace: &Workspace, sheet: &mut ParsedSheet) -> Result<()> {
+    for row in std::mem::take(&mut sheet.valid) {
+        let product = row.payload.product();
+        let holder = product.map(|product| barcodes::other_holder(workspace, product));
+        let Some(holder) = holder.transpose()?.flatten() else {
+            sheet.valid.push(row);
+            continue;
+        };
+        let gtin = product.and_then(|product| product.gtin.as_deref()).unwrap_or_default();
+        sheet.invalid.push(InvalidRow {
+            row: row.row,
+            errors: vec![Remark::new("gtin", gtin, "import.gtin-taken").with_stored(holder)],
+            id: row.id,
+            warnings: Vec::new(),
+        });
+    }
+    Ok(())
 }

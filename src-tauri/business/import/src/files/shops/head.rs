@@ -4,14 +4,14 @@ use super::sheet::{OrderRows, SheetRow, question, sense};
 use crate::files::rows::Remark;
 use chrono::NaiveDate;
 use formats::answers::{Question, question_id};
+use formats::dates::ParsedDate;
 use formats::table::Cell;
 use formats::values::{self, CodeWarning};
-use formats::{countries, dates};
+use formats::{countries, dates, places, postcodes};
+use ledger::Time;
 use std::collections::BTreeSet;
 use trade::consumers::types::{Consumer, ParcelNumbers, ShopSale};
-
-/// Countries whose postcodes have five digits and may begin with the zeros that spreadsheets drop.
-const FIVE_DIGIT_POSTCODES: [&str; 8] = ["DE", "ES", "FI", "FR", "IT", "LT", "SK", "US"];
+use workspace::query::days;
 
 const STATUS_TOPIC: &str = "shop-status";
 const STATUS_SENSES: [&str; 8] = [
@@ -153,7 +153,7 @@ impl OrderRows<'_> {
         } else {
             "import.bad-date"
         };
-        let day = date.and_then(|date| date.day(&self.export.date_orders));
+        let day = date.and_then(|date| self.firm_day(&date));
         if day.is_none() {
             self.refuse(self.first, "ordered", &cell.text, code);
         }
@@ -164,7 +164,18 @@ impl OrderRows<'_> {
     pub(super) fn shipping_day(&self) -> Option<NaiveDate> {
         let cell = self.cell("shipped_at")?;
         let date = dates::parse_cell(&cell).filter(|date| date.has_year)?;
-        date.day(&self.export.date_orders)
+        self.firm_day(&date)
+    }
+
+    /// The day of a date in the firm's time zone, in which its periods count. Amazon, for one, reports in UTC.
+    pub(super) fn firm_day(&self, date: &ParsedDate) -> Option<NaiveDate> {
+        let written = date.day(&self.export.date_orders)?;
+        let Some((time, offset)) = date.time.zip(date.offset) else {
+            return Some(written);
+        };
+        let utc = written.and_time(time).checked_sub_signed(offset)?;
+        let moment = Time::from_millis(utc.and_utc().timestamp_millis());
+        Some(moment.map_or(written, days::day_of))
     }
 
     fn status_sense(&self, word: &str) -> Option<&'static str> {
@@ -252,12 +263,16 @@ impl OrderRows<'_> {
             }
             street.insert(0, first);
         }
-        let mut postcode = text("postcode")
-            .trim_start_matches('\'')
-            .trim_end_matches(".0")
-            .to_owned();
-        if FIVE_DIGIT_POSTCODES.contains(&country) && postcode.parse::<u16>().is_ok() {
-            postcode = format!("{postcode:0>5}");
+        let town = text("city");
+        let written = text("postcode");
+        let written = written.trim_start_matches('\'').trim_end_matches(".0");
+        let mut postcode = postcodes::with_zeros(written, country);
+        // A short postcode beside a foreign town more likely means that the country is wrong.
+        if postcode != written && places::is_only_abroad(&town, country) {
+            written.clone_into(&mut postcode);
+        }
+        if !street.is_empty() && !postcodes::is_possible(&postcode, country) {
+            self.warn("postcode", &postcode, "import.postcode-impossible");
         }
         Consumer {
             new_address: None,
@@ -266,7 +281,7 @@ impl OrderRows<'_> {
             company: text("company"),
             street,
             postcode,
-            town: text("city"),
+            town,
             region: text("state"),
             email: self.code(self.cell("email")).unwrap_or_default(),
             phone: self.code(self.cell("phone")).unwrap_or_default(),

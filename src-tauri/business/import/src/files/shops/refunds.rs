@@ -45,7 +45,7 @@ impl OrderRows<'_> {
     /// An unclear date stops no import, since the refund then counts like one without a date.
     fn refund_day(&self, cell: &Cell) -> Option<String> {
         let date = dates::parse_cell(cell).filter(|date| date.has_year);
-        let day = date.and_then(|date| date.day(&self.export.date_orders));
+        let day = date.and_then(|date| self.firm_day(&date));
         if day.is_none() {
             self.warn("", &cell.text, "import.shop.refund-day");
         }

@@ -1,0 +1,321 @@
+//! Applies a stock list to products that are in stock. It adds to the stock, as another warehouse's does, or it is a new
+//! count. A count states the whole stock of each product that it lists: the row without a lot number stands for all lots
+//! that no other row names, and without such a row these lots are gone.
+
+use crate::files::context::{Context, Product};
+use crate::files::documents::Document;
+use crate::files::groups::RowGroup;
+use crate::files::rows::RowParser;
+use crate::files::types::ImportChange;
+use base::error::Result;
+use chrono::NaiveDate;
+use formats::answers::{Question, question_id};
+use formats::cell_value::quantity_value;
+use formats::decimal::Decimal;
+use goods::supply_chain::inventory::counts::{Stock, lot_state};
+use goods::supply_chain::inventory::{shelves, stock_totals, without_lot};
+use goods::supply_chain::products::articles::units_fit;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::Quantity;
+use workspace::local::import_history::SOURCES_NAMESPACE;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::SourceFile;
+
+const TOPIC: &str = "stock-list";
+/// One answer holds for all lots of the file.
+const VALUE: &str = "all";
+
+/// What a list's quantity means for goods that are in stock.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Meaning {
+    /// It is the quantity with which the lot was entered.
+    AsMade,
+    /// This very file has made or counted the lot, or the user takes only new lots.
+    Applied,
+    Adds,
+    Replaces,
+}
+
+/// What a file lists of a product that is in stock. Quantities are millionths of its unit.
+struct ListedProduct {
+    product: Product,
+    /// The lot numbers of its rows.
+    numbers: BTreeSet<String>,
+    /// The row that answers for the lots which no row names.
+    row_of_rest: u32,
+    on_shelf: i64,
+    /// What has left without a lot. The lots include it until all of them are counted.
+    gone: i64,
+    /// What the rows so far change; none if they were not applied.
+    change: Option<i64>,
+}
+
+/// The products of a list that are in stock.
+#[derive(Default)]
+pub(in crate::files) struct StockList {
+    products: BTreeMap<Subject, ListedProduct>,
+    /// The lot numbers of rows whose product is not known. No lot with one of them is taken to be gone.
+    unplaced: BTreeSet<String>,
+}
+
+/// Notes which lots the file names, before any row is read.
+pub(in crate::files) fn survey(context: &mut Context<'_>, groups: &mut [RowGroup<'_>]) -> Result<()> {
+    let on_hand = BTreeMap::from_iter(stock_totals::all_on_hand(context.workspace)?);
+    if on_hand.is_empty() {
+        return Ok(());
+    }
+    let gone = without_lot::totals(context.workspace, |_| true)?;
+    let mut list = StockList::default();
+    for row in groups.iter_mut().map(RowGroup::first) {
+        let number = row.text("number");
+        let Some(product) = row.attempt(|row| context.product(row)) else {
+            list.unplaced.extend(number);
+            continue;
+        };
+        let Some(sums) = on_hand.get(&product.subject) else {
+            continue;
+        };
+        let unit = product.unit;
+        let fitting = sums.iter().filter(|sum| units_fit(sum.unit, unit));
+        let listed = list.products.entry(product.subject.clone()).or_insert(ListedProduct {
+            numbers: BTreeSet::new(),
+            row_of_rest: row.line,
+            on_shelf: fitting.map(|sum| sum.millionths_in(unit)).sum(),
+            gone: gone.get(&product.subject).map_or(0, |gone| gone.millionths_in(unit)),
+            change: None,
+            product,
+        });
+        match number {
+            Some(number) => listed.numbers.extend([number]),
+            None => listed.row_of_rest = row.line,
+        }
+    }
+    // The rows make them again when they are read.
+    context.new_products.take();
+    context.stock_list = list;
+    Ok(())
+}
+
+/// Names the stock of each such product before and after the import.
+pub(in crate::files) fn note_totals(context: &mut Context<'_>) {
+    for listed in std::mem::take(&mut context.stock_list).products.into_values() {
+        let Some(change) = listed.change else { continue };
+        let [before, after] = [0, change].map(|change| Decimal::from_minor(listed.on_shelf + change, 6));
+        let line = format!("{}: {before} → {after}", listed.product.number);
+        context.note("import.stock-totals", line);
+    }
+}
+
+/// The stocks that one row of the list is about.
+pub(super) struct RowStocks<'a> {
+    product: &'a Product,
+    /// Those with its lot number, or the lot that an earlier list without numbers has made.
+    named: Vec<Stock>,
+    /// If it answers for them: those that no row names.
+    rest: Vec<Stock>,
+    /// The day of the count, if that is past.
+    past_day: Option<NaiveDate>,
+}
+
+impl<'a> RowStocks<'a> {
+    /// `own` are our lots with the number `written`.
+    pub(super) fn find(
+        context: &Context<'_>,
+        row: &RowParser<'_>,
+        product: &'a Product,
+        written: &str,
+        own: &[Subject],
+        counted_on: Option<NaiveDate>,
+    ) -> Result<Self> {
+        let mut found = Self {
+            product,
+            named: own.iter().map(|lot| Stock::new(lot, None)).collect(),
+            rest: Vec::new(),
+            past_day: counted_on.filter(|day| *day < context.today),
+        };
+        let list = &context.stock_list;
+        let Some(listed) = list.products.get(&product.subject).filter(|_| is_count(row)) else {
+            return Ok(found);
+        };
+        let answers_for_rest = listed.row_of_rest == row.line;
+        for (number, stock) in shelves::to_count(context.workspace, &product.subject, found.past_day)? {
+            let is_named = listed.numbers.contains(&number) || list.unplaced.contains(&number);
+            if found.named.contains(&stock) {
+                continue;
+            } else if number == written {
+                found.named.push(stock);
+            } else if answers_for_rest && !is_named {
+                found.rest.push(stock);
+            }
+        }
+        Ok(found)
+    }
+
+    pub(super) fn has_named(&self) -> bool {
+        !self.named.is_empty()
+    }
+
+    /// Whether a record of these stocks came from this file, which must not be added twice.
+    fn is_applied(&self, context: &Context<'_>) -> Result<bool> {
+        let workspace = context.workspace;
+        let file = context.file.hash.to_string();
+        for stock in &self.named {
+            let entries = stock.entries(&PendingView::new(workspace))?;
+            let records = entries.into_iter().map(|(record, _)| record);
+            for record in records.chain([lot_state(workspace, &stock.lot)?.founded]) {
+                let source: Option<SourceFile> =
+                    workspace.local_store.get_as(SOURCES_NAMESPACE, &record.to_string())?;
+                if source.is_some_and(|source| source.hash == file) {
+                    return Ok(true);
+                }
+            }
+        }
+        Ok(false)
+    }
+
+    /// None while the question is open.
+    pub(super) fn ask(&self, context: &Context<'_>, row: &mut RowParser<'_>) -> Result<Option<Meaning>> {
+        let is_in_stock = context.stock_list.products.contains_key(&self.product.subject);
+        if !is_count(row) || !(self.has_named() || is_in_stock) {
+            return Ok(Some(Meaning::AsMade));
+        }
+        if self.is_applied(context)? {
+            return Ok(Some(Meaning::Applied));
+        }
+        let question = Question {
+            topic: TOPIC,
+            value: VALUE,
+            choices: &["add", "replace", "keep"],
+            ..Question::default()
+        };
+        Ok(row.ask_with("quantity", question).map(|answer| match answer.as_str() {
+            "add" => Meaning::Adds,
+            "replace" => Meaning::Replaces,
+            _ => Meaning::Applied,
+        }))
+    }
+
+    /// The counts that a row calls for, and the millionths that are left for a new lot. `listed` is its quantity.
+    pub(super) fn counts(
+        self,
+        context: &Context<'_>,
+        row: &RowParser<'_>,
+        listed: i64,
+        meaning: Meaning,
+    ) -> Result<(Vec<Recount>, i64)> {
+        let mut named = Recount::of(context, self.named, self.past_day)?;
+        let rest = if meaning == Meaning::Replaces {
+            self.rest
+        } else {
+            Vec::new()
+        };
+        let mut rest = Recount::of(context, rest, self.past_day)?;
+        // Lots that the list cannot tell apart keep their numbers, since a recall needs them.
+        rest.counted = if row.cell("number").is_none() {
+            rest.booked.min(listed)
+        } else {
+            0
+        };
+        let own = listed - rest.counted;
+        if named.stocks.is_empty() {
+            return Ok((vec![rest], own));
+        }
+        named.counted = match meaning {
+            Meaning::Adds => named.booked.saturating_add(own),
+            _ => own,
+        };
+        Ok((vec![named, rest], 0))
+    }
+}
+
+/// A numbered row with a day of making records a production, unless the list or the user says that it is a count.
+fn is_count(row: &RowParser<'_>) -> bool {
+    let is_production = row.cell("number").is_some() && row.cell("made").is_some();
+    !is_production || row.cell("counted_on").is_some() || row.answers.has_answer(&question_id(TOPIC, VALUE))
+}
+
+/// A count of some stocks together, in millionths.
+pub(super) struct Recount {
+    stocks: Vec<Stock>,
+    booked: i64,
+    counted: i64,
+    /// The past day on which it is booked, if the stocks have not moved since.
+    day: Option<NaiveDate>,
+    has_moved: bool,
+}
+
+impl Recount {
+    fn of(context: &Context<'_>, stocks: Vec<Stock>, past_day: Option<NaiveDate>) -> Result<Self> {
+        let mut has_moved = false;
+        let mut booked = 0_i64;
+        for stock in &stocks {
+            if let Some(day) = past_day {
+                has_moved |= stock.has_moved_after(context.workspace, day)?;
+            }
+            booked = booked.saturating_add(stock.total(context.workspace)?);
+        }
+        Ok(Self {
+            stocks,
+            booked,
+            counted: booked,
+            day: past_day.filter(|_| !has_moved),
+            has_moved,
+        })
+    }
+}
+
+/// Adds a row's counts to the document that makes `made` millionths as a new lot, or makes one of them alone. A list of
+/// an earlier day does not replace stock that has moved since.
+pub(super) fn with_counts(
+    context: &mut Context<'_>,
+    row: &mut RowParser<'_>,
+    product: &Product,
+    meaning: Meaning,
+    mut counts: Vec<Recount>,
+    (new_lot, made): (Option<Document>, i64),
+) -> Option<Document> {
+    if meaning == Meaning::Replaces && counts.iter().any(|count| count.has_moved) {
+        let day = row.text("counted_on").unwrap_or_default();
+        row.add_error("counted_on", &day, "import.stock-moved");
+        return None;
+    }
+    counts.retain(|count| !count.stocks.is_empty());
+    let booked: i64 = counts.iter().map(|count| count.booked).sum();
+    let counted: i64 = counts.iter().map(|count| count.counted).sum();
+    let mut confirms_all = false;
+    if let Some(listed) = context.stock_list.products.get_mut(&product.subject) {
+        confirms_all = meaning == Meaning::Replaces && listed.gone > 0;
+        let first = if confirms_all { listed.gone } else { 0 };
+        *listed.change.get_or_insert(first) += counted + made - booked;
+    }
+    if counts.is_empty() {
+        return new_lot;
+    }
+    if !confirms_all && counts.iter().all(|count| count.counted == count.booked) {
+        return new_lot.or_else(|| Some(Document::unchanged()));
+    }
+    let value = |amount| Some(quantity_value(&Quantity::from_millionths(amount, product.unit)));
+    let mut document = new_lot.unwrap_or_else(|| Document {
+        differences: Some(vec![ImportChange {
+            field: "quantity".to_owned(),
+            old: value(booked),
+            new: value(counted),
+            conflict: false,
+            applied: true,
+        }]),
+        ..Document::default()
+    });
+    let making = document.build.take();
+    document.build = Some(Box::new(move |workspace| {
+        let mut changes = making.as_ref().map_or(Ok(Vec::new()), |build| build(workspace))?;
+        for Recount {
+            stocks, counted, day, ..
+        } in &counts
+        {
+            changes.extend(Stock::count_together(workspace, stocks, *counted, *day, confirms_all)?);
+        }
+        Ok(changes)
+    }));
+    Some(document)
+}
