@@ -7,10 +7,12 @@ use trade::consumers::is_shop_subject;
 use trade::payables::owed_on;
 use workspace::hooks;
 use workspace::hooks::home_entries::entry_with_party;
-use workspace::hooks::system::HomeColumn;
+use workspace::hooks::system::{HomeColumn, Viewer};
 use workspace::hooks::traits::DerivationHooks;
 use workspace::query::names::display_name;
+use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
+use workspace::reads::Lookups;
 
 /// Asks all systems. Each declares in its own derivation when the time changes what it answers.
 pub(crate) struct Answers;
@@ -49,6 +51,9 @@ impl DerivationHooks for Answers {
                 // We are involved, but the answer is owed between other parties.
                 _ => continue,
             };
+            if owed.by == us && is_refused(derivation, view, owed.kind)? {
+                continue;
+            }
             // A deposit or money on account pays an invoice without a report.
             if owed.kind == KindId::InvoicePaid
                 && owed_on(derivation.pending, derivation.subject)?.is_some_and(|open| open <= 0)
@@ -69,4 +74,21 @@ impl DerivationHooks for Answers {
         }
         Ok(())
     }
+}
+
+/// Whether the subject's page refuses us this step for now. What stands in its way is another task.
+fn is_refused(derivation: &Derivation<'_>, view: &View, kind: KindId) -> Result<bool> {
+    let workspace = derivation.workspace;
+    let us = workspace.party();
+    let actions = Lookups::run(|lookups| {
+        let viewer = Viewer {
+            workspace,
+            us,
+            is_owner: derivation.subject.owner() == Some(us),
+            lookups,
+        };
+        hooks::available_actions(view, &viewer)
+    })?;
+    let action = actions.into_iter().find(|(offered, _)| *offered == kind);
+    Ok(action.is_some_and(|(_, refusal)| refusal.is_some()))
 }

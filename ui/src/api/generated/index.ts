@@ -3957,7 +3957,7 @@ day?: string,
 same_as_file?: boolean, }
 | { "call": "order-amounts", 
 /**
- * Only its purpose, lines, currency, freight, discount, fees and VAT are read.
+ * Without `vat`, its customer and delivery decide whether domestic VAT is added.
  */
 input: OrderInput, }
 | { "call": "pricing-amounts", 

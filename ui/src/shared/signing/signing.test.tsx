@@ -57,5 +57,6 @@ it.each(["en", "zh", "de"])("stops signing in one step at every warning, in %s",
   expect(warnings.length).toBeGreaterThan(30);
   await i18next.changeLanguage(language);
   expect(warnings.map(([key]) => key).filter((key) => !stops(key))).toEqual([]);
+  expect(stops("consequences.match-above-received")).toBe(true);
   expect(stops("consequences.guarantee-called")).toBe(false);
 });

@@ -97,7 +97,7 @@ export function hasWarnings(review: Review): boolean {
   const effects = review.records.flatMap((record) => record.consequences);
   if ([...(review.correction ?? []), ...effects].some(isWordedAsWarning)) return true;
   if (reviewConcerns(review).found.length > 0 || saleWarnings(review).length > 0) return true;
-  if (unknownLotWarnings(review).length > 0) return true;
+  if (unknownLotWarnings(review).length > 0 || effects.some(isInvoiceDifference)) return true;
   if (review.records.some((record) => voidedPayload(record.payload))) return true;
   if (recallWarnings(review).length > 0 || enclosureWarnings(review).length > 0) return true;
   if (lotWarnings(review).length > 0 || review.correction?.some(isAboutStock)) return true;

@@ -291,3 +291,33 @@ fn the_buyer_is_reminded_to_pay_the_lender() {
     let lender = firms.call_as(&firms.buyer, lender);
     assert_eq!(task.unwrap()["names"]["party"], lender["row"]["name"]);
 }
+
+#[test]
+fn a_reported_payment_is_confirmed_before_the_financing_closes() {
+    let deal = Financing::pledged();
+    let Financing { firms, invoice, .. } = &deal;
+    let home = |party: &str, column: &str| firms.call_as(party, json!({ "call": "home" }))[column].to_string();
+    deal.step(&firms.lender, "credit.finance-drawn.1");
+    let paid = json!({ "about": invoice, "amount": 1_000_000 });
+    sign_review(firms, &firms.buyer, json!({ "call": "payment-review", "input": paid }));
+    let is_asked = || home(&firms.lender, "now").contains(CONFIRMED);
+    let is_asked_early = is_asked();
+    deal.step(&firms.seller, "credit.finance-drawn.1");
+    let repaid = json!({ "kind": "credit.finance-repaid.1", "body": { "finance": deal.finance, "at": deal.now() } });
+    let review = firms.call_as(&firms.lender, json!({ "call": "review", "payloads": [repaid] }));
+    let blocked = refusal(firms, &firms.lender, &deal.finance, "credit.finance-repaid");
+    let code = "lending.payment-reported";
+    assert_eq!(
+        json!([is_asked_early, is_asked(), review["problems"][0]["code"], blocked]),
+        json!([false, true, code, code])
+    );
+
+    deal.receive(10_000, true);
+    for (party, code) in [
+        (&firms.seller, "finance-balance-due"),
+        (&firms.lender, "finance-balance-owed"),
+    ] {
+        let entries = home(party, "watch");
+        assert!(entries.contains(code) && entries.contains("1,900.00"), "{entries}");
+    }
+}

@@ -3,6 +3,7 @@
 mod credits;
 mod invoices;
 mod series;
+mod turns;
 
 use crate::testing::list_table;
 use crate::testing::network::{Machine, TestNetwork};
@@ -723,6 +724,8 @@ fn bank_account_is_checked_sealed_and_its_change_is_flagged() {
 
 /// The buyer orders on a quotation, and the seller accepts.
 fn agree(seller: &Machine, buyer: &Machine) -> String {
+    let firm = json!({ "call": "open", "subject": format!("party:{}:self", buyer.party) });
+    seller.wait_until(&firm, "the buyer", |page| page["view"].is_object());
     let order = sell(seller, "quotation", "Q1", &json!({ "party": buyer.party }));
     let open = json!({ "call": "open", "subject": order });
     let page = buyer.wait_until(&open, "the quotation", |page| page["view"]["stage"] == "quoted");

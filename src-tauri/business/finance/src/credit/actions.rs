@@ -1,5 +1,6 @@
 //! The available actions, awaited answers and home page notes of inquiries, guarantees and invoice financing.
 
+use super::lending::has_reported_payment;
 use base::convert::{parse_party, parse_subject};
 use ledger::Party;
 use systems::contracts::view::ContractStage;
@@ -79,9 +80,9 @@ pub(crate) fn guarantee_actions(view: &GuaranteeView, us: &Party) -> Vec<Availab
 }
 
 /// The actions available to us on a financing request.
-pub(crate) fn finance_actions(view: &FinanceView, us: &Party) -> Vec<AvailableAction> {
+pub(crate) fn finance_actions(view: &FinanceView, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
     use FinanceStage::{Asked, Drawn, Pledged, Sent};
-    let us = us.to_string();
+    let us = viewer.us.to_string();
     let drawn = KindId::FinanceDrawn;
     let repaid = KindId::FinanceRepaid;
     let ended = KindId::FinanceEnded;
@@ -105,7 +106,14 @@ pub(crate) fn finance_actions(view: &FinanceView, us: &Party) -> Vec<AvailableAc
         (Drawn, false) if accepted_lender(view) == Some(&us) => vec![repaid],
         _ => Vec::new(),
     };
-    kinds.into_iter().map(|kind| (kind, None)).collect()
+    let is_early = || {
+        viewer
+            .lookups
+            .value(has_reported_payment(viewer.workspace, view).map(Some))
+            == Some(true)
+    };
+    let refusal = |kind| (kind == repaid && is_early()).then_some("lending.payment-reported");
+    kinds.into_iter().map(|kind| (kind, refusal(kind))).collect()
 }
 
 /// The lender whose offer was accepted.

@@ -13,8 +13,10 @@ use serde::de::DeserializeOwned;
 use systems::Payload;
 use systems::credit::records::{FinanceOffered, LoanStep, LoanUpdated};
 use systems::marketplace::records::PaymentConfirmed;
+use systems::marketplace::view::InvoiceStatus;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Bps, Money};
+use systems::view::FinanceView;
 use trade::billing::query::invoice::AMOUNT_FIELD;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
@@ -36,6 +38,20 @@ pub(super) fn unread_terms_error(workspace: &Workspace, payload: &Payload) -> Op
         retry: true,
         ..UserError::new(ErrorCode::LendingTermsUnread)
     })
+}
+
+/// Whether the buyer of a financed invoice has reported a payment that awaits the lender's confirmation. Closing the
+/// financing first would leave that money out of its balance.
+pub(super) fn has_reported_payment(workspace: &Workspace, finance: &FinanceView) -> Result<bool> {
+    let invoice = PendingView::new(workspace).view_with_pending_deals(&parse_subject(&finance.invoice)?)?;
+    Ok(matches!(invoice, Some(View::Invoice(invoice)) if invoice.standing == InvoiceStatus::Reported))
+}
+
+pub(super) fn early_repayment_error(workspace: &Workspace, finance: &Subject) -> Result<Option<UserError>> {
+    let Some(View::Finance(view)) = PendingView::new(workspace).view_with_pending_deals(finance)? else {
+        return Ok(None);
+    };
+    Ok(has_reported_payment(workspace, &view)?.then(|| ErrorCode::LendingPaymentReported.into()))
 }
 
 fn entered<T: DeserializeOwned>(signing: &SigningContext<'_>, name: &str) -> Option<T> {

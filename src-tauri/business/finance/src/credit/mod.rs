@@ -50,7 +50,7 @@ impl PageHooks for Credit {
             View::Contract(view) => actions::contract_actions(view, us),
             View::Inquiry(view) => actions::inquiry_actions(view, us),
             View::Guarantee(view) => actions::guarantee_actions(view, us),
-            View::Finance(view) => actions::finance_actions(view, us),
+            View::Finance(view) => actions::finance_actions(view, viewer),
             _ => Vec::new(),
         }
     }
@@ -81,6 +81,7 @@ impl SigningHooks for Credit {
     fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
         match payload {
             Payload::CreditInquired(asked) => open_inquiry::find_conflict(workspace, asked),
+            Payload::FinanceRepaid(repaid) => lending::early_repayment_error(workspace, &repaid.finance),
             _ => Ok(lending::unread_terms_error(workspace, payload)),
         }
     }

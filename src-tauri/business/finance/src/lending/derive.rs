@@ -70,6 +70,9 @@ impl DerivationHooks for Lending {
         }
         if let View::Finance(finance) = view {
             derivation.or_mark(finance_tasks::add(derivation, finance))?;
+            if let Some(balance) = &figures.balance {
+                finance_tasks::note_balance(derivation, finance, balance)?;
+            }
         }
         let Some((_, borrower)) = obligors.first() else {
             return Ok(());

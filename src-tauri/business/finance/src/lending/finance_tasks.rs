@@ -1,11 +1,16 @@
-//! Tells a lender what stands against the goods that it finances, and a seller what its lenders cannot read.
+//! Tells a lender what stands against the goods that it finances, a seller what its lenders cannot read, and both
+//! what a closed financing leaves to pay.
 
 use super::sharing::{Sharing, open_lenders};
-use base::convert::parse_subject;
+use super::types::FinanceBalance;
+use base::convert::{parse_party, parse_subject};
 use base::error::Result;
 use goods::concerns::Finder;
+use print::values;
 use systems::State;
+use systems::credit::view::FinanceStage;
 use systems::shared::goods::PartyRef;
+use systems::shared::money::Money;
 use systems::view::FinanceView;
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::system::HomeColumn;
@@ -46,6 +51,37 @@ pub(super) fn add(derivation: &Derivation<'_>, view: &FinanceView) -> Result<()>
         if invoice.is_some_and(|invoice| !invoice.settled && !derivation.is_past(invoice.due)) {
             derivation.add_task(HomeColumn::Now, home_entry("finance-lapsed", None, None, &[]));
         }
+    }
+    Ok(())
+}
+
+/// Names the balance that a closed financing leaves the seller. No record says that it was paid out, so the note ends
+/// when the financing is dormant.
+pub(super) fn note_balance(derivation: &Derivation<'_>, view: &FinanceView, balance: &FinanceBalance) -> Result<()> {
+    let us = derivation.workspace.party().to_string();
+    let due = balance
+        .to_seller
+        .filter(|due| *due > 0 && view.stage == FinanceStage::Repaid);
+    let (Some(amount), Some(offer)) = (due, view.offers.first()) else {
+        return Ok(());
+    };
+    let (code, other) = match (view.seller == us, offer.lender == us) {
+        (true, _) => ("finance-balance-due", &offer.lender),
+        (_, true) => ("finance-balance-owed", &view.seller),
+        _ => return Ok(()),
+    };
+    if let Some(other) = parse_party(other).filter(|_| !derivation.is_dormant()) {
+        let mut entry = entry_with_party(
+            code,
+            derivation.row,
+            None,
+            names::display_name(derivation.workspace, &other)?,
+        );
+        let currency = balance.currency.clone();
+        entry
+            .names
+            .insert("amount".to_owned(), values::money(&Money { amount, currency }));
+        derivation.add_task(HomeColumn::Watch, entry);
     }
     Ok(())
 }

@@ -45,8 +45,6 @@ const TIME_BITS: u32 = 42;
 const DAY_BITS: u32 = 20;
 /// Puts a rank before all that [`newest_first`] gives.
 const OPEN_FIRST: i64 = -(1 << (TIME_BITS + DAY_BITS));
-/// For how long Home points out two payments that look the same; both may be right.
-const REPEATED_DAYS: chrono::Days = chrono::Days::new(30);
 /// For how long after a pledged invoice is paid Home looks for the same money on the customer's account.
 const FORWARDED_DAYS: chrono::Days = chrono::Days::new(90);
 
@@ -161,7 +159,6 @@ impl Sale<'_> {
     fn relate_receipts<'l>(&self, lines: impl Iterator<Item = (&'l str, &'l PaymentLine)>) {
         let derivation = self.derivation;
         let buyer = self.buyer.as_str();
-        let mut seen = std::collections::BTreeMap::new();
         for (position, (currency, line)) in (0_i64..).zip(lines.filter(|(_, line)| line.confirmed)) {
             let transfer = &line.transfer;
             let day = line.transfer.day.parse::<NaiveDate>().unwrap_or_default();
@@ -181,17 +178,6 @@ impl Sale<'_> {
             }
             let Some(receipt) = &transfer.receipt else { continue };
             derivation.relate_ranked(RECEIPT_PART, receipt, 0, Some(line.record.clone()));
-            // Two computers that were apart could not warn of each other's entry.
-            let earlier = seen.insert((currency, line.amount, day, is_new_money), receipt);
-            if is_new_money
-                && earlier.is_some_and(|earlier| earlier != receipt)
-                && !derivation.is_day_past(day.checked_add_days(REPEATED_DAYS).unwrap_or(day))
-            {
-                derivation.add_task(
-                    HomeColumn::Watch,
-                    self.reminder("payment-repeated", None, &money(line.amount, currency)),
-                );
-            }
         }
     }
 
@@ -240,6 +226,10 @@ impl Sale<'_> {
         let Some(balance) = balance else { return };
         if sheet.order.is_empty() && !sheet.void {
             derivation.relate_ranked(SOLD_IN, &format!("{buyer}\n{currency}"), 0, None);
+        }
+        if sheet.standing == InvoiceStatus::Disputed && balance.open > 0 {
+            let entry = self.reminder("invoice-disputed", None, &money(balance.open, currency));
+            derivation.add_task(HomeColumn::Now, entry);
         }
         if sheet.lender.is_some() && balance.open > 0 {
             derivation.relate(PLEDGED_AGAINST, buyer);

@@ -270,7 +270,7 @@ fn agreed_order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
     pending
 }
 
-/// The pending actions on an invoice. A disputed invoice has none: the parties must settle it between them.
+/// The pending actions on an invoice. A dispute calls for no particular record, so billing and payables remind of it.
 pub(crate) fn invoice_pending_actions(view: &InvoiceView) -> Vec<PendingAction> {
     let payee = view.lender.as_ref().unwrap_or(&view.seller);
     let (Ok(seller), Ok(payee)) = (view.seller.parse::<Party>(), payee.parse::<Party>()) else {

@@ -49,7 +49,11 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         Payload::QuotationIssued(record) => Ok(Vec::from_iter(past_delivery_warning(workspace, record.delivery.by))),
         Payload::Ordered(record) => preview_order(workspace, us, record, private),
         Payload::OrderAccepted(record) => preview_acceptance(workspace, &record.order),
-        Payload::Invoiced(record) => preview_further_invoice(workspace, record),
+        Payload::Invoiced(record) => {
+            let mut effects = preview_further_invoice(workspace, record)?;
+            effects.extend(fapiao_notice(workspace, record)?);
+            Ok(effects)
+        }
         Payload::InvoiceAnswered(record) if record.owed => preview_invoice_acknowledgement(workspace, record),
         Payload::ReturnClosed(record) if record.refund.0 > 0 => preview_refund(workspace, us, record),
         _ => Ok(Vec::new()),
@@ -111,6 +115,20 @@ fn preview_further_invoice(workspace: &Workspace, record: &Invoiced) -> Result<V
     }
     let effect = effect_message("consequence.invoiced-before", []).with_value("numbers", numbers.join(", "));
     Ok(Vec::from_iter((!numbers.is_empty()).then_some(effect)))
+}
+
+/// Within China only a fapiao from the tax authority's system counts as a tax invoice.
+fn fapiao_notice(workspace: &Workspace, record: &Invoiced) -> Result<Option<SigningEffect>> {
+    let orderer = record.order.as_ref().and_then(Subject::owner).map(PartyRef::Party);
+    let Some(buyer) = record.buyer.clone().or(orderer).filter(|_| record.opening.is_none()) else {
+        return Ok(None);
+    };
+    for side in [PartyRef::Party(workspace.party()), buyer] {
+        if names::row(workspace, &names::subject_of(&side))?.country.as_deref() != Some("CN") {
+            return Ok(None);
+        }
+    }
+    Ok(Some(effect_message("consequence.fapiao", [])))
 }
 
 fn preview_invoice_acknowledgement(workspace: &Workspace, record: &InvoiceAnswered) -> Result<Vec<SigningEffect>> {

@@ -323,7 +323,15 @@ impl Account<'_> {
         }
         let due = days::parse_day(&payable.due, "due")?;
         match invoice.document().and_then(|document| document.standing) {
-            Some(InvoiceStatus::Disputed) => return Ok(()),
+            // A credit note answers the dispute, and we may accept the rest.
+            Some(InvoiceStatus::Disputed) if invoice.credited() > 0 => {
+                derivation.add_task(HomeColumn::Now, reminder("supplier-invoice-credited")?);
+                return Ok(());
+            }
+            Some(InvoiceStatus::Disputed) => {
+                derivation.add_task(HomeColumn::Waiting, reminder("supplier-invoice-disputed")?);
+                return Ok(());
+            }
             // Home asks for the answer or the first payment already.
             Some(InvoiceStatus::Open | InvoiceStatus::Owed) if !derivation.is_day_past(due) => return Ok(()),
             _ => {}
@@ -404,6 +412,11 @@ impl Account<'_> {
         self.add_lines(&advance.id, &advance.number, &deposit.lines)?;
         if sources.awaits_goods && deposit.uninvoiced > 0 && advance.most > 0 {
             self.offer_for_payment(&advance.payable_item());
+        }
+        // The supplier ships only once it has this money.
+        if is_purchase && advance.open > 0 && !self.derivation.is_dormant() {
+            let entry = self.reminder("supplier-deposit-due", "", advance.open, &advance.currency)?;
+            self.derivation.add_task(HomeColumn::Now, entry);
         }
         if is_purchase && advance.free < 0 {
             let entry = self.reminder("money-used-twice", "", advance.free, &advance.currency)?;

@@ -190,6 +190,15 @@ impl Pricing {
 }
 
 impl Calculation {
+    /// The highest rate above zero.
+    pub(crate) fn charged_vat(&self) -> Option<super::Vat> {
+        let highest = self.taxes.last().filter(|group| group.rate.0 > 0)?;
+        Some(super::Vat {
+            rate: highest.rate,
+            included: self.vat_included,
+        })
+    }
+
     /// Apportions the discount and the tax, and adds up. `rounded` may move the tax of a rate.
     pub(super) fn settle(mut self, rounded: impl Fn(Bps, i64) -> i64) -> Result<Self> {
         let amounts: Vec<i64> = self.lines.iter().map(|line| line.amount).collect();

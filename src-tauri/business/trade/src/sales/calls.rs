@@ -137,7 +137,7 @@ calls!(
     /// The amounts of a quotation or order that is being written; none without prices.
     fn order_amounts(
         workspace: &Workspace,
-        /// Only its purpose, lines, currency, freight, discount, fees and VAT are read.
+        /// Without `vat`, its customer and delivery decide whether domestic VAT is added.
         input: Box<OrderInput>,
     ) -> Result<Option<Calculation>> {
         super::order::preview(workspace, &input)

@@ -3,7 +3,8 @@
 use super::query::{MAX_LINES, TERMS_FIELD};
 use super::terms::{check_order_terms, out_of_bounds};
 use super::types::{Instalment, LineProduct, MAX_AMOUNT, OrderInput, OrderPurpose, OrderTerms};
-use crate::pricing::{Calculation, CommercialLine, LineDetails, Pricing};
+use crate::billing::vat::facts::domestic_vat;
+use crate::pricing::{Calculation, CommercialLine, LineDetails, Pricing, Vat};
 use crate::series::{self, types::SeriesKind};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
@@ -36,7 +37,7 @@ pub fn order_changes(workspace: &Workspace, input: OrderInput) -> Result<Vec<Cha
     let order = order.transpose()?;
     let (commercial, mut changes) = lines_and_products(workspace, &input)?;
     let mut lines = ledger_lines(&commercial)?;
-    let priced = calculate(&input, commercial.clone())?;
+    let priced = calculate(workspace, &input, commercial.clone())?;
     if let (Some(priced), Some(order)) = (&priced, &order)
         && is_weighed_by_value(workspace, order)?
     {
@@ -136,7 +137,7 @@ pub(crate) fn lines_and_products(
 
 /// The commercial lines of an input and their amounts, for a form that is being filled in.
 pub(super) fn preview(workspace: &Workspace, input: &OrderInput) -> Result<Option<Calculation>> {
-    calculate(input, lines_and_products(workspace, input)?.0)
+    calculate(workspace, input, lines_and_products(workspace, input)?.0)
 }
 
 /// One line for each product, with the sum of its quantities.
@@ -168,7 +169,7 @@ fn ledger_lines(commercial: &[CommercialLine]) -> Result<Vec<Line>> {
 }
 
 /// The amounts of an input; `None` if it says nothing about prices.
-fn calculate(input: &OrderInput, lines: Vec<CommercialLine>) -> Result<Option<Calculation>> {
+fn calculate(workspace: &Workspace, input: &OrderInput, lines: Vec<CommercialLine>) -> Result<Option<Calculation>> {
     let freight = input.freight.unwrap_or_default();
     let fees = input.fees.clone().unwrap_or_default();
     let is_priced = |line: &CommercialLine| {
@@ -188,8 +189,24 @@ fn calculate(input: &OrderInput, lines: Vec<CommercialLine>) -> Result<Option<Ca
     let currency = input.currency.as_deref().ok_or_else(|| missing("currency"))?;
     let mut pricing = Pricing::plain(currency, lines, freight);
     pricing.fees = fees.into_iter().chain(pricing.fees).collect();
-    (pricing.discount, pricing.vat) = (input.discount, input.vat);
+    (pricing.discount, pricing.vat) = (input.discount, vat_of(workspace, input)?);
     pricing.calculate().map(Some)
+}
+
+/// The VAT as entered, or else as the invoice of our domestic sale would add it.
+fn vat_of(workspace: &Workspace, input: &OrderInput) -> Result<Option<Vat>> {
+    let sells = matches!(input.purpose, OrderPurpose::Sale | OrderPurpose::Quotation);
+    let is_stated = input.vat.is_some() || input.lines.iter().any(|line| line.vat_rate.is_some());
+    let Some(delivery) = input.delivery.as_ref().filter(|_| sells && !is_stated) else {
+        return Ok(input.vat);
+    };
+    let buyer = match &input.order {
+        Some(order) => Some(load_order(workspace, order)?.buyer),
+        None => input.party.clone(),
+    };
+    buyer.map_or(Ok(None), |buyer| {
+        domestic_vat(workspace, &buyer, delivery, input.terms.as_ref())
+    })
 }
 
 /// Whether the order's contract values a shortage by the lines' shares, which new lines must then carry.

@@ -46,6 +46,8 @@ pub struct Outstanding {
     pub is_purchase: bool,
     /// To ship or to receive, for each line; empty unless the order awaits goods.
     pub lines: Vec<Quantity>,
+    /// All goods have left, so `lines` are those that the buyer misses or has rejected.
+    is_shortfall: bool,
     /// Of a sale, if anything.
     pub uninvoiced: Option<Money>,
     /// This computer lacks an amount, so `uninvoiced` is unknown.
@@ -75,10 +77,9 @@ pub(crate) fn awaiting_departure(workspace: &Workspace, view: &OrderView, shippe
 }
 
 /// For each line, what is left to pack and what awaits its departure. A closed order has only the latter.
-fn left_to_ship(workspace: &Workspace, view: &OrderView) -> Result<Vec<Quantity>> {
-    let shipped = shipped_of(workspace, view)?;
+fn left_to_ship(workspace: &Workspace, view: &OrderView, shipped: &Shipped) -> Result<Vec<Quantity>> {
     let mut left = Vec::new();
-    for (line, waiting) in shipped.lines.iter().zip(awaiting_departure(workspace, view, &shipped)?) {
+    for (line, waiting) in shipped.lines.iter().zip(awaiting_departure(workspace, view, shipped)?) {
         let unit = line.open.unit;
         let to_pack = if view.closed { 0 } else { line.open.millionths_in(unit) };
         left.push(Quantity::from_millionths(to_pack.saturating_add(waiting), unit));
@@ -95,13 +96,18 @@ fn is_due_soon(derivation: &Derivation<'_>, view: &OrderView) -> bool {
 }
 
 /// An order without any shipment is on Home already, as an answer that we owe.
-fn remind_of_rest(derivation: &Derivation<'_>, view: &OrderView) {
+fn remind_of_rest(derivation: &Derivation<'_>, view: &OrderView, is_shortfall: bool) {
     if !view.shipments.is_empty() {
         let row = derivation.row;
         let buyer = row.other.clone().unwrap_or_default();
+        let code = if is_shortfall {
+            "order-not-accepted"
+        } else {
+            "order-to-ship"
+        };
         derivation.add_task(
             HomeColumn::Now,
-            entry_with_party("order-to-ship", row, Some(view.by.clone()), buyer),
+            entry_with_party(code, row, Some(view.by.clone()), buyer),
         );
     }
 }
@@ -169,7 +175,9 @@ impl Outstanding {
         let mut left = Self::default();
         // A shipment without a packing list has no quantities, but delivers the order.
         if view.stage == OrderStage::Agreed && !view.complete && row.status != "delivered" {
-            left.lines = left_to_ship(workspace, view)?;
+            let shipped = shipped_of(workspace, view)?;
+            left.lines = left_to_ship(workspace, view, &shipped)?;
+            left.is_shortfall = shipped.is_whole() && view.shipments.iter().all(|shipment| shipment.counted);
         }
         if matches!(view.stage, OrderStage::Agreed | OrderStage::Cancelled) {
             let balance = balance.filter(|balance| balance.is_incomplete.is_none());
@@ -205,7 +213,7 @@ impl Outstanding {
                 derivation.relate_ranked(ORDER_KIND, DUE_TO_SHIP, 0, None);
             }
             if !self.is_purchase {
-                remind_of_rest(derivation, view);
+                remind_of_rest(derivation, view, self.is_shortfall);
             }
         }
         if self.uninvoiced.is_some() {

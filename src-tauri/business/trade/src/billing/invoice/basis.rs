@@ -178,8 +178,7 @@ impl Basis {
             quantity_of(&now, &line.product).saturating_add(quantity_of(&self.invoiced, &line.product))
                 >= millionths(&line.ordered)
         });
-        let has_left =
-            self.book.view.closed || lines().all(|line| millionths(&line.shipped) >= millionths(&line.ordered));
+        let has_left = self.book.view.closed || self.shipped.is_whole();
         let others_invoiced = self
             .all_shipments()
             .all(|shipment| self.shipments.contains(shipment) || !self.awaits_invoice(shipment));

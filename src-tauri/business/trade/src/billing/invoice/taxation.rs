@@ -4,23 +4,17 @@
 use super::basis::Basis;
 use super::{Occasion, Request};
 use crate::billing::types::BillingDraft;
-use crate::billing::vat::case::{Route, is_in_vat_area};
+use crate::billing::vat::facts::{Carriage, Facts};
 use crate::billing::vat::memory::{Choice, last_choice};
 use crate::billing::vat::national::{e_invoice_notice, standard_rate};
 use crate::billing::vat::types::{Supply, VatCase, VatDraft, VatTreatment};
 use crate::billing::{check_text, day_or_today, vat};
-use crate::papers::consignment::letterhead;
-use crate::pricing::{Calculation, Vat};
+use crate::pricing::Vat;
 use base::error::{ErrorCode, Result};
-use formats::countries::find_in_text;
-use formats::gazetteer::{is_same_place, known_country, main_code};
-use formats::incoterms::{is_by_sea, names_origin};
-use print::letterhead::Letterhead;
-use std::collections::BTreeSet;
-use systems::shared::goods::{PartyRef, Place};
+use systems::shared::goods::PartyRef;
 use systems::shared::money::Bps;
-use systems::shared::order_terms::Incoterm;
-use workspace::query::{days, names, shipments};
+use systems::view::ShipmentView;
+use workspace::query::{days, shipments};
 use workspace::reads::if_here;
 
 /// What a treatment does to the rates that the orders give.
@@ -50,147 +44,35 @@ pub(super) struct Taxation {
     is_remembered: bool,
 }
 
-/// What the proposal rests on.
-struct Facts {
-    sides: [PartyRef; 2],
-    seller: Letterhead,
-    buyer: Letterhead,
-    /// None for a service.
-    routes: Vec<Route>,
-}
-
-#[derive(Clone)]
-struct Destination {
-    country: String,
-    code: Option<String>,
-}
-
-impl Destination {
-    fn at(place: &Place) -> Option<Self> {
-        Some(Self {
-            country: known_country(place)?,
-            code: main_code(place).map(str::to_owned),
-        })
-    }
-}
-
-impl Facts {
-    /// `None` for a seller outside the EU.
-    fn read(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef) -> Result<Option<Self>> {
-        let us = PartyRef::Party(request.workspace.party());
-        let seller = letterhead(request.workspace, &us, None)?;
-        if !is_in_vat_area(&seller.country) {
-            return Ok(None);
-        }
-        let mut facts = Self {
-            seller,
-            buyer: letterhead(request.workspace, &names::survivor(request.workspace, buyer)?, None)?,
-            sides: [us, buyer.clone()],
-            routes: Vec::new(),
-        };
-        for basis in orders {
-            facts.add_routes(request, basis)?;
-        }
-        let kept_lines = request.carried_over().map_or(0, |kept| kept.lines.len());
-        if let Some(shipment) = request.orderless.as_ref().filter(|_| orders.is_empty()) {
-            let legs = &shipment.view.legs;
-            let from = legs.first().and_then(|leg| known_country(&leg.from));
-            let route = facts.route(from, legs.last().and_then(|leg| Destination::at(&leg.to)));
-            facts.routes.push(route);
-        } else if orders.is_empty() && request.input.lines.as_ref().map_or(kept_lines, Vec::len) > 0 {
-            let route = facts.route(None, None);
-            facts.routes.push(route);
-        }
-        Ok(Some(facts))
-    }
-
-    /// Unless more is stated, goods go from the seller to the customer.
-    fn route(&self, from: Option<String>, to: Option<Destination>) -> Route {
-        Route {
-            from: from.or_else(|| Some(self.seller.country.clone())),
-            to_code: to.as_ref().and_then(|to| to.code.clone()),
-            to: to.map_or_else(|| self.buyer.country.clone(), |to| to.country),
-            is_duty_paid: false,
-        }
-    }
-
-    /// Goods start where their shipment does, or else at the Incoterm's place of handover. They go where their shipment
-    /// ends, or else to the delivery address, the Incoterm's destination or the customer.
-    fn add_routes(&mut self, request: &Request<'_>, basis: &Basis) -> Result<()> {
-        let delivery = basis.book.view.delivery.as_ref();
-        let handover = delivery.filter(|terms| names_origin(terms.incoterm));
-        let carried = delivery.filter(|_| handover.is_none());
-        let named = carried.and_then(|terms| Destination::at(&terms.place));
-        let addressed = basis.terms.ship_to.as_ref().and_then(|to| find_in_text(&to.address));
-        let agreed = addressed
-            .filter(|country| named.as_ref().is_none_or(|named| named.country != *country))
-            .map(|country| Destination {
-                country: country.to_owned(),
-                code: None,
-            })
-            .or(named);
-        // What a customer at home takes out of the EU itself is not our export (Article 146(1)(b)).
-        let is_collected_at_home = handover.is_some() && self.buyer.country == self.seller.country;
-        let mut all_legs = Vec::new();
+/// `None` for a seller outside the EU.
+fn read_facts(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef) -> Result<Option<Facts>> {
+    let Some(mut facts) = Facts::of_sale_to(request.workspace, buyer)? else {
+        return Ok(None);
+    };
+    let carriage = |view: &ShipmentView| Carriage {
+        from: view.legs.first().map(|leg| leg.from.clone()),
+        to: view.legs.last().map(|leg| leg.to.clone()),
+    };
+    for basis in orders {
+        let mut carriages = Vec::new();
         for shipment in &basis.shipments {
             let view = if_here(shipments::shipment_view(&request.pending, shipment))?;
-            all_legs.push(view.map(|view| view.legs).unwrap_or_default());
+            carriages.push(view.map(|view| carriage(&view)).unwrap_or_default());
         }
-        if all_legs.is_empty() {
-            all_legs.push(Vec::new());
+        if carriages.is_empty() {
+            carriages.push(Carriage::default());
         }
-        for legs in all_legs {
-            // The buyer's carrier takes the goods on from the place of handover.
-            let last = legs
-                .last()
-                .filter(|leg| handover.is_none_or(|terms| !is_same_place(&terms.place, &leg.to)));
-            let to = last.and_then(|leg| Destination::at(&leg.to)).or_else(|| agreed.clone());
-            let shipped_from = legs.first().and_then(|leg| known_country(&leg.from));
-            let from = shipped_from.or_else(|| known_country(&handover?.place));
-            let starts_outside = from.as_deref().is_some_and(|from| !is_in_vat_area(from));
-            let is_start_stated = from.is_some();
-            let to = to.filter(|to| starts_outside || !is_collected_at_home || is_in_vat_area(&to.country));
-            let mut route = self.route(from, to);
-            route.is_duty_paid = carried.is_some_and(|terms| terms.incoterm == Incoterm::DDP);
-            // Goods that a vessel brings to a port of the EU seldom come from the seller.
-            if !is_start_stated && carried.is_some_and(|terms| is_by_sea(terms.incoterm)) && is_in_vat_area(&route.to) {
-                route.from = None;
-            }
-            self.routes.push(route);
-        }
-        Ok(())
-    }
-
-    /// The case, with the routes to ask about if it gives no proposal.
-    fn case(&self) -> (VatCase, Option<String>) {
-        let first = VatCase::of(&self.seller, &self.buyer, self.routes.first());
-        let is_same = |route: &Route| VatCase::of(&self.seller, &self.buyer, Some(route)) == first;
-        let keys: BTreeSet<String> = self.routes.iter().map(Route::key).collect();
-        let routes = Some(Vec::from_iter(keys).join(", "));
-        match first {
-            _ if !self.routes.iter().all(is_same) => (VatCase::Mixed, routes),
-            Some(case) => (case, None),
-            None => (VatCase::Abroad, routes),
+        for carriage in &carriages {
+            facts.add_route(basis.book.view.delivery.as_ref(), Some(&basis.terms), carriage);
         }
     }
-
-    /// An invoice that may not add VAT awaits the customer's number, and prints its exemption once that is known.
-    fn proposal(&self, case: VatCase, may_add_vat: bool) -> VatTreatment {
-        match case {
-            VatCase::NoVatNumber if !may_add_vat && self.routes.is_empty() => VatTreatment::ReverseCharge,
-            VatCase::NoVatNumber if !may_add_vat => VatTreatment::IntraCommunity,
-            case => case.treatment(),
-        }
+    let kept_lines = request.carried_over().map_or(0, |kept| kept.lines.len());
+    if let Some(shipment) = request.orderless.as_ref().filter(|_| orders.is_empty()) {
+        facts.add_route(None, None, &carriage(&shipment.view));
+    } else if orders.is_empty() && request.input.lines.as_ref().map_or(kept_lines, Vec::len) > 0 {
+        facts.add_route(None, None, &Carriage::default());
     }
-}
-
-/// The highest rate above zero.
-fn charged_in(calculation: &Calculation) -> Option<Vat> {
-    let highest = calculation.taxes.last().filter(|group| group.rate.0 > 0)?;
-    Some(Vat {
-        rate: highest.rate,
-        included: calculation.vat_included,
-    })
+    Ok(Some(facts))
 }
 
 /// The VAT that the invoice charges before a treatment changes it.
@@ -199,11 +81,15 @@ fn charged_vat(request: &Request<'_>, orders: &[Basis]) -> Option<Vat> {
         return Some(entered).filter(|vat| vat.rate.0 > 0);
     }
     if orders.is_empty() {
-        return charged_in(&request.carried_over()?.calculation());
+        return request.carried_over()?.calculation().charged_vat();
     }
-    orders
-        .iter()
-        .find_map(|basis| charged_in(basis.former.as_ref().map_or(&basis.agreed, |part| &part.calculation)))
+    orders.iter().find_map(|basis| {
+        basis
+            .former
+            .as_ref()
+            .map_or(&basis.agreed, |part| &part.calculation)
+            .charged_vat()
+    })
 }
 
 /// An empty text takes back what would be kept.
@@ -238,7 +124,7 @@ impl Taxation {
     pub(super) fn decide(request: &Request<'_>, orders: &[Basis], buyer: &PartyRef) -> Result<Option<Self>> {
         let input = request.input;
         let is_opening = request.carried_over().is_some_and(|kept| kept.opening);
-        let facts = Facts::read(request, orders, buyer)?.filter(|_| !is_opening);
+        let facts = read_facts(request, orders, buyer)?.filter(|_| !is_opening);
         vat::check_input(input, facts.is_some())?;
         let Some(facts) = facts else { return Ok(None) };
         let (case, route) = facts.case();
@@ -265,7 +151,7 @@ impl Taxation {
         let known = known.filter(|known| known.treatment == treatment);
         let dated = input.day.as_deref().or_else(|| Some(replaced?.day.as_str()));
         let rated_on = day.unwrap_or(day_or_today(request.workspace, dated)?).to_string();
-        let stated = charged.or_else(|| orders.iter().find_map(|basis| charged_in(&basis.agreed)));
+        let stated = charged.or_else(|| orders.iter().find_map(|basis| basis.agreed.charged_vat()));
         let rate = stated
             .map(|vat| vat.rate)
             .or_else(|| known.as_ref()?.rate)

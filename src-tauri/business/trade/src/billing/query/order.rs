@@ -11,7 +11,7 @@ use crate::billing::lines::same_line;
 use crate::billing::roles::{FINANCING_ASKED, REPLACES};
 use crate::billing::types::{BilledPart, BillingPage, InvoiceSheet, InvoiceSplit, OrderBalance};
 use crate::packing::query::{orders_of, shipped_of};
-use crate::pricing::{Calculation, Part, apportion};
+use crate::pricing::{Calculation, Part, Pricing, apportion};
 use crate::sales::outstanding::awaiting_departure;
 use crate::sales::query::{calculation_of, prices_and_terms, scheduled_payments};
 use crate::sales::types::PaymentTrigger;
@@ -149,6 +149,25 @@ fn has_other_prices(book: &OrderBook, agreed: &Calculation, parts: &[(i64, Bille
         .any(|(_, part)| part.repriced || (has_all_lines && is_outdated(&part.calculation)))
 }
 
+/// An order that states no VAT will have its rest invoiced with that of its earlier invoices.
+fn with_vat_of_invoices(agreed: Calculation, parts: &[(i64, BilledPart)]) -> Result<Calculation> {
+    let vat = parts.iter().rev().find_map(|(_, part)| part.calculation.charged_vat());
+    if vat.is_none() || !agreed.taxes.is_empty() {
+        return Ok(agreed);
+    }
+    Pricing {
+        vat,
+        ..agreed.to_pricing()
+    }
+    .calculate()
+}
+
+/// Whether all that was ordered has left and is counted, so that the buyer's counts say what may be invoiced.
+fn is_counted_in_full(workspace: &Workspace, view: &OrderView) -> Result<bool> {
+    let is_counted = !view.shipments.is_empty() && view.shipments.iter().all(|shipment| shipment.counted);
+    Ok(is_counted && shipped_of(workspace, view)?.is_whole())
+}
+
 /// What final credit notes have taken off the invoiced value.
 fn forgone_value(book: &OrderBook) -> i64 {
     let mut value: i64 = book.forgone.iter().map(BilledPart::total).sum();
@@ -170,7 +189,7 @@ fn value_to_invoice(
     if is_received_purchase(&book.view) {
         return Ok(final_rest(workspace, book, &agreed()?)?.total);
     }
-    if has_ended(&book.view) {
+    if has_ended(&book.view) || (unbilled > 0 && is_counted_in_full(workspace, &book.view)?) {
         let rest = final_rest(workspace, book, &agreed()?)?;
         let amount_only = book.invoices.iter().filter(|sheet| sheet.billed.is_none());
         let billed: i64 = amount_only.map(|sheet| invoiced_by(sheet, book.subject.as_str())).sum();
@@ -210,13 +229,14 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
     let invoiced = invoiced + book.invoiced_before.as_ref().map_or(0, BilledPart::total);
     let forgone = forgone_value(book);
     let agreed = || calculation_of(&book.view, &prices, &terms);
+    let as_invoiced = || with_vat_of_invoices(agreed()?, &parts);
     let total = if !parts.is_empty() && has_other_prices(book, &agreed()?, &parts) {
-        invoiced + forgone + value_left(&agreed()?, &parts)?
+        invoiced + forgone + value_left(&as_invoiced()?, &parts)?
     } else {
         total
     };
     let has_ended = has_ended(&book.view);
-    let uninvoiced = value_to_invoice(pending.workspace, book, agreed, total - invoiced - forgone)?;
+    let uninvoiced = value_to_invoice(pending.workspace, book, as_invoiced, total - invoiced - forgone)?;
     let mut paid = 0_i64;
     let mut owed = uninvoiced.max(0);
     // The deposit is due first, so the first money that comes for the order is the deposit.

@@ -1,6 +1,7 @@
 //! Says what an EU seller's invoice states for VAT, and what it lacks (Directive 2006/112/EC, Article 226).
 
 pub(crate) mod case;
+pub(crate) mod facts;
 pub(super) mod memory;
 pub(crate) mod national;
 pub mod types;

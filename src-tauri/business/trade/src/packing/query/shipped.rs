@@ -14,6 +14,14 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
+impl Shipped {
+    /// Whether all that was ordered has been packed, whatever became of it.
+    pub(crate) fn is_whole(&self) -> bool {
+        let millionths = |quantity: &Quantity| quantity.millionths_in(quantity.unit);
+        (self.lines.iter()).all(|line| millionths(&line.shipped) >= millionths(&line.ordered))
+    }
+}
+
 /// How much of an order has been packed, by line and by shipment, unconfirmed records included.
 pub fn shipped(workspace: &Workspace, order: &Subject) -> Result<Shipped> {
     match PendingView::new(workspace).view_with_pending_deals(order)? {

@@ -20,15 +20,22 @@ import type { OrderFormState } from "./useOrderForm";
 const TYPING_PAUSE_MS = 200;
 /** The fields on which the total depends. */
 const PRICE_FIELDS = /^(lines|discount|fees|vat|freight|currency)\b/;
+/** The further fields on which VAT depends, unless it is entered. */
+const VAT_FIELDS = /^(party|delivery|terms\.ship_to)\b/;
 
-/** The amounts, while every figure can be read. */
+/** The amounts, while every figure can be read and they are more than the sum of the lines, as with domestic VAT. */
 function useAmounts({ input, problems }: OrderFormState["assembled"]) {
-  const { purpose, lines, currency, freight, discount, fees, vat } = input;
-  const isReadable = hasCharges(input) && !problems.some(({ field }) => PRICE_FIELDS.test(field ?? ""));
-  const typed = isReadable ? JSON.stringify({ purpose, lines, currency, freight, discount, fees, vat }) : "null";
+  const { purpose, order, party, lines, currency, freight, discount, fees, vat } = input;
+  const hasProblem = (fields: RegExp) => problems.some(({ field }) => fields.test(field ?? ""));
+  const mayAddVat = (purpose === "sale" || purpose === "quotation") && !hasProblem(VAT_FIELDS);
+  const sale = mayAddVat && { order, party, delivery: input.delivery, terms: { ship_to: input.terms?.ship_to } };
+  const isReadable = (hasCharges(input) || mayAddVat) && !hasProblem(PRICE_FIELDS);
+  const prices = { purpose, lines, currency, freight, discount, fees, vat };
+  const typed = isReadable ? JSON.stringify({ ...prices, ...sale }) : "null";
   const settled: OrderInput = JSON.parse(useDebouncedValue(typed, TYPING_PAUSE_MS)[0]);
   const query = useCall({ call: "order-amounts", input: settled }, { enabled: settled !== null, keepPrevious: true });
-  return isReadable ? { amounts: query.data, error: query.error } : {};
+  const isShown = isReadable && (hasCharges(input) || Boolean(query.data?.taxes.length));
+  return isShown ? { amounts: query.data, error: query.error } : {};
 }
 
 function Charges({ form: { values, problems, set, context } }: { form: OrderFormState }) {
