@@ -265,6 +265,70 @@ fn files_of_a_declaration_are_read_back_alike() {
 }
 
 #[test]
+fn goods_under_cbam_and_eudr_need_their_codes() {
+    let border = Border::as_role("buyer");
+    let mut draft = danish_draft(&border, "eu-h1");
+    for (line, tariff) in [(0, "7318158890"), (1, "9403601000")] {
+        draft["body"]["declaration"]["lines"][line]["tariff"] = json!(tariff);
+    }
+    let mut enter = |entries: Value| {
+        let form = draft["private"]["import_form"].as_object_mut().unwrap();
+        form.extend(entries.as_object().unwrap().clone());
+        problems(&border.typed_data(&draft)["elements"])
+    };
+    assert_eq!(
+        enter(json!({})),
+        ["cbam_code format.missing", "eudr_code format.missing"]
+    );
+    assert_eq!(
+        enter(json!({ "cbam_code": "Y128", "eudr_code": "C716" })),
+        ["cbam_account format.missing", "eudr_reference format.missing"]
+    );
+    assert_eq!(
+        enter(json!({ "cbam_code": "Y137", "eudr_reference": "27DEA1B2C3" })),
+        [""; 0]
+    );
+    let filing = border.file(&draft);
+    for format in ["wco", "dms"] {
+        let xml = border.content(xml_call(&filing, format));
+        let text = String::from_utf8_lossy(&xml);
+        let counts = [">137<", ">Y137<", ">27DEA1B2C3<"].map(|part| text.matches(part).count());
+        assert_eq!([counts[0] + counts[1], counts[2]], [1, 1], "{text}");
+        let gaps = read_declaration(&xml).1;
+        assert!(
+            !gaps.iter().any(|gap| gap.contains("cbam") || gap.contains("eudr")),
+            "{gaps:?}"
+        );
+    }
+}
+
+#[test]
+fn a_declarant_is_established_in_the_eu() {
+    let border = Border::as_role("manufacturer");
+    let mut draft = border.completed("eu-h1");
+    let proposed = draft["private"]["import_form"]["declarant_name"].clone();
+    draft["private"]["import_form"]["declarant_country"] = json!("CN");
+    let found = problems(&border.typed_data(&draft)["elements"]);
+    let is_refused = found.contains(&"declarant_country filings.declarant-abroad".to_owned());
+    assert_eq!((proposed, is_refused), (Value::Null, true));
+}
+
+#[test]
+fn the_brokers_sheet_has_quantities_and_currencies() {
+    let border = Border::as_role("buyer");
+    let filing = border.file(&border.completed("eu-h1"));
+    let file = border.content(json!({ "call": "filing-file", "filing": filing, "format": "sheet", "language": "en" }));
+    let table = formats::table::read(&file, &formats::table::ReadOptions::default()).unwrap();
+    let value = |label: &str| {
+        let mut rows = table.rows.iter().map(|(_, row)| row);
+        rows.find(|row| row.text(0).contains(label))
+            .map(|row| row.text(2).to_string())
+    };
+    assert!(value("Quantity").is_some());
+    assert!(value("Customs value").unwrap().ends_with(" EUR"));
+}
+
+#[test]
 fn complete_h7_has_no_gaps_and_is_read_back_as_h7() {
     let border = Border::as_role("buyer");
     let gaps = problems(&border.typed_data(&border.draft("eu-h7"))["elements"]);

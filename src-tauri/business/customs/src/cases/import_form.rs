@@ -32,7 +32,8 @@ const DECLARANT: &str = "declarant_name declarant_number declarant_address decla
 /// Entries that repeat for one exporter, for one importer, and for our firm.
 const OF_EXPORTER: &str = "exporter_postcode exporter_city exporter_country valuation_method valuation_indicators \
     addition_code deduction_code preference transaction_nature";
-const OF_IMPORTER: &str = "consignee_postcode consignee_city consignee_country requested_procedure previous_procedure";
+const OF_IMPORTER: &str = "consignee_postcode consignee_city consignee_country requested_procedure previous_procedure \
+    cbam_code cbam_account";
 const OF_FIRM: &str = "additional_type payment_method office presentation_office supervising_office location_type \
     location_qualifier location previous_document_type carrier_number freight_payment submitter";
 
@@ -131,13 +132,15 @@ fn common_delivery(cargo: &Cargo) -> Option<&Delivery> {
 fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
     let shipment = &cargo.shipment;
     let packs = rule_files::packs(workspace)?;
-    let us = party_details(
-        &PendingView::new(workspace),
-        &PartyRef::Party(workspace.party()),
-        BorderSide::Europe,
-    )?;
     let country = |who: &PartyRef| names::row(workspace, &names::subject_of(who)).map(|row| row.country);
     let is_member = |code: String| packs.eu.vat_rates.iter().any(|rate| rate.country == code);
+    let us = PartyRef::Party(workspace.party());
+    // Only a firm in the EU can declare there.
+    let declarant = if country(&us)?.is_some_and(is_member) {
+        party_details(&PendingView::new(workspace), &us, BorderSide::Europe)?
+    } else {
+        NamedParty::default()
+    };
     let entering = shipment
         .legs
         .iter()
@@ -155,9 +158,9 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
     let waybill = cargo.documents.waybill.as_ref();
     let text = |text: &str| Some(text.to_owned());
     let entries = [
-        ("declarant_name", us.name),
-        ("declarant_number", us.number),
-        ("declarant_address", us.address),
+        ("declarant_name", declarant.name),
+        ("declarant_number", declarant.number),
+        ("declarant_address", declarant.address),
         ("exporter_country", country(&shipment.consignor)?),
         ("consignee_country", country(&shipment.consignee)?),
         ("additional_type", text("A")),

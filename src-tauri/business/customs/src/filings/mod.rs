@@ -27,6 +27,9 @@ use serde_json::{Value, json};
 use types::{CustomsRules, CustomsRulesPart, DataElement, FilingData, FilingFormat};
 use workspace::open_ledger::Workspace;
 
+/// The elements in the currency of the invoice.
+const AMOUNTS: [&str; 4] = ["goods", "freight", "customs_value", "total"];
+
 /// Compares a declaration to the EU, typed or filed, with its data set and that of the entry summary declaration.
 pub(crate) fn data(workspace: &Workspace, typed: Option<&FilingInput>, filing: Option<&str>) -> Result<FilingData> {
     let declaration = match typed {
@@ -155,7 +158,12 @@ fn workbook(title: &str, columns: &[&str], rows: Vec<Vec<Cell>>, language: Langu
 }
 
 fn element_sheet(all: &[DataElement], language: Language) -> Result<Vec<u8>> {
+    let currency = all
+        .iter()
+        .find(|one| one.name == "currency")
+        .map_or("", |one| &one.value);
     let row = |one: &DataElement| {
+        let is_amount = !one.value.is_empty() && AMOUNTS.contains(&one.name.as_str());
         let basis = if one.compared {
             "filings.compared"
         } else {
@@ -164,7 +172,11 @@ fn element_sheet(all: &[DataElement], language: Language) -> Result<Vec<u8>> {
         let cells = [
             element_label(one, language),
             one.number.clone(),
-            one.value.clone(),
+            if is_amount {
+                format!("{} {currency}", one.value)
+            } else {
+                one.value.clone()
+            },
             one.problem
                 .as_ref()
                 .map(|problem| problem.message(language))

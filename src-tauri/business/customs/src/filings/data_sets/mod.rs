@@ -3,6 +3,7 @@
 //! The list of data elements ([`Declaration`]) is the common form. WCO XML is converted to and from it.
 
 pub mod elements;
+mod measures;
 pub mod receipts;
 pub(crate) mod review;
 pub(crate) mod wco;

@@ -1,12 +1,14 @@
 //! Compares a declaration with a data set: which elements it lacks, and which have a wrong form.
 
 use super::elements::{self, Column, Form, Row, Values};
+use super::measures::Measure;
 use super::wco::danish;
 use crate::checks::are_vague;
 use crate::filings::types::DataElement;
 use crate::messages::eu::Declaration;
 use crate::packs::Packs;
 use base::error::{ErrorCode, UserError};
+use formats::tax_numbers::{is_eu_member, vat_state};
 use systems::shared::codes::is_eori;
 use systems::shared::places::country_name;
 
@@ -20,7 +22,11 @@ pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -
     let mut found = Vec::new();
     for row in elements::FILED.iter().chain(elements::ENTERED).chain(elements::DERIVED) {
         let value = header.get(row.0);
-        let is_needed = is_needed(row.0, &header, column);
+        let is_needed = match Measure::with_element(row.0) {
+            Some(measure) if !items.iter().any(|item| measure.covers(item, &header)) => continue,
+            Some(measure) => measure.needs(row.0, &header),
+            None => is_needed(row.0, &header, column),
+        };
         let is_idle = matches!(row.0, "addition_code" | "deduction_code") && !is_needed && value.is_empty();
         let Some(mut element) = assess(row, column, value, is_needed).filter(|_| !is_idle) else {
             continue;
@@ -30,6 +36,9 @@ pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -
         }
         if row.0 == "representative_status" && represents_itself(&header) {
             element.problem = Some(ErrorCode::FilingsRepresentation.into());
+        }
+        if row.0 == "declarant_country" && element.problem.is_none() && is_declarant_abroad(&header) {
+            element.problem = Some(ErrorCode::FilingsDeclarantAbroad.with("value", value));
         }
         found.push(element);
     }
@@ -99,6 +108,12 @@ fn are_same(header: &Values, one: &str, other: &str) -> bool {
 
 fn is_importer_declarant(header: &Values) -> bool {
     are_same(header, "declarant_name", "consignee.name") || are_same(header, "declarant_number", "consignee.number")
+}
+
+/// A declarant is established in the customs territory (Union Customs Code, Article 170(2)), or in Northern Ireland.
+fn is_declarant_abroad(header: &Values) -> bool {
+    let country = header.get("declarant_country");
+    !country.is_empty() && !is_eu_member(vat_state(country)) && !header.get("declarant_number").starts_with("XI")
 }
 
 /// A direct representative declares in another's name, and an indirect one in its own.

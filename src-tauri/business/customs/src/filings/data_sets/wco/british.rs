@@ -5,6 +5,7 @@ use super::{
     amount, certificates, charges, equipment, group, leaf, list, mass, measured, packaging, product_identifiers, tree,
 };
 use crate::filings::data_sets::elements::Values;
+use crate::filings::data_sets::measures;
 use crate::messages::eu::{DataSet, Declaration};
 
 /// A document with a code such as `N705`.
@@ -87,6 +88,9 @@ fn write_item(number: usize, item: &Values, header: &Values) -> String {
     }
     for (code, id) in product_identifiers(item) {
         documents += &document("AdditionalDocument", code, id);
+    }
+    for (code, reference) in measures::documents(item, header) {
+        documents += &document("AdditionalDocument", code, reference);
     }
     if item.get("no_standard") == "true" {
         documents += &document("AdditionalDocument", "Y081", "");

@@ -5,6 +5,7 @@ use super::{
     amount, certificates, charges, equipment, group, leaf, list, packaging, product_identifiers, sequence, tree,
 };
 use crate::filings::data_sets::elements::Values;
+use crate::filings::data_sets::measures;
 use crate::messages::eu::{DataSet, Declaration};
 use formats::decimal::Decimal;
 
@@ -322,6 +323,16 @@ fn item(number: usize, item: &Values, header: &Values, is_h1: bool) -> String {
         .map(|(code, id)| coded(id, "TypeCode", code));
     // The schema demands an identifier even for the statement that there is none.
     let no_standard = only_if(item.get("no_standard") == "true", coded("n/a", "TypeCode", "Y081"));
+    let mut supporting = Vec::from_iter(documents.chain(identifiers));
+    let mut references = vec![no_standard];
+    for (code, id) in measures::documents(item, header) {
+        let list = if code.starts_with('Y') {
+            &mut references
+        } else {
+            &mut supporting
+        };
+        list.push(coded(if id.is_empty() { "n/a" } else { id }, "TypeCode", code));
+    }
     [
         amount("StatisticalValueAmount", "EUR", item.get("statistical_value")),
         commodity(item, header, is_h1),
@@ -330,8 +341,8 @@ fn item(number: usize, item: &Values, header: &Values, is_h1: bool) -> String {
         only_if(is_h1, sequence("Origin", origin)),
         packaging(number, header),
         tree(INDICATORS, header),
-        sequence("SupportingDocument", documents.chain(identifiers)),
-        sequence("AdditionalReference", [no_standard]),
+        sequence("SupportingDocument", supporting),
+        sequence("AdditionalReference", references),
     ]
     .concat()
 }

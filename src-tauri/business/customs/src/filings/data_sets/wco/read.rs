@@ -2,6 +2,7 @@
 
 use super::{CONSIGNMENT, DUTY, IDENTIFIERS, IMPORTER, INDICATORS, METHOD, OFFICES, PARTIES, Paths, TERMS, danish};
 use crate::filings::data_sets::elements::{QUALITY_CERTIFICATE, element};
+use crate::filings::data_sets::measures::Measure;
 use crate::messages::eu::{DataSet, Declaration, Element};
 use crate::messages::xml;
 use base::error::{Result, UserError};
@@ -272,7 +273,12 @@ fn read_item(node: &Node, header: &mut Collector) -> Vec<Element> {
                 header.put("certificate_type", json!(code));
                 certificates.push(id);
             }
-            None => {}
+            None => {
+                if let Some(measure) = Measure::with_code(&code) {
+                    header.put(measure.code, json!(code));
+                    header.put(measure.reference, json!(id));
+                }
+            }
         }
     }
     item.put("certificates", json!(certificates));
