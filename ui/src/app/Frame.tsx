@@ -18,15 +18,16 @@ import { LockedBanner } from "../shared/session/Unlock";
 import { SigningStrip } from "../shared/signing/signing";
 import { AdmissionBanner } from "./Admission";
 import { ClockBanner } from "./ClockBanner";
+import { ignoreSecondClicks } from "./doubleClick";
 import { LastNumbersBanner } from "./LastNumbers";
 import { LaterCountsDialog } from "./LaterCountsDialog";
 import { NavRail, useMainEntries } from "./NavRail";
 import { Palette } from "./Palette";
 import { ReadFailureBanner } from "./ReadFailure";
 import { RestoreNoticeBanner, ValidatorLossBanner } from "./RestoreNotice";
+import { Scanner } from "./Scanner";
 import { ShortcutsDialog } from "./ShortcutsDialog";
 import { StatusLine } from "./StatusLine";
-import { useScanner } from "./scanner";
 import { type Preferences, TopBar } from "./TopBar";
 import { UpdatingBanner } from "./Updating";
 
@@ -112,12 +113,13 @@ export function Frame(props: Preferences & { children: ReactNode }) {
     dismissSavedFiles();
   }, [page]);
   const lookUp = (text: string) => navigate(["scan"], { held: holdText(text) });
-  useScanner((text) => (busy ? setScannedCode(text) : lookUp(text)), !searching);
+  useEffect(ignoreSecondClicks, []);
   return (
     <div className="sr-frame" data-testid="app">
       <button type="button" className="sr-skip" onClick={focusPage}>
         {t("nav.skip")}
       </button>
+      <Scanner onScan={busy ? setScannedCode : lookUp} active={!searching} />
       <NavRail />
       <div className="sr-middle">
         <TopBar {...props} onSearch={() => setSearching(true)} onShowShortcuts={() => setShortcutsOpen(true)} />

@@ -143,6 +143,7 @@ function CodeInput(props: { initial: string | null; onSubmit(code: string): void
         value={code}
         onChange={(e) => setCode(e.currentTarget.value)}
         onKeyDown={(e) => isSeparator(e) && setCode(code + GROUP_SEPARATOR)}
+        data-scan
         data-testid="verify-code"
         w={320}
       />

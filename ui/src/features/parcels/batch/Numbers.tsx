@@ -111,6 +111,7 @@ function Scanner({ onPair }: { onPair(entry: ParcelNumberEntry): void }) {
         autoComplete="off"
         autoFocus
         data-autofocus
+        data-scan
         data-testid="batch-scan"
       />
       {order && (

@@ -50,6 +50,7 @@ export function ScanField({
         onBlur={({ relatedTarget: to }) =>
           (!to || to.id === "page") && requestAnimationFrame(() => field.current?.focus())
         }
+        data-scan
         data-testid="scan-field"
       />
     </SubmitForm>
