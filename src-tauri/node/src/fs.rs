@@ -123,6 +123,27 @@ pub fn sync(file: &File) -> io::Result<()> {
     synced
 }
 
+/// Marks a file as another firm's, as browsers and mail programs do, so that Office opens it protected.
+///
+/// # Errors
+/// If the file system has no place for the mark, as FAT has not.
+pub fn mark_as_downloaded(path: &Path) -> io::Result<()> {
+    #[cfg(target_os = "macos")]
+    rustix::fs::setxattr(
+        path,
+        "com.apple.quarantine",
+        b"0081;00000000;Sealroad;",
+        rustix::fs::XattrFlags::empty(),
+    )?;
+    if cfg!(windows) {
+        let mut stream = path.as_os_str().to_owned();
+        stream.push(":Zone.Identifier");
+        // Zone 3 is the internet.
+        std::fs::write(stream, "[ZoneTransfer]\r\nZoneId=3\r\n")?;
+    }
+    Ok(())
+}
+
 /// Puts a closed file on disk.
 ///
 /// # Errors

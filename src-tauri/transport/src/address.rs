@@ -29,13 +29,26 @@ enum Host {
 pub struct AddressError;
 
 impl Address {
-    /// Whether the address is this machine, which is never reached through a proxy.
+    /// Whether the address is this machine.
     #[must_use]
     pub fn is_loopback(&self) -> bool {
         match &self.host {
             Host::Name(name) => name == "localhost" || name.ends_with(".localhost"),
             Host::Ip(address) => address.to_canonical().is_loopback(),
         }
+    }
+
+    /// Whether it is this machine or one on its local network, which a company's proxy does not reach. A system's own
+    /// exceptions cannot be relied on: those of macOS are not read.
+    pub(crate) fn is_local(&self) -> bool {
+        let is_nearby = match &self.host {
+            Host::Name(name) => name.rsplit('.').next() == Some("local"),
+            Host::Ip(address) => match address.to_canonical() {
+                IpAddr::V4(address) => address.is_private() || address.is_link_local(),
+                IpAddr::V6(address) => address.is_unique_local() || address.is_unicast_link_local(),
+            },
+        };
+        is_nearby || self.is_loopback()
     }
 }
 

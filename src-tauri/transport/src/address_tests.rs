@@ -40,3 +40,22 @@ fn detects_all_forms_of_loopback() {
     assert!(loopback("[::ffff:127.0.0.1]:1"));
     assert!(!loopback("128.0.0.1:1") && !loopback("localhost.example:1"));
 }
+
+#[test]
+fn the_local_network_is_reached_without_a_proxy() {
+    let is_local = |host: &str| format!("{host}:1").parse::<Address>().unwrap().is_local();
+    for host in [
+        "192.168.1.7",
+        "10.0.0.1",
+        "172.31.0.1",
+        "[fd00::1]",
+        "[::ffff:10.0.0.1]",
+        "desk.local",
+        "localhost",
+    ] {
+        assert!(is_local(host), "{host}");
+    }
+    for host in ["172.32.0.1", "192.0.2.1", "[2001:db8::1]", "local.example"] {
+        assert!(!is_local(host), "{host}");
+    }
+}

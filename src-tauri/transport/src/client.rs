@@ -236,10 +236,10 @@ impl PeerClient {
     }
 
     /// The pooled HTTP client for a peer.
-    fn http_client(&self, peer: PublicKey, loopback: bool) -> Result<reqwest::Client, RequestError> {
+    fn http_client(&self, peer: PublicKey, is_local: bool) -> Result<reqwest::Client, RequestError> {
         let now = Instant::now();
         let mut agents = self.agents.lock();
-        if let Some((used, agent)) = agents.get_mut(&(peer, loopback)) {
+        if let Some((used, agent)) = agents.get_mut(&(peer, is_local)) {
             *used = now;
             return Ok(agent.clone());
         }
@@ -258,7 +258,7 @@ impl PeerClient {
             .pool_max_idle_per_host(MAX_IDLE_PER_PEER)
             // Shorter than the server's idle timeout, since a request sent on a closing connection is lost.
             .pool_idle_timeout(self.limits.header_timeout / 2);
-        if loopback {
+        if is_local {
             builder = builder.no_proxy();
         } else if let Some(proxy) = &*self.proxy.lock() {
             builder = builder.proxy(proxy.to_reqwest().map_err(|error| broken(&error))?);
@@ -272,7 +272,7 @@ impl PeerClient {
                 agents.remove(&oldest);
             }
         }
-        agents.insert((peer, loopback), (now, agent.clone()));
+        agents.insert((peer, is_local), (now, agent.clone()));
         Ok(agent)
     }
 
@@ -284,7 +284,7 @@ impl PeerClient {
         query: &str,
         body: Bytes,
     ) -> Result<Bytes, RequestError> {
-        let agent = self.http_client(peer, address.is_loopback())?;
+        let agent = self.http_client(peer, address.is_local())?;
         let mark = if query.is_empty() { "" } else { "?" };
         let url = format!("https://{address}{}{mark}{query}", route.url);
         let mut request = agent

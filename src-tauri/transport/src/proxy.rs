@@ -2,7 +2,7 @@
 
 use super::address::Address;
 
-/// Hosts on the local network, such as a contact's desktop, which a company's proxy does not reach.
+/// Hosts on the local network, such as a web server in the office, which a company's proxy does not reach.
 const LOCAL_NETWORK: &str = "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,169.254.0.0/16,fc00::/7,fe80::/10,.local";
 
 /// A proxy that replaces the one in the system's settings.

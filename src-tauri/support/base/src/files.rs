@@ -49,7 +49,8 @@ pub fn write_file(path: &Path, bytes: &[u8]) -> Result<()> {
         return std::fs::write(path, bytes).map_err(failed);
     }
     let mut name = path.file_name().unwrap_or_default().to_owned();
-    name.push(".part");
+    // Another program may be writing the same file.
+    name.push(format!(".{}.part", hex::encode(node::random::<4>()?)));
     let draft = path.with_file_name(name);
     let written = std::fs::File::create(&draft)
         .and_then(|mut file| file.write_all(bytes).and_then(|()| node::fs::sync(&file)))

@@ -121,6 +121,8 @@ impl FontSet {
             '\n' => Some('\n'),
             '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' => None,
             '\u{fe00}'..='\u{fe0f}' | '\u{feff}' => None,
+            // No font has the diameter sign, for which drawings use this letter too.
+            '⌀' => Some('Ø'),
             character if character.is_control() => Some(' '),
             character => Some(character),
         };

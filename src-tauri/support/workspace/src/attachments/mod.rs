@@ -161,6 +161,10 @@ pub(crate) fn save(workspace: &Workspace, record: &str, place: &str, to: Option<
     }
     let path = output_path(workspace, to, &document.name)?;
     write_new_file(&path, &content)?;
+    // A record of ours may carry a partner's file too, so every document is marked.
+    if let Err(error) = node::fs::mark_as_downloaded(&path) {
+        tracing::warn!(kind = ?error.kind(), "a saved document could not be marked as downloaded");
+    }
     Ok(GeneratedFile::saved(&path, document.size))
 }
 
