@@ -220,7 +220,8 @@ fn group_order(seller: &Machine, [hansa, rhine]: [&Machine; 2], bystander: &Mach
     );
     sign(seller, &price, 4);
     let priced = hansa.wait_until(&orders, "the price", |orders| orders[0]["sheet"]["total"].is_object());
-    assert_eq!(priced[0]["sheet"]["total"]["amount"], 199_900);
+    // EUR 1,999.00 and German VAT.
+    assert_eq!(priced[0]["sheet"]["total"]["amount"], 237_881);
     order_as_quoted(hansa, priced[0]["subject"].as_str().unwrap());
     seller.wait_until(&orders, "the order", |orders| orders[0]["stage"] == "ordered");
     bystander.wait_until(&open(&group), "its end", |page| page["view"]["closed"] == true);

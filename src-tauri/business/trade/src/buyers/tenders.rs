@@ -2,7 +2,7 @@
 
 use super::derive::{PLEDGED_TO, QUOTED_FOR, request_key};
 use super::types::{TenderOrder, TenderStep};
-use crate::sales::order::order_changes;
+use crate::sales::order::{order_changes, with_domestic_vat};
 use crate::sales::query::order_sheet;
 use crate::sales::types::{
     Instalment, LineProduct, OrderInput, OrderLineInput, OrderPurpose, OrderTerms, PaymentTrigger, UnitPrice,
@@ -200,7 +200,7 @@ fn quotations(
             note: None,
             internal_note: None,
         };
-        changes.extend(order_changes(workspace, input)?);
+        changes.extend(order_changes(workspace, with_domestic_vat(workspace, input)?)?);
     }
     if changes.is_empty() {
         Err(ErrorCode::TenderNoPledges.into())

@@ -2,7 +2,7 @@
 //!
 //! An order keeps its number, shipments, deposits and invoices, so it is corrected by changes, not by a replacement.
 
-use super::order::{load_order, missing, order_changes, other_side, periods_of};
+use super::order::{load_order, missing, order_changes, other_side, periods_of, with_domestic_vat};
 use super::query::{TERMS_FIELD, order_sheet};
 use super::terms::out_of_bounds;
 use super::types::{OrderInput, OrderPurpose, OrderSheet, OrderStep};
@@ -241,7 +241,10 @@ fn write_anew(
         OrderPurpose::Change => OrderPurpose::Sale,
         purpose => purpose,
     };
-    correction.add(workspace, order_changes(workspace, input)?)?;
+    correction.add(
+        workspace,
+        order_changes(workspace, with_domestic_vat(workspace, input)?)?,
+    )?;
     correction.explain(effect_message("consequence.order-written-anew", []).with_value("number", &view.number));
     Ok(())
 }
@@ -298,7 +301,7 @@ pub fn add_changes(
         input.note.get_or_insert_default();
     }
     input.purpose = OrderPurpose::Change;
-    let mut products = order_changes(workspace, input)?;
+    let mut products = order_changes(workspace, with_domestic_vat(workspace, input)?)?;
     let mut changes = Vec::from_iter(delivery.map(|delivery| (Change::Delivery(delivery), PrivateValues::new())));
     if let Some((Payload::ChangeOffered(offer), private)) = products.pop()
         && let Change::Lines(lines) = offer.change

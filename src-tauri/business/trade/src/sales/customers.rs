@@ -1,7 +1,7 @@
 //! Prefills documents from a customer's terms, remembers those of its first order, and keeps the price lists.
 
 use super::derive::OWN_SALE;
-use super::order::{load_order, order_changes, other_side, series_of};
+use super::order::{load_order, order_changes, other_side, series_of, with_domestic_vat};
 use super::overland::is_overland;
 use super::query::{MAX_LIST_PRICES, customer_terms, prices_and_terms};
 use super::terms::{MAX_ADDRESSES, check_currency, check_text, out_of_bounds, terms_change};
@@ -129,7 +129,7 @@ pub(crate) fn review_order(workspace: &Workspace, mut input: OrderInput, chosen:
     // An order that cannot be read is refused below, with its field.
     let customer = customer_of(workspace, &input).ok().flatten();
     let mut changes = translation.changes;
-    changes.extend(order_changes(workspace, input.clone())?);
+    changes.extend(order_changes(workspace, with_domestic_vat(workspace, input.clone())?)?);
     let mut effects = translation.effects;
     let mut remembered = None;
     if let Some(customer) = &customer {

@@ -4,7 +4,7 @@ use super::query::{MAX_LINES, TERMS_FIELD};
 use super::terms::{check_order_terms, out_of_bounds};
 use super::types::{Instalment, LineProduct, MAX_AMOUNT, OrderInput, OrderPurpose, OrderTerms};
 use crate::billing::vat::facts::domestic_vat;
-use crate::pricing::{Calculation, CommercialLine, LineDetails, Pricing, Vat};
+use crate::pricing::{Calculation, CommercialLine, LineDetails, Pricing};
 use crate::series::{self, types::SeriesKind};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
@@ -37,7 +37,7 @@ pub fn order_changes(workspace: &Workspace, input: OrderInput) -> Result<Vec<Cha
     let order = order.transpose()?;
     let (commercial, mut changes) = lines_and_products(workspace, &input)?;
     let mut lines = ledger_lines(&commercial)?;
-    let priced = calculate(workspace, &input, commercial.clone())?;
+    let priced = calculate(&input, commercial.clone())?;
     if let (Some(priced), Some(order)) = (&priced, &order)
         && is_weighed_by_value(workspace, order)?
     {
@@ -137,7 +137,8 @@ pub(crate) fn lines_and_products(
 
 /// The commercial lines of an input and their amounts, for a form that is being filled in.
 pub(super) fn preview(workspace: &Workspace, input: &OrderInput) -> Result<Option<Calculation>> {
-    calculate(workspace, input, lines_and_products(workspace, input)?.0)
+    let input = with_domestic_vat(workspace, input.clone())?;
+    calculate(&input, lines_and_products(workspace, &input)?.0)
 }
 
 /// One line for each product, with the sum of its quantities.
@@ -169,7 +170,7 @@ fn ledger_lines(commercial: &[CommercialLine]) -> Result<Vec<Line>> {
 }
 
 /// The amounts of an input; `None` if it says nothing about prices.
-fn calculate(workspace: &Workspace, input: &OrderInput, lines: Vec<CommercialLine>) -> Result<Option<Calculation>> {
+fn calculate(input: &OrderInput, lines: Vec<CommercialLine>) -> Result<Option<Calculation>> {
     let freight = input.freight.unwrap_or_default();
     let fees = input.fees.clone().unwrap_or_default();
     let is_priced = |line: &CommercialLine| {
@@ -189,24 +190,26 @@ fn calculate(workspace: &Workspace, input: &OrderInput, lines: Vec<CommercialLin
     let currency = input.currency.as_deref().ok_or_else(|| missing("currency"))?;
     let mut pricing = Pricing::plain(currency, lines, freight);
     pricing.fees = fees.into_iter().chain(pricing.fees).collect();
-    (pricing.discount, pricing.vat) = (input.discount, vat_of(workspace, input)?);
+    (pricing.discount, pricing.vat) = (input.discount, input.vat);
     pricing.calculate().map(Some)
 }
 
-/// The VAT as entered, or else as the invoice of our domestic sale would add it.
-fn vat_of(workspace: &Workspace, input: &OrderInput) -> Result<Option<Vat>> {
+/// Adds the VAT that the invoice would add to a domestic sale that we are writing, unless one is entered. An order from
+/// a file does not get it: that is the copy of a document, and keeps its amounts.
+pub(crate) fn with_domestic_vat(workspace: &Workspace, mut input: OrderInput) -> Result<OrderInput> {
     let sells = matches!(input.purpose, OrderPurpose::Sale | OrderPurpose::Quotation);
     let is_stated = input.vat.is_some() || input.lines.iter().any(|line| line.vat_rate.is_some());
     let Some(delivery) = input.delivery.as_ref().filter(|_| sells && !is_stated) else {
-        return Ok(input.vat);
+        return Ok(input);
     };
     let buyer = match &input.order {
         Some(order) => Some(load_order(workspace, order)?.buyer),
         None => input.party.clone(),
     };
-    buyer.map_or(Ok(None), |buyer| {
-        domestic_vat(workspace, &buyer, delivery, input.terms.as_ref())
-    })
+    if let Some(buyer) = buyer {
+        input.vat = domestic_vat(workspace, &buyer, delivery, input.terms.as_ref())?;
+    }
+    Ok(input)
 }
 
 /// Whether the order's contract values a shortage by the lines' shares, which new lines must then carry.
