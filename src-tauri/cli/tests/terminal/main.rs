@@ -481,10 +481,10 @@ fn rejects_endless_input_and_failed_write_keeps_old_file() {
         (endless.status.code(), &stdout_json(&endless)["verdict"]),
         (Some(2), &Value::from("unreadable"))
     );
-    let anchor = format!("{out}/anchor.json");
-    let old = std::fs::read(&anchor).unwrap();
-    // A folder occupies the path of the temporary file.
-    std::fs::create_dir(format!("{anchor}.part")).unwrap();
+    // The name of the temporary file would be too long.
+    let anchor = format!("{out}/{}.json", "a".repeat(248));
+    let old = b"the former file";
+    std::fs::write(&anchor, old).unwrap();
     let failed = sealroad(&["export", "--anchor", "--out", &anchor, "--data", &data]);
     assert_eq!(failed.status.code(), Some(2), "{failed:?}");
     assert_eq!(std::fs::read(&anchor).unwrap(), old);
