@@ -248,7 +248,7 @@ fn request_for_quotation(buyer: &Machine, sellers: [&Machine; 2]) {
     let orders = json!({ "call": "tender-orders", "subject": request });
     let both = buyer.wait_until(&orders, "both quotations", |orders| count(orders) == 2);
     assert_eq!(
-        [0, 1].map(|at| both[at]["sheet"]["total"]["amount"].as_i64()),
+        [0, 1].map(|at| both[at]["sheet"]["calculation"]["net"].as_i64()),
         [Some(95_000), Some(120_000)]
     );
     let file = buyer.call(json!({ "call": "tender-export", "subject": request, "language": "de" }));

@@ -1,6 +1,6 @@
 //! Writes the quotations or pledges of a tender as a workbook, one row for each line.
 
-use super::tenders::{load, orders};
+use super::tenders::{load, net_total, orders};
 use super::types::TenderOrder;
 use crate::sales::types::OrderSheetLine;
 use base::convert::{encode_base64, in_language, parse_language, saturating_u32};
@@ -47,7 +47,7 @@ fn cells(order: &TenderOrder, (index, line): (usize, &OrderSheetLine), language:
         line.price
             .map_or(Cell::Empty, |price| Cell::Number(price.to_text(&currency))),
         money(line.amount),
-        money(sheet.total.as_ref().filter(|_| index == 0).map(|total| total.amount)),
+        money(net_total(sheet).filter(|_| index == 0).map(|total| total.amount)),
         Cell::Text(currency.clone()),
         delivery.map_or(Cell::Empty, |one| {
             Cell::Text(format!("{:?} {}", one.incoterm, one.place.name))

@@ -5,7 +5,8 @@ use super::types::{TenderOrder, TenderStep};
 use crate::sales::order::{order_changes, with_domestic_vat};
 use crate::sales::query::order_sheet;
 use crate::sales::types::{
-    Instalment, LineProduct, OrderInput, OrderLineInput, OrderPurpose, OrderTerms, PaymentTrigger, UnitPrice,
+    Instalment, LineProduct, OrderInput, OrderLineInput, OrderPurpose, OrderSheet, OrderTerms, PaymentTrigger,
+    UnitPrice,
 };
 use crate::series::{self, types::SeriesKind};
 use base::convert::parse_subject;
@@ -83,9 +84,16 @@ pub(crate) fn orders(workspace: &Workspace, subject: &str) -> Result<Vec<TenderO
         });
     }
     if group.is_none() {
-        found.order_by_key(|answer| answer.sheet.total.clone().map(|total| (total.currency, total.amount)));
+        found.order_by_key(|answer| net_total(&answer.sheet).map(|total| (total.currency, total.amount)));
     }
     Ok(found)
+}
+
+/// Offers are compared without VAT, which only a domestic seller charges.
+pub(super) fn net_total(sheet: &OrderSheet) -> Option<Money> {
+    let total = sheet.total.clone()?;
+    let amount = sheet.calculation.as_ref().map_or(total.amount, |amounts| amounts.net);
+    Some(Money { amount, ..total })
 }
 
 /// Prepares a step for signing.

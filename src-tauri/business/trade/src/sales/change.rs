@@ -226,12 +226,8 @@ pub(super) fn review_correction(
 }
 
 /// Cancels the document of the wrong firm, and writes one with a new number for the right one.
-fn write_anew(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    view: &OrderView,
-    mut input: OrderInput,
-) -> Result<()> {
+fn write_anew(workspace: &Workspace, correction: &mut Correction, view: &OrderView, input: OrderInput) -> Result<()> {
+    let mut input = with_domestic_vat(workspace, input)?;
     require_no_money(workspace, view)?;
     require_no_shipment(workspace, view)?;
     add_step(workspace, correction, view, OrderStep::Cancel)?;
@@ -241,10 +237,7 @@ fn write_anew(
         OrderPurpose::Change => OrderPurpose::Sale,
         purpose => purpose,
     };
-    correction.add(
-        workspace,
-        order_changes(workspace, with_domestic_vat(workspace, input)?)?,
-    )?;
+    correction.add(workspace, order_changes(workspace, input)?)?;
     correction.explain(effect_message("consequence.order-written-anew", []).with_value("number", &view.number));
     Ok(())
 }
@@ -301,7 +294,7 @@ pub fn add_changes(
         input.note.get_or_insert_default();
     }
     input.purpose = OrderPurpose::Change;
-    let mut products = order_changes(workspace, with_domestic_vat(workspace, input)?)?;
+    let mut products = order_changes(workspace, input)?;
     let mut changes = Vec::from_iter(delivery.map(|delivery| (Change::Delivery(delivery), PrivateValues::new())));
     if let Some((Payload::ChangeOffered(offer), private)) = products.pop()
         && let Change::Lines(lines) = offer.change

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import type { ReactNode } from "react";
-import type { TenderOrder } from "../../../api/generated";
+import type { Money, TenderOrder } from "../../../api/generated";
 import { Link, Subline, TableHead } from "../../../components/Blocks";
 import { openForm } from "../../../shared/form/open";
 import { joinParts, useLocale } from "../../../shared/format/format";
@@ -10,6 +10,12 @@ import { subjectUrl } from "../../../shared/navigation/route";
 import { priceDigits } from "../../../shared/sales/terms";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { StateChip } from "../../../shared/subject/State";
+
+/** Offers are compared without VAT, which only a domestic seller charges. */
+const netOf = (total: Money, { calculation }: TenderOrder["sheet"]): Money => ({
+  ...total,
+  amount: calculation?.net ?? total.amount,
+});
 
 const ORDER_KIND = "marketplace.ordered";
 
@@ -50,7 +56,7 @@ export function Comparison({ orders, seesAll }: { orders: TenderOrder[]; seesAll
     amount > 0 && sheet.currency && f.money({ amount, currency: sheet.currency });
   const rows: Array<[string, (order: TenderOrder) => ReactNode]> = [
     [t("buyers.column.number"), (order) => <Link href={subjectUrl(order.subject)}>{order.number}</Link>],
-    [t("buyers.column.total"), ({ sheet }) => sheet.total && <strong>{f.money(sheet.total)}</strong>],
+    [t("buyers.column.total"), ({ sheet }) => sheet.total && <strong>{f.money(netOf(sheet.total, sheet))}</strong>],
     [t("buyers.column.goods"), (order) => <Lines order={order} />],
     [t("buyers.column.freight"), (order) => money(order, order.sheet.freight)],
     [t("buyers.column.delivery"), ({ delivery }) => delivery && `${delivery.incoterm} ${f.town(delivery.place)}`],
@@ -104,7 +110,7 @@ export function PledgeTable({ orders, seesAll }: { orders: TenderOrder[]; seesAl
               <Link href={subjectUrl(order.subject)}>{joinParts(f.local(order.firm), order.number)}</Link>
             </td>
             <td>{f.quantity(order.sheet.lines[0]?.quantity)}</td>
-            {isPriced && <td>{order.sheet.total && f.money(order.sheet.total)}</td>}
+            {isPriced && <td>{order.sheet.total && f.money(netOf(order.sheet.total, order.sheet))}</td>}
             <td>
               <div className="sr-line">
                 <Stage order={order} />
