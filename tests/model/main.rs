@@ -14,6 +14,7 @@ mod dice;
 mod ending;
 mod financing;
 mod goods;
+mod identity;
 mod office;
 mod owing;
 mod readdressing;
@@ -23,6 +24,7 @@ mod split_orders;
 mod steps;
 mod story;
 mod time_zone;
+mod turns;
 mod website;
 
 use books::Books;
