@@ -229,7 +229,13 @@ impl Sale<'_> {
         }
         if sheet.standing == InvoiceStatus::Disputed && balance.open > 0 {
             let entry = self.reminder("invoice-disputed", None, &money(balance.open, currency));
-            derivation.add_task(HomeColumn::Now, entry);
+            // A credit note has answered the dispute, and the buyer is asked to accept the rest.
+            let column = if balance.credited > 0 {
+                HomeColumn::Waiting
+            } else {
+                HomeColumn::Now
+            };
+            derivation.add_task(column, entry);
         }
         if sheet.lender.is_some() && balance.open > 0 {
             derivation.relate(PLEDGED_AGAINST, buyer);

@@ -7,8 +7,10 @@ use crate::consumers::roles::{BUSINESS, ORDER_KIND};
 use crate::dispatches::excess;
 use crate::packing::query::shipped_of;
 use crate::{buyers, consumers, sales};
+use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Subject};
+use systems::logistics::state::Stage;
 use systems::marketplace::state::{CertificateState, ListingState};
 use systems::marketplace::view::{ClaimStatus, evaluate_claims};
 use systems::shared::goods::PartyRef;
@@ -71,6 +73,7 @@ fn order(derivation: &Derivation<'_>) -> Result<()> {
         derivation.relate(RECEIVED_PRODUCT, &line.product);
     }
     remind_of_invoice(derivation, view)?;
+    remind_of_count(derivation, view)?;
     if view.seller == us {
         excess::derive_order(derivation, view)?;
     }
@@ -90,6 +93,31 @@ fn is_delivered_as_packed(derivation: &Derivation<'_>, view: &OrderView) -> Resu
             .lines
             .iter()
             .all(|line| line.open.value == 0))
+}
+
+/// The order does not take the seller's word that the buyer has collected goods, but Home asks the buyer to count them.
+fn remind_of_count(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> {
+    let is_ours = view.buyer == PartyRef::Party(derivation.workspace.party()) && derivation.is_open();
+    if !is_ours || view.shipments.iter().any(|sent| sent.to_count) {
+        return Ok(());
+    }
+    for sent in view
+        .shipments
+        .iter()
+        .filter(|sent| !sent.counted && sent.arrived.is_some())
+    {
+        let state = derivation.pending.state_with_outbox(&parse_subject(&sent.subject)?)?;
+        if matches!(state.as_deref(), Some(State::Shipment(shipment)) if shipment.stage == Stage::Delivered) {
+            let seller = display_name(derivation.workspace, &view.seller)?;
+            let mut entry = entry_with_party("answer-owed", derivation.row, None, seller);
+            entry
+                .values
+                .insert("kind".to_owned(), KindId::GoodsReceived.name().to_owned());
+            derivation.add_task(HomeColumn::Now, entry);
+            break;
+        }
+    }
+    Ok(())
 }
 
 fn remind_of_invoice(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> {

@@ -44,7 +44,7 @@ impl Dismissal {
         let delivered = view
             .shipments
             .iter()
-            .filter(|shipment| shipment.counted || is_delivered_uncounted(view, shipment));
+            .filter(|shipment| shipment.counted || is_delivered_uncounted(shipment));
         Self {
             shipments: delivered.map(|shipment| shipment.subject.clone()).collect(),
             invoices: view.invoices.iter().map(|invoice| invoice.number.clone()).collect(),
@@ -72,17 +72,14 @@ fn retained(line: &OrderLineView) -> i64 {
     millionths(&line.received) - millionths(&line.rejected).max(millionths(&line.returned))
 }
 
-/// A buyer without a key signs no goods receipt, so the arrival counts.
-const fn is_delivered_uncounted(view: &OrderView, shipment: &OrderShipmentView) -> bool {
-    matches!(view.buyer, PartyRef::Partner(_)) && shipment.arrived.is_some() && !shipment.counted
+/// Until the buyer counts them, goods are delivered once they have reached the agreed place. That may be weeks earlier,
+/// and a buyer without a key never counts.
+const fn is_delivered_uncounted(shipment: &OrderShipmentView) -> bool {
+    shipment.arrived.is_some() && !shipment.counted
 }
 
 fn has_goods(view: &OrderView) -> bool {
-    view.lines.iter().any(|line| retained(line) > 0)
-        || view
-            .shipments
-            .iter()
-            .any(|shipment| is_delivered_uncounted(view, shipment))
+    view.lines.iter().any(|line| retained(line) > 0) || view.shipments.iter().any(is_delivered_uncounted)
 }
 
 /// Whether the buyer has goods and no invoice at all, or, on our own sales, none for some of them.
@@ -135,7 +132,7 @@ fn keeps_unbilled_goods(book: &OrderBook, shipped: &Shipped) -> bool {
     view.lines.iter().enumerate().any(|(at, line)| {
         let parts = view.shipments.iter().zip(&shipped.shipments);
         let delivered = parts
-            .filter(|(shipment, _)| is_delivered_uncounted(view, shipment))
+            .filter(|(shipment, _)| is_delivered_uncounted(shipment))
             .filter_map(|(_, part)| part.quantities.get(at).map(millionths))
             .fold(
                 millionths(&line.received) - millionths(&line.rejected),
@@ -173,7 +170,7 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
     }
     let invoiced = |line: &OrderLineView| quantities.get(line.product.as_str()).copied().unwrap_or_default();
     let is_left_out = |shipment: &OrderShipmentView| {
-        (shipment.counted || is_delivered_uncounted(view, shipment)) && !named.contains(&Some(shipment.subject.clone()))
+        (shipment.counted || is_delivered_uncounted(shipment)) && !named.contains(&Some(shipment.subject.clone()))
     };
     // Finished business ends here, before any lot is read.
     if view
@@ -195,7 +192,7 @@ fn has_unbilled_goods(pending: &PendingView<'_>, book: &OrderBook, is_dormant: i
         .shipments
         .iter()
         .zip(shipped_of(pending.workspace, view)?.shipments);
-    for (shipment, part) in parts.filter(|(shipment, _)| is_delivered_uncounted(view, shipment)) {
+    for (shipment, part) in parts.filter(|(shipment, _)| is_delivered_uncounted(shipment)) {
         // A goods issue follows its invoice, which therefore cannot name it.
         if is_left_out(shipment) && !named.contains(&None) && !is_issue_number(&number_of(&part.shipment)) {
             return Ok(true);

@@ -95,9 +95,10 @@ fn is_due_soon(derivation: &Derivation<'_>, view: &OrderView) -> bool {
     eve.is_some_and(|eve| derivation.is_day_past(eve))
 }
 
-/// An order without any shipment is on Home already, as an answer that we owe.
+/// An order without any shipment is on Home already, as an answer that we owe. So is a change that is on offer.
 fn remind_of_rest(derivation: &Derivation<'_>, view: &OrderView, is_shortfall: bool) {
-    if !view.shipments.is_empty() {
+    let is_closing = is_shortfall && view.change.is_some();
+    if !view.shipments.is_empty() && !is_closing {
         let row = derivation.row;
         let buyer = row.other.clone().unwrap_or_default();
         let code = if is_shortfall {
