@@ -31,3 +31,15 @@ pub fn fold(text: &str) -> String {
     }
     folded
 }
+
+/// A character in ASCII, as an address label may spell it; `None` for another script.
+#[must_use]
+pub fn plain_letters(letter: char) -> Option<String> {
+    let folded = fold(&letter.to_string());
+    let plain = if letter.is_uppercase() {
+        folded.to_ascii_uppercase()
+    } else {
+        folded
+    };
+    plain.is_ascii().then_some(plain)
+}

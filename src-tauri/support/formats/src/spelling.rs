@@ -1,7 +1,6 @@
 //! Normalises text for comparison, ignoring case, accents and punctuation.
 
 use node::folding::{fold, is_plain};
-use unicode_normalization::UnicodeNormalization as _;
 
 /// Whether this is a Chinese character.
 pub fn is_han(c: char) -> bool {
@@ -23,35 +22,6 @@ pub fn tokenize(text: &str) -> Vec<String> {
         }
     }
     tokens
-}
-
-/// A character in ASCII, as an address label may spell it.
-pub fn plain_letters(letter: char) -> Option<String> {
-    let lower = letter.to_lowercase().next()?;
-    let plain = match lower {
-        'ß' => "ss",
-        'æ' => "ae",
-        'œ' => "oe",
-        'þ' => "th",
-        'ø' => "o",
-        'ł' => "l",
-        'đ' | 'ð' => "d",
-        'ħ' => "h",
-        'ı' => "i",
-        '‘' | '’' | '„' | '“' | '”' => "'",
-        _ => {
-            let base: String = std::iter::once(letter)
-                .nfkd()
-                .filter(|c| !matches!(c, '\u{300}'..='\u{36f}'))
-                .collect();
-            return base.is_ascii().then_some(base);
-        }
-    };
-    Some(if letter == lower {
-        plain.to_owned()
-    } else {
-        plain.to_uppercase()
-    })
 }
 
 /// A key shared by all spellings of a term: `HS-Code`, `HSCode` and `hs code` have the same one.

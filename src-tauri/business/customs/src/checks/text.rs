@@ -3,33 +3,10 @@
 /// Folds case, accents and full-width forms; `ä` and `ae` become `a`, so that Müller, Mueller and MULLER match.
 pub(super) fn fold_text(text: &str) -> String {
     let mut folded = String::with_capacity(text.len());
-    for c in text.chars() {
-        let c = char::from_u32(u32::from(c).wrapping_sub(0xFEE0))
-            .filter(char::is_ascii_graphic)
-            .unwrap_or(c);
-        for c in c.to_lowercase() {
-            match c {
-                'à'..='å' | 'ā' | 'ă' | 'ą' => folded.push('a'),
-                'ç' | 'ć' | 'č' => folded.push('c'),
-                'ď' | 'đ' => folded.push('d'),
-                'è'..='ë' | 'ē' | 'ė' | 'ę' | 'ě' => folded.push('e'),
-                'ğ' => folded.push('g'),
-                'ì'..='ï' | 'ī' | 'į' | 'ı' => folded.push('i'),
-                'ł' => folded.push('l'),
-                'ñ' | 'ń' | 'ň' => folded.push('n'),
-                'ò'..='ö' | 'ø' | 'ő' => folded.push('o'),
-                'ř' => folded.push('r'),
-                'ś' | 'š' | 'ş' | 'ș' => folded.push('s'),
-                'ť' | 'ț' | 'ţ' => folded.push('t'),
-                'ù'..='ü' | 'ū' | 'ů' | 'ű' | 'ų' => folded.push('u'),
-                'ý' | 'ÿ' => folded.push('y'),
-                'ź' | 'ż' | 'ž' => folded.push('z'),
-                'ß' => folded.push_str("ss"),
-                'æ' => folded.push('a'),
-                // The second letter of an umlaut written out.
-                'e' if folded.ends_with(['a', 'o', 'u']) => {}
-                c => folded.push(c),
-            }
+    for c in node::folding::fold(text).chars() {
+        let ends_umlaut = c == 'e' && folded.ends_with(['a', 'o', 'u']);
+        if !ends_umlaut {
+            folded.push(c);
         }
     }
     folded
