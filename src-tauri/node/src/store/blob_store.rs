@@ -16,6 +16,8 @@ use zeroize::Zeroizing;
 
 /// Subfolder for partial downloads.
 const PARTIAL_DIR: &str = "coming";
+/// In pixels.
+const MAX_PICTURE_SIDE: usize = 5_000;
 /// Read buffer size, in bytes.
 const READ_BUFFER_BYTES: usize = 1 << 18;
 
@@ -29,7 +31,8 @@ pub fn seal(content: &[u8], readers: &[[u8; 32]]) -> Result<Result<Vec<u8>, Seal
     Ok(sealing::seal(content, &key, readers, &mut random))
 }
 
-/// A product picture's MIME type, from its magic bytes; `None` if the format is unsupported or it exceeds one response.
+/// A product picture's MIME type, from its magic bytes; `None` if the format is unsupported, it exceeds one response, or
+/// it has more pixels than a phone can decode.
 #[must_use]
 pub fn picture_type(bytes: &[u8]) -> Option<&'static str> {
     let found = match bytes {
@@ -38,7 +41,8 @@ pub fn picture_type(bytes: &[u8]) -> Option<&'static str> {
         [b'R', b'I', b'F', b'F', _, _, _, _, b'W', b'E', b'B', b'P', ..] => "image/webp",
         _ => return None,
     };
-    (bytes.len() as u64 <= MAX_CHUNK_BYTES).then_some(found)
+    let is_huge = imagesize::blob_size(bytes).is_ok_and(|size| size.width.max(size.height) > MAX_PICTURE_SIDE);
+    (bytes.len() as u64 <= MAX_CHUNK_BYTES && !is_huge).then_some(found)
 }
 
 /// The `documents` folder: one file per document, named by its hash.

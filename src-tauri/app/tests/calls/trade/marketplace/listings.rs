@@ -254,5 +254,8 @@ fn only_pictures_are_stored_by_hash() {
     };
     assert_eq!(shown(&stored["hash"]), format!("data:image/jpeg;base64,{picture}"));
     assert_eq!(shown(&json!("ab".repeat(32))), Value::Null);
-    assert_eq!(call_error_code(&market.app, store(&text)), "not-a-picture");
+    let huge = encode_base64(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\x7d\0\0\0\x7d\0\x01\0\0\0\0");
+    for file in [text, huge] {
+        assert_eq!(call_error_code(&market.app, store(&file)), "not-a-picture");
+    }
 }
