@@ -87,6 +87,14 @@ impl Document {
         }
     }
 
+    /// One that only defines the new products that its rows name.
+    pub(super) fn of_new_products() -> Self {
+        Self {
+            build: Some(Box::new(|_| Ok(Vec::new()))),
+            ..Self::default()
+        }
+    }
+
     /// One that no import changes. Each `kept` field gets a warning with its stored value, and the document then does
     /// not count as unchanged.
     pub(super) fn keeping(group: &mut RowGroup<'_>, kept: Vec<(&'static str, String)>) -> Option<Self> {

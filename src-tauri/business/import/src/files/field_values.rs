@@ -139,7 +139,7 @@ pub fn profile_entries(profile: &Profile) -> FieldEntries {
             text_value(Some(&profile.country).filter(|country| !country.is_empty())),
         ),
         ("address", text_value(profile.address.as_ref())),
-        ("contact", contacts(|person| Some(&person.name))),
+        ("contact", contacts(stated_name)),
         ("position", contacts(|person| person.position.as_ref())),
         ("email", contacts(|person| person.email.as_ref())),
         ("phone", contacts(|person| person.phone.as_ref())),
@@ -217,4 +217,10 @@ fn shipment_entries(plan: &ShipmentPlanned) -> FieldEntries {
         ),
         ("weight", mass_value(cargo.and_then(|cargo| cargo.gross_grams))),
     ]
+}
+
+/// The rules demand a name, so a contact without one is stored under its address or number.
+fn stated_name(person: &ContactPerson) -> Option<&String> {
+    let name = Some(&person.name);
+    name.filter(|_| person.email.as_ref() != name && person.phone.as_ref() != name)
 }

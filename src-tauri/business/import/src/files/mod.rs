@@ -591,6 +591,15 @@ fn current_importer(workspace: &Workspace, file: &ImportFile) -> Result<Importer
 }
 
 /// Converts a remark into a localised report entry.
+/// A text as a report quotes it. A cell may hold megabytes.
+fn quoted(text: &str) -> String {
+    const MAX_CHARS: usize = 2_000;
+    match text.char_indices().nth(MAX_CHARS) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
 fn row_problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowProblem {
     // A column has a display name; a path in a document is shown unchanged.
     let label = i18n::catalog(language).get(&format!("import.fields.{}", remark.field));
@@ -599,19 +608,16 @@ fn row_problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowPr
         .map(|topic| answers::wording(topic, &remark.value, &remark.stored, language));
     let values = BTreeMap::from([
         ("question".to_owned(), question.unwrap_or_default()),
-        ("value".to_owned(), remark.value.clone()),
+        ("value".to_owned(), quoted(&remark.value)),
         ("stored".to_owned(), remark.stored.clone()),
         ("field".to_owned(), label.unwrap_or(&remark.field).clone()),
     ]);
     RowProblem {
         row,
-        id: id.to_owned(),
+        id: quoted(id),
         field: remark.field.clone(),
-        value: remark.value.clone(),
-        code: match remark.code {
-            values::cells::NEGATIVE_NUMBER_CODE => "import.not-a-number".to_owned(),
-            code => code.to_owned(),
-        },
+        value: quoted(&remark.value),
+        code: remark.code.to_owned(),
         reason: i18n::format_message(language, remark.code, &values),
     }
 }

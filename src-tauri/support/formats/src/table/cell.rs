@@ -24,10 +24,16 @@ pub(super) fn text_cell(raw: &str) -> Cell {
     let lines = visible.split(breaks).map(str::trim).filter(|line| !line.is_empty());
     let mut line = lines.collect::<Vec<_>>().join(" ");
     if ledger::canonical::to_bytes(&line).is_err() {
-        let allowed = |c: char| ledger::canonical::to_bytes(&c).map_or(REPLACEMENT_CHAR, |_| c);
+        let is_kept = |c: char| is_new_emoji(c) || ledger::canonical::to_bytes(&c).is_ok();
+        let allowed = |c: char| if is_kept(c) { c } else { REPLACEMENT_CHAR };
         line = line.chars().map(allowed).collect();
     }
     Cell::from_text(strip_text_marker(&line))
+}
+
+/// An emoji that is newer than the Unicode version of records.
+pub(super) fn is_new_emoji(c: char) -> bool {
+    matches!(c, '\u{1f000}'..='\u{1faff}') && ledger::canonical::to_bytes(&c).is_err()
 }
 
 /// Soft hyphen, zero-width space, direction marks, word joiners, byte order mark.

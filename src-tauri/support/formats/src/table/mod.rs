@@ -221,9 +221,37 @@ impl Cell {
 /// # Errors
 /// The file is damaged, empty, too large or in an unknown encoding, or an override does not fit it.
 pub fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
-    if is_workbook(bytes) {
-        return workbook::read(bytes, choices);
+    let mut table = if is_workbook(bytes) {
+        workbook::read(bytes, choices)?
+    } else {
+        read_text(bytes, choices)?
+    };
+    drop_new_emoji(&mut table);
+    Ok(table)
+}
+
+/// Consumers decorate their names, and a paid order must not be refused for that.
+fn drop_new_emoji(table: &mut Table) {
+    let mut changed = Vec::new();
+    for (number, row) in &mut table.rows {
+        if row.texts().any(|text| text.contains(cell::is_new_emoji)) {
+            let without = |mut cell: Cell| {
+                let text = cell.text.replace(cell::is_new_emoji, "");
+                cell.text = Vec::from_iter(text.split_whitespace()).join(" ");
+                cell
+            };
+            *row = row.cells().into_iter().map(without).collect();
+            changed.push(number.to_string());
+        }
     }
+    changed.truncate(MAX_LISTED);
+    table.source.notes.extend((!changed.is_empty()).then(|| FileNote {
+        code: "import.emoji-dropped",
+        value: changed.join(", "),
+    }));
+}
+
+fn read_text(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
     if let Some(sheet) = choices.sheet {
         return Err(ErrorCode::ImportNoSheets.at("sheet").with("value", sheet));
     }

@@ -87,6 +87,8 @@ function ProblemRow({
 }) {
   const { t, f } = useLocale();
   const reason = useProblemMessage();
+  // The value of an open question is what it is about, such as the product whose origin is asked for.
+  const cell = problem.code === "import.question-open" ? "" : problem.value;
   const correctable = onCorrect && fields.some(([name]) => name === problem.field);
   const field = problem.field ? t(`import.fields.${problem.field}`, problem.field) : "";
   return (
@@ -99,10 +101,10 @@ function ProblemRow({
           <TextInput
             size="xs"
             aria-label={t("import.mend", { field, row: problem.row })}
-            defaultValue={correction?.value ?? problem.value}
+            defaultValue={correction?.value ?? cell}
             error={!correction && !warning}
             onBlur={(e) =>
-              e.currentTarget.value !== (correction?.value ?? problem.value) &&
+              e.currentTarget.value !== (correction?.value ?? cell) &&
               onCorrect({ row: problem.row, field: problem.field, value: e.currentTarget.value })
             }
             data-testid={`mend-${problem.row}-${problem.field}`}

@@ -1,6 +1,6 @@
 //! Tests that an import finds the partner and the product that a row means, and counts nothing twice.
 
-use super::documents::{assert_accepted, look, problems, run, with_products};
+use super::documents::{assert_accepted, look, note_values, own, problems, run, with_products};
 use super::run::import;
 use crate::testing::{TestFolder, app_with_firm, call_ok, list_table};
 use app::App;
@@ -224,4 +224,50 @@ fn a_partners_postcode_gets_its_zero_back_and_a_column_of_row_numbers_is_no_shif
     let addresses = [0, 1].map(|row| preview["values"]["rows"][row]["values"]["address"]["value"].clone());
     assert_eq!(addresses, ["Probeweg 4, 01067 Dresden", "Ring 1, 1010 Wien"]);
     assert_eq!(preview["report"]["doubtful"], json!([]));
+}
+
+#[test]
+fn a_shipment_takes_a_number_within_the_role_of_its_side() {
+    let folder = TestFolder::new();
+    let app = numbered_apart(&folder);
+    let before = partners(&app);
+    let report = run(
+        &app,
+        "shipments",
+        "Shipment,Shipper,Consignee,From,To,Mode\nS-1,1,2,CNNBO,DEHAM,sea\n",
+        json!({}),
+    );
+    assert_eq!((&report["accepted"], &report["doubtful"]), (&json!(1), &json!([])));
+    assert_eq!(partners(&app), before);
+    let page = call_ok(&app, json!({ "call": "open", "subject": own(&app, "shipment", "S-1") }));
+    let name = |side: &str| page["names"][page["view"][side]["partner"].as_str().unwrap()]["name"]["en"].clone();
+    assert_eq!(
+        ["consignor", "consignee"].map(name),
+        ["Ningbo Hengda Co. Ltd.", "Veenlaken BV"]
+    );
+}
+
+#[test]
+fn a_contact_without_a_name_is_exported_without_one_and_a_new_emoji_is_dropped() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let file = "Name,Country,Phone\nElbtal \u{1fae9} Wohnen GmbH,DE,+49 351 5550101\n";
+    let preview = look(&app, "partners", file, json!({}));
+    let values = &preview["values"]["rows"][0]["values"];
+    assert_eq!(values["name.en"]["value"], "Elbtal Wohnen GmbH");
+    assert_eq!(
+        [&values["contact"]["value"], &values["phone"]["value"]],
+        [&Value::Null, &json!("+49 351 5550101")]
+    );
+    assert_eq!(note_values(&preview["report"], "import.emoji-dropped"), ["2"]);
+}
+
+#[test]
+fn a_huge_cell_is_quoted_in_part() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let file = format!("SKU,Name,Unit\nA,Kettle,{}\n", "x".repeat(300_000));
+    let report = look(&app, "products", &file, json!({}))["report"].take();
+    assert_eq!(report["accepted"], 0);
+    assert!(report["refused"].to_string().len() < 10_000);
 }

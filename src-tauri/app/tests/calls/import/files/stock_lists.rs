@@ -119,3 +119,18 @@ fn the_plainest_stock_list_is_no_list_of_products() {
         assert_eq!(SheetKind::guess(&headers).name(), kind.name());
     }
 }
+
+#[test]
+fn a_new_product_is_created_though_it_is_sold_out() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let file = "Article number,Name,Unit,Stock\nCUP,Cup,pcs,40\nPOT,Pot,pcs,0\n";
+    let questions = look_unaided(&app, "lots", file, json!({}))["report"]["questions"].take();
+    let new = questions
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| (one["id"].as_str().unwrap(), "new-product"));
+    run(&app, "lots", file, json!({ "answers": Value::from_iter(new) }));
+    assert_eq!(super::undo::active(&app, "products"), ["CUP", "POT"]);
+}

@@ -138,12 +138,7 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
             }
         }
         let document = stock_list::with_counts(context, group.first(), product, meaning, counts, (made, left));
-        if document.is_none() && !group.has_errors() {
-            for row in &group.rows {
-                row.answers.leave_out(row.line, "used-up");
-            }
-        }
-        return Ok(document);
+        return Ok(document.or_else(|| used_up(context, group)));
     };
     let differences = match meaning {
         Meaning::AsMade => other_goods(context, row.line, written, &stored, product, quantity)?,
@@ -155,6 +150,20 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
     }
     let kept = other_values(context, &stored, making, maker);
     complete_stored(context, group, &stored, kept, best_before.as_ref())
+}
+
+/// Leaves out the rows of goods of which nothing is left. A product that is sold out may be new all the same.
+fn used_up(context: &Context<'_>, group: &RowGroup<'_>) -> Option<Document> {
+    if group.has_errors() {
+        return None;
+    }
+    if !context.new_products.borrow().is_empty() {
+        return Some(Document::of_new_products());
+    }
+    for row in &group.rows {
+        row.answers.leave_out(row.line, "used-up");
+    }
+    None
 }
 
 /// None if a row has an error.

@@ -6,6 +6,7 @@ use crate::files::rows::{Remark, ValidRow};
 use base::convert::any_language;
 use base::error::Result;
 use formats::vocabulary::countries_of_legal_form;
+use membership::parties::numbers::NumberSeries;
 use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
 use systems::parties::records::PartnerNamed;
@@ -69,6 +70,13 @@ fn choose(
         fitting = directory.possible_in(workspace, &named, country)?;
         // A partner without a country can stand for only one of the file's namesakes.
         fitting.retain(|who| !clues.is_namesake || !directory.country(who).is_empty());
+    }
+    // A customer and a supplier may have the same number.
+    if !directory.with_number(name).is_empty() {
+        let of_role = directory.in_series(workspace, &fitting, &NumberSeries::of_roles(&partner.profile.roles))?;
+        if !of_role.is_empty() {
+            fitting = of_role;
+        }
     }
     let keepable = if clues.is_stated_in_row { &fitting } else { &named };
     if stored.is_some_and(|stored| keepable.contains(stored)) {

@@ -9,9 +9,6 @@ use formats::{dates, units, vocabulary, zones};
 use ledger::Time;
 use systems::shared::goods::Place;
 
-/// Message code for a negative number. The report gives it as `import.not-a-number`.
-pub(in crate::files) const NEGATIVE_NUMBER_CODE: &str = "import.negative";
-
 impl RowParser<'_> {
     /// The text of a cell, unless it is a placeholder such as "n/a".
     pub(in crate::files) fn given_text(&self, field: &str) -> Option<String> {
@@ -133,7 +130,7 @@ impl RowParser<'_> {
             let unsigned = digits.strip_prefix(['-', '−']).map(str::trim_start);
             let is_negative = unsigned.is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
             let code = if is_negative {
-                NEGATIVE_NUMBER_CODE
+                "import.negative"
             } else {
                 "import.not-a-number"
             };
