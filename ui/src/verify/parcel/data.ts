@@ -16,7 +16,8 @@ export type Parcel = {
   shipped_at: string | null;
   carrier: string | null;
   events: ParcelEvent[];
-  lines: { index: number; title: string; quantity: number }[];
+  lines: { index: number; title: string; quantity: number; returned?: number }[];
+  has_refund?: boolean;
 };
 
 export type Returns = {

@@ -88,18 +88,23 @@ export function returnsView(texts: Texts, data: ParcelData, lots: Lot[], send: S
     }));
   const isRecalled = goods.some((line) => line.isRecalled);
   const reasons = [isRecalled ? "recall" : [], days > 0 ? "withdrawal" : [], "defect", "wrong", "description"].flat();
+  const back = parcel.lines.flatMap(({ returned, title }) => (returned ? `${returned} × ${title}` : []));
+  const isAllBack = back.length > 0 && parcel.lines.every(({ quantity, returned = 0 }) => returned >= quantity);
+  const canReturn = !isAllBack && !["cancelled", "returned"].includes(parcel.stage);
   return element(
     "section",
     { class: "card", id: "returns" },
     element("h2", {}, icon("contacts"), text("returns")),
-    paragraph(days > 0 && text("withdraw.right", { days })),
+    paragraph(back.length > 0 && text("returned.goods", { goods: joined(...back) })),
+    paragraph(parcel.has_refund === true && text("returned.refund")),
+    paragraph(canReturn && days > 0 && text("withdraw.right", { days })),
     returns ? receiptView(texts, data, returns) : null,
-    returns?.takes_more && goods.length > 0 && !["cancelled", "returned"].includes(parcel.stage)
+    canReturn && returns?.takes_more && goods.length > 0
       ? formView(texts, goods, returns, reasons, send)
-      : paragraph(text("withdraw.write", { number: parcel.number })),
-    paragraph(parcel.can_withdraw && text("withdraw.refund"), "soft"),
+      : paragraph(canReturn && text("withdraw.write", { number: parcel.number })),
+    paragraph(canReturn && parcel.can_withdraw && text("withdraw.refund"), "soft"),
     contactView(text("shop"), [shop?.name, null, shop?.contact]),
-    contactView(text("return-address"), [null, shop?.return_address]),
+    canReturn ? contactView(text("return-address"), [null, shop?.return_address]) : null,
     mailView([shop?.contact], text("report"), joined(text("report.subject"), text("order", { number: parcel.number }))),
   );
 }

@@ -61,6 +61,17 @@ test("the absence of a recall is stated with the time of day, since one may foll
   expect(root.querySelector(".tag.good")?.textContent).toMatch(/^No recall known as of .* 2026, \d\d:\d\d UTC$/);
 });
 
+test("returned goods and a refund are named, and only what is left can be returned", () => {
+  const after = (returned: number) =>
+    show("", "en", vi.fn(), ({ parcel }) => {
+      parcel.lines = [{ index: 1, title: "Lamp", quantity: 2, returned }];
+      parcel.has_refund = true;
+    }).textContent;
+  for (const text of ["Back at the shop: 1 × Lamp", "recorded a refund", "You can withdraw"])
+    expect(after(1)).toContain(text);
+  expect(after(2)).not.toMatch(/You can withdraw|To return goods/);
+});
+
 test("a request has a receipt only once the shop has stored it", async () => {
   const stored = { requests: [{ at: time, reason: "withdrawal", lines: [[1, 2]] }], is_open: true, takes_more: true };
   const send = vi.fn().mockRejectedValueOnce(new Error("429")).mockResolvedValue(stored);

@@ -60,7 +60,14 @@ pub(super) fn parcel(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result
     let numbers = &order.numbers;
     let held = order.parcel_lines();
     let goods = held.iter().enumerate().filter(|(_, line)| line.product.is_some());
-    let lines = goods.map(|(index, line)| json!({ "index": index, "title": title(line), "quantity": line.quantity }));
+    let counts = order.line_counts();
+    let lines = goods.map(|(index, line)| {
+        let mut shown = json!({ "index": index, "title": title(line), "quantity": line.quantity });
+        if let Some(count) = counts.get(index).filter(|count| count.returned > 0) {
+            shown["returned"] = json!(count.returned);
+        }
+        shown
+    });
     let events = tracking::events(pending, order)?.into_iter();
     let events = events.map(|event| {
         let place = consumers::country_place(event.country.as_ref().unwrap_or(&sale.country));
@@ -69,7 +76,7 @@ pub(super) fn parcel(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result
     });
     let carrier = numbers.last_mile_carrier.as_deref().or(numbers.carrier.as_deref());
     let country = sale.country.as_str();
-    Ok(json!({
+    let mut parcel = json!({
         "number": sale.number,
         "language": language_of(country),
         "can_withdraw": EU_COUNTRIES.contains(&country) || SAME_WITHDRAWAL.contains(&country),
@@ -78,7 +85,12 @@ pub(super) fn parcel(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result
         "carrier": carrier.map(batch::confirmation::latin_carrier),
         "events": Vec::from_iter(events),
         "lines": Vec::from_iter(lines),
-    }))
+    });
+    // Whoever has the link may read the page, so it states no amount.
+    if sale.refunded_in_shop.max(sale.refunded_here) > 0 {
+        parcel["has_refund"] = json!(true);
+    }
+    Ok(parcel)
 }
 
 /// The data of a page without its parts.
