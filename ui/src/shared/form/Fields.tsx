@@ -243,13 +243,16 @@ function selectSubject({ fields, values, set, field }: FieldsProps & { field: Fi
   });
 }
 
+const MASS_UNITS: unknown[] = ["GRM", "KGM", "TNE"];
+const isConvertible = (one: unknown, other: unknown) => MASS_UNITS.includes(one) && MASS_UNITS.includes(other);
+
 /** Sets the number of a product or lot. Sibling quantities get its unit, unless they were entered in a chosen one. */
 function enterNumber({ fields, values, set, field }: FieldsProps & { field: Field }, text: string, row?: Row) {
   const next: FormValues = { ...values, [field.path]: text };
   const unit = row?.quantity?.unit;
   for (const { path } of fields.filter(({ type }) => type === "quantity")) {
     const amount = values[path] as FormValues | undefined;
-    if (unit && (!amount?.text || amount.unit === "H87")) next[path] = { text: "", ...amount, unit };
+    if (unit && (!amount?.text || !isConvertible(amount.unit, unit))) next[path] = { text: "", ...amount, unit };
   }
   set(next);
 }
@@ -344,7 +347,13 @@ function ValueInput(props: FieldsProps & { field: Field; c: FieldControl }) {
     default:
       if (!field.from) return <TextField c={c} field={field} />;
       return (
-        <NumberField c={c} from={field.from} me={props.me} onEnter={(text, row) => enterNumber(props, text, row)} />
+        <NumberField
+          c={c}
+          from={field.from}
+          me={props.me}
+          within={props.values[field.within ?? ""] as string | undefined}
+          onEnter={(text, row) => enterNumber(props, text, row)}
+        />
       );
   }
 }

@@ -153,12 +153,14 @@ export function NumberField(props: {
   c: FieldControl;
   from: readonly Table[];
   me: string;
+  /** A name or number that the offered rows must match too. */
+  within?: string;
   onEnter(text: string, row?: Row): void;
 }) {
   const { c, from, me, onEnter } = props;
   const text = (c.value as string) ?? "";
   const rowLabel = useRowLabel();
-  const ours = useSubjectSearch(from, text, me).rows;
+  const ours = useSubjectSearch(from, `${props.within ?? ""} ${text}`.trim(), me).rows;
   const labels = new Map(ours.map((row) => [row.number, rowLabel(row)]));
   return (
     <Autocomplete

@@ -94,6 +94,8 @@ export interface Field {
   optionPrefix?: string;
   /** `subject`, `subjects`: the tables to search. `text`: those whose numbers are suggested, if they are ours. */
   from?: readonly Table[];
+  /** The field beside a number that narrows what it offers, as a product does its lots. */
+  within?: string;
   /** `subjects`: offers a lot once, however many deliveries it has, and finds it by a serial number too. */
   wholeLots?: boolean;
   /** `subjects`, `texts`, `list`: whether no entries give an empty list rather than an omitted member. */

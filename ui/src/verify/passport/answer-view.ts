@@ -38,9 +38,10 @@ function recalledGoods(view: RecallContext, recall: Json): string | null {
 function recallView(view: RecallContext, recall: Json): HTMLElement {
   const { translator } = view;
   const [instruction, reason] = ["instruction", "reason"].map((name) => asLocalText(valueAt(recall, name)));
+  // Days count in the maker's zone, so that no recall seems to precede the making.
   const heading = joined(
     translator.text(`hazard.${textAt(recall, "hazard")}`),
-    translator.day(textAt(recall, "since")),
+    translator.day(textAt(recall, "since"), view.goods?.making.at?.offset),
   );
   const offered = listAt(recall, "remedies").map((one) => translator.text(`remedy.${one}`));
   const remedies = offered.filter(Boolean).join(translator.text("list-comma"));

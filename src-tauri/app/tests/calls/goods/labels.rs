@@ -141,6 +141,13 @@ fn assert_serials_are_found(firm: &Factory) {
     ] {
         let found = firm.call(json!({ "call": "search", "text": text, "limit": 20 }));
         assert_eq!(numbers(&found), lots, "{text}");
+        let verdict = firm.app.call(json!({ "call": "verify-code", "code": text }));
+        let about = verdict.map(|verdict| verdict["about"].to_string());
+        assert_eq!(
+            about.is_ok_and(|about| about.contains(lots)),
+            !lots.is_empty(),
+            "{text}"
+        );
     }
     crate::testing::read_model::assert_equals_rebuilt(&firm.app);
 }

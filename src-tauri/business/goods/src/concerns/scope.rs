@@ -4,6 +4,7 @@ use super::certificates::Use;
 use super::findings::Findings;
 use super::holds;
 use super::types::ConcernKind;
+use crate::supply_chain::receiving::receipts;
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
@@ -223,6 +224,11 @@ impl<'a> Scope<'a> {
         let expanded = expand(state, |part| self.pending.state_with_outbox(part))?;
         let mut contents = expanded.links;
         contents.retain(|link| matches!(link.type_name(), "lot" | "item"));
+        // A supplier that sends no file has packed nothing here. Only the goods receipt names its lots.
+        if contents.is_empty() && subject.owner() == Some(self.pending.workspace.party()) {
+            let receipts = if_here(receipts::read(&self.pending, subject))?.into_iter().flatten();
+            contents.extend(receipts.flat_map(|receipt| receipt.lines).map(|line| line.lot));
+        }
         let lacks_lots = shipment.cargo.is_some() || (contents.is_empty() && shipment.stage != Stage::Planned);
         if expanded.is_incomplete || lacks_lots {
             self.findings.add_unseen_goods();

@@ -10,6 +10,7 @@ use crate::supply_chain::lot_identity::{
     self, all_numbers, carton_number, former_products, stored_plain, void_predecessors,
 };
 use crate::supply_chain::lots::lot_numbers::qualified_number;
+use crate::supply_chain::products::barcodes;
 use base::error::{ErrorCode, Result};
 use formats::gs1;
 use formats::gs1::label::{Label, escape};
@@ -142,7 +143,9 @@ impl Address {
         let printed = carton_number(&PendingView::new(workspace), goods)?;
         let gtin = product.map(|product| gtin(workspace, &product)).transpose()?.flatten();
         let has_lot_link = match gtin.as_ref().filter(|_| type_of(goods) == "lot") {
-            Some(_) if printed == stored_plain(workspace, goods)? => is_plain_segment(&printed),
+            Some(gtin) if printed == stored_plain(workspace, goods)? && !barcodes::is_shared(workspace, gtin)? => {
+                is_plain_segment(&printed)
+            }
             Some(gtin) => has_digital_link(workspace, goods, gtin, &printed)?,
             None => false,
         };

@@ -9,6 +9,7 @@ pub(crate) mod types;
 
 use crate::labels::codes;
 use crate::labels::former::recalls_of_unit;
+use crate::serials;
 use crate::supply_chain::lot_identity::{LotIndex, number_in_records};
 use base::convert::{decode_base64, parse_anchor, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
@@ -121,12 +122,16 @@ fn readable_evidence(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>
     }
 }
 
-/// Returns the item, lot or shipment with this number, if there is exactly one.
+/// Returns the item, lot or shipment with this number, or the lot with this serial number, if there is exactly one.
 fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>> {
     let code = gs1::without_symbology(code.trim());
     let rows = workspace.node.with_confirmed(|tables| tables.numbered(code))?;
     if rows.is_empty() {
         let mut lots = LotIndex::open(workspace)?.numbered(code)?;
+        if lots.is_empty() {
+            lots = serials::search::in_ranges(workspace, code)?;
+            lots.extend(serials::search::in_lists(workspace, code)?);
+        }
         return Ok(lots.pop().filter(|_| lots.is_empty()));
     }
     let mut same = rows

@@ -205,6 +205,9 @@ pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice], an
     let details = &case.details;
     let mut holdings = trace(workspace, case, notices)?;
     suspects::apply_answers(workspace, suspects::answer_id(case), &mut holdings)?;
+    if details.closing.as_ref().is_some_and(|closing| closing.withdrawn) {
+        holdings.gaps.retain(|gap| gap.code != GapCode::PossiblySameLot);
+    }
     let addressees = holdings.customers.iter_mut().chain(&mut holdings.possible);
     for holder in addressees.chain([&mut holdings.own]) {
         let filed = file_answers::of(case, &holder.id);

@@ -18,7 +18,7 @@ export const MATERIALS_FIELD: Field = {
   foldsAll: true,
   fields: [
     { path: "material", type: "text", ...USUAL, label: "materials.material", from: ["products"] },
-    { path: "number", type: "text", ...USUAL, label: "materials.number", from: ["lots"] },
+    { path: "number", type: "text", ...USUAL, label: "materials.number", from: ["lots"], within: "material" },
     { path: "quantity", type: "quantity", ...USUAL, label: "materials.quantity" },
     { path: "supplier", type: "text", ...USUAL, label: "materials.supplier" },
     { path: "origin", type: "country", ...USUAL, label: "materials.origin" },

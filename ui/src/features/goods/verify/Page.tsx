@@ -35,7 +35,10 @@ function PinnedNetworks({ onChange }: { onChange(): void }) {
     onChange();
     return pinned.refetch();
   });
-  const pin = async (file: File | undefined) => {
+  const pin = async (input: HTMLInputElement) => {
+    const file = input.files?.[0];
+    // Otherwise choosing the same file again is no change.
+    input.value = "";
     if (file) change.mutate({ call: "pin-network", anchor: await base64Of(file) });
   };
   return (
@@ -63,7 +66,7 @@ function PinnedNetworks({ onChange }: { onChange(): void }) {
       </PlainList>
       <label className="sr-file-button">
         {t("check.pin")}
-        <input type="file" onChange={(e) => pin(e.currentTarget.files?.[0])} data-testid="pin-file" />
+        <input type="file" onChange={(e) => pin(e.currentTarget)} data-testid="pin-file" />
       </label>
     </Section>
   );

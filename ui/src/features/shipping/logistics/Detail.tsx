@@ -313,14 +313,16 @@ export function ShipmentDetail(props: DetailProps) {
 }
 
 /** Goods under way need their certificates on the day of arrival. A reported hold has the banner of its exception. */
-function ShipmentConcerns({ view }: { view: ShipmentView }) {
+function ShipmentConcerns({ view, hasRecallBanner }: { view: ShipmentView; hasRecallBanner: boolean }) {
   const { subject } = view;
   const isToArrive = view.stage !== "delivered" && view.packages.length > 0;
   return (
     <>
       <Concerns
         subject={subject}
-        except={(one) => isLedgerRecall(one) || one.subject === subject || (isToArrive && isUnmetRequirement(one))}
+        except={(one) =>
+          (hasRecallBanner && isLedgerRecall(one)) || one.subject === subject || (isToArrive && isUnmetRequirement(one))
+        }
       />
       {isToArrive && <ConformityWarning query={{ subjects: [subject] }} />}
     </>
@@ -390,7 +392,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         ))}
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
         {row.recall_unknown && <RecallUnknown />}
-        <ShipmentConcerns view={view} />
+        <ShipmentConcerns view={view} hasRecallBanner={detail.inherited_recalls.length > 0} />
         <CargoLossBanner shipment={view.subject} />
         {delivered && <DeliverySummary move={delivered} due={view.due} />}
         <RouteStrip view={view} row={row} />

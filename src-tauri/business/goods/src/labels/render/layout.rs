@@ -15,6 +15,7 @@ const MAX_LINEAR_MODULE: f32 = 0.51;
 const TEXT_SIZES: [u8; 9] = [28, 24, 20, 18, 16, 14, 12, 11, 10];
 /// The name and the maker are dropped before the numbers get smaller than this.
 const MIN_FULL_SIZE: u8 = 11;
+const MAKER_LINES: usize = 3;
 const LEADING: f32 = 1.3;
 const FRAME_WIDTH: f32 = 0.25;
 /// The width of the frame, which holds the widest hidden code.
@@ -222,7 +223,11 @@ impl TextBlock<'_> {
             }
         }
         if detail == Detail::Full {
-            add(false, self.wrap(label.maker, 2).0);
+            let (maker, is_whole) = self.wrap(label.maker, MAKER_LINES);
+            if !is_whole && !is_smallest(MIN_FULL_SIZE) {
+                return None;
+            }
+            add(false, maker);
         }
         Some(lines)
     }

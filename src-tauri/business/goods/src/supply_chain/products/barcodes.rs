@@ -33,6 +33,11 @@ fn holders(workspace: &Workspace, gtin: &Gtin) -> Result<Vec<Subject>> {
     Ok(found)
 }
 
+/// Whether several of our products have a GTIN, as two computers or an earlier release may have left them.
+pub(crate) fn is_shared(workspace: &Workspace, gtin: &str) -> Result<bool> {
+    Gtin::parse(gtin).map_or(Ok(false), |gtin| Ok(holders(workspace, &gtin)?.len() > 1))
+}
+
 /// The number of another of our products that has the GTIN which this one is to get.
 pub fn other_holder(workspace: &Workspace, product: &ProductDefined) -> Result<Option<String>> {
     let Some(gtin) = gtin_of(product) else {
