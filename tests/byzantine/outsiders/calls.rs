@@ -391,6 +391,7 @@ fn calls_about(desktop: &Desktop, target: &Target) -> Vec<Value> {
                 json!({ "call": "vouchers", "party": party }),
                 json!({ "call": "supplier-articles", "seller": party, "numbers": ["A"] }),
                 json!({ "call": "customer-terms", "customer": { "party": party } }),
+                json!({ "call": "partner-language", "partner": format!("party:{party}:self") }),
                 json!({ "call": "paper", "paper": "credit-report", "subject": subject, "language": "en" }),
             ]
         }

@@ -41,6 +41,14 @@ function withUnitName(t: TFunction, text: string | undefined): string | undefine
   return name ? `${count.toLocaleString(i18next.language, { maximumFractionDigits: 6 })} ${name}` : text;
 }
 
+/** Writes a day as the UI language does. What the user has typed is quoted as it is. */
+function withLocalDay([name, text]: [string, string]): [string, string] {
+  const day = new Date(name !== "value" && /^\d{4}-\d\d-\d\d$/.test(text) ? text : Number.NaN);
+  const tag = i18next.language === "en" ? "en-GB" : i18next.language;
+  const style = { day: "numeric", month: "short", year: "numeric", timeZone: "UTC" } as const;
+  return [name, Number.isNaN(day.getTime()) ? text : day.toLocaleDateString(tag, style)];
+}
+
 /** The translated message for an error. */
 export function errorMessage(t: TFunction, problem: unknown): string {
   const error = asUserError(problem);
@@ -51,8 +59,9 @@ export function errorMessage(t: TFunction, problem: unknown): string {
   if (error.code === "shared.amendment-fixed" && error.field?.endsWith("consignee"))
     return t("shipments.consignee-fixed");
   if (error.code === "review-gone" && error.values.outcome) return t(`errors.review-gone-${error.values.outcome}`);
-  const [left, expected] = [error.values.left, error.values.expected].map((text) => withUnitName(t, text));
-  const values = { ...error.values, ...(left && { left }), ...(expected && { expected }), code: error.code };
+  const shown = Object.fromEntries(Object.entries(error.values).map(withLocalDay));
+  const [left, expected] = [shown.left, shown.expected].map((text) => withUnitName(t, text));
+  const values = { ...shown, ...(left && { left }), ...(expected && { expected }), code: error.code };
   return t([`rules.${error.code}`, `errors.${error.code}`, "errors.other"], values);
 }
 

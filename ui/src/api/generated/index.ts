@@ -3610,6 +3610,11 @@ packing: UsualPacking, }
  * The subject.
  */
 subject: string, }
+| { "call": "partner-language", 
+/**
+ * Its subject.
+ */
+partner: string, }
 | { "call": "paper-set", 
 /**
  * The shipment.
@@ -22298,6 +22303,7 @@ export type Replies = {
 "usual-packing": UsualPacking | null,
 "set-usual-packing": SignResult,
 "paper-options": PaperOptions,
+"partner-language": string,
 "paper-set": PaperSet,
 "letterhead": LetterheadSettings,
 "letterhead-save": SignResult,
@@ -22953,11 +22959,7 @@ number: string,
 /**
  * The lot, the shipment that carried it, and how much the customer has of that.
  */
-goods: Content, 
-/**
- * Whether the shipment's delivery or the customer's goods receipt is recorded, which a return needs.
- */
-is_delivered: boolean, };
+goods: Content, };
 
 export type ReturnedWork = { 
 /**

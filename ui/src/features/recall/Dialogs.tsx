@@ -86,7 +86,7 @@ function useSigned(label: string): (signed: SignResult) => void {
 function recoveredOf(holder: RecallHolding, values: FormValues): Array<[string, Quantity]> {
   return holder.amounts.map(({ product, affected }, n) => {
     const text = String(values[`recovered${n}`] ?? "").trim() || "0";
-    const amount = parseAmount(text);
+    const amount = parseAmount(text, affected.unit);
     if (amount && amount !== "ambiguous") return [product, { ...amount, unit: affected.unit }];
     const { problem, values: shown = {} } = amount ? ambiguousNumberError(text) : { problem: "not-a-number" };
     throw { code: problem, field: `recovered${n}`, values: shown, retry: false };

@@ -93,7 +93,7 @@ function parseLocalText(value: unknown): ParsedField {
 function parseQuantity(value: unknown): ParsedField {
   const input = (value ?? {}) as { text?: string; unit?: string };
   if (!input.text?.trim()) return {};
-  const number = parseAmount(input.text);
+  const number = parseAmount(input.text, input.unit);
   if (number === "ambiguous") return ambiguousNumberError(input.text);
   if (!number) return { problem: "not-a-number" };
   return { value: { ...number, unit: input.unit ?? "KGM" } };

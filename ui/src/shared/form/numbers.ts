@@ -1,7 +1,7 @@
 // Parses and formats typed numbers exactly, as digits and scale, without floating point.
 
 import i18next from "i18next";
-import type { Quantity } from "../../api/generated";
+import type { Quantity, Unit } from "../../api/generated";
 
 /** A number as its digits and decimal places. */
 export type Decimal = { value: number; scale: number };
@@ -32,12 +32,16 @@ const GROUPED_THOUSANDS = /^\d{1,3}([.,])\d{3}(?:\1\d{3})+$/;
 /** `1,250`: either 1250 or 1.25, depending on the convention. */
 const AMBIGUOUS_SEPARATOR = /^[1-9]\d{0,2}([.,])\d{3}$/;
 
+const COUNTED_UNITS: readonly string[] = ["H87", "PR", "SET"] satisfies Unit[];
+
 /**
  * Parses a typed amount. `1.000` is never resolved by the UI language: users paste from documents in the other
- * convention, and the two readings differ a thousandfold.
+ * convention, and the two readings differ a thousandfold. `1.180` pieces can only be 1180.
  */
-export function parseAmount(text: string): Decimal | "ambiguous" | null {
-  return AMBIGUOUS_SEPARATOR.test(text.trim()) ? "ambiguous" : parseDecimal(text);
+export function parseAmount(text: string, unit = ""): Decimal | "ambiguous" | null {
+  if (!AMBIGUOUS_SEPARATOR.test(text.trim())) return parseDecimal(text);
+  const whole = Number(text.replace(/\D/g, ""));
+  return COUNTED_UNITS.includes(unit) && whole % 1000 !== 0 ? { value: whole, scale: 0 } : "ambiguous";
 }
 
 /** `120,000` without its separator, if the UI language groups digits so. For values that cannot have three decimals. */

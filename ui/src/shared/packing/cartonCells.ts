@@ -25,15 +25,11 @@ export function cellReader(problems: UserError[]) {
   };
 }
 
-const COUNTED_UNITS: readonly Unit[] = ["H87", "PR", "SET"];
-
-/** Digits and scale of a quantity. `1,200` pieces can only be 1200; `1.000` could also be one. */
+/** Digits and scale of a quantity. */
 export function readAmount(text: string, unit: Unit): { value: number; scale: number } | CellError {
   const digits = text.replace(/\s*(pcs?|sets?|prs?|stk|st|[个只件套双台])\.?$/i, "");
-  const amount = parseAmount(digits);
+  const amount = parseAmount(digits, unit);
   if (amount !== "ambiguous") return amount ?? new CellError("not-a-number");
-  const whole = Number(digits.replace(/\D/g, ""));
-  if (COUNTED_UNITS.includes(unit) && whole % 1000 !== 0) return { value: whole, scale: 0 };
   const { problem, values } = ambiguousNumberError(digits);
   return new CellError(problem, values);
 }

@@ -100,7 +100,7 @@ function NoteForm({ subject, page }: { subject: string; page: NotesPage }) {
       {(text.trim() !== "" || files.length > 0) && (
         <>
           <Checkbox
-            label={names ? t("notes.share-with", { names }) : t("notes.share-with-customer")}
+            label={names ? t("notes.share-with", { names }) : t("notes.share-with-partner")}
             checked={shared}
             onChange={(event) => change({ shared: event.currentTarget.checked })}
             data-testid="note-shared"

@@ -101,8 +101,10 @@ impl<'a> CheckedXml<'a> {
         } else {
             review(declaration, declaration.data_set.into(), packs)
         };
-        if let Some(wrong) = found.iter().find(|one| one.problem.is_some() && !one.value.is_empty()) {
-            return Err(ErrorCode::FilingsMalformed.with("element", element_label(wrong, language)));
+        let mut stated = found.iter().filter(|one| !one.value.is_empty());
+        if let Some((wrong, problem)) = stated.find_map(|one| Some((one, one.problem.as_ref()?))) {
+            let error = ErrorCode::FilingsMalformed.with("element", element_label(wrong, language));
+            return Err(error.with("why", problem.http_message(language)));
         }
         if is_danish && !found.is_empty() {
             let names: Vec<String> = found.iter().map(|gap| element_label(gap, language)).collect();

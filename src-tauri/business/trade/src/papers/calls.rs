@@ -18,6 +18,16 @@ calls!(
         super::options(workspace, &subject)
     }
 
+    /// The language that a statement for a party or partner is proposed in.
+    fn partner_language(
+        workspace: &Workspace,
+        /// Its subject.
+        partner: String,
+    ) -> Result<String> {
+        let partner = crate::billing::query::customer::firm_of(&base::convert::parse_subject(&partner)?)?;
+        super::language::for_partner(workspace, &partner)
+    }
+
     /// Make all documents of a shipment, with its shared attachments, as one ZIP file.
     fn paper_set(
         workspace: &Workspace,

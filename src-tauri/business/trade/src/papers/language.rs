@@ -2,14 +2,16 @@
 
 use super::render::consignment::Consignment;
 use super::render::wording::Languages;
+use crate::sales::query::customer_terms;
 use base::error::Result;
 use base::logging::warn_on_error;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
+use systems::shared::goods::PartyRef;
 use workspace::firm_data::namespaces::DOCUMENT_LANGUAGE;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::reads::preference;
+use workspace::reads::{if_here, preference};
 
 #[derive(Serialize, Deserialize)]
 struct Choice {
@@ -36,8 +38,8 @@ pub fn remember(workspace: &Workspace, consignment: &Consignment, language: &str
 }
 
 /// The language of both sides' countries, or else English.
-fn common(consignment: &Consignment) -> &'static str {
-    match (consignment.seller.country.as_str(), consignment.buyer.country.as_str()) {
+fn common(ours: &str, theirs: &str) -> &'static str {
+    match (ours, theirs) {
         ("DE" | "AT", "DE" | "AT") => "de",
         ("CN", "CN") => "zh",
         _ => "en",
@@ -51,5 +53,23 @@ pub(super) fn proposed(workspace: &Workspace, consignment: &Consignment) -> Resu
     let stored = stored.filter(|choice| agreed.is_none() || choice.instead_of == *agreed);
     let language = stored.map(|choice| choice.language).or_else(|| agreed.clone());
     let language = language.filter(|language| Languages::parse(language).is_ok());
-    Ok(language.unwrap_or_else(|| common(consignment).to_owned()))
+    Ok(language.unwrap_or_else(|| common(&consignment.seller.country, &consignment.buyer.country).to_owned()))
+}
+
+/// The one language for a document that belongs to no order, such as a statement of account.
+pub fn for_partner(workspace: &Workspace, partner: &PartyRef) -> Result<String> {
+    let stored: Option<Choice> = preference(&workspace.local_store, DOCUMENT_LANGUAGE, &names::id_of(partner))?;
+    let agreed = if_here(customer_terms(workspace, partner))?.flatten();
+    let languages = stored
+        .map(|choice| choice.language)
+        .or(agreed.and_then(|terms| terms.language));
+    if let Some(first) = languages.as_deref().and_then(|all| all.split('+').next()) {
+        return Ok(first.to_owned());
+    }
+    let country = |firm: &PartyRef| -> Result<String> {
+        Ok(names::row(workspace, &names::subject_of(firm))?
+            .country
+            .unwrap_or_default())
+    };
+    Ok(common(&country(&PartyRef::Party(workspace.party()))?, &country(partner)?).to_owned())
 }

@@ -57,7 +57,7 @@ pub(super) fn is_countable(workspace: &Workspace, order: &Subject, shipment: &Su
 }
 
 /// Adds a sentence about a shipment to the review.
-pub(super) fn explain(plan: &mut Correction, code: &str, shipment: &Subject) {
+pub(crate) fn explain(plan: &mut Correction, code: &str, shipment: &Subject) {
     plan.explain(effect_message(code, []).with_value("number", number_of(shipment)));
 }
 

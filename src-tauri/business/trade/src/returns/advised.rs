@@ -3,7 +3,7 @@
 use super::from_customer::{add_delivery, add_goods, deliver, returned_in, returns_of, total};
 use super::shipment::set_goods;
 use crate::packing::query::orders_of;
-use crate::purchases::arrival::shipment_state;
+use crate::purchases::arrival::{explain, shipment_state};
 use crate::sales::change::add_step;
 use crate::sales::order::load_order;
 use crate::sales::types::OrderStep;
@@ -59,7 +59,7 @@ pub fn is_typed(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
 }
 
 /// The delivered orders of goods. That status rests on what their shipments hold, so they would await the goods again.
-fn delivered_orders(workspace: &Workspace, goods: &[Content]) -> Result<Vec<OrderView>> {
+pub(crate) fn delivered_orders(workspace: &Workspace, goods: &[Content]) -> Result<Vec<OrderView>> {
     let mut found: Vec<OrderView> = Vec::new();
     for content in goods {
         let Some((delivery, product)) = content
@@ -95,7 +95,7 @@ pub fn book(
     for content in goods {
         at.time = at.time.max(lot_state(workspace, &content.subject)?.at);
         if let Some(delivery) = &content.received_in
-            && add_delivery(workspace, steps, delivery, Some(&at))?
+            && add_delivery(workspace, steps, delivery, &at)?
         {
             undated.push(delivery.clone());
         }
@@ -192,8 +192,10 @@ impl AdvisedReturn {
         if typed.len() != self.advised.len() || typed.iter().any(|one| !self.advised.contains(one)) {
             let mut goods = self.others;
             for content in typed {
-                if let Some(delivery) = &content.received_in {
-                    add_delivery(workspace, &mut steps, delivery, None)?;
+                if let Some(delivery) = &content.received_in
+                    && add_delivery(workspace, &mut steps, delivery, &at)?
+                {
+                    explain(&mut steps, "consequence.return-delivers", delivery);
                 }
                 add_goods(&mut goods, content.clone());
             }

@@ -137,13 +137,12 @@ pub(crate) fn add_delivery(
     workspace: &Workspace,
     steps: &mut Correction,
     shipment: &Subject,
-    latest: Option<&EventTime>,
+    latest: &EventTime,
 ) -> Result<bool> {
     if shipment_state(workspace, shipment)?.stage == Stage::Delivered {
         return Ok(false);
     }
     let received = received_at(workspace, shipment)?;
-    let at = received.as_ref().or(latest).cloned();
-    let at = at.ok_or_else(|| ErrorCode::SalesReturnUndelivered.with("value", number_of(shipment)))?;
+    let at = received.as_ref().unwrap_or(latest).clone();
     deliver(workspace, steps, shipment, at).map(|()| received.is_none())
 }

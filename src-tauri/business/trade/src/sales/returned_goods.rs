@@ -12,7 +12,8 @@ use crate::packing::next_number;
 use crate::packing::query::catalogue::Catalogue;
 use crate::packing::query::shipped_of;
 use crate::packing::types::ShippedPart;
-use crate::returns::advised::AdvisedReturn;
+use crate::purchases::arrival::explain;
+use crate::returns::advised::{AdvisedReturn, delivered_orders};
 use crate::returns::from_customer::add_delivery;
 use crate::returns::shipment::{self, Return};
 use base::error::{ErrorCode, Result};
@@ -22,13 +23,11 @@ use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::State;
 use systems::logistics::records::Content;
-use systems::marketplace::view::OrderShipmentView;
 use systems::shared::goods::{EventTime, PartyRef, Quantity};
 use systems::shared::stock::received;
 use systems::view::Stage;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{parse_day, start_of, today};
-use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::Lookups;
@@ -38,7 +37,6 @@ use workspace::signing::types::Review;
 /// A shipment of a sale.
 struct Delivery {
     shipment: Subject,
-    is_counted: bool,
     /// What the customer still has of an order's goods. Those of an invoice fill the shipment.
     kept: Option<Goods>,
 }
@@ -46,11 +44,7 @@ struct Delivery {
 fn deliveries(pending: &PendingView<'_>, sale: &Subject) -> Result<Vec<Delivery>> {
     let workspace = pending.workspace;
     if sale.type_name() == "invoice" && sale.owner() == Some(workspace.party()) {
-        let of_invoice = |shipment| Delivery {
-            shipment,
-            is_counted: false,
-            kept: None,
-        };
+        let of_invoice = |shipment| Delivery { shipment, kept: None };
         let shipments = shipments_of(pending, &read_invoice(pending, sale)?)?;
         return Ok(shipments.into_iter().map(of_invoice).collect());
     }
@@ -60,12 +54,11 @@ fn deliveries(pending: &PendingView<'_>, sale: &Subject) -> Result<Vec<Delivery>
     }
     let back = OrderBook::read(pending, sale)?.back;
     let shipped = shipped_of(workspace, &view)?;
-    let of_order = |(tracked, part): (&OrderShipmentView, &ShippedPart)| Delivery {
+    let of_order = |part: &ShippedPart| Delivery {
         shipment: part.shipment.clone(),
-        is_counted: tracked.counted,
         kept: Some(kept_goods(&shipped, back.as_ref(), &part.shipment)),
     };
-    Ok(view.shipments.iter().zip(&shipped.shipments).map(of_order).collect())
+    Ok(shipped.shipments.iter().map(of_order).collect())
 }
 
 /// The lots of a sale's products that were packed for a customer without a key and have not come back. A shipment
@@ -75,12 +68,7 @@ pub(super) fn returnable(workspace: &Workspace, sale: &Subject) -> Result<Vec<Re
     let pending = PendingView::new(workspace);
     let mut catalogue = Catalogue::default();
     let mut found = Vec::new();
-    for Delivery {
-        shipment,
-        is_counted,
-        kept,
-    } in deliveries(&pending, sale)?
-    {
+    for Delivery { shipment, kept } in deliveries(&pending, sale)? {
         let sent = shipment_view(&pending, &shipment)?;
         if matches!(sent.consignee, PartyRef::Party(_)) || sent.stage == Stage::Planned {
             continue;
@@ -105,7 +93,6 @@ pub(super) fn returnable(workspace: &Workspace, sale: &Subject) -> Result<Vec<Re
                 found.push(ReturnableLot {
                     product: product.to_string(),
                     number: carton_number(&pending, lot)?,
-                    is_delivered: sent.stage == Stage::Delivered || is_counted,
                     goods: Content {
                         subject: lot.clone(),
                         quantity: Quantity::from_millionths(left, unit),
@@ -125,14 +112,7 @@ fn check_goods(goods: &[Content], returnable: &[ReturnableLot]) -> Result<()> {
         let known = returnable
             .iter()
             .find(|known| (&known.goods.subject, &known.goods.received_in) == (&content.subject, &content.received_in));
-        let (Some(known), Some(shipment)) = (known, &content.received_in) else {
-            return Err(ErrorCode::UnknownSubject.at(&field).with("value", &content.subject));
-        };
-        if !known.is_delivered {
-            return Err(ErrorCode::SalesReturnUndelivered
-                .at(&field)
-                .with("value", number_of(shipment)));
-        }
+        let known = known.ok_or_else(|| ErrorCode::UnknownSubject.at(&field).with("value", &content.subject))?;
         if content.quantity.millionths() > known.goods.quantity.millionths() {
             let error = ErrorCode::SalesReturnTooMuch.at(&field).with("value", &known.number);
             return Err(error.with("expected", &known.goods.quantity));
@@ -178,7 +158,6 @@ pub(super) fn review(
     let view = (order.type_name() == "order")
         .then(|| load_order(workspace, order))
         .transpose()?;
-    let status = names::row(workspace, order)?.status;
     let number = next_number(workspace)?;
     let plan = match &view {
         Some(view) => shipment::plan_to_seller(view, &sent, number)?,
@@ -189,21 +168,24 @@ pub(super) fn review(
         ),
     };
     let mut steps = Correction::begin(None)?;
+    let at = time_on(workspace, day, goods)?;
     for delivery in goods.iter().filter_map(|content| content.received_in.as_ref()) {
-        add_delivery(workspace, &mut steps, delivery, None)?;
+        if add_delivery(workspace, &mut steps, delivery, &at)? {
+            explain(&mut steps, "consequence.return-delivers", delivery);
+        }
     }
+    let delivered = delivered_orders(workspace, goods)?;
     let back = Return {
         plan,
-        at: time_on(workspace, day, goods)?,
+        at,
         package_kind: "CT",
         goods: goods.to_vec(),
         notes: Vec::new(),
         write_offs: Vec::new(),
     };
     shipment::book(workspace, &mut steps, back)?;
-    // That status rests on what its shipments hold, so the order would otherwise await the returned goods again.
-    if let Some(view) = view.filter(|_| status == "delivered") {
-        add_step(workspace, &mut steps, &view, OrderStep::Close)?;
+    for view in &delivered {
+        add_step(workspace, &mut steps, view, OrderStep::Close)?;
     }
     steps.review(workspace)
 }

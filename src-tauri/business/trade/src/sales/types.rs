@@ -344,8 +344,6 @@ pub struct ReturnableLot {
     pub number: String,
     /// The lot, the shipment that carried it, and how much the customer has of that.
     pub goods: Content,
-    /// Whether the shipment's delivery or the customer's goods receipt is recorded, which a return needs.
-    pub is_delivered: bool,
 }
 
 /// A quotation, order or change to be signed.

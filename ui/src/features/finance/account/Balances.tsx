@@ -110,12 +110,8 @@ function SideBalances({ side }: { side: AccountSide }) {
   );
 }
 
-function Toolbar({ side }: { side: AccountSide }) {
+function Toolbar({ side, counts }: { side: AccountSide; counts: Record<AccountSide, number | undefined> }) {
   const { t } = useLocale();
-  const counts = {
-    customer: useCall({ call: "account-balances", side: "customer", limit: 1 }).data?.row_count,
-    supplier: useCall({ call: "account-balances", side: "supplier", limit: 1 }).data?.row_count,
-  };
   if (counts.customer === 0 && counts.supplier === 0) return null;
   const chips = SIDES.map((id) => ({
     id,
@@ -133,14 +129,21 @@ function Toolbar({ side }: { side: AccountSide }) {
 
 export function BalancesPage() {
   const { t } = useLocale();
-  const usualSide = isSeller(useSession()) ? "customer" : "supplier";
-  const side = (useRoute().query.get("side") ?? usualSide) === "customer" ? "customer" : "supplier";
+  const counts = {
+    customer: useCall({ call: "account-balances", side: "customer", limit: 1 }).data?.row_count,
+    supplier: useCall({ call: "account-balances", side: "supplier", limit: 1 }).data?.row_count,
+  };
+  const usual = isSeller(useSession()) ? "customer" : "supplier";
+  const other = usual === "customer" ? "supplier" : "customer";
+  // An empty side would say that nothing is outstanding.
+  const first = counts[usual] === 0 && counts[other] ? other : usual;
+  const side = (useRoute().query.get("side") ?? first) === "customer" ? "customer" : "supplier";
   return (
     <PageFrame layout="list">
       <PageHead title={t("nav.orders")} />
       <OrderTabs tab="balances" />
       <ListFrame>
-        <Toolbar side={side} />
+        <Toolbar side={side} counts={counts} />
         <SideBalances key={side} side={side} />
       </ListFrame>
     </PageFrame>

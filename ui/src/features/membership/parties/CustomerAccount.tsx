@@ -67,7 +67,7 @@ function Balances({
             n > 0 ? "sr-late-text" : undefined,
           ),
         )}
-        {row(t("states.invoice.in-credit"), (balance) => 0 - credit(balance))}
+        {row(t("account.in-credit"), (balance) => 0 - credit(balance))}
         {row(t("billing.deposits-held"), (balance) => 0 - balance.deposits)}
         {row(
           t(isSupplier ? "account.supplier.on-account" : "account.on-account"),

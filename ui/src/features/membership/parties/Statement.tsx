@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { useState } from "react";
 import type { AccountSide, PaperFormat } from "../../../api/generated";
-import { useCallMutation } from "../../../api/hooks";
+import { useCall, useCallMutation } from "../../../api/hooks";
 import { ButtonRow, SecondaryButton } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
@@ -24,7 +24,9 @@ function StatementDialog({ customer, side, onClose }: { customer: string; side?:
   const year = dayOrText(dateInputInDays(-90).text).slice(0, 4);
   const [from, setFrom] = useState(localiseDateInput(`${year}-01-01`));
   const [to, setTo] = useState(localiseDateInput(today));
-  const [language, setLanguage] = useState("en");
+  const [chosen, setLanguage] = useState<string>();
+  const usual = useCall({ call: "partner-language", partner: customer }).data;
+  const language = chosen ?? usual ?? "en";
   const save = useCallMutation<"statement-export">((file) => {
     saveFile(file.name, file.content);
     onClose();

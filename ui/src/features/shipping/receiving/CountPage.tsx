@@ -56,7 +56,7 @@ function Progress({ count }: { count: Count }) {
   const { t, f } = useLocale();
   const { progress, is_open_return: isReturn } = count.sheet;
   const { counted, items, missing, missing_marks: marks } = progress;
-  const packages = !isReturn && t("scan.of", { count: counted, all: f.number(progress.expected) });
+  const packages = !isReturn && t("receiving.counted-now", { count: counted, all: f.number(progress.expected) });
   const more = missing > marks.length ? ` +${f.number(missing - marks.length)}` : "";
   return (
     <>

@@ -25,11 +25,14 @@ export function useProductLabel({ names }: Detail): (row: GoodsReceiptRow) => st
 export function ReceivedLots({ detail, rows }: { detail: Detail; rows: GoodsReceiptRow[] }) {
   const { t, f } = useLocale();
   const productOf = useProductLabel(detail);
+  // Nobody has advised lots that were typed on arrival.
+  const isAdvised = rows.some((row) => row.source !== "typed");
+  const headings = HEADINGS.filter((key) => isAdvised || key !== "goods-receipt.expected");
   return (
     <table className="sr-receipt-lots" data-testid="received-lots">
       <thead>
         <tr>
-          {HEADINGS.map((key) => (
+          {headings.map((key) => (
             <th key={key} scope="col">
               {t(key)}
             </th>
@@ -44,7 +47,7 @@ export function ReceivedLots({ detail, rows }: { detail: Detail; rows: GoodsRece
               {row.lot ? <Link href={subjectUrl(row.lot)}>{row.number}</Link> : row.number}{" "}
               {row.expires && <Soft>{f.pair(t("fields.expires"), f.date(row.expires))}</Soft>}
             </td>
-            <td className="sr-receipt-amount">{row.source !== "typed" && f.quantity(row.expected)}</td>
+            {isAdvised && <td className="sr-receipt-amount">{row.source !== "typed" && f.quantity(row.expected)}</td>}
             <td className="sr-receipt-amount">{f.quantity(row.received)}</td>
             <td className="sr-receipt-amount">{row.rejected.value > 0 && f.quantity(row.rejected)}</td>
             <td className="sr-receipt-amount">{f.quantity(subtractQuantity(row.received, row.rejected))}</td>

@@ -66,7 +66,7 @@ export const isBlank = (row: LotRow): boolean =>
   row.known.source === "typed" && ![row.number, row.received, row.rejected].some((text) => text.trim());
 
 function quantity(parser: Parser, field: string, text: string, { unit }: Quantity): Quantity {
-  const amount = parseAmount(text.trim() || "0");
+  const amount = parseAmount(text.trim() || "0", unit);
   if (amount && amount !== "ambiguous") return { ...amount, unit };
   if (amount) parser.fail(field, "ambiguous-number", ambiguousNumberError(text).values);
   else parser.fail(field, "not-a-number");

@@ -29,7 +29,7 @@ function textOf(typed: Typed, stock: PurchasedStock, part: Part): string {
 
 /** Null if the text is no number. */
 function quantityOf(typed: Typed, stock: PurchasedStock, part: Part): Quantity | null {
-  const amount = parseAmount(textOf(typed, stock, part).trim() || "0");
+  const amount = parseAmount(textOf(typed, stock, part).trim() || "0", stock[part].unit);
   return amount && amount !== "ambiguous" ? { ...stock[part], ...amount } : null;
 }
 
@@ -39,7 +39,7 @@ function PartInput(props: { stock: PurchasedStock; part: Part; typed: Typed; set
   if (stock[part].value === 0 && !(part === "accepted" && stock.counted_short)) return null;
   const text = textOf(typed, stock, part);
   const error =
-    parseAmount(text) === "ambiguous"
+    parseAmount(text, stock[part].unit) === "ambiguous"
       ? t("errors.ambiguous-number", ambiguousNumberError(text).values)
       : !quantityOf(typed, stock, part) && t("errors.not-a-number");
   const name = shipmentOf(stock) === stock.delivery ? part : "returned";

@@ -1,7 +1,14 @@
 // The fulfilment sections of an order: its shipments, contract and returns.
 
 import { Button } from "@mantine/core";
-import type { Detail, OrderShipmentView, OrderView, ReturnShipment, ReturnView } from "../../../api/generated";
+import {
+  type Detail,
+  INCOTERM_GROUPS,
+  type OrderShipmentView,
+  type OrderView,
+  type ReturnShipment,
+  type ReturnView,
+} from "../../../api/generated";
 import { useSubject } from "../../../api/hooks";
 import { Banner, Digits, Hint, Link, SecondaryButton, Section, Soft } from "../../../components/Blocks";
 import { OptionalSection } from "../../../components/OptionalSection";
@@ -51,7 +58,12 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
   const place = detail.view.type === "order" ? detail.view.delivery?.place : undefined;
   const isGone = !shipment.counted && isLost(detail, shipment);
   const isExpected = !isGone && (!shipment.arrived || isMoving(detail, shipment));
-  const sent = useSubject(isExpected && eta ? shipment.subject : null).data?.view;
+  const incoterm = detail.view.type === "order" && detail.view.delivery?.incoterm;
+  const isAtOrigin = INCOTERM_GROUPS.some(({ code, names_origin }) => code === incoterm && names_origin);
+  const sent = useSubject((isExpected && eta) || isAtOrigin ? shipment.subject : null).data?.view;
+  // Without a departure, the ledger takes the time of a later event elsewhere.
+  const lacksDeparture =
+    isAtOrigin && sent?.type === "shipment" && !sent.movements.some(({ event }) => event === "departed");
   const etaZone = useTimeZone(sent?.type === "shipment" ? sent.legs.at(-1)?.to : undefined);
   const placeZone = useTimeZone(place);
   // Hide the button when the goods receipt action is refused for this user.
@@ -73,7 +85,10 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
         {joinParts(
           shipment.arrived &&
             place &&
-            t("orders.there-since", { place: f.town(place), time: f.zoned(shipment.arrived, placeZone) }),
+            t(lacksDeparture ? "orders.there-by" : "orders.there-since", {
+              place: f.town(place),
+              time: f.zoned(shipment.arrived, placeZone),
+            }),
           !isReceivedEarly && isExpected && eta && t("orders.expected", { time: f.zoned(eta, etaZone) }),
         )}
       </Soft>

@@ -25,7 +25,7 @@ const rowOf = (line: IssueLine): LotRow => ({
 
 /** Null if its quantity is no number. An empty one is 0. */
 function lineOf({ text, ...line }: LotRow): IssueLine | null {
-  const amount = parseAmount(text.trim() || "0");
+  const amount = parseAmount(text.trim() || "0", line.quantity.unit);
   return amount && amount !== "ambiguous" ? { ...line, quantity: { ...line.quantity, ...amount } } : null;
 }
 

@@ -46,7 +46,7 @@ function parseQuantities(members: readonly string[], value: unknown, path: strin
     const line: Body = { product: row.product };
     members.forEach((member, m) => {
       const text = row.amounts[m]?.trim() || (m === 0 ? "0" : "");
-      const amount = parseAmount(text);
+      const amount = parseAmount(text, row.unit);
       if (amount === "ambiguous" || (text && !amount)) {
         const { problem, values } = amount ? ambiguousNumberError(text) : { problem: "not-a-number", values: {} };
         errors.push({ code: problem, field: `${path}.${n}.${member}`, values, retry: false });

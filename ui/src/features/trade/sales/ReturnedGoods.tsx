@@ -4,13 +4,13 @@ import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { Detail, ReturnableLot } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
-import { ButtonRow, Hint, Link, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
+import { ButtonRow, Hint, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { DateField } from "../../../shared/form/DateField";
 import { dayOrText } from "../../../shared/form/dates";
 import { ambiguousNumberError, parseAmount } from "../../../shared/form/numbers";
 import { joinParts, nameOf, shortId, useLocale } from "../../../shared/format/format";
-import { replaceRoute, subjectUrl } from "../../../shared/navigation/route";
+import { replaceRoute } from "../../../shared/navigation/route";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import { SubjectLoader } from "../../../shared/subject/SubjectLoader";
 
@@ -21,7 +21,7 @@ function LotInput(props: { lot: ReturnableLot; detail: Detail; text: string; set
   const { lot, text } = props;
   const { quantity, received_in } = lot.goods;
   const shipment = shortId(received_in ?? "");
-  const amount = parseAmount(text);
+  const amount = parseAmount(text, quantity.unit);
   const error =
     amount === "ambiguous"
       ? t("errors.ambiguous-number", ambiguousNumberError(text).values)
@@ -34,14 +34,7 @@ function LotInput(props: { lot: ReturnableLot; detail: Detail; text: string; set
         `${t("types.lot")} ${lot.number}`,
         shipment,
       )}
-      description={
-        lot.is_delivered ? (
-          t("sales.return-held", { quantity: f.quantity(quantity) })
-        ) : (
-          <Link href={subjectUrl(received_in ?? "")}>{t("errors.sales.return-undelivered", { value: shipment })}</Link>
-        )
-      }
-      disabled={!lot.is_delivered}
+      description={t("sales.return-held", { quantity: f.quantity(quantity) })}
       value={text}
       error={error}
       onChange={(event) => props.set(event.currentTarget.value)}
@@ -64,7 +57,7 @@ function ReturnForm({ detail }: { detail: Detail }) {
   const textOf = (lot: ReturnableLot) => typed[keyOf(lot)] ?? "";
   const entered = lots.data.filter((lot) => textOf(lot).trim());
   const parsed = entered.flatMap((lot) => {
-    const amount = parseAmount(textOf(lot));
+    const amount = parseAmount(textOf(lot), lot.goods.quantity.unit);
     return amount && amount !== "ambiguous" ? [{ ...lot.goods, quantity: { ...lot.goods.quantity, ...amount } }] : [];
   });
   const goods = parsed.filter(({ quantity }) => quantity.value !== 0);

@@ -168,7 +168,7 @@ describe("order page", () => {
     const goods = { subject: "lot:L-1", quantity: M.pieces(10), received_in: M.FIRST };
     const transport = renderPage(READY_SESSION, `#/orders/return?order=${encodeURIComponent(M.ORDER)}`, {
       ...withDetail(M.orderDetail()),
-      "returnable-lots": () => [{ product: M.COVER, number: "L-1", goods, is_delivered: true }],
+      "returnable-lots": () => [{ product: M.COVER, number: "L-1", goods }],
       "return-review": () => new Promise(() => undefined),
     });
     const input = await screen.findByLabelText(/Lot L-1/);

@@ -132,3 +132,10 @@ fn an_invoice_within_china_is_no_fapiao() {
     });
     assert_eq!(notices, [false, true]);
 }
+
+#[test]
+fn a_statement_is_proposed_in_the_language_of_both_sides() {
+    let (firm, customer) = firm_with_customer();
+    let language = firm.call(json!({ "call": "partner-language", "partner": customer["partner"] }));
+    assert_eq!(language, "de");
+}

@@ -256,10 +256,9 @@ fn returned_goods_leave_the_customer_and_are_shipped_again() {
         firm.app()
             .call(json!({ "call": "return-review", "order": order, "goods": goods }))
     };
-    let delivery = arrive(factory, &shipment);
-    assert_eq!(take_back(2).unwrap_err()["code"], "sales.return-undelivered");
-    firm.sign("logistics.delivered.1", delivery, json!({}));
-    firm.call(json!({ "call": "sign", "review": take_back(2).unwrap()["review"], "draft": null }));
+    let review = take_back(2).unwrap();
+    assert_eq!(review["correction"][0]["code"], "consequence.return-delivers");
+    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     assert_eq!(take_back(5).unwrap_err()["code"], "sales.return-too-much");
     let left = firm.call(json!({ "call": "returnable-lots", "order": order }));
     assert_eq!(left[0]["goods"]["quantity"], pieces(4));
@@ -280,7 +279,6 @@ fn a_return_adds_the_delivery_that_the_customers_receipt_implies() {
     let order = sell(factory, "A", 6);
     let shipment = ship(factory, &[&order], |_| ())["shipment"].take();
     let returnable = || firm.call(json!({ "call": "returnable-lots", "order": order }))[0].take();
-    assert_eq!(returnable()["is_delivered"], false);
     let at = json!({ "time": firm.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
     let lines = json!([{ "product": firm.subject("product", "P-0"), "received": pieces(6) }]);
     let receipt = json!({ "order": order, "shipment": shipment, "lines": lines, "at": at });

@@ -89,7 +89,7 @@ pub(super) fn priced(
             ..line(pending, &priced.product, &priced.quantity, issued)?
         });
     }
-    // Freight that stands alone has always included the insurance.
+    // Freight that stands alone includes any insurance.
     let is_insured_apart = calculation.fees.iter().any(|fee| fee.kind == FeeKind::Insurance);
     let (freight, fees): (Vec<_>, Vec<_>) = (calculation.fees.iter().cloned())
         .partition(|fee| fee.kind == FeeKind::Freight && fee.text.is_none() && !is_insured_apart);

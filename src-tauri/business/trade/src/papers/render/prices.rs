@@ -12,6 +12,7 @@ use print::page::{Cell, Section, Style};
 use serde_json::json;
 use systems::shared::goods::LocalText;
 use systems::shared::money::Bps;
+use systems::shared::order_terms::Incoterm;
 
 /// Unit prices are padded with zeros to a common number of decimals, up to this one.
 const MAX_PADDED_SCALE: usize = 4;
@@ -231,7 +232,13 @@ impl<'a> Form<'a> {
                 .unwrap_or_else(|| words.join(" / ", |f| translate(f.language, &key, &[])))
         };
         rows.extend(charges.fees.iter().map(|fee| (name(fee), fee.amount, false)));
-        rows.push((words.label("freight"), charges.freight, false));
+        // Only under these terms does the seller owe an insurance.
+        let incoterm = self.trade.delivery.as_ref().map(|delivery| delivery.incoterm);
+        let freight = match incoterm {
+            Some(Incoterm::CIF | Incoterm::CIP) => words.label("freight"),
+            _ => words.join(" / ", |f| translate(f.language, "sales.fee.freight", &[])),
+        };
+        rows.push((freight, charges.freight, false));
         rows.retain(|(_, amount, _)| *amount != 0);
         rows.extend(
             charges
