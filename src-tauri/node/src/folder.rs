@@ -112,6 +112,10 @@ impl DataFolder {
             }
             std::thread::sleep(LOCK_POLL_INTERVAL);
         }
+        // An emptied ledger is as lost as a missing one, and must not stand in the way of a restore.
+        if std::fs::metadata(path.join(LEDGER_FILE)).is_ok_and(|file| file.len() == 0) {
+            remove_if_exists(&path.join(LEDGER_FILE))?;
+        }
         let _left_by_a_crash = fs::remove_folder(&path.join(BACKUP_WORK_DIR));
         let holder = match HOLDER_FILE {
             LOCK_FILE => lock.try_clone(),

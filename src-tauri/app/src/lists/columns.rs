@@ -264,7 +264,16 @@ impl Reader<'_> {
     fn lines(&self, row: &Row) -> Result<Vec<FieldValues>> {
         let facts = facts::read(self.pending, row);
         let mut line = self.listed_values(row, facts.clone());
+        let workspace = self.pending.workspace;
         match self.detailed_lines(row, facts, line.clone()) {
+            // On a ledger of our own nothing is still on its way, so blank amounts would pass for the truth.
+            Err(error)
+                if error.code == ErrorCode::DetailsNotHere
+                    && !workspace.is_alliance()
+                    && workspace::backup::losses::load(&workspace.local_store)?.count > 0 =>
+            {
+                Err(ErrorCode::DetailsLost.into())
+            }
             Err(error) if is_unreadable(&error) => {
                 line.insert(UNREADABLE.to_owned(), ImportValue::Text(error.message(self.language)));
                 Ok(vec![line])

@@ -292,6 +292,34 @@ fn corrupt_ledger_is_reported_by_fsck_and_on_open() {
 }
 
 #[test]
+fn an_emptied_ledger_is_a_missing_one() {
+    let folder = TempFolder::new("emptied");
+    let data = create_ledger(&folder);
+    let backup = folder.path_of("backup");
+    let run = |arguments: &[&str]| run_with_passphrase(PASSPHRASE, arguments);
+    assert!(run(&["backup", "--data", &data, "--out", &backup]).status.success());
+    std::fs::write(Path::new(&data).join("ledger.db"), b"").unwrap();
+    assert_eq!(faulty_files(&data), ["ledger.db"]);
+    let restored = run(&["restore", &backup, "--data", &data]);
+    assert!(restored.status.success(), "{restored:?}");
+}
+
+#[test]
+fn a_list_is_not_exported_without_its_lost_amounts() {
+    let folder = TempFolder::new("lost-amounts");
+    let data = create_ledger(&folder);
+    let sheet = folder.path_of("invoices.csv");
+    let rows =
+        "Invoice number,Invoice date,Customer,Currency,Amount,Due date\nR-1,2026-01-10,Brink AB,EUR,90,2099-01-01\n";
+    std::fs::write(&sheet, rows).unwrap();
+    let run = |arguments: &[&str]| run_with_passphrase(PASSPHRASE, &[arguments, &["--data", &data]].concat());
+    assert!(run(&["import", &sheet, "--as", "invoices"]).status.success());
+    delete(&Path::new(&data).join("desk.db"));
+    let exported = run(&["export", "--table", "invoices", "--out", &folder.path_of("list.csv")]);
+    assert_fails_with(&exported, &["Repair it from a backup"]);
+}
+
+#[test]
 fn corrupt_views_are_rebuilt_silently() {
     let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);

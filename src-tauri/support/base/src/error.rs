@@ -258,6 +258,7 @@ error_codes! {
     DeskSettled = "desk.settled",
     DeskTooMany = "desk.too-many",
     DeskValidatorListens = "desk.validator-listens",
+    DetailsLost = "details-lost",
     DetailsNotHere = "details-not-here",
     DiskFull = "disk-full",
     DocumentsBadName = "documents.bad-name",

@@ -254,7 +254,7 @@ impl<'a> Context<'a> {
     /// Adds a value to the note with this code.
     pub(super) fn note(&mut self, code: &'static str, value: String) {
         let values = self.notes.entry(code).or_default();
-        if values.last() != Some(&value) {
+        if values.last() != Some(&value) && (values.is_empty() || !value.is_empty()) {
             values.push(value);
         }
     }

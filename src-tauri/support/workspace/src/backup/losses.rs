@@ -29,7 +29,7 @@ pub fn summary(losses: &[Loss]) -> Losses {
     }
 }
 
-pub(crate) fn load(store: &LocalStore) -> Result<Losses> {
+pub fn load(store: &LocalStore) -> Result<Losses> {
     let stored = store.get(NAMESPACE, KEY)?.map(base::json::from_value).transpose();
     let damaged = |_| ErrorCode::NodeDamaged.with("file", "desk.db").with("reason", KEY);
     Ok(stored.map_err(damaged)?.unwrap_or_default())
