@@ -32,6 +32,22 @@ pub fn fold(text: &str) -> String {
     folded
 }
 
+/// German letters in both cases, with their plain and their transcribed spelling.
+pub(crate) const UMLAUTS: [([char; 2], [&str; 2]); 4] = [
+    (['ä', 'Ä'], ["a", "ae"]),
+    (['ö', 'Ö'], ["o", "oe"]),
+    (['ü', 'Ü'], ["u", "ue"]),
+    (['ß', 'ẞ'], ["ss", "ss"]),
+];
+
+/// A text as it is typed on a keyboard without umlauts; `None` if it has none.
+#[must_use]
+pub fn write_out_umlauts(text: &str) -> Option<String> {
+    let has_umlaut = !text.is_ascii() && UMLAUTS.iter().any(|(letters, _)| text.contains(letters));
+    let spell = |text: String, (letters, [_, long]): &([char; 2], [&str; 2])| text.replace(letters, long);
+    has_umlaut.then(|| UMLAUTS.iter().fold(text.to_owned(), spell))
+}
+
 /// A character in ASCII, as an address label may spell it; `None` for another script.
 #[must_use]
 pub fn plain_letters(letter: char) -> Option<String> {

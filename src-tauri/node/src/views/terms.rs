@@ -2,7 +2,7 @@
 
 use super::text_search::FILTER_ONLY;
 use super::{number_key, offers};
-use crate::folding::fold;
+use crate::folding::{fold, write_out_umlauts};
 use ledger::Subject;
 use systems::shared::goods::LocalText;
 use systems::view::{Row, place_search_terms};
@@ -13,29 +13,19 @@ pub fn join_languages(name: &LocalText) -> String {
     name.texts().collect::<Vec<_>>().join(" ")
 }
 
-/// German letters in both cases, with their plain and their transcribed spelling.
-pub const UMLAUTS: [([char; 2], [&str; 2]); 4] = [
-    (['ä', 'Ä'], ["a", "ae"]),
-    (['ö', 'Ö'], ["o", "oe"]),
-    (['ü', 'Ü'], ["u", "ue"]),
-    (['ß', 'ẞ'], ["ss", "ss"]),
-];
-
-/// The words with umlauts as they are written out on a keyboard that has none, each after a space.
+/// The words with umlauts as they are written out, each after a space.
 fn written_out(text: &str) -> String {
-    let has_umlaut = |word: &&str| !word.is_ascii() && UMLAUTS.iter().any(|(letters, _)| word.contains(letters));
-    let spell = |word: &str| {
-        UMLAUTS.iter().fold(format!(" {word}"), |word, (letters, [_, long])| {
-            word.replace(letters, long)
-        })
-    };
-    text.split(' ').filter(has_umlaut).map(spell).collect()
+    let words = text.split(' ').filter_map(write_out_umlauts);
+    words.map(|word| " ".to_owned() + &word).collect()
 }
 
-/// An article or lot number without its punctuation, after a space, if it has any: `bw500` finds `BW-500`.
+/// A number that people type, without its punctuation and after a space, if it has any: `bw500` finds `BW-500`.
 fn unpunctuated(row: &Row) -> Option<String> {
-    let is_goods = matches!(row.r#type.as_str(), "product" | "lot");
-    (is_goods && !row.number.chars().all(char::is_alphanumeric)).then(|| format!(" {}", number_key(&row.number)))
+    let is_typed = matches!(
+        row.r#type.as_str(),
+        "product" | "lot" | "order" | "contract" | "invoice"
+    );
+    (is_typed && !row.number.chars().all(char::is_alphanumeric)).then(|| format!(" {}", number_key(&row.number)))
 }
 
 /// An HS code in both stored and printed form: `630221 6302.21`.

@@ -522,6 +522,7 @@ error_codes! {
     MaterialNoStock = "material.no-stock",
     MaterialReceived = "material.received",
     MaterialShort = "material.short",
+    MaterialUnknownLot = "material.unknown-lot",
     NoteEmpty = "note.empty",
     NoteGone = "note.gone",
     NoteTooLong = "note.too-long",

@@ -41,6 +41,7 @@ fn clues_that_contradict_a_stored_lot_are_refused() {
         ("PC-7731", "Osaka Resin", "JP", "material.source"),
         ("PC-7731", "Osaka Resin", "DE", "material.source"),
         ("PC-7731", "", "JP", "material.source"),
+        ("PC-7737", "", "DE", "material.unknown-lot"),
         ("pc-7731", "", "DE", "material.similar"),
         ("PC 7731", "Rhein Chemie", "DE", "material.similar"),
     ] {

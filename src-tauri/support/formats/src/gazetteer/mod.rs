@@ -19,9 +19,9 @@ use systems::shared::places::{self, TradePlace};
 static TRADE_NAMES: LazyLock<BTreeMap<String, Vec<&'static TradePlace>>> = LazyLock::new(|| {
     let mut index: BTreeMap<String, Vec<&TradePlace>> = BTreeMap::new();
     for place in places::trade_places() {
-        let without_umlauts = place.names[2].replace('ä', "ae").replace('ö', "oe").replace('ü', "ue");
+        let without_umlauts = node::folding::write_out_umlauts(place.names[2]);
         let names = place.names.iter().chain(&place.aliases).copied();
-        for name in names.chain([without_umlauts.as_str()]) {
+        for name in names.chain(without_umlauts.as_deref()) {
             let listed = index.entry(spelling_key(name)).or_default();
             if listed.iter().all(|other| other.code != place.code) {
                 listed.push(place);

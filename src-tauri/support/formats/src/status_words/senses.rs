@@ -94,12 +94,9 @@ fn lexicon(entries: impl Iterator<Item = (&'static str, Senses)>) -> HashMap<Str
     let mut lexicon = HashMap::new();
     for (word, senses) in entries {
         lexicon.insert(spelling_key(word), senses);
-        if senses.has(GERMAN) && !word.is_ascii() {
-            let plain = word
-                .to_lowercase()
-                .replace('ä', "ae")
-                .replace('ö', "oe")
-                .replace('ü', "ue");
+        if senses.has(GERMAN)
+            && let Some(plain) = node::folding::write_out_umlauts(word)
+        {
             lexicon.insert(spelling_key(&plain), senses);
         }
     }

@@ -233,7 +233,9 @@ export function OrderReturns({ detail, view }: { detail: Detail; view: OrderView
 function ReturnList({ detail, view }: { detail: Detail; view: OrderView }) {
   const { t, f } = useLocale();
   const hasArrived = detail.row.status === "delivered" || view.shipments.some((sent) => sent.arrived || sent.counted);
-  const mayBook = useSession().party === idOf(view.seller) && hasArrived;
+  // A customer without a key reports no arrival, so the return implies it.
+  const mayHaveArrived = hasArrived || ("partner" in view.buyer && view.shipments.length > 0);
+  const mayBook = useSession().party === idOf(view.seller) && mayHaveArrived;
   const shipments = useReturns(view)?.shipments ?? [];
   const isEmpty = !view.returns.length && !shipments.length && !view.withdrawal_until;
   if (isEmpty && !mayBook) return null;

@@ -247,7 +247,7 @@ fn specific_messages_use_stable_error_codes() {
     let file = "SKU,Name,Unit,Net weight\nA,Cup,pcs,-5\nB,Jug,CTN,\nA,Pot,pcs,\n";
     let seen = preview_in_english(&app, file, json!({}));
     for (path, code, part) in [
-        ("/doubtful/0", "import.not-a-number", "above zero"),
+        ("/doubtful/0", "import.negative", "above zero"),
         ("/refused/0", "import.unit-unknown", "unit of their contents"),
         ("/refused/1", "shared.already-exists", "Row 2 has the number “A”"),
     ] {

@@ -79,6 +79,31 @@ fn an_order_that_contradicts_a_known_customer_is_not_booked_in_silence() {
 }
 
 #[test]
+fn a_known_name_with_an_unknown_number_is_asked_about() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    run(&app, "orders", &orders(&["A,Weber,K-1,DE"]), json!({}));
+    let file = orders(&["B,Weber,K-11,DE", "C,Weber,K-2,DE", "D,Weber,K-3,AT"]);
+    let report = run(&app, "orders", &file, json!({}));
+    assert_eq!(report["refused"].as_array().unwrap().len(), 2, "{report}");
+    assert_eq!(partner_count(&app), 2);
+    let answers = json!({ "answers": { "new-number:weber (k-11)": "name", "new-number:weber (k-2)": "new" } });
+    assert_eq!(run(&app, "orders", &file, answers)["refused"], json!([]));
+    let numbers = ["B", "C", "D"].map(|order| customer(&app, "order", order)["number"].take());
+    assert_eq!(numbers, ["K-1", "K-2", "K-3"]);
+    assert_repeat_changes_nothing(&app, "orders", &file, &json!({}));
+}
+
+#[test]
+fn an_umlaut_that_is_written_out_names_the_same_partner() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    run(&app, "orders", &orders(&["A,Schröder,,DE", "B,Mueller,,DE"]), json!({}));
+    run(&app, "orders", &orders(&["C,Schroeder,,DE", "D,MÜLLER,,DE"]), json!({}));
+    assert_eq!(partner_count(&app), 2);
+}
+
+#[test]
 fn a_partner_without_number_and_country_stands_for_only_one_of_two_namesakes() {
     let folder = TestFolder::new();
     let app = with_products(&folder);

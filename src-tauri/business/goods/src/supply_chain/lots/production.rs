@@ -235,6 +235,7 @@ impl Batch<'_> {
                 .with("value", number)
                 .with("expected", similar));
         }
+        self.check_is_delivery(material, number)?;
         let quantity = material.received.as_ref().unwrap_or(quantity);
         let origin = typed(material.origin.as_ref()).ok_or_else(|| missing("origin"))?;
         let product = self.product(name.ok_or_else(|| missing("material"))?, quantity)?;

@@ -70,7 +70,7 @@ impl Context<'_> {
             return self.firm_by_name(row, cells, record);
         };
         match &self.firms.numbered(self.workspace, number, &cells.series(), &named)?[..] {
-            [] => self.firm_by_name(row, cells, record),
+            [] => self.check_namesakes(row, cells, record, &named),
             [holder] => self.check_holder(row, cells, holder, &name, &named),
             _ => {
                 row.add_error(cells.number_field(), number, "import.firm-ambiguous");
@@ -154,6 +154,46 @@ impl Context<'_> {
             Some(_) => self.firms.firm(holder),
             None => None,
         })
+    }
+
+    /// The firm of a row whose number nobody has. If all else fits a partner with another number, that number may be
+    /// mistyped, and is asked about; `named` are the firms with the row's name.
+    fn check_namesakes(
+        &mut self,
+        row: &mut RowParser<'_>,
+        cells: &FirmCells<'_>,
+        record: PartnerNamed,
+        named: &[PartyRef],
+    ) -> Result<Option<Firm>> {
+        let mut fitting = self.firms.in_series(self.workspace, named, &cells.series())?;
+        if let Some(stored) = cells
+            .stored
+            .filter(|stored| fitting.contains(stored) && self.firms.is_numbered(stored))
+        {
+            return Ok(self.firms.firm(stored));
+        }
+        fitting.retain(|who| self.firms.was_numbered(who) && self.firms.is_active(who));
+        fitting = self.firms.possible_in(self.workspace, &fitting, &cells.country)?;
+        if let Some(address) = &cells.address {
+            (fitting, _) = self.firms.at_address(self.workspace, fitting, address)?;
+        }
+        // A namesake without a number is the likelier holder of a new one.
+        if fitting.is_empty() || named.iter().any(|who| self.firms.is_known_by_name(who)) {
+            return self.firm_by_name(row, cells, record);
+        }
+        let number = cells.number.as_deref().unwrap_or_default();
+        let question = Question {
+            topic: "new-number",
+            value: &format!("{} ({number})", any_language(&record.profile.name)),
+            column: &self.firms.describe(&fitting),
+            choices: if fitting.len() == 1 { &["name", "new"] } else { &["new"] },
+            ..Question::default()
+        };
+        match row.ask_with(cells.number_field(), question).as_deref() {
+            Some("name") => Ok(fitting.first().and_then(|who| self.firms.firm(who))),
+            Some(_) => self.firm_by_name(row, cells, record),
+            None => Ok(None),
+        }
     }
 
     fn firm_by_name(

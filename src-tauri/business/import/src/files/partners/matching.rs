@@ -10,6 +10,7 @@ use formats::spelling::spelling_key;
 use ledger::{Party, Subject};
 use membership::parties::numbers::{NumberSeries, roles_of};
 use node::RowQuery;
+use node::folding::write_out_umlauts;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::KindId;
@@ -121,7 +122,7 @@ impl PartnerDirectory {
         let found = PendingView::new(workspace).find_with_outbox(&subject)?;
         let records = found.iter().flat_map(|found| &found.records);
         for profile in records.filter_map(|record| profile_of(&record.payload)) {
-            for key in profile.name.texts().map(spelling_key).filter(|key| !key.is_empty()) {
+            for key in name_keys(&profile.name).filter(|key| !key.is_empty()) {
                 self.by_former_key.entry(key).or_default().insert(who.clone());
             }
         }
@@ -129,7 +130,7 @@ impl PartnerDirectory {
     }
 
     fn insert(&mut self, who: PartyRef, known: KnownParty) {
-        let keys = known.name.texts().chain([known.number.as_str()]).map(spelling_key);
+        let keys = name_keys(&known.name).chain([spelling_key(&known.number)]);
         for key in keys.filter(|key| !key.is_empty()) {
             self.by_key.entry(key).or_default().insert(who.clone());
         }
@@ -240,12 +241,12 @@ impl PartnerDirectory {
     /// The firms with one of the names of `named`, and those that were renamed since.
     /// If the row has a `number`, which no partner has, those with a number of the user's are other firms.
     pub(in crate::files) fn named_like(&self, named: &PartnerNamed, number: Option<&str>) -> Vec<PartyRef> {
-        let keys = named.profile.name.texts().map(spelling_key);
+        let keys = name_keys(&named.profile.name);
         let by_name = keys.filter_map(|key| self.by_key.get(&key)).flatten();
         let created = [0, 1].map(|attempt| self.by_number.get(&derived_number(named, attempt)));
         let mut all: BTreeSet<&PartyRef> = by_name.chain(created.into_iter().flatten().flatten()).collect();
         if all.is_empty() {
-            let keys = named.profile.name.texts().map(spelling_key);
+            let keys = name_keys(&named.profile.name);
             all.extend(keys.filter_map(|key| self.by_former_key.get(&key)).flatten());
         }
         all.retain(|who| number.is_none() || !self.is_numbered(who));
@@ -346,6 +347,11 @@ impl PartnerDirectory {
         self.firms.get(who).is_some_and(|known| known.is_numbered)
     }
 
+    /// Whether it had a number of the user's before this file.
+    pub(in crate::files) fn was_numbered(&self, who: &PartyRef) -> bool {
+        (self.firms.get(who)).is_some_and(|known| known.is_numbered && known.new.is_none())
+    }
+
     /// Whether it is a partner without a number of the user's.
     pub(in crate::files) fn is_known_by_name(&self, who: &PartyRef) -> bool {
         matches!(who, PartyRef::Partner(_)) && !self.is_numbered(who)
@@ -415,6 +421,12 @@ impl PartnerDirectory {
         (record.id, record.profile.visibility) = (Some(id.clone()), Some(Visibility::Unlisted));
         Ok(NewPartner { subject, record })
     }
+}
+
+/// The keys of a name in each language, also with its umlauts written out.
+fn name_keys(name: &LocalText) -> impl Iterator<Item = String> {
+    let written_out = name.texts().filter_map(write_out_umlauts);
+    (name.texts().map(spelling_key)).chain(written_out.map(|text| spelling_key(&text)))
 }
 
 /// The number derived from a partner's name, then those for its namesakes. The ending marks all of them as generated.

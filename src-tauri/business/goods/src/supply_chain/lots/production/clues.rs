@@ -2,14 +2,19 @@
 
 use super::{Batch, LotMaterial, typed};
 use crate::serials::query::product_of;
+use crate::supply_chain::lot_identity::carton_number;
 use crate::supply_chain::lots::lot_records::LotRecords;
 use crate::supply_chain::lots::origin::lot_origin;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use node::{RowQuery, number_key};
+use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
 use workspace::query::pending::PendingView;
+
+/// Lots that one error names.
+const MAX_LISTED_LOTS: usize = 10;
 
 impl Batch<'_> {
     /// Refuses a row whose supplier or origin is not that of our lot with its number.
@@ -36,6 +41,25 @@ impl Batch<'_> {
             return Err(ErrorCode::MaterialSource.with("value", number));
         }
         Ok(())
+    }
+
+    /// Refuses an unknown lot of a material that is in stock, unless the row describes a delivery. A mistyped number
+    /// would become a lot of its own, which a recall of the real one misses.
+    pub(super) fn check_is_delivery(&self, material: &LotMaterial, number: &str) -> Result<()> {
+        let any_lot = LotMaterial {
+            number: None,
+            ..material.clone()
+        };
+        let pending = PendingView::new(self.workspace);
+        let stocks = self.candidates(&any_lot, self.at.time)?;
+        let in_stock = stocks.iter().filter(|one| one.left > 0).take(MAX_LISTED_LOTS);
+        let numbers = in_stock.map(|one| carton_number(&pending, &one.stock.lot));
+        let numbers = Vec::from_iter(numbers.collect::<Result<BTreeSet<_>>>()?);
+        if numbers.is_empty() {
+            return Ok(());
+        }
+        let error = ErrorCode::MaterialUnknownLot.with("value", number);
+        Err(error.with("expected", numbers.join(", ")))
     }
 
     /// Whether a lot is of the product that a row names, if it names one.

@@ -41,7 +41,7 @@ impl Batch<'_> {
     }
 
     /// The stocks that a row may mean. None if it describes a purchase, or a product that we do not have.
-    fn candidates(&self, material: &LotMaterial, time: Time) -> Result<Vec<Candidate>> {
+    pub(super) fn candidates(&self, material: &LotMaterial, time: Time) -> Result<Vec<Candidate>> {
         let number = typed(material.number.as_ref());
         let product = match (typed(material.material.as_ref()), number) {
             _ if material.received.is_some() || typed(material.supplier.as_ref()).is_some() => None,
