@@ -25,6 +25,8 @@ use trade::sales::outstanding::Outstanding;
 use trade::sales::types::{CustomerTerms, OrderSheetLine};
 use trade::sales::types::{PriceLists, UnitPrice};
 use trade::{consumers, packing, payables, sales};
+use workspace::backup::{losses, types::LossKind};
+use workspace::open_ledger::Workspace;
 use workspace::query::list_types::{Table, TradeFacts};
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
@@ -83,6 +85,15 @@ pub(super) fn listed_columns(table: &str, language: Language) -> Vec<(&'static s
     lines.filter_map(column).collect()
 }
 
+/// On a ledger of our own nothing is still on its way, so amounts that went with a file would pass for absent.
+fn require_no_lost_file(workspace: &Workspace) -> Result<()> {
+    let lost = losses::load(&workspace.local_store)?.first;
+    if !workspace.is_alliance() && lost.iter().any(|item| matches!(item.kind, LossKind::File)) {
+        return Err(ErrorCode::DetailsLost.into());
+    }
+    Ok(())
+}
+
 /// The rows of a list with their headers. Our own firm is not among the partners.
 pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], language: Language) -> Result<Sheet> {
     let name = json!(table).as_str().unwrap_or_default().to_owned();
@@ -127,6 +138,7 @@ pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], langu
         columns = used.map(|field| (field, header(field))).collect();
     }
     if lines.iter().any(|line| line.contains_key(UNREADABLE)) {
+        require_no_lost_file(pending.workspace)?;
         columns.push((UNREADABLE, i18n::translate(language, "states.unreadable", &[])));
     }
     let cells = |line: &FieldValues| -> Result<Vec<Cell>> {
@@ -264,16 +276,7 @@ impl Reader<'_> {
     fn lines(&self, row: &Row) -> Result<Vec<FieldValues>> {
         let facts = facts::read(self.pending, row);
         let mut line = self.listed_values(row, facts.clone());
-        let workspace = self.pending.workspace;
         match self.detailed_lines(row, facts, line.clone()) {
-            // On a ledger of our own nothing is still on its way, so blank amounts would pass for the truth.
-            Err(error)
-                if error.code == ErrorCode::DetailsNotHere
-                    && !workspace.is_alliance()
-                    && workspace::backup::losses::load(&workspace.local_store)?.count > 0 =>
-            {
-                Err(ErrorCode::DetailsLost.into())
-            }
             Err(error) if is_unreadable(&error) => {
                 line.insert(UNREADABLE.to_owned(), ImportValue::Text(error.message(self.language)));
                 Ok(vec![line])

@@ -11,6 +11,7 @@ import type { Field } from "./spec";
 const QUANTITY_FIELDS: Field[] = [{ path: "quantity", type: "quantity" }];
 const MASS_FIELDS: Field[] = [{ path: "mass", type: "grams" }];
 const assemblePieces = (text: string) => assembleBody(QUANTITY_FIELDS, { quantity: { text, unit: "H87" } });
+const assembleKilos = (text: string) => assembleBody(QUANTITY_FIELDS, { quantity: { text, unit: "KGM" } });
 
 afterAll(() => i18next.changeLanguage("en"));
 
@@ -24,8 +25,8 @@ describe.each(["en", "zh", "de"])("quantity input in %s", (language) => {
     await i18next.changeLanguage(language);
     const small = language === "de" ? fraction.replace(".", ",") : fraction;
     const problem = { code: "ambiguous-number", values: { text, large, small } };
-    expect(assemblePieces(text)).toMatchObject({ problems: [{ ...problem, field: "quantity" }] });
-    expect(assemblePieces(text).body).toEqual({});
+    expect(assembleKilos(text)).toMatchObject({ problems: [{ ...problem, field: "quantity" }] });
+    expect(assembleKilos(text).body).toEqual({});
     expect(assembleBody(MASS_FIELDS, { mass: text }).problems).toMatchObject([problem]);
     expect(assembleBody(MASS_FIELDS, { mass: large }).body).toEqual({ mass: Number(large) * 1000 });
     expect(assembleBody(MASS_FIELDS, { mass: small }).body).toEqual({ mass: Number(large) });
@@ -35,6 +36,7 @@ describe.each(["en", "zh", "de"])("quantity input in %s", (language) => {
     ["1000", 1000, 0],
     ["1 000", 1000, 0],
     ["1.000.000", 1_000_000, 0],
+    ["1.180", 1180, 0],
     ["1,000.5", 10_005, 1],
     ["1.000,5", 10_005, 1],
     ["0.125", 125, 3],
