@@ -2,7 +2,7 @@
 
 use super::from_customer::{add_delivery, add_goods, deliver, returned_in, returns_of, total};
 use super::shipment::set_goods;
-use crate::packing::query::orders_of;
+use crate::packing::query::{orders_of, shipped_of};
 use crate::purchases::arrival::{explain, shipment_state};
 use crate::sales::change::add_step;
 use crate::sales::order::load_order;
@@ -58,6 +58,21 @@ pub fn is_typed(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
     Ok(returned_in(workspace, shipment)?.iter().any(|one| !advised.has(one)))
 }
 
+/// Whether all goods of an open order are delivered, also by a delivery that is only planned and so not in its row.
+fn is_delivered(workspace: &Workspace, order: &Subject, view: &OrderView) -> Result<bool> {
+    let status = names::row(workspace, order)?.status;
+    if status != "agreed" {
+        return Ok(status == "delivered");
+    }
+    let shipped = shipped_of(workspace, view)?;
+    for part in &shipped.shipments {
+        if shipment_state(workspace, &part.shipment)?.stage != Stage::Delivered {
+            return Ok(false);
+        }
+    }
+    Ok(shipped.lines.iter().all(|line| line.open.millionths() == Some(0)))
+}
+
 /// The delivered orders of goods. That status rests on what their shipments hold, so they would await the goods again.
 pub(crate) fn delivered_orders(workspace: &Workspace, goods: &[Content]) -> Result<Vec<OrderView>> {
     let mut found: Vec<OrderView> = Vec::new();
@@ -73,7 +88,7 @@ pub(crate) fn delivered_orders(workspace: &Workspace, goods: &[Content]) -> Resu
             let view = load_order(workspace, &order)?;
             if found.iter().all(|known| known.subject != view.subject)
                 && view.lines.iter().any(|line| line.product == product.as_str())
-                && names::row(workspace, &order)?.status == "delivered"
+                && is_delivered(workspace, &order, &view)?
             {
                 found.push(view);
             }

@@ -139,8 +139,9 @@ fn a_partner_keeps_the_number_or_country_of_the_first_file_that_states_it() {
         orders(&["F,Weber,K-1,DE", "G,Weber,K-1,DE", "H,Lux,,DE"]),
         orders(&["I,Weber,K-2,DE", "J,Lux,,PL", "K,Roth,K-6,DE"]),
     ];
+    let answers = json!({ "answers": { "new-number:weber (k-2)": "new", "new-number:roth (k-6)": "new" } });
     for file in &files {
-        assert_eq!(run(&app, "orders", file, json!({}))["refused"], json!([]));
+        assert_eq!(run(&app, "orders", file, answers.clone())["refused"], json!([]));
     }
     for number in ["K-3", "K-4"] {
         run(
