@@ -18,7 +18,7 @@ pub mod crate_edges {
         ("src-tauri/transport/Cargo.toml", &["ledger"]),
         (
             "src-tauri/node/Cargo.toml",
-            &["ledger", "consensus", "systems", "transport"],
+            &["ledger", "consensus", "systems", "transport", "sqlite-cipher"],
         ),
         (
             "src-tauri/tools/bench/Cargo.toml",
@@ -31,6 +31,7 @@ pub mod crate_edges {
         ),
         ("src-tauri/tools/xtask/Cargo.toml", &[]),
         ("src-tauri/tools/no-bindings/Cargo.toml", &[]),
+        ("src-tauri/tools/sqlite-cipher/Cargo.toml", &[]),
         (
             "src-tauri/tools/workspace-features/Cargo.toml",
             &["node", "app", "sealroad"],

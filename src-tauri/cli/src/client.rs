@@ -212,6 +212,24 @@ fn stored_passphrase(folder: &Path) -> Result<Option<String>> {
     }
 }
 
+/// Lets this process read an encrypted folder that no application has open. Returns the passphrase, if it needed one.
+pub(super) fn unlock_storage(context: &CliContext, folder: &Path) -> Result<Option<String>> {
+    if !node::is_encrypted(folder) {
+        return Ok(None);
+    }
+    let passphrase = obtain_passphrase(context, folder)?;
+    node::Keystore::open_in(folder, &KeyLock::Passphrase(passphrase.clone()))?;
+    Ok(Some(passphrase))
+}
+
+/// The passphrase of an encrypted folder, which is then unlocked; of another, the one that is known.
+pub(super) fn passphrase_for_closed(context: &CliContext, folder: &Path) -> Result<Option<String>> {
+    match unlock_storage(context, folder)? {
+        None => known_passphrase(context, folder),
+        entered => Ok(entered),
+    }
+}
+
 /// Recreates a lost ledger from its remaining invitation and keys, so that it can sync from the other nodes.
 pub(super) fn recreate_lost_ledger(context: &CliContext) -> Result<()> {
     let path = context.folder()?;
@@ -223,7 +241,7 @@ pub(super) fn recreate_lost_ledger(context: &CliContext) -> Result<()> {
     if Invitation::load(&path)?.is_none() {
         return Ok(());
     }
-    let lock = known_passphrase(context, &path)?.map(KeyLock::Passphrase);
+    let lock = passphrase_for_closed(context, &path)?.map(KeyLock::Passphrase);
     if connect::recreate_lost_ledger(&folder, &node::LocalStore::open(&folder)?, lock.as_ref())? {
         context.eprint("terminal.refounded", &[]);
     }

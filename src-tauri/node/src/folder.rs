@@ -17,6 +17,8 @@ const LOCK_FILE: &str = "lock";
 /// Describes the lock's holder. Windows lets no other process read a locked file; elsewhere 0.1.0 looks into the lock.
 const HOLDER_FILE: &str = if cfg!(windows) { "lock-holder" } else { LOCK_FILE };
 pub(crate) const LEDGER_FILE: &str = "ledger.db";
+/// The database of a validator's votes.
+pub const VOTES_FILE: &str = "votes.db";
 /// Staging folder of a restore in progress, inside the data folder.
 pub(crate) const RESTORING_DIR: &str = "restoring";
 /// Holds the plain files of backups while they are encrypted or decrypted.

@@ -95,7 +95,13 @@ impl Keystore {
     /// Whether the folder has a key file and how it is unlocked.
     #[must_use]
     pub fn state(folder: &DataFolder) -> KeyState {
-        match read_sealed_file(&folder.path().join(KEYSTORE_FILE)) {
+        Self::state_in(folder.path())
+    }
+
+    /// Like [`Self::state`], for a folder that is not held.
+    #[must_use]
+    pub fn state_in(folder: &Path) -> KeyState {
+        match read_sealed_file(&folder.join(KEYSTORE_FILE)) {
             Ok(file) if file.header.lock == "keychain" => KeyState::Keychain,
             Err(NodeError::NoKeys(_)) => KeyState::None,
             _ => KeyState::Locked,
@@ -155,11 +161,15 @@ impl Keystore {
         Self::open_in(folder.path(), lock)
     }
 
-    pub(crate) fn open_in(folder: &Path, lock: &KeyLock) -> Result<Self> {
+    /// Like [`Self::open`], for a folder that is not held.
+    ///
+    /// # Errors
+    /// As [`Self::open`].
+    pub fn open_in(folder: &Path, lock: &KeyLock) -> Result<Self> {
         Self::open_file(folder.join(KEYSTORE_FILE), lock)
     }
 
-    fn open_file(path: PathBuf, lock: &KeyLock) -> Result<Self> {
+    pub(crate) fn open_file(path: PathBuf, lock: &KeyLock) -> Result<Self> {
         let file = read_sealed_file(&path)?;
         let sealing = sealing_key(&file.header, lock)?;
         let seeds = unseal(&file, &sealing)?;
@@ -170,6 +180,8 @@ impl Keystore {
             seeds,
             keys: BTreeMap::new(),
         };
+        // Deriving it is what lets this process open the databases.
+        drop(store.storage_key());
         Ok(store.with_all_keys())
     }
 

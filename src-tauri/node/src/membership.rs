@@ -174,9 +174,19 @@ impl Invitation {
     /// Whether this folder holds the only listed validator, so that no other node has all blocks.
     #[must_use]
     pub fn is_sole_local_validator(&self, folder: &Path) -> bool {
-        let own = std::fs::read(folder.join(VALIDATOR_FILE)).ok();
-        let own = own.and_then(|bytes| serde_json::from_slice::<ValidatorDescriptor>(&bytes).ok());
-        own.is_some_and(|own| self.seats.iter().all(|validator| validator.vote == own.vote))
+        self.local_seats(folder) == Some(self.seats.len())
+    }
+
+    /// Whether the folder is that of one of its validators, and there are others.
+    pub(crate) fn is_one_of_several_validators(&self, folder: &Path) -> bool {
+        self.local_seats(folder) == Some(1) && self.seats.len() > 1
+    }
+
+    /// How many of the seats are the folder's; `None` if it has no validator file.
+    fn local_seats(&self, folder: &Path) -> Option<usize> {
+        let own: ValidatorDescriptor =
+            serde_json::from_slice(&std::fs::read(folder.join(VALIDATOR_FILE)).ok()?).ok()?;
+        Some(self.seats.iter().filter(|validator| validator.vote == own.vote).count())
     }
 
     /// The trusted state that a new node starts from.

@@ -1,15 +1,16 @@
 //! A copy of a closed data folder, file by file, with a list of their hashes. It understands no format, so it works on
 //! those of every version and on damaged files.
 
+use crate::cipher;
 use crate::clock::{Clock as _, SystemClock};
 use crate::error::{NodeError, Result};
 use crate::folder::{rename_durably, write_atomic};
 use crate::folder_format::{FORMAT_FILE, FolderFormat};
 use crate::folder_move::{ARCHIVE_FILE, FORMER_LEDGER_FILE};
 use crate::fs;
+use crate::key_note::KEY_NOTE_FILE;
 use crate::membership::{INVITATION_FILE, VALIDATOR_FILE};
 use ledger::{Hash, Time};
-use rusqlite::Connection;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
@@ -22,8 +23,9 @@ pub const BACKUP_FOLDER: &str = "backups";
 /// The databases that are copied. `votes.db` never is, and the derived ones are rebuilt.
 pub(crate) const DATABASES: [&str; 3] = ["ledger.db", "desk.db", "mailbox.db"];
 /// The other files and folders that are copied. A light node's `head.json` is not: like the votes, it must not go back.
-pub(crate) const OTHER_DATA: [&str; 8] = [
+pub(crate) const OTHER_DATA: [&str; 9] = [
     FORMAT_FILE,
+    KEY_NOTE_FILE,
     "keys.sealed",
     VALIDATOR_FILE,
     INVITATION_FILE,
@@ -33,6 +35,8 @@ pub(crate) const OTHER_DATA: [&str; 8] = [
     ARCHIVE_FILE,
 ];
 pub(crate) const MANIFEST_FILE: &str = "snapshot.json";
+/// The list of what belongs in a backup. Those of earlier versions have none.
+pub(crate) const CONTENTS_FILE: &str = "contents.json";
 const NAME_PREFIX: &str = "before-update-";
 const NAME_SUFFIX: &str = ".sealroad-backup";
 const DRAFT_NAME: &str = "before-update.part";
@@ -51,6 +55,17 @@ impl Manifest {
         let manifest: Self = serde_json::from_slice(&std::fs::read(file).ok()?).ok()?;
         let is_sound = manifest.files.keys().all(|name| is_data_path(name));
         is_sound.then_some(manifest)
+    }
+
+    /// Lists the content of `new` under `name`, if the folder has a list with that name.
+    pub(crate) fn replace_entry(folder: &Path, name: &str, new: &Path) -> Result<()> {
+        for file in [MANIFEST_FILE, CONTENTS_FILE].map(|list| folder.join(list)) {
+            if let Some(mut manifest) = Self::read(&file).filter(|manifest| manifest.files.contains_key(name)) {
+                manifest.files.insert(name.to_owned(), hash_file(new)?);
+                write_atomic(&file, &serde_json::to_vec(&manifest).unwrap_or_default())?;
+            }
+        }
+        Ok(())
     }
 
     pub(crate) fn write(file: &Path, files: BTreeMap<String, Hash>) -> Result<()> {
@@ -188,17 +203,19 @@ fn data_files(folder: &Path) -> Result<Vec<String>> {
     Ok(files)
 }
 
-/// Moves what a crash left in a database's log into the file, which is all that `restore` reads. A damaged database
-/// keeps its log.
+/// Moves what a crash left in a database's log into the file, which is all that `restore` reads. A damaged or locked
+/// database keeps its log.
 fn merge_log(folder: &Path, name: &str) -> Result<()> {
     let has_log = std::fs::metadata(folder.join(format!("{name}-wal"))).is_ok_and(|data| data.len() > 0);
     if !has_log || !folder.join(name).exists() {
         return Ok(());
     }
-    let merged = Connection::open(folder.join(name)).and_then(|database| {
-        database.pragma_update(None, "fullfsync", true)?;
-        database.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))
-    });
+    let database = match cipher::open_connection(folder.join(name)) {
+        Err(NodeError::Locked) => return Ok(()),
+        opened => opened?,
+    };
+    let merged = cipher::flush_drive_cache(&database)
+        .and_then(|()| database.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(())));
     match merged.as_ref().err().and_then(rusqlite::Error::sqlite_error_code) {
         Some(rusqlite::ErrorCode::NotADatabase | rusqlite::ErrorCode::DatabaseCorrupt) => Ok(()),
         _ => Ok(merged?),

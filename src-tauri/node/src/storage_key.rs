@@ -1,5 +1,6 @@
-//! The key of a protected data folder, which encrypts its secrets and opens its backups (decision 0091).
+//! The key of a data folder, which opens its databases and backups (decision 0091).
 
+use crate::cipher::{self, PageKey};
 use crate::error::{NodeError, Result};
 use crate::kit_sealing::{KeySeed, seal_to_kit};
 use chacha20poly1305::aead::{Aead, KeyInit};
@@ -10,11 +11,12 @@ use rand::SeedableRng as _;
 use rand::rngs::StdRng;
 use zeroize::Zeroizing;
 
-/// The secret of a protected folder. It is kept in the key file, and sealed to the recovery kit.
+/// The secret of a folder. It is kept in the key file, and sealed to the recovery kit. Once this process has had it, it
+/// can open the databases.
 #[derive(Clone)]
 pub struct StorageKey {
     pub(crate) seed: Zeroizing<[u8; 32]>,
-    /// The X25519 key to which backups are sealed, so that writing one needs no secret.
+    /// Names it. Backups of releases up to 0.4.0 are sealed to this X25519 key.
     pub(crate) public: Hash,
 }
 
@@ -35,6 +37,8 @@ impl StorageKey {
 
     pub(crate) fn from_seed(seed: Zeroizing<[u8; 32]>) -> Option<Self> {
         let public = Hash(backup_secret(&seed)?.public());
+        let pages = Zeroizing::new(Hash::of_parts(&[b"sealroad-databases.1", &*seed]).0);
+        cipher::remember(public, PageKey::new(&pages));
         Some(Self { seed, public })
     }
 
@@ -56,13 +60,7 @@ impl StorageKey {
         XChaCha20Poly1305::new(&Key::from(*key))
     }
 
-    /// The nonce and the ciphertext, in hex.
-    pub(crate) fn encrypt(&self, plain: &[u8]) -> Result<String> {
-        let nonce = crate::random::<24>()?;
-        let encrypted = self.cipher().encrypt(&XNonce::from(nonce), plain);
-        Ok(hex::encode(nonce) + &hex::encode(encrypted.map_err(|_| unusable())?))
-    }
-
+    /// Opens a value that an earlier release encrypted by itself: the nonce and the ciphertext, in hex.
     pub(crate) fn decrypt(&self, text: &str) -> Option<Vec<u8>> {
         let bytes = hex::decode(text).ok()?;
         let (nonce, encrypted) = bytes.split_first_chunk::<24>()?;

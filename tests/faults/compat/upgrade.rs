@@ -1,11 +1,11 @@
 //! Tests the upgrade of ledgers of the first release to the newest rule set.
 
-use super::{extract_fixtures, open_workspace, read_text, run, run_json};
+use super::{PASSPHRASE, extract_fixtures, open_workspace, read_text, run, run_json};
 use crate::processes::{VALIDATORS, ValidatorProcess, admit, query_height, validator_dir, wait_until};
 use crate::support::query_rows;
 use ledger::{Hash, Header};
-use node::Invitation;
 use node::sans_io::{BftEvent, Candidate, Driver, DriverConfig, Timeouts};
+use node::{Invitation, KeyLock, Keystore};
 use rusqlite::types::Value;
 use std::path::Path;
 use std::sync::Arc;
@@ -14,16 +14,20 @@ use systems::RuleSet;
 use test_support::TempFolder;
 use test_support::ports::reserve_range;
 
+fn open_ledger(folder: &Path) -> rusqlite::Connection {
+    if node::is_locked(folder) {
+        Keystore::open_in(folder, &KeyLock::Passphrase(PASSPHRASE.to_owned())).unwrap();
+    }
+    node::open_connection(folder.join("ledger.db")).unwrap()
+}
+
 fn read_headers(folder: &Path) -> Vec<Header> {
-    let rows = query_rows(
-        &folder.join("ledger.db"),
-        "SELECT CAST(header AS BLOB) FROM blocks ORDER BY height",
-    );
-    let header = |row: Vec<Value>| match &row[0] {
-        Value::Blob(bytes) => Header::parse(bytes).unwrap(),
-        other => panic!("{other:?}"),
-    };
-    rows.unwrap().into_iter().map(header).collect()
+    let ledger = open_ledger(folder);
+    let mut statement = ledger
+        .prepare("SELECT CAST(header AS BLOB) FROM blocks ORDER BY height")
+        .unwrap();
+    let rows = statement.query_map([], |row| row.get::<_, Vec<u8>>(0)).unwrap();
+    rows.map(|bytes| Header::parse(&bytes.unwrap()).unwrap()).collect()
 }
 
 /// The rule sets that a ledger has used, in order.
@@ -40,7 +44,7 @@ fn format_version(folder: &Path) -> Value {
 
 /// Corrupts the states so that `repair` must revalidate every block. Returns the resulting root.
 pub fn force_rebuild(scratch: &TempFolder, folder: &str) -> serde_json::Value {
-    let ledger = rusqlite::Connection::open(scratch.join(folder).join("ledger.db")).unwrap();
+    let ledger = open_ledger(&scratch.join(folder));
     assert!(ledger.execute("UPDATE subjects SET turn = turn + 1", []).unwrap() > 0);
     drop(ledger);
     let report = run_json(scratch, &format!("repair --json --data {folder}"));

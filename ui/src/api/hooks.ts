@@ -329,7 +329,7 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
     client.invalidateQueries({ queryKey: ["import-progress", { call: "import-progress", import: event.import }] });
     return;
   }
-  if (event.event === "repair" || event.event === "closing") return;
+  if (event.event === "repair" || event.event === "encrypt" || event.event === "closing") return;
   const names = event.event === "session" ? SESSION_CALLS : LEDGER_CALLS;
   for (const name of names) client.invalidateQueries({ queryKey: [name] });
   if (event.event !== "touched") return;

@@ -10,6 +10,7 @@ export type CoreEvent =
   | { event: "touched"; subjects: string[] }
   | { event: "import"; import: string }
   | { event: "repair"; height: number; of: number }
+  | { event: "encrypt"; done: number; of: number }
   | { event: "closing"; failed: G.UserError | null }
   | { event: "session" };
 

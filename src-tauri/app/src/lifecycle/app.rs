@@ -9,7 +9,7 @@ use base::error::{ErrorCode, Result, UserError};
 use base::logging::{run_logged, warn_on_error};
 use base::platform::{default_folder, with_large_stack};
 use membership::alliance::connect::NodeOptions;
-use node::{DataFolder, LocalStore};
+use node::{DataFolder, LocalStore, StorageKey};
 use parking_lot::{Mutex, RwLock};
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -31,6 +31,8 @@ const LOCAL_STORE_FILE: &str = "desk.db";
 pub(crate) enum Stage {
     /// No ledger exists yet.
     FirstRun,
+    /// The folder is encrypted, and neither passphrase nor recovery kit has been given since the start.
+    Locked,
     /// The ledger cannot be opened, for this reason; only repair is possible.
     Damaged(UserError),
     /// A ledger is open: the sample company's, or our own, which is read-only until unlocked.
@@ -54,6 +56,17 @@ pub struct App {
     pub(super) is_beside_window: bool,
     /// The threads that outlast a reopening of the ledger; none in the handles that they hold.
     tasks: Vec<BackgroundTask>,
+}
+
+fn has_local_store(folder: &DataFolder) -> bool {
+    folder.path().join(LOCAL_STORE_FILE).exists()
+}
+
+/// Opening has made an empty store, in which no price or name would be missed.
+fn note_lost_store(store: &LocalStore, stage: &Stage) {
+    if matches!(stage, Stage::Ready(workspace) if workspace.height() > 0 && !workspace.is_sample()) {
+        losses::save(store, &[node::Loss::File(LOCAL_STORE_FILE.to_owned())]);
+    }
 }
 
 impl Drop for App {
@@ -109,18 +122,24 @@ impl App {
             None => default_folder()?,
         };
         let folder = DataFolder::open(&path)?;
-        let had_local_store = path.join(LOCAL_STORE_FILE).exists();
-        let local_store = Arc::new(LocalStore::open(&folder)?);
+        let had_local_store = has_local_store(&folder);
+        let opened = if node::is_encrypted(&path) {
+            LocalStore::locked(&folder)
+        } else {
+            LocalStore::open(&folder)
+        };
+        let (local_store, damage) = match opened {
+            Ok(store) => (Arc::new(store), None),
+            Err(error) => (Arc::new(LocalStore::locked(&folder)?), Some(UserError::from(error))),
+        };
         let listeners = Listeners::default();
-        let stage = run_logged("open data folder", || {
-            startup::initial_stage(&folder, &local_store, &listeners, node_options)
+        let stage = run_logged("open data folder", || match damage {
+            Some(error) => Err(error),
+            None => startup::initial_stage(&folder, &local_store, &listeners, node_options),
         })
         .or_else(on_error)?;
-        // Opening has made an empty one, in which no price or name would be missed.
-        if !had_local_store
-            && matches!(&stage, Stage::Ready(workspace) if workspace.height() > 0 && !workspace.is_sample())
-        {
-            losses::save(&local_store, &[node::Loss::File(LOCAL_STORE_FILE.to_owned())]);
+        if !had_local_store {
+            note_lost_store(&local_store, &stage);
         }
         let mut app = Self {
             folder: Arc::new(folder),
@@ -187,6 +206,26 @@ impl App {
         startup::initial_stage(&self.folder, &self.local_store, &self.listeners, self.node_options)
     }
 
+    /// Takes the storage key, and opens an encrypted folder for reading unless it is open.
+    pub(super) fn use_storage_key(&self, key: Option<StorageKey>) -> Result<()> {
+        if !matches!(*self.stage.read(), Stage::Locked) {
+            return Ok(self.local_store.use_storage_key(key)?);
+        }
+        let key = key.ok_or(ErrorCode::Locked)?;
+        let mut stage = self.stage.write();
+        if matches!(*stage, Stage::Locked) {
+            let had_local_store = has_local_store(&self.folder);
+            let opened = self.local_store.use_storage_key(Some(key)).map_err(UserError::from);
+            *stage = opened
+                .and_then(|()| self.stage_on_disk())
+                .unwrap_or_else(Stage::Damaged);
+            if !had_local_store {
+                note_lost_store(&self.local_store, &stage);
+            }
+        }
+        Ok(())
+    }
+
     /// The open workspace.
     pub fn workspace(&self) -> Result<Arc<Workspace>> {
         match &*self.stage.read() {
@@ -197,6 +236,7 @@ impl App {
                 Ok(Arc::clone(workspace))
             }
             Stage::FirstRun => Err(UserError::new(ErrorCode::FirstRun)),
+            Stage::Locked => Err(UserError::new(ErrorCode::Locked)),
             Stage::Damaged(error) => Err(error.clone()),
         }
     }

@@ -7,13 +7,14 @@ use super::types::{ScriptAccess, Session};
 use super::{lock, repair, restored_main, script_access, session, storage, updates, validator_setup};
 use crate::updates::types::Updates;
 use base::convert::{decode_base64, parse_time};
-use base::error::Result;
+use base::error::{ErrorCode, Result};
 use base::logging::run_logged;
 use base::replies::GeneratedFile;
 use membership::alliance::application::Offer;
 use membership::alliance::joining_types::ApplicationsPage;
 use membership::alliance::types::NetworkPage;
 use membership::alliance::{decisions, page, stamps};
+use std::path::Path;
 use workspace::backup::types::{FoundBackup, WrittenBackup};
 use workspace::local::settings::{self, Settings};
 use workspace::roles::ColleagueRole;
@@ -156,7 +157,8 @@ calls!(
         run_logged("unlock with the kit", || lock::open_with_kit(app, &words))
     }
 
-    /// Protect the folder for good: reading needs the passphrase, and secrets and new backups are encrypted.
+    /// Protect the folder for good: its databases and backups are encrypted, and reading needs the passphrase.
+    /// Emits `{"event":"encrypt","done":…,"of":…}`, in bytes.
     fn protect(
         app: &App,
         /// Minutes without input after which a window locks, at most 480; 0: never. None: as before, at first 15.
@@ -209,10 +211,16 @@ calls!(
         /// Write it to the folder of the daily backups instead, if one is chosen.
         #[ts(optional)]
         to_daily_folder: Option<bool>,
+        /// Write it as this new folder instead, an absolute path.
+        #[ts(optional)]
+        to: Option<String>,
     ) -> Result<WrittenBackup> {
-        match to_daily_folder {
-            Some(true) => backup::daily::write_extra(&*app.workspace()?, app.folder.path()),
-            _ => backup::write(&*app.workspace()?, app.folder.path()),
+        let workspace = app.workspace()?;
+        match (to, to_daily_folder) {
+            (Some(to), _) if Path::new(&to).is_absolute() => backup::write_to(&workspace, Path::new(&to)),
+            (Some(to), _) => Err(ErrorCode::KeysPathRelative.at("to").with("value", to)),
+            (None, Some(true)) => backup::daily::write_extra(&workspace, app.folder.path()),
+            (None, _) => backup::write(&workspace, app.folder.path()),
         }
     }
 

@@ -2,12 +2,12 @@
 //! and served pages go on (decision 0091).
 
 use super::app::{App, Stage};
-use super::script_access;
-use super::session::{choose_key_lock, notify_session_changed};
+use super::session::{self, choose_key_lock, notify_session_changed};
 use super::types::{Protection, Session};
+use super::{script_access, validator_setup};
 use base::error::{ErrorCode, Result, UserError};
 use membership::parties::phrase;
-use node::{KeyLock, KeyState, Keystore};
+use node::{KeyLock, KeyState, Keystore, StorageKey};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
@@ -58,7 +58,7 @@ pub(super) fn is_closed(app: &App) -> bool {
     drop(state);
     match &*app.stage.read() {
         Stage::FirstRun => false,
-        Stage::Damaged(_) => true,
+        Stage::Locked | Stage::Damaged(_) => true,
         Stage::Ready(workspace) => !workspace.is_sample(),
     }
 }
@@ -87,7 +87,7 @@ pub(crate) fn guard(app: &App, name: &str, request: &mut Value) -> Result<Option
     }
     if let Some(Value::String(passphrase)) = passphrase {
         let keys = Keystore::open(&app.folder, &KeyLock::Passphrase(passphrase))?;
-        app.local_store.use_storage_key(keys.storage_key());
+        app.use_storage_key(keys.storage_key())?;
         return Ok(None);
     }
     match name {
@@ -96,7 +96,7 @@ pub(crate) fn guard(app: &App, name: &str, request: &mut Value) -> Result<Option
     }
 }
 
-fn concealed_session(app: &App) -> Result<Session> {
+pub(super) fn concealed_session(app: &App) -> Result<Session> {
     Ok(Session {
         stage: "locked".to_owned(),
         locked: true,
@@ -129,9 +129,18 @@ pub(super) fn protect(app: &App, minutes: Option<u32>) -> Result<Session> {
         return Err(error.with("value", minutes).with("expected", MAX_IDLE_MINUTES));
     }
     if !app.local_store.is_protected() {
+        drop(workspace);
+        let (mut stage, workspace) = validator_setup::lock_workspace(app)?;
+        // From here on, any unlocking encrypts what an interruption has left plain.
+        let key = StorageKey::generate()?;
+        workspace
+            .keys()
+            .as_mut()
+            .ok_or(ErrorCode::Locked)?
+            .set_storage_key(&key)?;
         open(app);
+        session::reopen(app, &mut stage, workspace, |_| Ok(()))?;
     }
-    protection::turn_on(&workspace)?;
     if let Some(minutes) = minutes {
         app.local_store.put(IDLE_SETTING.0, IDLE_SETTING.1, &json!(minutes))?;
     }
@@ -185,14 +194,20 @@ pub(super) fn note_activity(app: &App, had_input: bool) -> bool {
 /// Opens the lock with the recovery kit. The keys are locked, so that a recovery asks for a new passphrase.
 pub(super) fn open_with_kit(app: &App, words: &str) -> Result<Session> {
     let entered = phrase::parse(words)?;
+    let use_kit = || {
+        let key = app.local_store.storage_key_by_kit(&entered.seed)?;
+        app.use_storage_key(Some(key.ok_or_else(|| ErrorCode::ProtectionOtherKit.at("words"))?))
+    };
+    if matches!(*app.stage.read(), Stage::Locked) {
+        use_kit()?;
+    }
     let workspace = app.workspace()?;
     if !is_closed(app) {
         return Err(UserError::new(ErrorCode::NotLocked));
     }
+    // Only the ledger knows whether the kit has been replaced.
     protection::follow_kit(&workspace)?;
-    let key = app.local_store.storage_key_by_kit(&entered.seed)?;
-    let key = key.ok_or_else(|| ErrorCode::ProtectionOtherKit.at("words"))?;
-    app.local_store.use_storage_key(Some(key));
+    use_kit()?;
     if !workspace.is_locked() {
         let mut stage = app.stage.write();
         import::files::stop_all(&workspace);

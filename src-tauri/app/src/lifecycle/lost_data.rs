@@ -1,7 +1,8 @@
 //! Finds the backups for a repair, and brings private values and documents back from them or gives them up.
 
 use base::error::{ErrorCode, Result};
-use node::{BackupSources, DataFolder, EncryptedBackup, FsckReport, LocalStore, Loss, RepairBackups};
+use node::{BackupSources, DataFolder, EncryptedBackup, FsckReport, LocalStore, Loss, MendedStore, RepairBackups};
+use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use workspace::backup::{self, BACKUP_FOLDER, EXTENSION, list_folder, losses};
 use workspace::records::profiles;
@@ -27,14 +28,30 @@ impl LostDataPlan {
         }
     }
 
-    /// The backups that may have blocks which the ledger has lost. `store` is `None` if it cannot be opened.
+    /// The backups that may have blocks which the ledger has lost.
     #[must_use]
-    pub fn for_blocks(&self, folder: &DataFolder, store: Option<&LocalStore>) -> RepairBackups {
+    pub fn for_blocks(&self, folder: &DataFolder, store: &LocalStore) -> RepairBackups {
         let reachable = known_places(folder, store).filter_map(|place| backups_at(&place).ok());
         RepairBackups {
             paths: self.backups.iter().cloned().chain(reachable.flatten()).collect(),
-            storage_key: store.and_then(LocalStore::storage_key),
+            storage_key: store.storage_key(),
         }
+    }
+
+    /// Rebuilds the local store if its file is damaged, and opens it. The ledger must be closed.
+    ///
+    /// # Errors
+    /// If the data folder is locked, or cannot be written.
+    pub fn mend_store(&self, folder: &DataFolder, store: &LocalStore) -> Result<Option<MendedStore>> {
+        let mut backups = self.for_blocks(folder, store).paths;
+        // Their names order them only within one folder.
+        let written = |path: &PathBuf| {
+            std::fs::metadata(path.join("desk.db"))
+                .and_then(|data| data.modified())
+                .ok()
+        };
+        backups.sort_by_cached_key(|path| Reverse(written(path)));
+        Ok(store.while_closed(|| node::mend_local_store(folder.path(), &backups))?)
     }
 
     /// Deals with the losses in the report of a closed ledger, and updates it. Returns how many came back.
@@ -72,7 +89,7 @@ impl LostDataPlan {
 
     fn with_known_backups(&self, folder: &DataFolder, store: &LocalStore) -> Result<Vec<PathBuf>> {
         let mut backups = self.backups.clone();
-        for place in known_places(folder, Some(store)) {
+        for place in known_places(folder, store) {
             match backups_at(&place) {
                 Ok(found) => backups.extend(found),
                 // Nothing is given up because a drive is not connected.
@@ -85,9 +102,9 @@ impl LostDataPlan {
 }
 
 /// The data folder's own backups, and the daily ones.
-fn known_places(folder: &DataFolder, store: Option<&LocalStore>) -> impl Iterator<Item = PathBuf> {
+fn known_places(folder: &DataFolder, store: &LocalStore) -> impl Iterator<Item = PathBuf> {
     let own = Some(folder.path().join(BACKUP_FOLDER)).filter(|own| own.exists());
-    let daily = store.and_then(|store| backup::daily::load(store).folder);
+    let daily = backup::daily::load(store).folder;
     own.into_iter().chain(daily.map(PathBuf::from))
 }
 

@@ -122,7 +122,7 @@ fn reopen_with_new_keystore(
     former_keys::forget_count(&app.local_store)?;
     Keystore::archive_key_file(&app.folder)?;
     let mut keys = Keystore::create(&app.folder, &lock)?;
-    workspace::protection::unlock(&mut keys, &app.local_store)?;
+    workspace::protection::hand_over(&mut keys, &app.local_store)?;
     for (name, seed) in escrowed {
         keys.import_key(name, seed)?;
     }

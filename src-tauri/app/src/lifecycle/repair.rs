@@ -7,7 +7,7 @@ use super::storage::fault_reply;
 use super::storage_types::RepairResult;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
-use base::logging::run_logged;
+use base::logging::{run_logged, warn_on_error};
 use membership::alliance::{local_state, validators};
 use membership::colleagues;
 use node::{BadInvitation, Halt, Invitation, KeyLock, Keystore, NodeError, RepairReport};
@@ -37,7 +37,8 @@ pub(crate) fn repair(
     if let Some(passphrase) = passphrase {
         let keys = Keystore::open(&app.folder, &KeyLock::Passphrase(passphrase));
         let keys = keys.map_err(|error| UserError::from(error).at("passphrase"))?;
-        app.local_store.use_storage_key(keys.storage_key());
+        // A store that does not open is mended below.
+        warn_on_error("open the local store", app.use_storage_key(keys.storage_key()));
     }
     // Validators give blocks only to a validator's node key, which is at hand if the ledger is unlocked.
     let workspace = app.workspace().ok().filter(|workspace| workspace.is_alliance());
@@ -76,9 +77,10 @@ fn while_closed<T>(app: &App, operation: &'static str, work: impl FnOnce() -> Re
 }
 
 fn run_repair(app: &App, node_key: Option<ledger::SecretKey>, plan: LostDataPlan) -> Result<RepairResult> {
+    let mended = plan.mend_store(&app.folder, &app.local_store)?;
     let is_alliance = Invitation::load(app.folder.path())?.is_some();
     let light = is_alliance && !local_state::is_full_node(&app.folder, &app.local_store)?;
-    let backups = plan.for_blocks(&app.folder, Some(&app.local_store));
+    let backups = plan.for_blocks(&app.folder, &app.local_store);
     let mut report = node::repair_from(&app.folder, light, node_key, &backups, &mut |height, of| {
         let height = saturating_u32(height);
         let of = saturating_u32(of);
@@ -86,6 +88,9 @@ fn run_repair(app: &App, node_key: Option<ledger::SecretKey>, plan: LostDataPlan
             .emit(&json!({ "event": PROGRESS_EVENT, "height": height, "of": of }));
     })?;
     let recovered = plan.run(&app.folder, &app.local_store, &mut report.after)?;
+    if let Some(mended) = mended {
+        mended.add_to(&mut report);
+    }
     tracing::info!(
         found = report.before.len(),
         clean = report.after.clean,

@@ -1,6 +1,6 @@
 //! Lets commands and scripts work beside the open window, once its user has allowed that.
 
-use super::app::App;
+use super::app::{App, Stage};
 use super::endpoint::Endpoint;
 use super::types::ScriptAccess;
 use super::{health, lock};
@@ -113,13 +113,16 @@ pub(super) fn guard(app: &App, name: &str) -> Result<()> {
     if WINDOW_CALLS.contains(&name) {
         return Err(ErrorCode::WindowOnly.with("call", name));
     }
+    let mut error = UserError::new(ErrorCode::WindowLocked);
+    error.retry = true;
+    if matches!(*app.stage.read(), Stage::Locked) {
+        return Err(error);
+    }
     let workspace = app.workspace()?;
     // An import goes on behind the lock, and whoever has its id must learn how it ended.
     if !is_locked(app, &workspace)? || name == "import-progress" {
         return Ok(());
     }
-    let mut error = UserError::new(ErrorCode::WindowLocked);
-    error.retry = true;
     Err(match health::halt_code(&workspace) {
         Some(halt) => error.with("halted", halt),
         None => error,

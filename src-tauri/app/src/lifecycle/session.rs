@@ -180,18 +180,19 @@ pub(super) fn create_own_ledger(app: &App, name: &str, profile: Profile, lock: K
 /// Opens the lock and, if the keystore is locked too, reopens our ledger with its keys. A program need not know whether
 /// another has done so.
 pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
+    if matches!(*app.stage.read(), Stage::FirstRun) {
+        return Err(UserError::new(ErrorCode::NotLocked));
+    }
+    let lock = KeyLock::Passphrase(passphrase);
+    // Verify the passphrase first, so that a wrong one changes nothing.
+    app.use_storage_key(Keystore::open(&app.folder, &lock)?.storage_key())?;
+    lock::open(app);
     {
         let mut stage = app.stage.write();
-        let locked = match &*stage {
-            Stage::Ready(workspace) => Arc::clone(workspace),
-            _ => return Err(UserError::new(ErrorCode::NotLocked)),
-        };
-        let lock = KeyLock::Passphrase(passphrase);
-        // Verify the passphrase first, so that a wrong one changes nothing.
-        Keystore::open(&app.folder, &lock)?;
-        lock::open(app);
-        if locked.is_locked() {
-            locked.close();
+        if let Stage::Ready(workspace) = &*stage
+            && workspace.is_locked()
+        {
+            workspace.close();
             open_or_read_only(app, &mut stage, lock)?;
         }
     }
@@ -200,26 +201,20 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
 
 /// Opens our closed ledger with its keys. If that fails, it is opened read-only and the error is returned.
 pub(super) fn open_or_read_only(app: &App, stage: &mut Stage, lock: KeyLock) -> Result<Arc<Workspace>> {
-    let folder = LedgerFolder::Own(&app.folder, app.node_options.days_ahead);
-    let local_store = || Arc::clone(&app.local_store);
+    // Encrypting replaces the files, which must not be open.
+    *stage = Stage::Locked;
     let opened = startup::open(
-        folder,
-        local_store(),
+        LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
+        Arc::clone(&app.local_store),
         &app.listeners,
         lock,
         &[ROOT_KEY_NAME],
         app.node_options,
     );
-    *stage = Stage::Ready(match &opened {
-        Ok(workspace) => Arc::clone(workspace),
-        Err(_) => startup::open_read_only(
-            &app.folder,
-            local_store(),
-            &app.listeners,
-            ROOT_KEY_NAME,
-            app.node_options,
-        )?,
-    });
+    *stage = match &opened {
+        Ok(workspace) => Stage::Ready(Arc::clone(workspace)),
+        Err(_) => app.stage_on_disk().unwrap_or_else(Stage::Damaged),
+    };
     opened
 }
 
@@ -388,6 +383,7 @@ pub(crate) fn current_session(app: &App) -> Result<Session> {
             session.stage = "first-run".to_owned();
             return Ok(session);
         }
+        Stage::Locked => return lock::concealed_session(app),
         Stage::Damaged(error) => return Err(error.clone()),
         Stage::Ready(workspace) => Arc::clone(workspace),
     };

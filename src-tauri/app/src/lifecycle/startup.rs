@@ -34,6 +34,14 @@ pub(crate) fn initial_stage(
     listeners: &Listeners,
     node_options: NodeOptions,
 ) -> Result<Stage> {
+    if local_store.is_locked() {
+        // Peers can give a lost ledger back. Without any, a backup is restored as on the first run.
+        let has_peers =
+            Invitation::load(folder.path())?.is_some_and(|known| !known.is_sole_local_validator(folder.path()));
+        if folder.has_ledger() || has_peers {
+            return Ok(Stage::Locked);
+        }
+    }
     connect::recreate_lost_ledger(folder, local_store, None)?;
     if folder.has_ledger() {
         let read_only = || {
@@ -103,7 +111,7 @@ pub(crate) fn create(
     params: NewLedger<'_>,
 ) -> Result<Arc<Workspace>> {
     let mut keys = Keystore::create(folder.folder(), &params.lock)?;
-    protection::unlock(&mut keys, &local_store)?;
+    protection::hand_over(&mut keys, &local_store)?;
     let mut first = None;
     for root in params.roots {
         let key = keys.get_or_create(root)?;
@@ -169,8 +177,8 @@ pub(crate) fn open_with(
     roots: &[&str],
     node_options: NodeOptions,
 ) -> Result<Arc<Workspace>> {
+    protection::unlock(&mut keys, &local_store, listeners)?;
     warn_on_error("read the time zone", time_zone::load(&local_store));
-    protection::unlock(&mut keys, &local_store)?;
     // A solo ledger of an earlier release may lack it, and must open on a full disk too.
     warn_on_error("make the reading key", keys.get_or_create(DECRYPTION_KEY).map(drop));
     let key = roots

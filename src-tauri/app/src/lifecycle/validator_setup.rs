@@ -209,6 +209,7 @@ pub(super) fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, 
         Stage::Ready(workspace) if workspace.is_locked() => return Err(UserError::new(ErrorCode::Locked)),
         Stage::Ready(workspace) => Arc::clone(workspace),
         Stage::FirstRun => return Err(UserError::new(ErrorCode::FirstRun)),
+        Stage::Locked => return Err(UserError::new(ErrorCode::Locked)),
         Stage::Damaged(error) => return Err(error.clone()),
     };
     Ok((stage, workspace))

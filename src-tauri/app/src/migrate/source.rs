@@ -82,6 +82,10 @@ impl SourceLedger {
             return Err(not_solo());
         }
         let folder = DataFolder::open(path)?;
+        let keys = open_keys(&folder, passphrase)?;
+        if keys.is_none() && node::is_encrypted(path) {
+            return Err(ErrorCode::Locked.at("passphrase"));
+        }
         let clock: Arc<dyn Clock> = Arc::new(SystemClock);
         let node = connect::open_read_only(&folder, false, &clock, NodeOptions::default())?;
         if node.genesis().clock() == GenesisClock::Simulated {
@@ -89,11 +93,12 @@ impl SourceLedger {
         }
         node.wait_for_views();
         let local_store = Arc::new(LocalStore::open(&folder)?);
+        local_store.use_storage_key(keys.as_ref().and_then(Keystore::storage_key))?;
         let party = founder(&node).ok_or_else(not_solo)?;
         let attachments = AttachmentIndex::open(party, BlobStore::for_folder(&folder), Arc::clone(&local_store))?;
         let opened = OpenedLedger {
             node: Arc::new(node),
-            keys: open_keys(&folder, passphrase)?,
+            keys,
             alliance: None,
             attachments: Arc::new(attachments),
         };

@@ -80,7 +80,7 @@ pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Res
             store.put(NAMESPACE, FORMER_KEY, &json!(did_web::firm_name(old)))?;
         }
         published::mark_all_outdated(&store)?;
-        store.use_storage_key(old.local_store.storage_key());
+        store.use_storage_key(old.local_store.storage_key())?;
         let fields = PrivateFields::new(party, Arc::new(store));
         for page in plan.confirmed.chunks(1_000) {
             let openings = page.iter().map(|pair| plan.copies.openings(old, pair));

@@ -246,7 +246,7 @@ impl Transfer {
             .and_then(|keys| keys.recipient_secret(DECRYPTION_KEY));
         let party = self.request.party;
         let store = || Arc::clone(&self.store);
-        self.store.use_storage_key(old.local_store.storage_key());
+        self.store.use_storage_key(old.local_store.storage_key())?;
         let attachments = AttachmentIndex::open(party, BlobStore::for_folder(&self.folder), store())?;
         let private = (Arc::new(attachments), Arc::new(PrivateFields::new(party, store())));
         Ok(self

@@ -2,8 +2,12 @@
 
 use app::{ErrorCode, Result, UserError};
 use node::fs;
-use std::io::ErrorKind;
+use std::fs::DirEntry;
+use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
+
+/// Ends the name of a new backup until it is in place.
+const STAGING_EXTENSION: &str = "sealroad-new";
 
 /// A folder that may receive a backup.
 pub(super) struct BackupTarget<'a> {
@@ -21,7 +25,12 @@ enum Content {
 impl<'a> BackupTarget<'a> {
     /// Refuses a folder that holds anything but a backup.
     pub(super) fn check(path: &'a Path) -> Result<Self> {
-        let content = match std::fs::read_dir(path).map(Iterator::count) {
+        let is_foreign = |entry: &io::Result<DirEntry>| {
+            !entry
+                .as_ref()
+                .is_ok_and(|entry| entry.file_name().to_string_lossy().starts_with(STAGING_EXTENSION))
+        };
+        let content = match std::fs::read_dir(path).map(|entries| entries.filter(is_foreign).count()) {
             Err(error) if error.kind() == ErrorKind::NotFound => Content::Absent,
             Err(error) => return Err(UserError::file(path, &error)),
             Ok(0) => Content::Empty,
@@ -39,66 +48,54 @@ impl<'a> BackupTarget<'a> {
         self.content == Content::FormerBackup
     }
 
-    /// Moves a backup here.
-    pub(super) fn receive(&self, backup: &Path) -> Result<()> {
+    /// The folder itself. Replacing a link would leave the old backup on the drive that it points to.
+    fn resolved(&self) -> io::Result<PathBuf> {
         match self.content {
-            Content::Absent => self.create(backup),
-            Content::Empty => self.fill(backup),
-            Content::FormerBackup => self.replace(backup),
+            Content::Absent => std::path::absolute(self.path),
+            Content::Empty | Content::FormerBackup => std::fs::canonicalize(self.path),
         }
     }
 
-    fn create(&self, backup: &Path) -> Result<()> {
-        let new = stage_beside(backup, self.path)?;
-        fs::rename(&new, self.path).map_err(|error| UserError::file(self.path, &error))
+    /// Where the backup is written, on the target's drive. It is cleared of what an interrupted backup has left.
+    pub(super) fn staging(&self) -> Result<PathBuf> {
+        let staging = self.resolved().and_then(|folder| {
+            let staging = match self.content {
+                // An empty folder may be a drive's root, which has nothing beside it.
+                Content::Empty => folder.join(STAGING_EXTENSION),
+                Content::Absent | Content::FormerBackup => folder.with_added_extension(STAGING_EXTENSION),
+            };
+            fs::remove_folder(&staging).map(|()| staging)
+        });
+        staging.map_err(|error| UserError::file(self.path, &error))
     }
 
-    /// An empty folder may be a drive's root, which cannot be renamed.
-    fn fill(&self, backup: &Path) -> Result<()> {
-        copy_checked(backup, self.path).inspect_err(|_| remove_content(self.path))?;
-        fs::remove_folder(backup).map_err(|error| UserError::file(backup, &error))
-    }
-
-    /// At every moment the drive holds a whole backup.
-    fn replace(&self, backup: &Path) -> Result<()> {
-        let failed = |error| UserError::file(self.path, &error);
-        // Replacing a link would leave the old backup on the drive that it points to.
-        let folder = std::fs::canonicalize(self.path).map_err(failed)?;
-        let new = stage_beside(backup, &folder)?;
-        let former = folder.with_added_extension("sealroad-former");
-        fs::remove_folder(&former).map_err(failed)?;
-        fs::rename(&folder, &former).map_err(failed)?;
-        fs::rename(&new, &folder).map_err(failed)?;
-        fs::sync_folder(folder.parent().unwrap_or(&folder)).map_err(failed)?;
-        fs::remove_folder(&former).map_err(failed)
+    /// Moves the backup from its [staging folder](Self::staging) into place.
+    pub(super) fn receive(&self, staged: &Path) -> Result<()> {
+        let received = self.resolved().and_then(|folder| {
+            match self.content {
+                Content::Absent => fs::rename(staged, &folder)?,
+                Content::Empty => move_content(staged, &folder)?,
+                Content::FormerBackup => replace(&folder, staged)?,
+            }
+            fs::sync_folder(staged.parent().unwrap_or(&folder))
+        });
+        received.map_err(|error| UserError::file(self.path, &error))
     }
 }
 
-/// Moves a backup to a folder beside the target, whose name marks it as unfinished.
-fn stage_beside(backup: &Path, target: &Path) -> Result<PathBuf> {
-    let staged = target.with_added_extension("sealroad.part");
-    fs::remove_folder(&staged).map_err(|error| UserError::file(target, &error))?;
-    let is_on_same_drive = fs::rename(backup, &staged).is_ok();
-    if !is_on_same_drive {
-        copy_checked(backup, &staged).inspect_err(|_| drop(fs::remove_folder(&staged)))?;
-        fs::restrict_to_owner(&staged);
-        fs::remove_folder(backup).map_err(|error| UserError::file(backup, &error))?;
+fn move_content(from: &Path, to: &Path) -> io::Result<()> {
+    for entry in std::fs::read_dir(from)?.collect::<io::Result<Vec<_>>>()? {
+        fs::rename(&entry.path(), &to.join(entry.file_name()))?;
     }
-    Ok(staged)
+    fs::remove_folder(from)
 }
 
-/// Copies a backup and reads the copy back.
-fn copy_checked(from: &Path, to: &Path) -> Result<()> {
-    fs::copy_folder(from, to, &[]).map_err(|error| UserError::file(to, &error))?;
-    if node::altered_files(to) != node::altered_files(from) {
-        return Err(ErrorCode::BackupCopyDiffers.with("path", to.display()));
-    }
-    Ok(())
-}
-
-/// Clears a failed copy away, or the next attempt would find the folder occupied.
-fn remove_content(folder: &Path) {
-    for entry in std::fs::read_dir(folder).into_iter().flatten().flatten() {
-        let _left = fs::remove_file(&entry.path()).or_else(|_| fs::remove_folder(&entry.path()));
-    }
+/// At every moment the drive holds a whole backup.
+fn replace(folder: &Path, new: &Path) -> io::Result<()> {
+    let former = folder.with_added_extension("sealroad-former");
+    fs::remove_folder(&former)?;
+    fs::rename(folder, &former)?;
+    fs::rename(new, folder)?;
+    fs::sync_folder(folder.parent().unwrap_or(folder))?;
+    fs::remove_folder(&former)
 }

@@ -9,7 +9,7 @@ use app::lifecycle::storage;
 use app::sample;
 use app::{ErrorCode, Result, UserError};
 use membership::parties::phrase;
-use node::{BackupSecret, DataFolder, EncryptedBackup, Invitation};
+use node::{BackupSecret, DataFolder, Invitation};
 use serde_json::{Value, json};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -58,7 +58,7 @@ fn no_ledger_error(folder: &Path) -> UserError {
 fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value> {
     let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
     let passphrase = if place == folder {
-        client::known_passphrase(context, folder)?
+        client::passphrase_for_closed(context, folder)?
     } else {
         Some(sample::PASSPHRASE.to_owned())
     };
@@ -188,11 +188,15 @@ pub(crate) fn backup(context: &CliContext, args: &BackupArgs) -> Result<u8> {
     let out = args.out.as_deref();
     ensure_ledger_exists(&context.folder()?)?;
     let target = out.map(BackupTarget::check).transpose()?;
-    let client = Client::open_readable(context)?;
+    let (client, _copy) = match target {
+        Some(_) => open_existing(context)?,
+        None => (Client::open_readable(context)?, None),
+    };
     if args.keep_main_computer {
         client.request("keep-main-computer")?;
     }
-    let written = client.request("backup")?;
+    let written =
+        client.call(json!({ "call": "backup", "to": target.as_ref().map(BackupTarget::staging).transpose()? }))?;
     let path = written["path"].as_str().ok_or(ErrorCode::BadReply)?;
     let is_incomplete = list_field(&written["losses"], "first").next().is_some();
     let path = match target {
@@ -258,7 +262,7 @@ pub(crate) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
     let file = args.folder.as_path();
     let only_whole = args.only_whole;
     workspace::backup::search::require_single(file)?;
-    let is_encrypted = EncryptedBackup::open(file)?.is_some();
+    let is_encrypted = node::is_encrypted_backup(file);
     // Where it can be, a backup is refused before the data folder is made.
     if only_whole && !is_encrypted {
         require_whole(file)?;
@@ -277,11 +281,7 @@ pub(crate) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
             }
         }
     };
-    let lacking = if is_encrypted {
-        workspace::backup::restore::restore(file, &held, None, only_whole, secret)?
-    } else {
-        node::restore(file, held.path(), None)?
-    };
+    let lacking = workspace::backup::restore::restore(file, &held, None, only_whole && is_encrypted, secret)?;
     erasures::collect(file, held.path(), None);
     let has_erasures = erasures::ids(&held.path().join(node::BACKUP_FOLDER)).is_ok_and(|ids| !ids.is_empty());
     let warnings = storage::closed_key_warnings(held.path());

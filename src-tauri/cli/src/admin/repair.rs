@@ -7,7 +7,7 @@ use app::lifecycle::storage;
 use app::{ErrorCode, Result};
 use membership::alliance::connect::read_node_key;
 use membership::alliance::local_state::is_full_node;
-use node::{DataFolder, FsckFault, Invitation, RepairReport, ValidatorDescriptor};
+use node::{DataFolder, FsckFault, Invitation, LocalStore, RepairReport, ValidatorDescriptor};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -27,19 +27,17 @@ pub(crate) fn run(context: &CliContext, from: Option<&Path>, give_up: bool, json
     let place = place.ok_or_else(|| ErrorCode::NodeNoLedger.with("folder", data.display()))?;
     let folder = DataFolder::open(&place)?;
     let mut last = Instant::now();
-    // A local store that cannot be opened is among the faults.
-    let store = node::LocalStore::open(&folder).ok();
-    // The node type from the local store, used only if the ledger does not show it.
-    let whole = store.as_ref().map(|store| is_full_node(&folder, store));
-    let light = invitation.is_some() && matches!(whole, Some(Ok(false)));
-    let passphrase = crate::client::known_passphrase(context, &place)?;
+    let passphrase = crate::client::passphrase_for_closed(context, &place)?;
     let node_key = read_node_key(&folder, passphrase.clone());
-    let protected = store.as_ref().filter(|store| store.is_protected());
-    if let Some(store) = protected {
+    let store = LocalStore::open(&folder).or_else(|_| LocalStore::locked(&folder))?;
+    let mended = plan.mend_store(&folder, &store)?;
+    // The node type from the local store, used only if the ledger does not show it.
+    let light = invitation.is_some() && matches!(is_full_node(&folder, &store), Ok(false));
+    if store.is_protected() {
         let keys = passphrase.and_then(|text| node::Keystore::open(&folder, &node::KeyLock::Passphrase(text)).ok());
-        store.use_storage_key(keys.and_then(|keys| keys.storage_key()));
+        store.use_storage_key(keys.and_then(|keys| keys.storage_key()))?;
     }
-    let backups = plan.for_blocks(&folder, store.as_ref());
+    let backups = plan.for_blocks(&folder, &store);
     let mut report = node::repair_from(&folder, light, node_key, &backups, &mut |height, of| {
         if last.elapsed() >= PROGRESS_INTERVAL || height == of {
             last = Instant::now();
@@ -48,10 +46,13 @@ pub(crate) fn run(context: &CliContext, from: Option<&Path>, give_up: bool, json
         }
     })?;
     let needs_backups = report.failure.is_some() || !report.after.losses.is_empty();
-    if needs_backups && protected.is_some() && backups.storage_key.is_none() {
+    if needs_backups && store.is_protected() && backups.storage_key.is_none() {
         context.eprint("protection.repair-locked", &[]);
     }
-    let recovered = store.map_or(Ok(0), |store| plan.run(&folder, &store, &mut report.after))?;
+    let recovered = plan.run(&folder, &store, &mut report.after)?;
+    if let Some(mended) = mended {
+        mended.add_to(&mut report);
+    }
     let descriptors = invitation.map_or_else(Vec::new, |invitation| invitation.seats);
     if json {
         print_json(&report_json(&report, &descriptors, recovered))?;

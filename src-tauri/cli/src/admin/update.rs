@@ -94,6 +94,7 @@ fn print_offer(context: &CliContext, offer: Option<&UpdateOffer>) {
 
 /// Takes the data folder back to before an update, and says what that means for its ledger.
 pub(crate) fn roll_back(context: &CliContext, to: Option<&Path>, discard: bool, as_json: bool) -> Result<u8> {
+    crate::client::unlock_storage(context, &context.folder()?)?;
     print_output(&node::roll_back(&context.folder()?, to, discard)?, as_json, |done| {
         let Some(aside) = &done.aside else {
             let version = done.version.as_deref().unwrap_or_default();

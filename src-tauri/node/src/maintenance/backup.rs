@@ -1,24 +1,24 @@
 //! Writes and restores backups of the ledger.
 
-use super::encrypted::{self, EncryptedBackup, Readers, WorkFolder};
+use super::encrypted::{self, EncryptedBackup};
 use super::losses::{DocumentUse, EntryReader, Loss};
+use crate::cipher::{self, copy_database};
 use crate::error::{NodeError, Result};
 use crate::folder::{RESTORED_DIR, RESTORING_DIR, finish_restore, rename_durably};
+use crate::folder_encryption::STORAGE_KEYS_FILE;
 use crate::folder_format::FORMAT_FILE;
 use crate::folder_move::{ARCHIVE_FILE, FORMER_LEDGER_FILE};
 use crate::fs;
+use crate::key_note::KEY_NOTE_FILE;
 use crate::membership::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
-use crate::snapshot::{MANIFEST_FILE, Manifest, hash_file};
+use crate::snapshot::{CONTENTS_FILE, MANIFEST_FILE, Manifest, hash_file};
 use crate::store::blob_store::BlobStore;
 use crate::store::local_store::{LOCAL_STORE_FILE, LocalStore};
 use crate::store::restores::note_restored;
-use crate::store::{LEDGER_FILE, Store, flush_drive_cache};
+use crate::store::{LEDGER_FILE, Store};
 use ledger::{Hash, Time};
-use rusqlite::Connection;
-use rusqlite::backup::Backup;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 use tracing::info;
 
 /// Files backed up with the ledger, including the validator file and the invitation, which are needed to find the peers
@@ -34,22 +34,16 @@ const COMPANION_FILES: [&str; 7] = [
 ];
 /// New name for an invitation that does not match the restored ledger.
 const OLD_INVITATION: &str = "network.old";
-/// The list of what belongs in a backup. Those of earlier versions have none.
-const CONTENTS_FILE: &str = "contents.json";
 
 /// Writes a backup to a new folder, reads all of it back, and returns what it lacks. A failure leaves nothing behind.
-pub(super) fn write(folder: &Path, to: &Path, readers: Option<Readers>) -> Result<Vec<Loss>> {
+pub(super) fn write(folder: &Path, to: &Path) -> Result<Vec<Loss>> {
     if to.exists() {
         return Err(NodeError::LedgerExists(to.to_path_buf()));
     }
     // Written under a temporary name, so that an interrupted backup is never mistaken for a complete one.
     let draft = temp_path(to);
     let _absent = fs::remove_folder(&draft);
-    let drafted = match readers {
-        Some(readers) => write_encrypted(folder, &draft, readers),
-        None => write_draft(folder, &draft),
-    };
-    let written = drafted.and_then(|losses| rename_durably(&draft, to).map(|()| losses));
+    let written = write_draft(folder, &draft).and_then(|losses| rename_durably(&draft, to).map(|()| losses));
     match &written {
         Ok(losses) => info!(to = %to.display(), losses = losses.len(), "backup written"),
         Err(_) => drop(fs::remove_folder(&draft)),
@@ -57,27 +51,13 @@ pub(super) fn write(folder: &Path, to: &Path, readers: Option<Readers>) -> Resul
     written
 }
 
-fn write_encrypted(folder: &Path, draft: &Path, readers: Readers) -> Result<Vec<Loss>> {
-    // Deleting old backups would not help a full disk under the data folder.
-    let here = |error: NodeError| match error {
-        NodeError::DiskFull => NodeError::Io {
-            what: format!("prepare the backup in {}", folder.display()),
-            source: std::io::ErrorKind::StorageFull.into(),
-        },
-        other => other,
-    };
-    let plain = WorkFolder::create(folder).map_err(here)?;
-    let losses = write_draft(folder, plain.path()).map_err(here)?;
-    encrypted::write(plain.path(), draft, readers, &losses)?;
-    Ok(losses)
-}
-
 /// Copies in the reverse order of signing, so that no record lacks its private fields and no attachment its content.
 fn write_draft(folder: &Path, draft: &Path) -> Result<Vec<Loss>> {
     std::fs::create_dir_all(draft).map_err(NodeError::io_at("make", draft))?;
     fs::restrict_to_owner(draft);
     let mut files = BTreeMap::new();
-    for name in [LEDGER_FILE].into_iter().chain(COMPANION_FILES) {
+    // The note comes first, since it has the databases written encrypted.
+    for name in [KEY_NOTE_FILE, LEDGER_FILE].into_iter().chain(COMPANION_FILES) {
         let from = folder.join(name);
         let to = draft.join(name);
         match name {
@@ -112,7 +92,7 @@ pub fn holds_only_a_backup(folder: &Path) -> Result<bool> {
         &required[..],
         &COMPANION_FILES,
         &encrypted::HEADER_FILES,
-        &["documents"],
+        &["documents", KEY_NOTE_FILE, STORAGE_KEYS_FILE],
     ]
     .concat();
     Ok(required.iter().all(|name| names.contains(*name)) && names.iter().all(|name| possible.contains(&name.as_str())))
@@ -202,20 +182,6 @@ fn copy_documents(from: &Path, to: &Path) -> Result<Vec<Hash>> {
     Ok(expected)
 }
 
-/// Uses SQLite's online backup, which is consistent even during writes.
-pub(super) fn copy_database(from: &Path, to: &Path) -> Result<()> {
-    let source = Connection::open_with_flags(from, rusqlite::OpenFlags::SQLITE_OPEN_READ_WRITE)?;
-    let mut target = Connection::open(to)?;
-    // Otherwise the copy of a WAL database needs a shared-memory file, which a full drive refuses as an I/O error.
-    target.pragma_update(None, "locking_mode", "EXCLUSIVE")?;
-    fs::restrict_to_owner(to);
-    flush_drive_cache(&target)?;
-    // Copy in one step, from one snapshot: an incremental copy restarts whenever another connection writes.
-    Backup::new(&source, &mut target)?.run_to_completion(i32::MAX, Duration::ZERO, None)?;
-    target.pragma_update(None, "journal_mode", "DELETE")?;
-    Ok(())
-}
-
 /// Restores a backup into a folder without a ledger. Votes are never restored: an existing `votes.db` decides what may
 /// be signed; without it, the operator must confirm that nothing later was signed. If the folder's `local_store` is
 /// already open, it takes over the backup's contents. Returns what the backup lacks.
@@ -225,6 +191,11 @@ pub(super) fn copy_database(from: &Path, to: &Path) -> Result<()> {
 pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -> Result<Vec<Loss>> {
     if folder.join(LEDGER_FILE).exists() {
         return Err(NodeError::LedgerExists(folder.to_path_buf()));
+    }
+    // One folder has one storage key, and a key file that is there is never replaced.
+    let has_keys = folder.join("keys.sealed").exists() || cipher::is_encrypted(folder);
+    if has_keys && cipher::is_encrypted(backup) && cipher::public_key(backup) != cipher::public_key(folder) {
+        return Err(NodeError::KeysExist(folder.to_path_buf()));
     }
     let losses = check_backup(backup)?;
     let staged = folder.join(RESTORING_DIR);
@@ -255,8 +226,9 @@ fn stage_restore(backup: &Path, folder: &Path, staged: &Path, local_store: Optio
     std::fs::create_dir_all(staged).map_err(NodeError::io_at("make", staged))?;
     // A half-copied local store would keep the folder from opening.
     let has_local_store = EntryReader::open(backup).is_ok();
-    for name in COMPANION_FILES
+    for name in [KEY_NOTE_FILE]
         .into_iter()
+        .chain(COMPANION_FILES)
         .filter(|name| has_local_store || *name != LOCAL_STORE_FILE)
     {
         let to = if name == INVITATION_FILE { staged } else { folder };
@@ -268,10 +240,12 @@ fn stage_restore(backup: &Path, folder: &Path, staged: &Path, local_store: Optio
     if !backup.join(INVITATION_FILE).exists() {
         retire_invitation(folder)?;
     }
-    local_store
-        .filter(|_| has_local_store)
-        .map(|local_store| local_store.restore_from(backup))
-        .transpose()?;
+    if let Some(local_store) = local_store.filter(|_| has_local_store) {
+        if cipher::is_encrypted(folder) {
+            local_store.encrypt_as_noted(&|_, _| ())?;
+        }
+        local_store.restore_from(backup)?;
+    }
     let newest_block = Store::open_read_only(backup)?.newest_block(false)?;
     note_restored(folder, Some(newest_block.map_or(Time::MIN, |block| block.time)))?;
     copy_documents(backup, folder)?;

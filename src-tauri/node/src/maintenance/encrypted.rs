@@ -1,36 +1,23 @@
-//! Encrypts and opens the backups of a protected folder (decision 0091).
-//!
-//! Each file is encrypted by itself, so that damage costs only that file. The key file lies beside them, because the
-//! passphrase reaches the storage key through it.
+//! Opens the encrypted backups of releases up to 0.4.0, in which each file is encrypted as a whole.
 
 use super::file_cipher;
 use super::losses::Loss;
 use crate::error::{NodeError, Result};
-use crate::folder::{BACKUP_WORK_DIR, write_atomic};
+use crate::folder::BACKUP_WORK_DIR;
 use crate::fs;
-use crate::keystore::{KEYSTORE_FILE, KeyLock, Keystore};
-use crate::snapshot::{hash_file, sync_folder};
-use crate::storage_key::{StorageKey, seal_key};
+use crate::snapshot::hash_file;
+use crate::storage_key::StorageKey;
 use ledger::Hash;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::ErrorKind;
 use std::path::{Component, Path, PathBuf};
-use zeroize::Zeroizing;
 
 /// The header and its copy: without one of them nothing opens.
 pub(super) const HEADER_FILES: [&str; 2] = ["encrypted.json", "encrypted-copy.json"];
 const FORMAT_TAG: &str = "sealroad-backup.1";
 pub(super) const SUFFIX: &str = ".enc";
-
-/// What opens an encrypted backup.
-pub enum BackupSecret {
-    /// The passphrase of the keys.
-    Passphrase(String),
-    /// The seed of a recovery kit.
-    Kit(Zeroizing<[u8; 32]>),
-}
 
 /// Who can open a backup.
 #[derive(Debug, Serialize, Deserialize)]
@@ -77,7 +64,7 @@ impl BackupHeader {
 pub struct WorkFolder(PathBuf);
 
 impl WorkFolder {
-    pub(super) fn create(data: &Path) -> Result<Self> {
+    fn create(data: &Path) -> Result<Self> {
         let path = data.join(BACKUP_WORK_DIR).join(hex::encode(crate::random::<8>()?));
         std::fs::create_dir_all(&path).map_err(NodeError::io_at("make", &path))?;
         fs::restrict_to_owner(&path);
@@ -95,58 +82,6 @@ impl Drop for WorkFolder {
     fn drop(&mut self) {
         let _removed_at_next_start = fs::remove_folder(&self.0);
     }
-}
-
-/// Encrypts a plain backup into a new folder, and reads each file back.
-pub(super) fn write(plain: &Path, to: &Path, readers: Readers, losses: &[Loss]) -> Result<()> {
-    let key = Zeroizing::new(crate::random::<32>()?);
-    let mut files = BTreeMap::new();
-    let mut folders = vec![String::new()];
-    while let Some(prefix) = folders.pop() {
-        let target = to.join(&prefix);
-        std::fs::create_dir_all(&target).map_err(NodeError::io_at("make", &target))?;
-        fs::restrict_to_owner(&target);
-        for entry in std::fs::read_dir(plain.join(&prefix)).map_err(NodeError::io_at("read", plain))? {
-            let entry = entry.map_err(NodeError::io_at("read", plain))?;
-            let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
-            if entry.path().is_dir() {
-                std::fs::create_dir_all(to.join(&name)).map_err(NodeError::io_at("make", to))?;
-                folders.push(format!("{name}/"));
-                continue;
-            }
-            let file = to.join(format!("{name}{SUFFIX}"));
-            encrypt_file(&key, &name, &entry.path(), &file).map_err(NodeError::io_at("write", &file))?;
-            files.insert(format!("{name}{SUFFIX}"), hash_file(&file)?);
-            if name == KEYSTORE_FILE {
-                fs::copy(&entry.path(), &to.join(&name)).map_err(NodeError::io_at("write", to))?;
-                files.insert(name, hash_file(&entry.path())?);
-            }
-        }
-        sync_folder(&target)?;
-    }
-    let header = BackupHeader {
-        form: FORMAT_TAG.to_owned(),
-        key: seal_key(&key, readers.storage.0)?,
-        readers,
-        files,
-        lacks: losses.iter().map(Loss::id).collect(),
-    };
-    let bytes = serde_json::to_vec(&(&header, header.checksum())).unwrap_or_default();
-    HEADER_FILES
-        .iter()
-        .try_for_each(|name| write_atomic(&to.join(name), &bytes))?;
-    if EncryptedBackup::open(to)?.is_some_and(|written| written.altered_files().is_empty()) {
-        Ok(())
-    } else {
-        Err(NodeError::damaged(HEADER_FILES[0], "the backup does not read back"))
-    }
-}
-
-fn encrypt_file(key: &[u8; 32], name: &str, from: &Path, to: &Path) -> std::io::Result<()> {
-    let mut file = fs::private().create_new(true).open(to)?;
-    file_cipher::encrypt(key, name, &mut File::open(from)?, &mut file)?;
-    fs::sync(&file)?;
-    file_cipher::decrypt(key, name, &mut File::open(to)?, &mut std::io::sink())
 }
 
 /// An encrypted backup on a drive.
@@ -199,30 +134,8 @@ impl EncryptedBackup {
         self.header.readers.storage == key.public
     }
 
-    /// The storage key, and the backup that gave it. Those beside this one know a later passphrase or kit.
-    #[must_use]
-    pub fn unlock(&self, secret: &BackupSecret) -> Option<(StorageKey, PathBuf)> {
-        let beside = std::fs::read_dir(self.path.join("..")).into_iter().flatten().flatten();
-        let beside: BTreeSet<PathBuf> = beside.map(|entry| entry.path()).collect();
-        let mut tried = BTreeSet::new();
-        let mut places = std::iter::once(self.path.clone()).chain(beside.into_iter().rev());
-        places.find_map(|place| {
-            let readers = Self::open(&place).ok()??.header.readers;
-            let key = match secret {
-                _ if readers.storage != self.header.readers.storage => return None,
-                BackupSecret::Kit(seed) => StorageKey::open_with_kit(&readers.kit?, seed)?,
-                BackupSecret::Passphrase(text) => {
-                    // Each attempt is slow on purpose, and most backups have the same key file.
-                    tried
-                        .insert(hash_file(&place.join(KEYSTORE_FILE)).ok()?)
-                        .then_some(())?;
-                    Keystore::open_in(&place, &KeyLock::Passphrase(text.clone()))
-                        .ok()?
-                        .storage_key()?
-                }
-            };
-            self.is_for(&key).then_some((key, place))
-        })
+    pub(super) fn into_readers(self) -> Readers {
+        self.header.readers
     }
 
     /// Decrypts it into a plain backup inside the data folder. A damaged file is left out, and so is found missing.

@@ -1,9 +1,9 @@
-//! Encrypts files of any size with XChaCha20-Poly1305 in the STREAM construction of the crate `aead-stream`.
+//! Decrypts the files of an encrypted backup of release 0.4.0: XChaCha20-Poly1305 in the STREAM construction.
 //!
 //! A file is a random nonce followed by chunks. The last chunk is the one that is not full; the file's name is the
 //! associated data of each.
 
-use aead_stream::{DecryptorBE32, EncryptorBE32};
+use aead_stream::DecryptorBE32;
 use chacha20poly1305::{Key, XChaCha20Poly1305};
 use std::io::{self, Read, Write};
 
@@ -19,23 +19,6 @@ fn read_chunk(from: &mut dyn Read, chunk: &mut Vec<u8>, size: usize) -> io::Resu
 
 fn altered(_: aead_stream::aead::Error) -> io::Error {
     io::ErrorKind::InvalidData.into()
-}
-
-pub(super) fn encrypt(key: &[u8; 32], name: &str, from: &mut dyn Read, to: &mut dyn Write) -> io::Result<()> {
-    let nonce = crate::random::<NONCE_BYTES>().map_err(|error| io::Error::other(error.to_string()))?;
-    to.write_all(&nonce)?;
-    let mut stream = EncryptorBE32::<XChaCha20Poly1305>::new(&Key::from(*key), &nonce.into());
-    let mut chunk = Vec::new();
-    while read_chunk(from, &mut chunk, CHUNK_BYTES)? {
-        stream
-            .encrypt_next_in_place(name.as_bytes(), &mut chunk)
-            .map_err(altered)?;
-        to.write_all(&chunk)?;
-    }
-    stream
-        .encrypt_last_in_place(name.as_bytes(), &mut chunk)
-        .map_err(altered)?;
-    to.write_all(&chunk)
 }
 
 /// Decrypts a file of a backup.

@@ -1,6 +1,7 @@
 //! Backup and restore, the consistency check (fsck), repair, and the way back from an update.
 
 pub mod backup;
+pub mod backup_keys;
 pub mod encrypted;
 pub mod file_cipher;
 pub mod fsck;
@@ -13,8 +14,6 @@ mod rollback_plan;
 
 use crate::error::Result;
 use crate::runtime::Node;
-use crate::store::local_store::LocalStore;
-use ledger::PublicKey;
 use std::path::Path;
 
 impl Node {
@@ -25,20 +24,7 @@ impl Node {
     /// If it cannot be written or fails verification.
     pub fn backup(&self, to: &Path) -> Result<Vec<losses::Loss>> {
         self.with_driver(|driver| driver.flush())?;
-        backup::write(&self.folder, to, None)
-    }
-
-    /// Like [`Self::backup`], but encrypted if the folder of `store` is protected. The passphrase and `kit` open it.
-    ///
-    /// # Errors
-    /// If it cannot be written or fails verification.
-    pub fn protected_backup(&self, to: &Path, store: &LocalStore, kit: Option<PublicKey>) -> Result<Vec<losses::Loss>> {
-        let Some(storage) = store.public_storage_key() else {
-            return self.backup(to);
-        };
-        let kit = kit.map(|kit| store.kit_slot(&kit)).transpose()?.flatten();
-        self.with_driver(|driver| driver.flush())?;
-        backup::write(&self.folder, to, Some(encrypted::Readers { storage, kit }))
+        backup::write(&self.folder, to)
     }
 
     /// Runs a consistency check of all stored data.

@@ -1,6 +1,6 @@
 //! Stages the files with which a folder goes on in an alliance.
 
-use super::backup::copy_database;
+use crate::cipher::{copy_database, open_connection};
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, rename_durably};
 use crate::folder_move::{self, ARCHIVE_FILE, FORMER_LEDGER_FILE, MOVED_DIR, MOVING_DIR};
@@ -9,7 +9,7 @@ use crate::membership::INVITATION_FILE;
 use crate::store::local_store::{LOCAL_STORE_FILE, LocalStore};
 use crate::store::{LEDGER_FILE, Store};
 use ledger::Record;
-use rusqlite::{Connection, params};
+use rusqlite::params;
 use std::path::Path;
 
 /// Decides a move; both nodes must be closed. The new ledger gets `unsent` as its outbox. The new local store has the
@@ -52,8 +52,8 @@ pub fn stage_move<E: From<NodeError>>(
 }
 
 fn copy_entries(from: &Path, to: &Path, keeps: impl Fn(&str) -> bool, rewrite: impl Fn(&str) -> String) -> Result<()> {
-    let source = Connection::open(from.join(LOCAL_STORE_FILE))?;
-    let mut target = Connection::open(to.join(LOCAL_STORE_FILE))?;
+    let source = open_connection(from.join(LOCAL_STORE_FILE))?;
+    let mut target = open_connection(to.join(LOCAL_STORE_FILE))?;
     let transaction = target.transaction()?;
     let mut statement = source.prepare("SELECT space, key, value, changed FROM desk")?;
     let mut rows = statement.query([])?;

@@ -7,7 +7,7 @@ use super::losses::{EntryReader, FieldGroup, Loss};
 use crate::error::Result;
 use crate::folder::DataFolder;
 use crate::membership::INVITATION_FILE;
-use crate::private::at_rest::{self, is_intact};
+use crate::private::at_rest::is_intact;
 use crate::private::attachments::ATTACHMENTS_SPACE;
 use crate::private::fields::OPENINGS_SPACE;
 use crate::private::openings::ERASED_SPACE;
@@ -113,7 +113,7 @@ impl BackupSources {
                     }
                 }
                 Loss::Fields(lost) => {
-                    if let Some(change) = self.mended_entry(store, &entries, lost)? {
+                    if let Some(change) = self.mended_entry(&entries, lost)? {
                         changes.push(change);
                         recovered.records.push(lost.record.clone());
                     }
@@ -124,7 +124,7 @@ impl BackupSources {
         Ok(recovered)
     }
 
-    fn mended_entry(&self, store: &LocalStore, entries: &EntryReader, lost: &FieldGroup) -> Result<Option<Change>> {
+    fn mended_entry(&self, entries: &EntryReader, lost: &FieldGroup) -> Result<Option<Change>> {
         let mut copies = self.fields(lost);
         if lost.space == ATTACHMENTS_SPACE {
             let text = copies
@@ -141,7 +141,6 @@ impl BackupSources {
         let mut openings = stored_openings(entries, lost)?;
         openings.retain(|opening| is_intact(&lost.record, opening) || is_still_lost(&opening.name));
         openings.extend(copies.into_iter().map(|copy| copy.opening));
-        at_rest::encrypt(store, &mut openings)?;
         Ok(Some(entry_with(lost, openings)))
     }
 }

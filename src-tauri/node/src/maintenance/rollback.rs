@@ -4,10 +4,13 @@
 //! far the exchange has come; running the rollback again finishes an interrupted one.
 
 use super::rollback_plan::{Plan, height, plan};
+use crate::cipher;
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, LOG_SUFFIXES, ROLLBACK_DIRS, remove_database, rename_durably};
+use crate::folder_encryption::decrypt_folder;
 use crate::folder_format::FolderFormat;
 use crate::fs;
+use crate::key_note::KeyNote;
 use crate::membership::{INVITATION_FILE, VALIDATOR_FILE};
 use crate::snapshot::{DATABASES, OTHER_DATA, Snapshot, sync_folder};
 use crate::store::{VOTES_FILE, VoteStore};
@@ -54,6 +57,10 @@ pub fn roll_back(path: &Path, to: Option<&Path>, discard: bool) -> Result<Rollba
     let _lock = DataFolder::open_for_restore(path)?;
     if !ROLLBACK_DIRS.iter().any(|name| path.join(name).exists()) {
         let snapshot = choose(path, to)?;
+        // A ledger that cannot be read would seem to lose no record.
+        if cipher::is_locked(path) || cipher::is_locked(&snapshot.path) {
+            return Err(NodeError::Locked);
+        }
         let staged = match plan(path, &snapshot.path, discard)? {
             Plan::Keep(earlier) => return keep_data(path, earlier),
             Plan::Replace => stage(path, &snapshot),
@@ -115,6 +122,12 @@ fn stage(folder: &Path, snapshot: &Snapshot) -> Result<()> {
     let draft = folder.join(DRAFT_DIR);
     let aside = folder.join(ASIDE_DIR);
     snapshot.copy_to(&draft)?;
+    if let Some(note) = KeyNote::read(&snapshot.path) {
+        note.write(&draft)?;
+        if !FolderFormat::reads_encrypted(&draft) {
+            decrypt_folder(&draft)?;
+        }
+    }
     // Peers send again what a restored desktop has lost, and a vote key no longer counts as unused.
     if draft.join(INVITATION_FILE).exists() || draft.join(VALIDATOR_FILE).exists() {
         crate::store::restores::note_restored(&draft, None)?;

@@ -54,7 +54,7 @@ fn earlier_reader(folder: &Path, backup: &Path) -> Option<FolderFormat> {
 }
 
 fn open(file: &Path) -> Option<Connection> {
-    let connection = Connection::open_with_flags(file, OpenFlags::SQLITE_OPEN_READ_WRITE).ok()?;
+    let connection = crate::cipher::open_with_flags(file, OpenFlags::SQLITE_OPEN_READ_WRITE).ok()?;
     // Closing it may checkpoint the log.
     crate::store::flush_drive_cache(&connection).ok()?;
     Some(connection)

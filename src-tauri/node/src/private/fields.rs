@@ -13,7 +13,6 @@ use crate::private::openings::{
 use crate::private::stored_openings::StoredOpenings;
 use crate::runtime::Node;
 use crate::store::local_store::{Change, LOCAL_STORE_FILE, LocalStore};
-use crate::store::protection::ENCRYPTED_FOR;
 use ledger::{Hash, Opening, Party, PublicKey, Time, canonical};
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
@@ -205,45 +204,12 @@ impl PrivateFields {
             stored.openings.retain(|known| known.name != opening.name);
             stored.openings.push(opening);
         }
-        let change = |(record, mut stored): (Hash, StoredOpenings)| {
-            at_rest::encrypt(&self.local_store, &mut stored.openings)?;
+        let change = |(record, stored): (Hash, StoredOpenings)| {
             let text = serde_json::to_string(&stored).map_err(|error| NodeError::damaged("desk.db", error))?;
             Ok(Change::put_json(OPENINGS_SPACE, &record.to_string(), text))
         };
         let changes: Result<Vec<Change>> = records.into_iter().map(change).collect();
         self.local_store.apply(&changes?)
-    }
-
-    /// Encrypts, once, the secrets that were stored before the folder was protected.
-    ///
-    /// # Errors
-    /// If the local store cannot be read or written.
-    pub fn encrypt_secrets(&self) -> Result<()> {
-        let store = &self.local_store;
-        let _guard = self.lock_writes();
-        let Some(key) = store.storage_key() else { return Ok(()) };
-        if store.get(ENCRYPTED_FOR.0, ENCRYPTED_FOR.1)? == Some(json!(key.public)) {
-            return Ok(());
-        }
-        let mut last = String::new();
-        loop {
-            let page = store.page_with_damaged::<StoredOpenings>(OPENINGS_SPACE, &last, PAGE_SIZE)?;
-            let Some((end, _)) = page.last() else { break };
-            last.clone_from(end);
-            let mut changes = Vec::new();
-            for (record, stored) in page {
-                if let Some(mut stored) = stored
-                    && at_rest::encrypt(store, &mut stored.openings)?
-                {
-                    changes.push(Change::put(OPENINGS_SPACE, &record, json!(stored)));
-                }
-            }
-            store.apply(&changes)?;
-        }
-        if !last.is_empty() {
-            store.scrub()?;
-        }
-        store.put(ENCRYPTED_FOR.0, ENCRYPTED_FOR.1, &json!(key.public))
     }
 
     /// Deletes the openings of a record that was signed and refused.

@@ -17,7 +17,6 @@ use crate::views::Views;
 use ledger::{CommitCertificate, DoubleVote, Hash, Header, PublicKey, Record};
 use parking_lot::RwLock;
 use rand::rngs::StdRng;
-use rusqlite::Connection;
 use rusqlite::config::DbConfig;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
@@ -304,7 +303,7 @@ fn publish_changes(driver: &mut Driver, shared: &SharedState, views: Option<&Vie
 /// Failures are only logged: the writer's own checkpoint, which starts once the log has grown further, retries or reports
 /// them.
 pub fn checkpoint_loop(folder: &Path, requests: &Receiver<()>, snapshots: &RwLock<()>) {
-    let opened = Connection::open(folder.join(LEDGER_FILE));
+    let opened = crate::open_connection(folder.join(LEDGER_FILE));
     let Ok(connection) = opened.inspect_err(|error| warn!(%error, "background checkpoints are off")) else {
         return;
     };

@@ -86,7 +86,7 @@ impl Archive {
             return Ok(None);
         }
         let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_NO_MUTEX;
-        let connection = Connection::open_with_flags(path, flags).map_err(damaged)?;
+        let connection = crate::cipher::open_with_flags(&path, flags)?;
         // Nothing writes, so the read lock is taken once.
         connection
             .pragma_update(None, "locking_mode", "EXCLUSIVE")

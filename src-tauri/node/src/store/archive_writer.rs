@@ -33,7 +33,7 @@ impl ArchiveWriter {
     pub fn create(folder: &Path) -> Result<Self> {
         let draft = folder.join(ARCHIVE_DRAFT_FILE);
         crate::fs::remove_file(&draft).map_err(NodeError::io_at("remove", &draft))?;
-        let file = Connection::open(&draft)?;
+        let file = crate::cipher::open_connection(&draft)?;
         crate::fs::restrict_to_owner(&draft);
         crate::store::flush_drive_cache(&file)?;
         // Smaller pages would hold one record each.

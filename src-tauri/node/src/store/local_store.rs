@@ -1,11 +1,13 @@
 //! Key-value store for local data that is not on the ledger: drafts, settings, column mappings and import history.
 
+use crate::cipher;
 use crate::error::{NodeError, Result};
 use crate::failpoint::SaveCountdown;
 use crate::folder::DataFolder;
 use crate::inputs::{self, Input};
+use crate::key_note::KeyNote;
 use crate::store::journal::{self, JournalPosition};
-use crate::store::protection::Protection;
+use crate::store::protection::{Protection, WINDOW_SETTINGS};
 use crate::store::{Sql, open_database};
 use ledger::Time;
 use parking_lot::{Mutex, MutexGuard};
@@ -43,20 +45,70 @@ impl Change {
 #[derive(Debug)]
 pub struct LocalStore(Mutex<Connection>, SaveCountdown, Mutex<Protection>);
 
+// With a rowid, values are appended and only the index is written in the random order of record ids. The same statements
+// serve the table of release 0.1.0, which has none.
+const SCHEMA: &str =
+    "CREATE TABLE desk(space TEXT NOT NULL, key TEXT NOT NULL, value TEXT NOT NULL, changed INTEGER NOT NULL,
+             PRIMARY KEY(space, key))";
+
+pub(crate) fn connect(folder: &Path) -> Result<Connection> {
+    let connection = open_database(&folder.join(LOCAL_STORE_FILE), LOCAL_STORE_FILE, 1, &[SCHEMA])?;
+    connection.pragma_update(None, "cache_size", -8192)?;
+    Ok(connection)
+}
+
+fn stand_in(folder: &Path) -> Result<Connection> {
+    let connection = Connection::open_in_memory()?;
+    connection.execute_batch(SCHEMA)?;
+    if let Some(settings) = KeyNote::read(folder).and_then(|note| note.settings) {
+        let (space, key) = WINDOW_SETTINGS;
+        connection.execute(
+            "INSERT INTO desk VALUES(?1, ?2, ?3, 0)",
+            [space, key, &settings.to_string()],
+        )?;
+    }
+    connection.pragma_update(None, "query_only", true)?;
+    Ok(connection)
+}
+
 impl LocalStore {
-    /// Opens the store, creating it if needed.
+    /// Opens the store, creating it if needed. Without the storage key it is [locked](Self::locked).
     ///
     /// # Errors
     /// If the file cannot be created or is damaged.
     pub fn open(folder: &DataFolder) -> Result<Self> {
-        // With a rowid, values are appended and only the index is written in the random order of record ids. The same
-        // statements serve the table of release 0.1.0, which has none.
-        let connection = open_database(&folder.path().join("desk.db"), "desk.db", 1, &[
-            "CREATE TABLE desk(space TEXT NOT NULL, key TEXT NOT NULL, value TEXT NOT NULL, changed INTEGER NOT NULL,
-             PRIMARY KEY(space, key))",
-        ])?;
-        connection.pragma_update(None, "cache_size", -8192)?;
-        Ok(Self::with_connection(connection, folder.path()))
+        match connect(folder.path()) {
+            Err(NodeError::Locked) => Self::locked(folder),
+            connection => Ok(Self::with_connection(connection?, folder.path())),
+        }
+    }
+
+    /// The store of an encrypted folder until it is [opened](Self::while_closed). It has only the settings of the lock
+    /// screen, and refuses writes.
+    ///
+    /// # Errors
+    /// If there is no memory.
+    pub fn locked(folder: &DataFolder) -> Result<Self> {
+        Ok(Self::with_connection(stand_in(folder.path())?, folder.path()))
+    }
+
+    /// Whether its file is not open.
+    #[must_use]
+    pub fn is_locked(&self) -> bool {
+        self.connection().path().is_none_or(str::is_empty)
+    }
+
+    /// Closes the file for `work`, which may replace it, and then opens it.
+    ///
+    /// # Errors
+    /// That of `work`, or else of opening. A store that does not open is locked.
+    pub fn while_closed<T>(&self, work: impl FnOnce() -> Result<T>) -> Result<T> {
+        let folder = self.folder();
+        let mut connection = self.connection();
+        *connection = stand_in(&folder)?;
+        let done = work();
+        let opened = connect(&folder).map(|opened| *connection = opened);
+        done.and_then(|value| opened.map(|()| value))
     }
 
     /// Opens the store of a folder that is not in use, for reading; `None` if it has none.
@@ -239,7 +291,7 @@ impl LocalStore {
         if !file.exists() {
             return Ok(());
         }
-        let source = Connection::open_with_flags(file, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
+        let source = cipher::open_with_flags(&file, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
         let mut connection = self.connection();
         let transaction = connection.transaction()?;
         transaction.execute("DELETE FROM desk", [])?;

@@ -47,7 +47,10 @@ pub use tree::{TreeCache, UnflushedNodes};
 pub use votes::{Vote, VoteStore};
 pub use withheld::WithheldMark;
 
+use crate::cipher;
+pub(crate) use crate::cipher::flush_drive_cache;
 use crate::error::{NodeError, Result};
+pub use crate::folder::VOTES_FILE;
 use archive::Archive;
 use ledger::{Genesis, Hash};
 use rusqlite::config::DbConfig;
@@ -70,8 +73,6 @@ const LEDGER_MIGRATIONS: &[&str] = &[
 ];
 /// File name of the ledger.
 pub const LEDGER_FILE: &str = "ledger.db";
-/// File name of the vote log.
-pub const VOTES_FILE: &str = "votes.db";
 /// The `meta` key that marks a ledger whose blocks are being refetched.
 pub const REFETCHED_KEY: &str = "refetched";
 
@@ -98,7 +99,7 @@ const AUTO_CHECKPOINT_PAGES: i64 = 16_000;
 /// If it is damaged or was written by a newer build.
 pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&str]) -> Result<Connection> {
     let is_new = !path.exists();
-    let mut connection = Connection::open(path)?;
+    let mut connection = cipher::open_connection(path)?;
     // A reader that begins during a commit briefly takes the write lock. SQLite waits for that lock only at the start
     // of a transaction; one that has read already fails at once.
     connection.set_transaction_behavior(TransactionBehavior::Immediate);
@@ -144,11 +145,10 @@ pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&
 /// # Errors
 /// If it is missing, damaged, or was written by a newer build.
 pub fn open_reader(path: &Path, file: &'static str, form: i64) -> Result<Connection> {
-    let connection = Connection::open_with_flags(
+    let connection = cipher::open_with_flags(
         path,
         OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX,
-    )
-    .map_err(|error| map_corruption(file, error))?;
+    )?;
     check_schema_version(&connection, file, form)?;
     // A reader does not migrate; an older version here means that the file was never finished.
     let found = schema_version(&connection)?;
@@ -169,7 +169,7 @@ pub fn open_reader(path: &Path, file: &'static str, form: i64) -> Result<Connect
 /// # Errors
 /// If it cannot be opened.
 pub fn open_writer(path: &Path) -> Result<Connection> {
-    let connection = Connection::open_with_flags(
+    let connection = cipher::open_with_flags(
         path,
         OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX,
     )?;
@@ -184,12 +184,6 @@ pub fn open_writer(path: &Path) -> Result<Connection> {
     Ok(connection)
 }
 
-/// On macOS `fsync` leaves data in the drive's cache, and only `F_FULLFSYNC` survives a power loss. Elsewhere this has no effect.
-/// It covers checkpoints too.
-pub fn flush_drive_cache(connection: &Connection) -> Result<(), rusqlite::Error> {
-    connection.pragma_update(None, "fullfsync", true)
-}
-
 /// Fixes each statement's query plan regardless of its parameters; replanning cost more than the query.
 fn enable_stable_plans(connection: &Connection) -> Result<()> {
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true)?;
@@ -201,7 +195,7 @@ fn enable_stable_plans(connection: &Connection) -> Result<()> {
 /// # Errors
 /// If it cannot be opened or written.
 pub fn checkpoint(path: &Path) -> Result<()> {
-    let connection = Connection::open(path)?;
+    let connection = cipher::open_connection(path)?;
     flush_drive_cache(&connection)?;
     Ok(connection.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
 }

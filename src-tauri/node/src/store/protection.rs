@@ -1,40 +1,50 @@
-//! Whether a local store belongs to a protected folder, and the folder's storage key once that is unlocked.
+//! The storage key of a local store's folder once it is unlocked, and the recovery kits that open it.
 
 use super::local_store::LocalStore;
+use crate::cipher;
 use crate::error::Result;
-use crate::keystore::Keystore;
+use crate::folder_encryption::encrypt_folder;
+use crate::key_note::KeyNote;
 use crate::storage_key::StorageKey;
 use ledger::{Hash, PublicKey, SecretKey};
 use serde_json::json;
-use std::path::Path;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
 
-/// Namespace and key of the public storage key, written once all secrets are encrypted.
-pub(crate) const ENCRYPTED_FOR: (&str, &str) = ("desk", "encrypted-for");
 /// Namespace of the sealed storage key, by the recovery kit that opens it.
 pub const KIT_SLOTS_SPACE: &str = "recovery-storage";
+/// Namespace and key of the window's settings, which the lock screen needs too.
+pub const WINDOW_SETTINGS: (&str, &str) = ("settings", "all");
+
+/// Namespace and key under which a protected folder of release 0.4.0 names its storage key, besides in its key file.
+const EARLIER_MARK: (&str, &str) = ("desk", "encrypted-for");
 
 #[derive(Debug, Default)]
 pub(super) struct Protection {
+    folder: PathBuf,
     public: Option<Hash>,
     key: Option<StorageKey>,
 }
 
 impl LocalStore {
-    /// The key file and the store both name the key, so that damage to one does not end the protection.
     pub(crate) fn load_protection(&self, folder: &Path) {
-        let stored = || self.get_as::<Hash>(ENCRYPTED_FOR.0, ENCRYPTED_FOR.1).ok().flatten();
-        let public = Keystore::public_storage_key(folder).or_else(stored);
-        *self.protection() = Protection { public, key: None };
+        let stored = || self.get_as(EARLIER_MARK.0, EARLIER_MARK.1).ok().flatten();
+        let public = cipher::public_key(folder).or_else(stored);
+        *self.protection() = Protection {
+            folder: folder.to_path_buf(),
+            public,
+            key: None,
+        };
     }
 
-    pub(crate) fn public_storage_key(&self) -> Option<Hash> {
-        self.protection().public
+    pub(super) fn folder(&self) -> PathBuf {
+        self.protection().folder.clone()
     }
 
-    /// Whether the folder's secrets and backups are encrypted.
+    /// Whether the folder has a storage key.
     #[must_use]
     pub fn is_protected(&self) -> bool {
-        self.public_storage_key().is_some()
+        self.protection().public.is_some()
     }
 
     /// The storage key, once it is unlocked.
@@ -43,26 +53,71 @@ impl LocalStore {
         self.protection().key.clone()
     }
 
-    /// Reads and writes secrets with this key from now on; `None` changes nothing.
-    pub fn use_storage_key(&self, key: Option<StorageKey>) {
-        if key.is_some() {
-            let public = key.as_ref().map(|key| key.public);
-            *self.protection() = Protection { public, key };
+    /// Takes the storage key, and opens the store if it is locked. `None` changes nothing.
+    ///
+    /// # Errors
+    /// If the store is damaged, or is encrypted with another key.
+    pub fn use_storage_key(&self, key: Option<StorageKey>) -> Result<()> {
+        if let Some(key) = key {
+            let mut protection = self.protection();
+            protection.public = Some(key.public);
+            protection.key = Some(key);
+        }
+        if self.is_locked() {
+            self.while_closed(|| Ok(()))
+        } else {
+            Ok(())
         }
     }
 
-    /// The storage key as it is sealed to a kit. A damaged entry, or that of another key, is none and is sealed anew.
-    pub(crate) fn kit_slot(&self, kit: &PublicKey) -> Result<Option<String>> {
-        let slots = self.list_with_damaged::<(Hash, String)>(KIT_SLOTS_SPACE)?;
-        let name = kit.to_string();
-        let current = self.public_storage_key();
-        let slot = slots
-            .into_iter()
-            .find(|(key, _)| *key == name)
-            .and_then(|(_, slot)| slot);
-        Ok(slot
-            .filter(|(public, _)| Some(*public) == current)
-            .map(|(_, sealed)| sealed))
+    /// Encrypts what is still plain in the folder, whose storage key is unlocked and whose ledger is closed. `progress`
+    /// gets the bytes done and in all.
+    ///
+    /// # Errors
+    /// If a file cannot be encrypted now. It stays readable.
+    pub fn encrypt(&self, progress: &dyn Fn(u64, u64)) -> Result<()> {
+        self.write_key_note()?;
+        self.encrypt_as_noted(progress)
+    }
+
+    pub(crate) fn encrypt_as_noted(&self, progress: &dyn Fn(u64, u64)) -> Result<()> {
+        let folder = self.folder();
+        self.while_closed(|| encrypt_folder(&folder, progress))
+    }
+
+    /// The storage key as it is sealed to each kit. A damaged entry, or that of another key, is none and is sealed anew.
+    fn kit_slots(&self) -> Result<BTreeMap<String, String>> {
+        if self.is_locked() {
+            return Ok(KeyNote::read(&self.folder()).map(|note| note.kits).unwrap_or_default());
+        }
+        let current = self.protection().public;
+        let slots = self.list_with_damaged::<(Hash, String)>(KIT_SLOTS_SPACE)?.into_iter();
+        let sound = slots.filter_map(|(kit, slot)| Some((kit, slot.filter(|(public, _)| Some(*public) == current)?.1)));
+        Ok(sound.collect())
+    }
+
+    fn write_key_note(&self) -> Result<()> {
+        let Some(key) = self.protection().public else {
+            return Ok(());
+        };
+        let note = KeyNote {
+            key,
+            kits: self.kit_slots()?,
+            settings: self.get(WINDOW_SETTINGS.0, WINDOW_SETTINGS.1).unwrap_or_default(),
+        };
+        note.write(&self.folder())
+    }
+
+    /// Repeats the kits' slots and the window's settings outside an encrypted store. Call it when one has changed.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn update_key_note(&self) -> Result<()> {
+        if KeyNote::exists(&self.folder()) {
+            self.write_key_note()
+        } else {
+            Ok(())
+        }
     }
 
     /// Lets a recovery kit open the storage key, if that is unlocked.
@@ -71,11 +126,14 @@ impl LocalStore {
     /// If the store cannot be read or written.
     pub fn admit_kit(&self, kit: &PublicKey) -> Result<()> {
         let Some(key) = self.storage_key() else { return Ok(()) };
-        if self.kit_slot(kit)?.is_some() {
-            return Ok(());
+        if !self.kit_slots()?.contains_key(&kit.to_string()) {
+            self.put(
+                KIT_SLOTS_SPACE,
+                &kit.to_string(),
+                &json!([key.public, key.seal_to_kit(kit)?]),
+            )?;
         }
-        let sealed = key.seal_to_kit(kit)?;
-        self.put(KIT_SLOTS_SPACE, &kit.to_string(), &json!([key.public, sealed]))
+        self.update_key_note()
     }
 
     /// The storage key, if the kit with this seed opens it.
@@ -83,7 +141,9 @@ impl LocalStore {
     /// # Errors
     /// If the store cannot be read.
     pub fn storage_key_by_kit(&self, seed: &[u8; 32]) -> Result<Option<StorageKey>> {
-        let slot = self.kit_slot(&SecretKey::from_seed(seed).public())?;
+        let slot = self
+            .kit_slots()?
+            .remove(&SecretKey::from_seed(seed).public().to_string());
         Ok(slot.and_then(|sealed| StorageKey::open_with_kit(&sealed, seed)))
     }
 }

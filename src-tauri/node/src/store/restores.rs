@@ -4,7 +4,7 @@ use super::local_store::{LOCAL_STORE_FILE, LocalStore};
 use crate::clock::{Clock as _, SystemClock};
 use crate::error::Result;
 use ledger::Time;
-use rusqlite::{Connection, params};
+use rusqlite::params;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::path::Path;
@@ -37,7 +37,7 @@ pub fn note_restored(folder: &Path, backup: Option<Time>) -> Result<()> {
         return Ok(());
     }
     let at = SystemClock.now();
-    let connection = Connection::open(file)?;
+    let connection = crate::cipher::open_connection(file)?;
     crate::store::flush_drive_cache(&connection)?;
     connection.execute("DELETE FROM desk WHERE key = ?1", [FRESH_VOTE_MARKER])?;
     let open = backup.map(|backup| (OPEN_RESTORE_KEY, json!(OpenRestore { backup, at })));

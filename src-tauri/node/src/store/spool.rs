@@ -1,12 +1,14 @@
 //! Keeps records and states in temporary files, for work on a whole ledger that must not hold it in memory.
 
 use super::{Sql, from_sql_int, to_sql_int};
+use crate::cipher::{PageKey, open_with_key};
 use crate::error::{NodeError, Result};
 use ledger::{Record, Subject};
 use lru::LruCache;
 use parking_lot::Mutex;
-use rusqlite::{Connection, OptionalExtension, params};
+use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
 use std::num::NonZeroUsize;
+use std::path::PathBuf;
 use std::sync::Arc;
 use systems::{Entry, State};
 
@@ -14,16 +16,47 @@ const PAGE_CACHE_KIB: i64 = 8_192;
 /// Enough for the orders, shipments and invoices of a thousand deals in progress.
 const CACHED_ENTRIES: NonZeroUsize = NonZeroUsize::MIN.saturating_add(4_095);
 
-/// A database without a name. It gets a file once it outgrows its cache, which the system deletes even after a kill.
-fn open_temporary(schema: &str) -> Result<Connection> {
-    let connection = Connection::open("")?;
+/// A temporary database under a key that only its connection knows.
+struct Temporary {
+    connection: Connection,
+    /// After `connection`, since Windows deletes no open file.
+    _file: TemporaryFile,
+}
+
+struct TemporaryFile(PathBuf);
+
+impl Drop for TemporaryFile {
+    fn drop(&mut self) {
+        let _unreadable_anyway = std::fs::remove_file(&self.0);
+    }
+}
+
+impl std::ops::Deref for Temporary {
+    type Target = Connection;
+
+    fn deref(&self) -> &Connection {
+        &self.connection
+    }
+}
+
+fn open_temporary(schema: &str) -> Result<Temporary> {
+    let name = format!("sealroad-{}.spool", hex::encode(crate::random::<8>()?));
+    let file = TemporaryFile(std::env::temp_dir().join(name));
+    let key = PageKey::new(&crate::random()?);
+    let connection = open_with_key(&file.0, OpenFlags::default(), Some(&key))?;
+    connection.pragma_update(None, "journal_mode", "OFF")?;
+    connection.pragma_update(None, "synchronous", "OFF")?;
     // Smaller pages would hold one record each.
     connection.pragma_update(None, "page_size", 16_384)?;
     connection.pragma_update(None, "cache_size", -PAGE_CACHE_KIB)?;
     connection.execute_batch(schema)?;
-    // Nothing is ever committed, so new pages need no journal.
     connection.execute_batch("BEGIN")?;
-    Ok(connection)
+    // Where an open file can be deleted, not even a kill leaves it behind.
+    drop(TemporaryFile(file.0.clone()));
+    Ok(Temporary {
+        connection,
+        _file: file,
+    })
 }
 
 fn damaged(what: impl std::fmt::Display) -> NodeError {
@@ -31,12 +64,12 @@ fn damaged(what: impl std::fmt::Display) -> NodeError {
 }
 
 /// A temporary file of records. It lasts as long as any of them.
-pub struct RecordSpool(Arc<Mutex<Connection>>);
+pub struct RecordSpool(Arc<Mutex<Temporary>>);
 
 /// A record in a [`RecordSpool`].
 #[derive(Clone)]
 pub struct SpooledRecord {
-    file: Arc<Mutex<Connection>>,
+    file: Arc<Mutex<Temporary>>,
     row: i64,
 }
 
@@ -78,7 +111,7 @@ impl SpooledRecord {
 
 /// Entries by subject. All but the most recently used are in a temporary file.
 pub struct EntrySpool {
-    file: Connection,
+    file: Temporary,
     cache: LruCache<Subject, CachedEntry>,
 }
 

@@ -75,7 +75,6 @@ error_codes! {
     ApplyNeedsScope = "apply.needs-scope",
     ApplyUnreachable = "apply.unreachable",
     BackupChoose = "backup-choose",
-    BackupCopyDiffers = "backup-copy-differs",
     BackupDriveFull = "backup-drive-full",
     BackupDriveMissing = "backup-drive-missing",
     BackupEncrypted = "backup-encrypted",

@@ -81,7 +81,6 @@ impl Workspace {
         listeners: &Listeners,
         systems: &'static Systems,
     ) -> Self {
-        local_store.use_storage_key(opened.keys.as_ref().and_then(Keystore::storage_key));
         let notifier = listeners.clone();
         opened.node.on_commit(Box::new(move |committed: &CommitEvent| {
             notifier.emit(&json!({

@@ -2075,7 +2075,11 @@ settings: Settings, }
 /**
  * Write it to the folder of the daily backups instead, if one is chosen.
  */
-to_daily_folder?: boolean, }
+to_daily_folder?: boolean, 
+/**
+ * Write it as this new folder instead, an absolute path.
+ */
+to?: string, }
 | { "call": "backups-in", 
 /**
  * An absolute path.

@@ -13,6 +13,7 @@ import { focusPage } from "../../components/focus";
 import { heldKit } from "../backup/takeover";
 import { Dialog } from "../inputs/controls";
 import { routeUrl } from "../navigation/route";
+import { EncryptionProgress } from "./Encrypting";
 import { useSession } from "./session";
 
 /** Renders its children only while the session is unlocked and can sign. */
@@ -54,6 +55,7 @@ export function UnlockForm(props: { takesFocus?: boolean; onDone?(): void }) {
       <Button type="submit" mt={16} loading={mutation.isPending} data-testid="unlock">
         {t("locked.unlock")}
       </Button>
+      <EncryptionProgress pending={mutation.isPending} />
     </SubmitForm>
   );
 }

@@ -1,5 +1,6 @@
-//! Tests the lock, the secrets at rest and the encrypted backups of a protected folder.
+//! Tests the lock, the encrypted databases and the backups of a protected folder.
 
+use crate::import::files::documents::{assert_accepted, run};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product_payload, recovery_phrase, sign};
 use app::App;
 use serde_json::{Value, json};
@@ -130,6 +131,84 @@ fn protecting_an_existing_folder_leaves_no_secret_in_its_files() {
     assert!(!pieces.iter().any(|text| holds(&folder.0, text)));
 }
 
+const MARKS: [&str; 5] = ["Quastenflosser", "Zebrafinkenweg", "Xylophonbau", "987654", SIGNATORY];
+
+/// Enters marked texts and an amount by a call and by imports, and has them indexed and backed up.
+fn enter_marks(app: &App, number: u32) {
+    save_letterhead(app);
+    for (kind, file) in [
+        (
+            "products",
+            format!("SKU,Name,Unit\nP{number},Quastenflosser {number},pcs\n"),
+        ),
+        (
+            "partners",
+            format!("Name,Country,Address\nXylophonbau {number},DE,Zebrafinkenweg 7\n"),
+        ),
+        (
+            "orders",
+            format!(
+                "Order No,Customer,SKU,Qty,Price,Currency,Incoterm\nO{number},Xylophonbau {number},P{number},1,987654,EUR,EXW\n"
+            ),
+        ),
+    ] {
+        assert_accepted(&run(app, kind, &file, json!({})), 1);
+    }
+    call_ok(app, json!({ "call": "search", "text": "Xylophonbau", "limit": 5 }));
+    back_up(app);
+}
+
+fn marks_in(folder: &TestFolder) -> Vec<&'static str> {
+    MARKS.into_iter().filter(|mark| holds(&folder.0, mark)).collect()
+}
+
+#[test]
+fn no_file_of_a_protected_folder_shows_what_was_entered() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    enter_marks(&app, 1);
+    // Reading a database as a file would end this process's locks on it.
+    drop(app);
+    assert_eq!(marks_in(&folder), MARKS);
+    let app = folder.open();
+    unlock(&app, PASSPHRASE);
+    ask(&app, "protect");
+    enter_marks(&app, 2);
+    assert_eq!(marks_in(&folder), [""; 0], "while it runs");
+    drop(app);
+    assert_eq!(marks_in(&folder), [""; 0]);
+}
+
+#[test]
+fn an_interrupted_encryption_goes_on_at_the_next_unlocking() {
+    let plain = TestFolder::new();
+    let app = app_with_firm(&plain);
+    enter_marks(&app, 1);
+    drop(app);
+    let encrypted = TestFolder::new();
+    node::fs::copy_folder(&plain.0, &encrypted.0, &[]).unwrap();
+    let app = encrypted.open();
+    unlock(&app, PASSPHRASE);
+    ask(&app, "protect");
+    drop(app);
+    let steps = [node::KEYSTORE_FILE, "storage.json", "ledger.db", "desk.db"];
+    for done in 1..=steps.len() {
+        let folder = TestFolder::new();
+        node::fs::copy_folder(&plain.0, &folder.0, &[]).unwrap();
+        for name in &steps[..done] {
+            std::fs::copy(encrypted.0.join(name), folder.0.join(name)).unwrap();
+        }
+        std::fs::write(folder.0.join("views.db.converting"), "half a file").unwrap();
+        let app = folder.open();
+        assert_locked(&app);
+        unlock(&app, PASSPHRASE);
+        assert_readable(&app);
+        assert_eq!(ask(&app, "fsck")["clean"], true);
+        drop(app);
+        assert_eq!(marks_in(&folder), [""; 0], "after {done} steps");
+    }
+}
+
 #[test]
 fn backup_opens_with_earlier_and_later_passphrase_and_kit() {
     let folder = TestFolder::new();
@@ -190,7 +269,7 @@ fn encrypted_backup_mends_a_secret_and_shows_its_own_damage() {
     let backup = std::fs::read_dir(&stick.0).unwrap().next().unwrap().unwrap().path();
     assert!(!holds(&stick.0, "Test firm"));
     for (record, stored, _) in app.local_store().list("openings").unwrap() {
-        let changed = stored.to_string().replace(r#""encrypted":""#, r#""encrypted":"00"#);
+        let changed = stored.to_string().replace(SIGNATORY, "Somebody else");
         app.local_store()
             .put("openings", &record, &changed.parse().unwrap())
             .unwrap();
@@ -203,13 +282,9 @@ fn encrypted_backup_mends_a_secret_and_shows_its_own_damage() {
 
     let app = other.open();
     let restore = json!({ "call": "restore", "folder": backup, "only_whole": true, "passphrase": PASSPHRASE });
-    std::fs::write(backup.join("encrypted.json"), "[").unwrap();
-    for (name, code) in [
-        ("desk.db.enc", "backup-incomplete"),
-        ("ledger.db.enc", "backup-ledger-damaged"),
-    ] {
+    for (name, code) in [("desk.db", "backup-incomplete"), ("ledger.db", "node.damaged")] {
         let bytes = std::fs::read(backup.join(name)).unwrap();
-        std::fs::write(backup.join(name), &bytes[..bytes.len() - 16]).unwrap();
+        std::fs::write(backup.join(name), &bytes[..bytes.len() / 2]).unwrap();
         assert_eq!(call_error_code(&app, restore.clone()), code);
     }
 }

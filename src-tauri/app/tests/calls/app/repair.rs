@@ -6,9 +6,9 @@ use crate::testing::{
 };
 use app::internals::SAMPLE_FOLDER;
 use app::{App, Options};
-use rusqlite::Connection;
 use serde_json::{Value, json};
 use std::sync::{Arc, Mutex};
+use workspace::call::Host as _;
 
 fn open_for_repair(folder: &TestFolder) -> App {
     let options = Options {
@@ -27,7 +27,7 @@ fn open_ledger_is_repaired_with_progress_events() {
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
     drop(app);
-    let ledger = Connection::open(folder.0.join("ledger.db")).unwrap();
+    let ledger = node::open_connection(folder.0.join("ledger.db")).unwrap();
     ledger.execute_batch("DELETE FROM touches WHERE subject = 1").unwrap();
     drop(ledger);
     let app = open_for_repair(&folder);
@@ -86,7 +86,7 @@ fn define(app: &App, number: &str) {
 
 /// Overwrites the stored records from this number on, of one block.
 fn damage_block(folder: &TestFolder, first_record: u32) {
-    let ledger = Connection::open(folder.0.join("ledger.db")).unwrap();
+    let ledger = node::open_connection(folder.0.join("ledger.db")).unwrap();
     let sql = "UPDATE bodies SET body = zeroblob(length(body)) WHERE first = ?1";
     assert_eq!(ledger.execute(sql, [first_record]).unwrap(), 1);
 }
@@ -105,7 +105,7 @@ fn old_damage_is_mended_from_a_backup_and_newer_work_stays() {
         let root = call_ok(&app, json!({ "call": "fsck" }))["root"].take();
         drop(app);
         damage_block(&folder, 1);
-        let ledger = Connection::open(folder.0.join("ledger.db")).unwrap();
+        let ledger = node::open_connection(folder.0.join("ledger.db")).unwrap();
         ledger
             .execute_batch("UPDATE meta SET value = x'00' WHERE key = 'genesis'")
             .unwrap();
@@ -113,7 +113,9 @@ fn old_damage_is_mended_from_a_backup_and_newer_work_stays() {
 
         let app = open_for_repair(&folder);
         if is_protected {
-            assert_eq!(call_ok(&app, json!({ "call": "repair" }))["clean"], false);
+            assert_eq!(call_error_code(&app, json!({ "call": "repair" })), "window-locked");
+            let unlock = json!({ "call": "unlock", "passphrase": PASSPHRASE });
+            assert_eq!(call_error_code(&app, unlock), "node.damaged");
         }
         let done = call_ok(&app, json!({ "call": "repair", "passphrase": PASSPHRASE }));
         assert_eq!(
@@ -171,5 +173,48 @@ fn closed_ledgers_leave_no_file_open() {
         list_table(machine.app(), "products", "all");
         machine.stop();
         assert_closed(&machine.folder.0);
+    }
+}
+
+#[test]
+fn a_bad_sector_in_the_local_store_costs_only_its_rows_that_no_backup_has() {
+    for is_protected in [false, true] {
+        let folder = TestFolder::new();
+        let app = app_with_firm(&folder);
+        if is_protected {
+            call_ok(&app, json!({ "call": "protect" }));
+        }
+        let note = |number: u32| {
+            let text = json!("x".repeat(900));
+            app.local_store().put("notes", &format!("{number:03}"), &text).unwrap();
+        };
+        (0..100).for_each(note);
+        call_ok(&app, json!({ "call": "backup" }));
+        (100..200).for_each(note);
+        drop(app);
+        let file = folder.0.join("desk.db");
+        let database = node::open_connection(&file).unwrap();
+        let sql = "SELECT pgoffset, ncell FROM dbstat WHERE name = 'desk' AND pagetype = 'leaf' ORDER BY path";
+        let mut statement = database.prepare(sql).unwrap();
+        let pages = statement.query_map([], |row| Ok((row.get::<_, u32>(0)?, row.get::<_, u32>(1)? as usize)));
+        let pages: Vec<_> = pages.unwrap().map(Result::unwrap).collect();
+        drop(statement);
+        drop(database);
+        let (backed_up, newer) = (pages[pages.len() / 3], pages[pages.len() - 5]);
+        let mut bytes = std::fs::read(&file).unwrap();
+        for (offset, _) in [backed_up, newer] {
+            bytes[offset as usize..][..512].fill(0);
+        }
+        std::fs::write(&file, bytes).unwrap();
+
+        let app = open_for_repair(&folder);
+        let _may_report_the_damage = app.call(json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+        let done = call_ok(&app, json!({ "call": "repair" }));
+        assert_eq!(done["left"].as_array().unwrap().len(), newer.1, "{done}");
+        assert!(done["left"][0]["what"].as_str().unwrap().starts_with("lost: notes 1"));
+        assert_eq!(app.local_store().list("notes").unwrap().len(), 200 - newer.1);
+        call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+        assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["clean"], true);
+        define(&app, "AFTERWARDS");
     }
 }

@@ -215,9 +215,9 @@ fn lost_votes_advice(folder: &Path) -> &'static str {
 /// Whether a crash left the database without tables; false if it cannot be read.
 pub(super) fn has_no_schema(path: &Path) -> bool {
     let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
-    let has_none = Connection::open_with_flags(path, flags).and_then(|file| {
+    let has_none = crate::cipher::open_with_flags(path, flags).and_then(|file| {
         file.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
-        file.query_row("SELECT NOT EXISTS(SELECT 1 FROM sqlite_schema)", [], |row| row.get(0))
+        Ok(file.query_row("SELECT NOT EXISTS(SELECT 1 FROM sqlite_schema)", [], |row| row.get(0))?)
     });
     has_none.unwrap_or(false)
 }

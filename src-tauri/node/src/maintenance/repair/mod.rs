@@ -9,6 +9,7 @@
 
 mod backups;
 pub mod future_blocks;
+pub mod local_store;
 mod rebuild;
 mod salvage;
 mod sources;

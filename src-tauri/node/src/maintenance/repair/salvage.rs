@@ -41,7 +41,7 @@ impl Salvage {
         // The schema version is not checked: it may be the damaged part, and the preceding fsck refuses newer versions.
         let file = path
             .exists()
-            .then(|| Connection::open_with_flags(&path, flags).ok())
+            .then(|| crate::cipher::open_with_flags(&path, flags).ok())
             .flatten();
         let scan = file.as_ref().map(scan_blocks).unwrap_or_default();
         let alone = match Invitation::load(folder) {

@@ -157,7 +157,11 @@ fn run(workspace: &Workspace, now: Time, must_be_current: bool) -> Result<()> {
     // Another computer of the firm may have named a new kit.
     warn_on_error("follow the recovery kit", protection::follow_kit(workspace).map(drop));
     let mut status = load(&workspace.local_store);
-    let Some(folder) = status.folder.clone() else {
+    let Some(folder) = status
+        .folder
+        .clone()
+        .filter(|_| protection::require_encrypted(workspace).is_ok())
+    else {
         return Ok(());
     };
     erasures::copy_to_daily(workspace);

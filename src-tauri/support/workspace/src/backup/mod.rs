@@ -20,7 +20,7 @@ pub use node::BACKUP_FOLDER;
 use crate::open_ledger::Workspace;
 use crate::protection;
 use base::error::{ErrorCode, Result, UserError};
-use base::logging::run_logged;
+use base::logging::{run_logged, warn_on_error};
 use base::replies::GeneratedFile;
 use node::LocalStore;
 use std::fs::Metadata;
@@ -48,13 +48,17 @@ fn write_into(workspace: &Workspace, folder: &Path) -> Result<WrittenBackup> {
         .filter(char::is_ascii_alphanumeric)
         .collect();
     let kind = if workspace.is_sample() { "sample" } else { "ledger" };
-    let path = folder.join(format!("{kind}-{stamp}{EXTENSION}"));
-    let store = &workspace.local_store;
-    let kit = protection::follow_kit(workspace)?;
-    let lacking = run_logged("backup", || Ok(workspace.node.protected_backup(&path, store, kit)?))?;
-    daily::note_backup(workspace)?;
+    write_to(workspace, &folder.join(format!("{kind}-{stamp}{EXTENSION}")))
+}
+
+/// Writes a backup as the new folder `path`. The data folder's drive may be full.
+pub fn write_to(workspace: &Workspace, path: &Path) -> Result<WrittenBackup> {
+    protection::require_encrypted(workspace)?;
+    protection::follow_kit(workspace)?;
+    let lacking = run_logged("backup", || Ok(workspace.node.backup(path)?))?;
+    warn_on_error("note the backup", daily::note_backup(workspace));
     Ok(WrittenBackup {
-        file: GeneratedFile::saved(&path, stored_bytes(&path)?),
+        file: GeneratedFile::saved(path, stored_bytes(path)?),
         losses: losses::announce(workspace, &lacking),
         passphrase_file: passphrase_file(workspace),
         warnings: current_key_warnings(workspace)?,

@@ -3,11 +3,11 @@
 use super::require_whole;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::SecretKey;
-use node::{BackupSecret, DataFolder, EncryptedBackup, KEYSTORE_FILE, LocalStore, Loss};
-use std::path::Path;
+use node::{BackupSecret, DataFolder, EncryptedBackup, KEYSTORE_FILE, KeyLock, Keystore, LocalStore, Loss, WorkFolder};
+use std::path::{Path, PathBuf};
 
 /// Restores into a folder without a ledger, and returns what the backup lacks. `store` is the folder's, if it is open;
-/// it gets the storage key. `secret` is called only for an encrypted backup.
+/// it gets the storage key. `secret` is called only if the backup or the folder is encrypted.
 pub fn restore(
     backup: &Path,
     folder: &DataFolder,
@@ -16,36 +16,46 @@ pub fn restore(
     secret: impl FnOnce() -> Result<BackupSecret>,
 ) -> Result<Vec<Loss>> {
     let at_folder = |error: node::NodeError| UserError::from(error).at("folder");
-    let restore_plain = |plain: &Path| {
+    let restore_from = |source: &Path| {
         if only_whole {
-            require_whole(plain).map_err(|error| error.at("folder"))?;
+            require_whole(source).map_err(|error| error.at("folder"))?;
         }
-        node::restore(plain, folder.path(), store).map_err(at_folder)
+        node::restore(source, folder.path(), store).map_err(at_folder)
     };
-    let Some(encrypted) = EncryptedBackup::open(backup).map_err(at_folder)? else {
-        return restore_plain(backup);
-    };
+    let earlier_form = EncryptedBackup::open(backup).map_err(at_folder)?;
+    if !node::is_encrypted_backup(backup) {
+        // The folder may have lost only its ledger.
+        if node::is_locked(folder.path())
+            && let BackupSecret::Passphrase(text) = secret()?
+        {
+            Keystore::open(folder, &KeyLock::Passphrase(text))?;
+        }
+        return restore_from(backup);
+    }
     let secret = secret()?;
-    let (key, opened_by) = encrypted.unlock(&secret).ok_or(ErrorCode::BackupWrongSecret)?;
-    let plain = encrypted.decrypt(&key, folder.path()).map_err(at_folder)?;
-    if !plain.path().join("ledger.db").exists() {
+    let (key, opened_by) = node::unlock_backup(backup, &secret).ok_or(ErrorCode::BackupWrongSecret)?;
+    let decrypted = earlier_form.map(|encrypted| encrypted.decrypt(&key, folder.path()));
+    let decrypted = decrypted.transpose().map_err(at_folder)?;
+    let source = decrypted.as_ref().map_or(backup, WorkFolder::path);
+    if !source.join("ledger.db").exists() {
         return Err(ErrorCode::BackupLedgerDamaged.at("folder"));
     }
     let key_file = folder.path().join(KEYSTORE_FILE);
     let had_keys = key_file.exists();
-    let lacking = restore_plain(plain.path())?;
+    let lacking = restore_from(source)?;
     // What has opened the backup must open the restored folder too, even if it is newer than the backup.
-    if matches!(secret, BackupSecret::Passphrase(_)) && !had_keys && (opened_by != backup || !key_file.exists()) {
+    let is_other = |file: &PathBuf| *file != backup.join(KEYSTORE_FILE) || !key_file.exists();
+    if let Some(opened_by) = opened_by.filter(|file| !had_keys && is_other(file)) {
         node::fs::remove_file(&key_file)
-            .and_then(|()| node::fs::copy(&opened_by.join(KEYSTORE_FILE), &key_file))
+            .and_then(|()| node::fs::copy(&opened_by, &key_file))
             .map_err(|error| UserError::file(&key_file, &error))?;
     }
     let hand_over = |store: &LocalStore| {
-        store.use_storage_key(Some(key));
-        match &secret {
-            BackupSecret::Kit(seed) => store.admit_kit(&SecretKey::from_seed(seed).public()),
-            BackupSecret::Passphrase(_) => Ok(()),
+        store.use_storage_key(Some(key))?;
+        if let BackupSecret::Kit(seed) = &secret {
+            store.admit_kit(&SecretKey::from_seed(seed).public())?;
         }
+        store.encrypt(&|_, _| ())
     };
     match store {
         Some(store) => hand_over(store)?,

@@ -74,15 +74,12 @@ impl<'a> Rotation<'a> {
     pub(super) fn write(&self, to: &Path) -> Result<Vec<Loss>> {
         let interrupted = self.list(&[DAY_FORM, CLOSING_FORM], DRAFT_SUFFIX)?;
         interrupted.iter().try_for_each(|draft| remove(draft))?;
-        let kit = protection::follow_kit(self.workspace)?;
+        protection::require_encrypted(self.workspace)?;
+        protection::follow_kit(self.workspace)?;
         run_logged("daily backup", || {
             let mut spare: Option<Vec<PathBuf>> = None;
             loop {
-                match self
-                    .workspace
-                    .node
-                    .protected_backup(to, &self.workspace.local_store, kit)
-                {
+                match self.workspace.node.backup(to) {
                     Err(NodeError::DiskFull) => {}
                     other => return Ok(other?),
                 }

@@ -8,7 +8,7 @@ use base::sort::IndirectSort;
 use chrono::{DateTime, NaiveDate, NaiveDateTime, NaiveTime, SecondsFormat, Utc};
 use std::path::{Path, PathBuf};
 
-/// A plain and an encrypted backup have one of these.
+/// A backup has the first, an encrypted one of release 0.4.0 the second.
 const MARKS: [&str; 2] = ["contents.json", "encrypted.json"];
 
 /// A drive has folders that only the system may read.
@@ -56,7 +56,7 @@ pub fn backups_in(folder: &Path) -> Vec<FoundBackup> {
         let origin = Origin::read(path);
         found.push(FoundBackup {
             path: path.display().to_string(),
-            encrypted: matches!(node::EncryptedBackup::open(path), Ok(Some(_))),
+            encrypted: node::is_encrypted_backup(path),
             of_colleague: origin
                 .as_ref()
                 .is_some_and(|origin| origin.is_colleague)

@@ -21,8 +21,8 @@ pub struct Settings {
     pub sounds: bool,
 }
 
-const STORE_NAMESPACE: &str = "settings";
-const SETTINGS_KEY: &str = "all";
+const STORE_NAMESPACE: &str = node::WINDOW_SETTINGS.0;
+const SETTINGS_KEY: &str = node::WINDOW_SETTINGS.1;
 const LANGUAGES: [&str; 4] = ["system", "en", "zh", "de"];
 const COLOUR_SCHEMES: [&str; 3] = ["system", "light", "dark"];
 
@@ -57,6 +57,7 @@ pub fn save(local_store: &LocalStore, listeners: &Listeners, settings: Settings)
     check_choice(&LANGUAGES, &settings.language, "language")?;
     check_choice(&COLOUR_SCHEMES, &settings.scheme, "scheme")?;
     local_store.put(STORE_NAMESPACE, SETTINGS_KEY, &json!(settings))?;
+    local_store.update_key_note()?;
     listeners.emit_session_changed();
     Ok(settings)
 }

@@ -5,6 +5,7 @@ import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, Hint, SecondaryButton, Section } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { EncryptionProgress } from "../../../shared/session/Encrypting";
 import { useSession } from "../../../shared/session/session";
 import { ChangePassphrase } from "./Passphrase";
 
@@ -45,6 +46,7 @@ export function ProtectionSection() {
           {t("protection.turn-on")}
         </SecondaryButton>
       )}
+      <EncryptionProgress pending={mutation.isPending} />
       <ChangePassphrase />
       <ErrorBanner error={mutation.error} />
       {mutation.isSuccess && mutation.variables.idle_minutes === undefined && (

@@ -11,7 +11,6 @@ use ledger::DAY_MILLIS;
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 use systems::RuleSet;
-use workspace::call::Host as _;
 use workspace::signing::outdated_rules::OLDEST_FOR_BUSINESS;
 
 pub(super) fn solo_firm() -> Machine {
@@ -141,12 +140,14 @@ fn a_year_later_the_firm_moves_with_its_dates_labels_and_documents() {
     assert_eq!(before.len(), 5);
     assert_eq!((lists(&firm), labels(&firm)), (before, printed));
     assert_eq!(read_note(&firm, "test report")["at"], written);
-    let stored = firm.app().local_store().list("openings").unwrap();
-    assert!(
-        stored
-            .iter()
-            .any(|(_, fields, _)| fields["openings"][0]["value"]["encrypted"].is_string())
-    );
+    for name in ["ledger.db", "desk.db"] {
+        let without_key =
+            rusqlite::Connection::open(format!("file:{}?immutable=1", firm.folder.0.join(name).display()));
+        assert!(
+            without_key.unwrap().execute_batch("PRAGMA schema_version").is_err(),
+            "{name}"
+        );
+    }
     let operator = &network.validators[0];
     let credit = operator.state(&firm.subject("credit", "self"));
     assert!(matches!(&*credit, systems::State::Credit(file) if file.settled == 0 && file.since.is_none()));

@@ -48,7 +48,7 @@ fn keeping_stock() -> Value {
     json!({ "answers": { "stock-list:all": "keep" } })
 }
 
-pub(super) fn assert_accepted(report: &Value, rows: u32) {
+pub(crate) fn assert_accepted(report: &Value, rows: u32) {
     assert_eq!(
         (&report["accepted"], &report["refused"]),
         (&json!(rows), &json!([])),
