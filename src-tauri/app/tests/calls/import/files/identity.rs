@@ -194,7 +194,9 @@ fn search_and_filters_find_what_keyboards_type() {
     let partners = "Number,Name,Country,Contact,VAT number\nC1,Müller & Søn GmbH,DE,,DE136695976\n\
         C3,宁波恒达进出口有限公司,CN,王小明,\nC4,深圳市华强（集团）有限公司,CN,,\nC5,Łódź Meble,PL,,\nC6,L’Atelier,FR,,\n";
     run(&app, "partners", partners, json!({}));
-    let orders = "Order No,Customer number,SKU,Qty,Incoterm\nSO-2027-0001,C1,SH-1,1,EXW\n";
+    // An order is found by its goods and its customer too, so it has its own.
+    run(&app, "products", "SKU,Name,Unit\nCUP,Cup,pcs\n", json!({}));
+    let orders = "Order No,Customer,SKU,Qty,Incoterm\nSO-2027-0001,Brink AB,CUP,1,EXW\n";
     run(&app, "orders", orders, json!({}));
     for (typed, table, number) in [
         ("so20270001", Some("orders"), "SO-2027-0001"),
