@@ -200,7 +200,8 @@ fn a_bad_sector_in_the_local_store_costs_only_its_rows_that_no_backup_has() {
         let pages: Vec<_> = pages.unwrap().map(Result::unwrap).collect();
         drop(statement);
         drop(database);
-        let (backed_up, newer) = (pages[pages.len() / 3], pages[pages.len() - 5]);
+        let backed_up = pages[pages.len() / 3];
+        let newer = pages[pages.len() - 5];
         let mut bytes = std::fs::read(&file).unwrap();
         for (offset, _) in [backed_up, newer] {
             bytes[offset as usize..][..512].fill(0);

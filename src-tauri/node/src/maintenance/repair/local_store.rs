@@ -39,7 +39,8 @@ impl MendedStore {
             place: None,
             description,
         };
-        let (kept, restored) = (self.kept, self.from_backups);
+        let kept = self.kept;
+        let restored = self.from_backups;
         let found = format!("damaged pages: {kept} rows were readable, {restored} came from backups");
         report.before.push(fault(found));
         // The check of the ledger names lost values and documents by their records.
