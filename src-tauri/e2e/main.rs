@@ -17,6 +17,8 @@ mod screenshots;
 mod spreadsheet_workflows;
 mod tour;
 mod two_windows;
+#[path = "../../tests/support/unlocked.rs"]
+mod unlocked;
 
 use std::error::Error;
 

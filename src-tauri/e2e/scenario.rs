@@ -244,7 +244,9 @@ fn files_containing(path: &Path, needle: &str) -> Result<Vec<PathBuf>> {
         let path = entry?.path();
         if path.is_dir() {
             found.extend(files_containing(&path, needle)?);
-        } else if path.is_file() && String::from_utf8_lossy(&fs::read(&path)?).contains(needle) {
+        } else if path.is_file()
+            && String::from_utf8_lossy(&crate::unlocked::content(&path, "only to try it out")).contains(needle)
+        {
             found.push(path);
         }
     }

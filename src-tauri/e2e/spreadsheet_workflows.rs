@@ -40,6 +40,7 @@ impl User {
         desktop.choose("field-country", "(CN)", "(CN)").await?;
         desktop.fill("field-passphrase", "a long passphrase").await?;
         desktop.click("set-up").await?;
+        desktop.click("safeguards-leave").await?;
         desktop.wait_for("home-begin").await?;
         let actions = Cell::new(0);
         Ok(Self { desktop, actions })

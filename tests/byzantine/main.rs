@@ -21,6 +21,8 @@ mod refusals;
 mod regressions;
 mod set_changes;
 mod testnet;
+#[path = "../support/unlocked.rs"]
+mod unlocked;
 
 use byzantine_peer::{ByzantinePeer, Tamper};
 use test_support::TempFolder;

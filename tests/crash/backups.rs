@@ -179,7 +179,7 @@ fn damaged_backup_is_not_restored() {
     let opened = open(&ledger).unwrap();
     populate(&opened.node, SystemClock.now(), 1, 1);
     opened.node.backup(&backup).unwrap();
-    let file = rusqlite::Connection::open(backup.join("ledger.db")).unwrap();
+    let file = node::open_connection(backup.join("ledger.db")).unwrap();
     file.execute("UPDATE bodies SET body = replace(body, 'Jilin', 'Jilan')", [])
         .unwrap();
     drop(file);

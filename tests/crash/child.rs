@@ -17,6 +17,7 @@ const SHIPMENTS_PER_BATCH: usize = 10;
 const BATCHES_IN_FLIGHT: usize = 8;
 
 fn main() {
+    common::storage_key();
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["load", folder, seed] => run_under_load(Path::new(folder), seed.parse().unwrap()),

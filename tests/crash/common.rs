@@ -23,8 +23,21 @@ pub fn genesis(clock: GenesisClock, start: Time) -> Genesis {
     Genesis::new("Crash", Profile::Solo, clock, start, [9; 16], set).unwrap()
 }
 
-/// Creates a ledger in a folder and closes it.
+/// Unlocks the storage key of every test ledger for this process.
+pub fn storage_key() -> node::StorageKey {
+    node::StorageKey::from_seed([6; 32].into()).unwrap()
+}
+
+/// Has the databases of a folder written and read encrypted, as a firm's are.
+pub fn mark_encrypted(path: &Path) {
+    std::fs::create_dir_all(path).unwrap();
+    let note = serde_json::json!({ "key": storage_key().public, "kits": {} });
+    std::fs::write(path.join("storage.json"), note.to_string()).unwrap();
+}
+
+/// Creates an encrypted ledger in a folder and closes it.
 pub fn create_ledger(path: &Path) -> Hash {
+    mark_encrypted(path);
     let folder = DataFolder::open(path).unwrap();
     let genesis = genesis(GenesisClock::System, SystemClock.now());
     Node::create(&folder, &genesis, vote_key(), Arc::new(SystemClock))

@@ -3,8 +3,8 @@
 use crate::common::{LoadGenerator, create_ledger, open, vote_key};
 use crate::support::{SeededRng, as_text, column_names, copy_folder, is_long_run, populate, query_rows, table_names};
 use node::{Clock, DataFolder, Node, NodeError, SystemClock};
+use rusqlite::params;
 use rusqlite::types::Value;
-use rusqlite::{Connection, params};
 use std::path::Path;
 use std::sync::Arc;
 use test_support::TempFolder;
@@ -36,14 +36,14 @@ fn uninitialised_local_store_and_views_are_not_damage() {
     let scratch = TempFolder::new("unfinished");
     let ledger = scratch.join("ledger");
     create_ledger(&ledger);
-    let views = Connection::open(ledger.join("views.db")).unwrap();
+    let views = node::open_connection(ledger.join("views.db")).unwrap();
     views.execute("DELETE FROM progress", []).unwrap();
     drop(views);
     assert!(faulty(&ledger).is_empty(), "{:?}", faulty(&ledger));
     for name in ["desk.db", "views.db"] {
         std::fs::write(ledger.join(name), "").unwrap();
         assert!(faulty(&ledger).is_empty(), "{name}, empty: {:?}", faulty(&ledger));
-        let file = Connection::open(ledger.join(name)).unwrap();
+        let file = node::open_connection(ledger.join(name)).unwrap();
         file.pragma_update(None, "journal_mode", "WAL").unwrap();
         drop(file);
         assert!(faulty(&ledger).is_empty(), "{name}, a head: {:?}", faulty(&ledger));
@@ -150,7 +150,7 @@ fn corrupt_random_row(file: &Path, table: &str, column: &str, rng: &mut SeededRn
     let at = rng.below(rows.len());
     let new = mutate_value(&rows[at][1], rng);
     let sql = format!("UPDATE {table} SET {column} = ?1 WHERE {key} = ?2 AND {column} IS ?3");
-    let connection = Connection::open(file).unwrap();
+    let connection = node::open_connection(file).unwrap();
     let changed = connection.execute(&sql, params![new, rows[at][0], rows[at][1]]).ok()?;
     drop(connection);
     node::checkpoint(file).unwrap();

@@ -4,7 +4,6 @@ use crate::common::{LoadGenerator, confirmed_ids, create_ledger, genesis, open, 
 use crate::support::{assert_healthy, populate};
 use ledger::Clock as GenesisClock;
 use node::{Clock, DataFolder, Halt, KeyLock, KeyState, Keystore, LocalStore, Node, NodeError, SystemClock};
-use rusqlite::Connection;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
@@ -145,7 +144,7 @@ fn node_without_vote_key_is_read_only() {
 }
 
 fn set_format_version(file: &Path, version: i64) {
-    let connection = Connection::open(file).unwrap();
+    let connection = node::open_connection(file).unwrap();
     connection.pragma_update(None, "user_version", version).unwrap();
 }
 
@@ -211,7 +210,7 @@ fn a_block_waits_for_a_write_lock_that_is_briefly_held() {
     let opened = open(&ledger).unwrap();
     let [firms, _] = LoadGenerator::new(network, SystemClock.now(), 1).setup_batches();
     let count = firms.len();
-    let holder = Connection::open(ledger.join("ledger.db")).unwrap();
+    let holder = node::open_connection(ledger.join("ledger.db")).unwrap();
     holder.execute_batch("BEGIN IMMEDIATE").unwrap();
 
     let ticket = opened.node.submit_batch(firms).unwrap();

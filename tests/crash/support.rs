@@ -3,7 +3,6 @@
 use crate::common::{LoadGenerator, OpenLedger, confirmed_ids};
 use ledger::{Hash, Time};
 use node::Node;
-use rusqlite::Connection;
 use rusqlite::types::Value;
 use std::path::Path;
 use std::process::Command;
@@ -82,7 +81,7 @@ pub fn assert_records_stored(opened: &OpenLedger, acknowledged: &[Hash]) {
 
 /// Returns all rows of a query.
 pub fn query_rows(file: &Path, sql: &str) -> rusqlite::Result<Vec<Vec<Value>>> {
-    let connection = Connection::open(file)?;
+    let connection = node::open_connection(file).unwrap();
     let mut statement = connection.prepare(sql)?;
     let columns = statement.column_count();
     let rows = statement.query_map([], |row| (0..columns).map(|column| row.get(column)).collect())?;

@@ -3,7 +3,6 @@
 use crate::common::{LoadGenerator, create_ledger, open, vote_key};
 use crate::support::{assert_healthy, populate, query_rows};
 use node::{Clock, DataFolder, Node, Options, SavePoint, SystemClock};
-use rusqlite::Connection;
 use rusqlite::types::Value;
 use std::path::Path;
 use std::sync::mpsc::channel;
@@ -60,11 +59,11 @@ fn missing_or_damaged_views_are_rebuilt_identically() {
             std::fs::write(&file, &intact[..intact.len() / 2]).unwrap()
         }),
         ("of another network", &|| {
-            let views = Connection::open(&file).unwrap();
+            let views = node::open_connection(&file).unwrap();
             views.execute("UPDATE progress SET network = zeroblob(32)", []).unwrap();
         }),
         ("of a newer form", &|| {
-            let views = Connection::open(&file).unwrap();
+            let views = node::open_connection(&file).unwrap();
             views.pragma_update(None, "user_version", 99).unwrap();
         }),
     ];

@@ -82,7 +82,7 @@ fn check_one_skewed_clock(name: &str, offset: &str) {
     );
     println!("{offset}: height {reached} with it");
     drop(running);
-    assert!((0..VALIDATORS).all(|at| node::fsck(std::path::Path::new(&dir_of(at))).unwrap().clean));
+    assert!((0..VALIDATORS).all(|at| crate::processes::is_clean(dir_of(at))));
 }
 
 /// One of four is 400 days ahead: the others continue at the correct time, and it stays in sync.

@@ -74,7 +74,7 @@ fn update_one_by_one(scratch: &TempFolder, other: &str) {
     let blocks = |at: usize| {
         let ledger = std::path::Path::new(&dir_of(at)).join("ledger.db");
         let rows = crate::support::query_rows(&ledger, "SELECT height, id FROM blocks ORDER BY height").unwrap();
-        assert!(node::fsck(std::path::Path::new(&dir_of(at))).unwrap().clean);
+        assert!(crate::processes::is_clean(dir_of(at)));
         rows[..usize::try_from(reached).unwrap()].to_vec()
     };
     let first = blocks(0);

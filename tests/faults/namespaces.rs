@@ -179,7 +179,7 @@ impl Cluster {
             let ledger = std::path::Path::new(data).join("ledger.db");
             let blocks = crate::support::query_rows(&ledger, "SELECT height, id FROM blocks ORDER BY height").unwrap();
             chains.push(blocks);
-            assert!(node::fsck(std::path::Path::new(data)).unwrap().clean, "{data}");
+            assert!(crate::processes::is_clean(data), "{data}");
         }
         let shortest = chains.iter().map(Vec::len).min().unwrap();
         assert!(

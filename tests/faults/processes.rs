@@ -43,6 +43,18 @@ fn output_json(mut command: Command, arguments: &[&str]) -> Value {
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
+/// Lets this process read a folder's databases.
+pub fn unlock(folder: &Path) {
+    if node::is_locked(folder) {
+        node::Keystore::open_in(folder, &node::KeyLock::Passphrase("only to try it out".to_owned())).unwrap();
+    }
+}
+
+pub fn is_clean(folder: impl AsRef<Path>) -> bool {
+    unlock(folder.as_ref());
+    node::fsck(folder.as_ref()).unwrap().clean
+}
+
 pub fn run_json(arguments: &[&str]) -> Value {
     run_json_with(&[], arguments)
 }

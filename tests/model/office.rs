@@ -97,7 +97,9 @@ impl Office {
         setup::join(&data, &store, &lock, &invitation, setup::JoinAs::New(&firm)).unwrap();
         drop((data, store));
         if rules < RuleSet::NEWEST {
-            test_support::set_initial_rules(first.path(), &rules.hash().to_string());
+            let ledger = node::open_connection(first.join("ledger.db")).unwrap();
+            let statement = format!("REPLACE INTO meta VALUES('initial-rules', x'{}')", rules.hash());
+            ledger.execute(&statement, []).unwrap();
         }
         let invitation = base::convert::encode_base64(invitation.to_text().as_bytes());
         (Self::new(unlock(open(&first)), first), invitation)

@@ -82,6 +82,7 @@ fn save_draft(local_store: &LocalStore, log: &RecordingLog, value: u64) {
 
 /// Creates a ledger, submits records, backs it up, checkpoints its WAL, continues, closes it and builds the views.
 fn run_solo(root: &Path, log: &RecordingLog) {
+    common::mark_encrypted(&root.join("ledger"));
     let folder = DataFolder::open(root.join("ledger")).unwrap();
     let genesis = genesis(GenesisClock::System, SystemClock.now());
     Node::prepare(&folder, &genesis).unwrap();
@@ -118,6 +119,7 @@ fn run_solo(root: &Path, log: &RecordingLog) {
 
 /// Submits records, retrying once on a storage error as a user would, and logs those confirmed.
 fn run_with_failing_sync(root: &Path, log: &RecordingLog, arm: impl FnOnce()) {
+    common::mark_encrypted(&root.join("ledger"));
     let folder = DataFolder::open(root.join("ledger")).unwrap();
     let genesis = genesis(GenesisClock::System, SystemClock.now());
     Node::prepare(&folder, &genesis).unwrap();

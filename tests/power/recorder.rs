@@ -85,6 +85,7 @@ impl Recorder {
     /// Registers it as the default VFS, which starts the recording.
     pub fn install(self) {
         sqlite_vfs::register("recorder", self, true).unwrap();
+        node::FILE_SYSTEM.set("recorder").unwrap();
     }
 
     fn relative_name(&self, path: &str) -> String {

@@ -80,9 +80,14 @@ pub fn extra_records(genesis: &ledger::Genesis) -> Vec<Record> {
     firms
 }
 
+fn write_encrypted(files: &Files, folder: &Path) {
+    disk::write_files(files, folder);
+    crate::common::mark_encrypted(folder);
+}
+
 fn genesis_of(steps: &[Step]) -> ledger::Genesis {
     let scratch = scratch_dir("genesis");
-    disk::write_files(
+    write_encrypted(
         &PowerCut::new(steps, steps.len(), None).after_process_exit(LEDGER_FOLDER),
         scratch.path(),
     );
@@ -93,7 +98,7 @@ fn genesis_of(steps: &[Step]) -> ledger::Genesis {
 
 /// Reads the voted block of each height.
 fn read_voted_blocks(folder: &Path) -> BTreeMap<i64, Hash> {
-    let connection = rusqlite::Connection::open(folder.join("votes.db")).unwrap();
+    let connection = node::open_connection(folder.join("votes.db")).unwrap();
     let mut statement = connection.prepare("SELECT height, block FROM votes").unwrap();
     let rows = statement
         .query_map([], |row| Ok((row.get(0)?, Hash(row.get(1)?))))
@@ -167,7 +172,7 @@ fn power_loss_loses_no_confirmed_record() {
     });
     run_parallel(&cases, |(end, survival)| {
         let scratch = scratch_dir("cut");
-        disk::write_files(&files_after_loss(&steps, *end, *survival, seed, None), scratch.path());
+        write_encrypted(&files_after_loss(&steps, *end, *survival, seed, None), scratch.path());
         let context = format!("power lost before step {end} ({survival:?})");
         assert_recovers(
             scratch.path(),
@@ -198,7 +203,7 @@ fn interrupted_ledger_creation_can_be_redone() {
     let leftover_votes = AtomicUsize::new(0);
     run_parallel(&cases, |(end, survival)| {
         let scratch = scratch_dir("founding");
-        disk::write_files(&files_after_loss(&steps, *end, *survival, seed, None), scratch.path());
+        write_encrypted(&files_after_loss(&steps, *end, *survival, seed, None), scratch.path());
         let context = format!("power lost before step {end} ({survival:?})");
         let data_folder = DataFolder::open(scratch.path()).unwrap();
         let clock = Arc::new(SystemClock);
@@ -267,7 +272,7 @@ fn disk_ignoring_syncs_loses_confirmed_records() {
             return;
         }
         let scratch = scratch_dir("lie");
-        disk::write_files(
+        write_encrypted(
             &files_after_loss(&steps, *end, Survival::Nothing, seed, Some(ignored_syncs)),
             scratch.path(),
         );
@@ -302,7 +307,7 @@ fn records_confirmed_after_failed_sync_are_durable() {
         for end in cut_points(&steps, LEDGER_FOLDER, failed, 4, seed) {
             let acknowledged = AcknowledgedWrites::from_steps(&steps[..end]);
             let scratch = scratch_dir("failed");
-            disk::write_files(
+            write_encrypted(
                 &files_after_loss(&steps, end, Survival::Nothing, seed, None),
                 scratch.path(),
             );

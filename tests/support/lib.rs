@@ -3,7 +3,6 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod folder;
-mod initial_rules;
 mod midnight;
 #[allow(missing_docs, reason = "the names of a mock say enough")]
 pub mod mock_store;
@@ -13,7 +12,6 @@ mod reviews;
 mod wait;
 
 pub use folder::TempFolder;
-pub use initial_rules::set_initial_rules;
 pub use midnight::avoid_midnight;
 pub use processes::ProcessGroup;
 pub use reviews::sign_all_but_last;

@@ -7,7 +7,7 @@ use std::ffi::OsString;
 
 /// Every command, in the order in which a newcomer needs them.
 const GROUPS: [(&str, &str); 9] = [
-    ("start", "demo serve verify"),
+    ("start", "demo set-up serve verify"),
     ("goods", "trace recall labels serials passport conformity"),
     ("trade", "shipments show feeds parcels market contract credit"),
     ("customs", "customs ceb sanctions risk"),

@@ -11,6 +11,7 @@ mod help;
 mod output;
 mod overview;
 mod parcels;
+mod passphrase;
 mod records;
 mod removed_options;
 mod servers;
@@ -83,6 +84,8 @@ impl From<LanguageArg> for Language {
 enum Command {
     /// Create a sample network, run the whole journey, and write evidence.json and anchor.json.
     Demo(demo::DemoArgs),
+    /// Found a firm in an empty folder, or give name and country to one that an import has founded.
+    SetUp(admin::set_up::SetUpArgs),
     /// Serve the user interface to a browser on this machine; prints one JSON line {url, token}.
     Serve {
         /// Port; 0 for any.
@@ -470,6 +473,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
             validator::run(context, options, nothing_later, metrics_port)
         }
         Command::Status { json } => status::show(context, json),
+        Command::SetUp(args) => admin::set_up::run(context, &args),
         Command::Backup(args) => maintenance::backup(context, &args),
         Command::Restore(args) => maintenance::restore(context, &args),
         Command::Update { command } => update::run(context, &command),

@@ -16,6 +16,7 @@ use rusqlite::{Connection, ErrorCode, OpenFlags};
 use sqlite_cipher as _;
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::OnceLock;
 use std::time::Duration;
 use zeroize::Zeroizing;
 
@@ -45,6 +46,9 @@ impl PageKey {
 
 /// The page keys that this process has unlocked, by their public storage keys. A folder's backups share its key.
 static UNLOCKED: Mutex<BTreeMap<Hash, PageKey>> = Mutex::new(BTreeMap::new());
+
+/// The SQLite VFS below the cipher, if it is not the system's. The power-loss tests record all writes with their own.
+pub static FILE_SYSTEM: OnceLock<&str> = OnceLock::new();
 
 pub(crate) fn remember(public: Hash, key: PageKey) {
     UNLOCKED.lock().insert(public, key);
@@ -140,7 +144,10 @@ fn key_of(file: &Path) -> Result<Option<PageKey>> {
 }
 
 pub(crate) fn open_with_key(file: &Path, flags: OpenFlags, key: Option<&PageKey>) -> Result<Connection> {
-    let connection = Connection::open_with_flags(file, flags)?;
+    let connection = match FILE_SYSTEM.get() {
+        Some(name) => Connection::open_with_flags_and_vfs(file, flags, format!("multipleciphers-{name}").as_str())?,
+        None => Connection::open_with_flags(file, flags)?,
+    };
     if let Some(PageKey(key)) = key {
         connection.pragma_update(None, "key", key.as_str())?;
     }

@@ -348,8 +348,9 @@ impl NodeError {
 
 impl From<rusqlite::Error> for NodeError {
     fn from(error: rusqlite::Error) -> Self {
-        match error.sqlite_error_code() {
-            Some(rusqlite::ErrorCode::DiskFull) => Self::DiskFull,
+        match error.sqlite_error().map(|cause| cause.extended_code) {
+            // On a drive without a free block, the index of a write-ahead log is the first file that cannot grow.
+            Some(rusqlite::ffi::SQLITE_FULL | rusqlite::ffi::SQLITE_IOERR_SHMSIZE) => Self::DiskFull,
             _ => Self::Database(error),
         }
     }

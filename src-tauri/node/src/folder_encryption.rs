@@ -39,9 +39,30 @@ fn copies(folder: &Path) -> Vec<PathBuf> {
     all.filter(|path| path.is_dir()).collect()
 }
 
-/// Encrypts whatever is plain, with the key that the folder's note names. `progress` gets the bytes done and in all.
-/// It goes on after a failure, and returns the first.
-pub(crate) fn encrypt_folder(folder: &Path, progress: &dyn Fn(u64, u64)) -> Result<()> {
+/// The key files of those copies. A backup of release 0.4.0 that is encrypted as a stream cannot be changed.
+pub(crate) fn key_files_of_copies(folder: &Path) -> Vec<PathBuf> {
+    let changeable = copies(folder)
+        .into_iter()
+        .filter(|copy| databases(copy).next().is_some());
+    let files = changeable.flat_map(|copy| [KEYSTORE_FILE, STORAGE_KEYS_FILE].map(|name| copy.join(name)));
+    files.filter(|file| file.exists()).collect()
+}
+
+/// Gives the folder's note to the copies that were encrypted with it, so that the recovery kit opens them too.
+pub(crate) fn note_in_copies(folder: &Path, note: &KeyNote) -> Result<()> {
+    let is_converted = |copy: &PathBuf| copy.join(STORAGE_KEYS_FILE).exists();
+    let converted = copies(folder).into_iter().filter(is_converted);
+    let mut ours = converted.filter(|copy| cipher::public_key(copy) == Some(note.key));
+    ours.try_for_each(|copy| note.write(&copy))
+}
+
+/// Whether a folder, whose storage key is unlocked if it has one, still has data to encrypt.
+#[must_use]
+pub fn has_plain_data(folder: &Path) -> bool {
+    !KeyNote::exists(folder) || plain_files(folder).is_ok_and(|files| !files.is_empty())
+}
+
+fn plain_files(folder: &Path) -> Result<Vec<PathBuf>> {
     let places = [folder.to_path_buf(), folder.join(crate::folder_move::MOVING_DIR)];
     let mut plain = Vec::new();
     for file in places.iter().flat_map(|place| databases(place)) {
@@ -54,6 +75,13 @@ pub(crate) fn encrypt_folder(folder: &Path, progress: &dyn Fn(u64, u64)) -> Resu
         let files = databases(&copy).filter(|file| is_ours && cipher::content(file) == Content::Plain);
         plain.extend(files.filter(|file| !file.ends_with(crate::folder::VOTES_FILE)));
     }
+    Ok(plain)
+}
+
+/// Encrypts whatever is plain, with the key that the folder's note names. `progress` gets the bytes done and in all.
+/// It goes on after a failure, and returns the first.
+pub(crate) fn encrypt_folder(folder: &Path, progress: &dyn Fn(u64, u64)) -> Result<()> {
+    let plain = plain_files(folder)?;
     let size = |file: &PathBuf| std::fs::metadata(file).map_or(0, |data| data.len());
     let total = plain.iter().map(size).sum();
     let mut done = 0;
@@ -102,7 +130,12 @@ fn convert(file: &Path, key: Option<&PageKey>) -> Result<()> {
         cipher::rewrite(&source, &draft, key)
     });
     if let Err(error) = written.and_then(|()| Manifest::replace_entry(place, &name, &draft)) {
-        let _only_wastes_space = fs::remove_file(&draft);
+        for left in [
+            draft.clone(),
+            file.with_added_extension(format!("{DRAFT_EXTENSION}-journal")),
+        ] {
+            let _only_wastes_space = fs::remove_file(&left);
+        }
         return Err(error);
     }
     remove_logs(place, &name)?;

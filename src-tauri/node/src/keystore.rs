@@ -4,9 +4,11 @@
 //! (draft-irtf-cfrg-xchacha-03) with the header as associated data. A passphrase is stretched with Argon2id (RFC 9106;
 //! 64 MiB, 3 passes, 1 lane: above its second recommended choice for one lane). Keys never leave this process.
 
-use crate::error::{NodeError, Result};
+use crate::error::{NodeError, Result, warn_on_error};
 use crate::folder::{DataFolder, write_atomic};
+use crate::folder_encryption::key_files_of_copies;
 use crate::kit_sealing::{KeySeed, seal_to_kit};
+use crate::snapshot::Manifest;
 use crate::storage_key::StorageKey;
 use argon2::{Algorithm, Argon2, Params, Version};
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
@@ -77,7 +79,7 @@ struct SealedFile {
     header: SealedHeader,
     nonce: String,
     sealed: String,
-    /// The public storage key of a protected folder.
+    /// The public storage key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     storage: Option<Hash>,
 }
@@ -108,10 +110,10 @@ impl Keystore {
         }
     }
 
-    /// Creates an empty key file.
+    /// Creates an empty key file. Only earlier releases have sealed new keys by the keychain.
     ///
     /// # Errors
-    /// [`NodeError::KeysExist`], [`NodeError::PassphraseTooShort`], [`NodeError::NoKeychain`], or it cannot be written.
+    /// [`NodeError::KeysExist`], [`NodeError::PassphraseTooShort`], or it cannot be written.
     pub fn create(folder: &DataFolder, lock: &KeyLock) -> Result<Self> {
         Self::create_with_cost(folder, lock, cost())
     }
@@ -121,26 +123,17 @@ impl Keystore {
         if path.exists() {
             return Err(NodeError::KeysExist(folder.path().to_path_buf()));
         }
-        let name = match lock {
-            KeyLock::Passphrase(text) if text.chars().count() < MIN_PASSPHRASE_CHARS => {
-                return Err(NodeError::PassphraseTooShort);
-            }
-            KeyLock::Passphrase(_) => "argon2id",
-            KeyLock::Keychain => "keychain",
-        };
+        if !matches!(lock, KeyLock::Passphrase(text) if text.chars().count() >= MIN_PASSPHRASE_CHARS) {
+            return Err(NodeError::PassphraseTooShort);
+        }
         let header = SealedHeader {
             form: FORMAT_TAG.to_owned(),
-            lock: name.to_owned(),
+            lock: "argon2id".to_owned(),
             salt: hex::encode(crate::random::<16>()?),
             memory_kib,
             passes,
             party: None,
         };
-        if matches!(lock, KeyLock::Keychain) {
-            keychain_entry(&header)?
-                .set_secret(&crate::random::<32>()?)
-                .map_err(keychain_error)?;
-        }
         let sealing = sealing_key(&header, lock)?;
         let store = Self {
             path,
@@ -250,7 +243,8 @@ impl Keystore {
         Ok(public)
     }
 
-    /// Seals the keys under a new passphrase. An entry in the keychain stays, since earlier backups need it.
+    /// Seals the keys under a new passphrase, also in the folder's own copies. An entry in the keychain stays, since
+    /// backups elsewhere need it.
     ///
     /// # Errors
     /// [`NodeError::PassphraseTooShort`], or the write fails.
@@ -267,6 +261,9 @@ impl Keystore {
             ..self.header.clone()
         };
         let sealing = sealing_key(&header, &KeyLock::Passphrase(passphrase))?;
+        for copy in key_files_of_copies(self.path.parent().unwrap_or(&self.path)) {
+            warn_on_error("seal a copy's keys anew", self.reseal_copy(&copy, &header, &sealing));
+        }
         let before = (
             std::mem::replace(&mut self.header, header),
             std::mem::replace(&mut self.sealing, sealing),
@@ -278,7 +275,44 @@ impl Keystore {
         saved
     }
 
-    /// The storage key, if the folder is protected.
+    /// Puts another key file under a new lock, if it has the same lock as this one.
+    fn reseal_copy(&self, copy: &Path, header: &SealedHeader, sealing: &Zeroizing<[u8; 32]>) -> Result<()> {
+        let file = read_sealed_file(copy)?;
+        if file.header.salt != self.header.salt {
+            return Ok(());
+        }
+        let resealed = Self {
+            path: copy.to_path_buf(),
+            header: SealedHeader {
+                party: file.header.party,
+                ..header.clone()
+            },
+            sealing: sealing.clone(),
+            seeds: unseal(&file, &self.sealing)?,
+            keys: BTreeMap::new(),
+        };
+        resealed.save()?;
+        let name = copy.file_name().unwrap_or_default().to_string_lossy();
+        Manifest::replace_entry(copy.parent().unwrap_or(copy), &name, copy)
+    }
+
+    /// Replaces the key file of a folder by `intact`, which the passphrase opens, if it is lost or damaged. One that is
+    /// merely sealed under another passphrase stays. Returns whether it was replaced.
+    ///
+    /// # Errors
+    /// If a file cannot be read or written.
+    pub fn replace_damaged(folder: &DataFolder, intact: &Path) -> Result<bool> {
+        let path = folder.path().join(KEYSTORE_FILE);
+        let salt = read_sealed_file(intact)?.header.salt;
+        if read_sealed_file(&path).is_ok_and(|own| own.header.salt != salt) {
+            return Ok(false);
+        }
+        let bytes = std::fs::read(intact).map_err(NodeError::io_at("read", intact))?;
+        Self::archive_key_file(folder)?;
+        write_atomic(&path, &bytes).map(|()| true)
+    }
+
+    /// The storage key; none in the sample, and before the first unlocking of an earlier release's folder.
     #[must_use]
     pub fn storage_key(&self) -> Option<StorageKey> {
         StorageKey::from_seed(self.seeds.get(STORAGE_SEED)?.clone())
@@ -503,26 +537,14 @@ fn sealing_key(header: &SealedHeader, lock: &KeyLock) -> Result<Zeroizing<[u8; 3
                 .map_err(|_| NodeError::damaged(KEYSTORE_FILE, "argon2id parameters"))?;
         }
         KeyLock::Keychain => {
-            let secret = Zeroizing::new(keychain_entry(header)?.get_secret().map_err(keychain_error)?);
+            let entry = keyring::Entry::new(KEYCHAIN_SERVICE, &header.salt).map_err(keychain_error)?;
+            let secret = Zeroizing::new(entry.get_secret().map_err(keychain_error)?);
             *key = (**secret)
                 .try_into()
                 .map_err(|_| NodeError::NoKeychain("entry of another length".to_owned()))?;
         }
     }
     Ok(key)
-}
-
-fn keychain_entry(header: &SealedHeader) -> Result<keyring::Entry> {
-    // This also sets up the system's store.
-    let mut entry = keyring::Entry::new(KEYCHAIN_SERVICE, &header.salt).map_err(keychain_error)?;
-    if cfg!(windows) {
-        // By default a credential roams to every computer of its user. Persistence counts only for writing and is no
-        // part of the name, so existing entries are still found.
-        let local = [("persistence", "Local")].into();
-        entry.inner =
-            keyring_core::Entry::new_with_modifiers(KEYCHAIN_SERVICE, &header.salt, &local).map_err(keychain_error)?;
-    }
-    Ok(entry)
 }
 
 fn keychain_error(error: impl std::fmt::Display) -> NodeError {

@@ -178,7 +178,8 @@ impl Invitation {
     }
 
     /// Whether the folder is that of one of its validators, and there are others.
-    pub(crate) fn is_one_of_several_validators(&self, folder: &Path) -> bool {
+    #[must_use]
+    pub fn is_one_of_several_validators(&self, folder: &Path) -> bool {
         self.local_seats(folder) == Some(1) && self.seats.len() > 1
     }
 

@@ -17,7 +17,7 @@ use zeroize::Zeroizing;
 pub struct StorageKey {
     pub(crate) seed: Zeroizing<[u8; 32]>,
     /// Names it. Backups of releases up to 0.4.0 are sealed to this X25519 key.
-    pub(crate) public: Hash,
+    pub public: Hash,
 }
 
 impl std::fmt::Debug for StorageKey {
@@ -27,6 +27,12 @@ impl std::fmt::Debug for StorageKey {
 }
 
 impl StorageKey {
+    /// Whether it is that of this data folder.
+    #[must_use]
+    pub fn is_of(&self, folder: &std::path::Path) -> bool {
+        crate::cipher::public_key(folder) == Some(self.public)
+    }
+
     /// A new key.
     ///
     /// # Errors
@@ -35,7 +41,9 @@ impl StorageKey {
         Self::from_seed(Zeroizing::new(crate::random()?)).ok_or_else(unusable)
     }
 
-    pub(crate) fn from_seed(seed: Zeroizing<[u8; 32]>) -> Option<Self> {
+    /// The key of a seed. From then on this process opens its databases.
+    #[must_use]
+    pub fn from_seed(seed: Zeroizing<[u8; 32]>) -> Option<Self> {
         let public = Hash(backup_secret(&seed)?.public());
         let pages = Zeroizing::new(Hash::of_parts(&[b"sealroad-databases.1", &*seed]).0);
         cipher::remember(public, PageKey::new(&pages));

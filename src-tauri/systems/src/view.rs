@@ -3,6 +3,7 @@
 
 use crate::alliance::view as alliance;
 use crate::credit::view as credit;
+use crate::parties::records::stated_country;
 use crate::shared::amendment::Lifecycle;
 use crate::shared::claims::CodeState;
 use crate::shared::context::{Entry, Lookup};
@@ -48,7 +49,7 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
     match entry.state.as_ref() {
         State::Party(party) => {
             row.name = name_or_neutral(&party.name, subject);
-            row.country = Some(party.country.clone());
+            row.country = stated_country(&party.name, &party.country);
         }
         State::Partner(partner) => {
             row.name = name_or_neutral(&partner.name, subject);

@@ -4,7 +4,6 @@ use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD_NO_PAD, URL_SAFE_NO_PAD};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::ErrorKind;
 use std::path::Path;
 
 /// Every number that the two firms choose begins with this.
@@ -150,11 +149,7 @@ impl Marks {
                 .flat_map(|entry| self.in_files(&entry.unwrap().path()))
                 .collect();
         }
-        let bytes = match std::fs::read(path) {
-            // A running desktop has replaced a temporary file.
-            Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
-            read => read.unwrap(),
-        };
+        let bytes = crate::unlocked::content(path, sealroad_tests::desktop::PASSPHRASE);
         let found = self.in_bytes(&bytes).into_iter();
         found.map(|value| format!("{}: {value}", path.display())).collect()
     }

@@ -3,6 +3,7 @@
 
 mod alliances;
 mod credit;
+mod encryption;
 mod fifth_release;
 mod fourth_release;
 mod frozen_sets;

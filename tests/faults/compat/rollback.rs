@@ -24,18 +24,29 @@ fn votes(folder: &Path) -> Vec<u8> {
 }
 
 fn record_count(folder: &Path) -> i64 {
-    let ledger = rusqlite::Connection::open(folder.join("ledger.db")).unwrap();
+    crate::processes::unlock(folder);
+    let ledger = node::open_connection(folder.join("ledger.db")).unwrap();
     ledger
         .query_row("SELECT sum(count) FROM blocks", [], |row| row.get(0))
         .unwrap()
 }
 
 #[test]
-fn solo_ledger_goes_back_byte_for_byte_on_request_and_works_on() {
+fn solo_ledger_goes_back_row_for_row_on_request_and_works_on() {
     let scratch = extract_fixtures("rollback-firm");
     let firm = scratch.join("firm");
     let original = stored_files(&firm);
     assert_eq!(original.len(), 3);
+    let rows = || {
+        let tables = [
+            ("desk.db", "desk"),
+            ("ledger.db", "blocks"),
+            ("ledger.db", "bodies"),
+            ("ledger.db", "meta"),
+        ];
+        tables.map(|(file, table)| query_rows(&firm.join(file), &format!("SELECT * FROM {table}")).unwrap())
+    };
+    let original_rows = rows();
     let check = || run_json(&scratch, "fsck --json --data firm")["root"].take();
     check();
     assert!(!firm.join("backups").exists());
@@ -52,7 +63,8 @@ fn solo_ledger_goes_back_byte_for_byte_on_request_and_works_on() {
 
     let go_back = "rollback --discard --json --data firm";
     run_json(&scratch, go_back);
-    assert_eq!(stored_files(&firm), original);
+    assert!(!node::is_encrypted(&firm) && stored_files(&firm).keys().eq(original.keys()));
+    assert!(rows() == original_rows && stored_files(&firm)["keys.sealed"] == original["keys.sealed"]);
     assert!(votes(&firm.join("set-aside-1")) == signed && !firm.join("views.db").exists());
     let count = total - record_count(&firm);
     assert!(refusal.contains(&format!("backup: {count}.")), "{refusal}");
@@ -70,10 +82,7 @@ fn solo_ledger_goes_back_byte_for_byte_on_request_and_works_on() {
 
     let restore = "restore firm/backups/before-update-1.sealroad-backup --data elsewhere";
     assert!(run(&scratch, restore).status.success());
-    assert_eq!(
-        stored_files(&scratch.join("elsewhere"))["ledger.db"],
-        original["ledger.db"]
-    );
+    assert_eq!(record_count(&scratch.join("elsewhere")), total - count);
 }
 
 #[test]

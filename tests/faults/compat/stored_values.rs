@@ -26,8 +26,11 @@ const STORED_DATA_CALLS: &[&str] = &[
 fn lost_values(old: &Value, new: Option<&Value>, path: &str) -> Vec<String> {
     match (old, new) {
         (Value::Object(old), Some(Value::Object(new))) => {
+            // Nobody has stated the country of a placeholder.
+            let is_placeholder = old.get("name") == Some(&json!(systems::parties::records::placeholder_name()));
+            let stated = old.iter().filter(|(name, _)| !is_placeholder || *name != "country");
             let member = |(name, old)| lost_values(old, new.get(name), &format!("{path}.{name}"));
-            old.iter().flat_map(member).collect()
+            stated.flat_map(member).collect()
         }
         (Value::Array(old), Some(Value::Array(new))) if old.len() == new.len() => {
             let entry = |(old, new)| lost_values(old, Some(new), &format!("{path}[]"));

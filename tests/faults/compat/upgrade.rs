@@ -1,11 +1,11 @@
 //! Tests the upgrade of ledgers of the first release to the newest rule set.
 
-use super::{PASSPHRASE, extract_fixtures, open_workspace, read_text, run, run_json};
+use super::{extract_fixtures, open_workspace, read_text, run, run_json};
 use crate::processes::{VALIDATORS, ValidatorProcess, admit, query_height, validator_dir, wait_until};
 use crate::support::query_rows;
 use ledger::{Hash, Header};
+use node::Invitation;
 use node::sans_io::{BftEvent, Candidate, Driver, DriverConfig, Timeouts};
-use node::{Invitation, KeyLock, Keystore};
 use rusqlite::types::Value;
 use std::path::Path;
 use std::sync::Arc;
@@ -15,9 +15,7 @@ use test_support::TempFolder;
 use test_support::ports::reserve_range;
 
 fn open_ledger(folder: &Path) -> rusqlite::Connection {
-    if node::is_locked(folder) {
-        Keystore::open_in(folder, &KeyLock::Passphrase(PASSPHRASE.to_owned())).unwrap();
-    }
+    crate::processes::unlock(folder);
     node::open_connection(folder.join("ledger.db")).unwrap()
 }
 

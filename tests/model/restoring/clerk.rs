@@ -40,11 +40,8 @@ pub struct Clerk {
 
 impl Clerk {
     /// The kit is made on the first day, before any file.
-    pub fn new(site: Site, is_protected: bool) -> Outcome<Self> {
+    pub fn new(site: Site) -> Outcome<Self> {
         let office = Office::alone();
-        if is_protected {
-            office.call(json!({ "call": "protect" }))?;
-        }
         let words = office.new_kit()?;
         office.add_partner(CUSTOMER)?;
         for (lot, gtin) in GTINS.iter().enumerate() {

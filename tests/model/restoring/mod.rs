@@ -59,11 +59,11 @@ fn play(mut story: Story, mut clerk: Clerk, choices: &[Choice], counts: &mut Cou
 }
 
 fn with_storage() -> Outcome<Clerk> {
-    Clerk::new(Site::Storage(MockStore::start()), true)
+    Clerk::new(Site::Storage(MockStore::start()))
 }
 
 fn with_folder() -> Outcome<Clerk> {
-    Clerk::new(Site::Folder(TempFolder::new("model")), false)
+    Clerk::new(Site::Folder(TempFolder::new("model")))
 }
 
 #[test]

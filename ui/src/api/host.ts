@@ -59,11 +59,26 @@ export function resumeCalls(): void {
   for (const resume of waitingCalls.splice(0)) resume();
 }
 
+/** Asks for the passphrase, which a browser must send with changes to keys and bank accounts; null if dismissed. */
+type PassphraseAsker = (wasWrong: boolean) => Promise<string | null>;
+
+let askForPassphrase: PassphraseAsker | null = null;
+
+export function setPassphraseAsker(asker: PassphraseAsker | null): void {
+  askForPassphrase = asker;
+}
+
 async function send<C extends G.Call>(request: C, flags?: CallFlags): Promise<ReplyOf<C>> {
   try {
     return (await (await getTransport()).send(request, flags)) as ReplyOf<C>;
   } catch (error) {
-    if ((error as G.UserError | null)?.code !== "window-locked") throw error;
+    const code = (error as G.UserError | null)?.code;
+    const wasWrong = code === "node.wrong-passphrase" && "unlock_with" in request;
+    if (code === "passphrase-needed" || wasWrong) {
+      const passphrase = await askForPassphrase?.(wasWrong);
+      if (passphrase) return send({ ...request, unlock_with: passphrase }, flags);
+    }
+    if (code !== "window-locked") throw error;
     await new Promise<void>((resume) => waitingCalls.push(resume));
     return send(request, flags);
   }

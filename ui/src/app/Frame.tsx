@@ -23,6 +23,7 @@ import { LastNumbersBanner } from "./LastNumbers";
 import { LaterCountsDialog } from "./LaterCountsDialog";
 import { NavRail, useMainEntries } from "./NavRail";
 import { Palette } from "./Palette";
+import { PassphraseDialog } from "./PassphraseDialog";
 import { ReadFailureBanner } from "./ReadFailure";
 import { RestoreNoticeBanner, ValidatorLossBanner } from "./RestoreNotice";
 import { Scanner } from "./Scanner";
@@ -142,6 +143,7 @@ export function Frame(props: Preferences & { children: ReactNode }) {
       </div>
       <StatusLine />
       <LaterCountsDialog />
+      <PassphraseDialog />
       <Palette
         open={searching}
         onClose={() => setSearching(false)}

@@ -207,7 +207,6 @@ export function StatusLine() {
       <StampingStatus />
       <ImportStatus />
       <UpdateStatus />
-      {!session.protection && !session.sample && <a href={routeUrl(["settings"])}>{t("protection.none")}</a>}
       {session.drafts > 0 && (
         <a href={routeUrl([])} data-testid="status-drafts">
           {t("status.drafts", { count: session.drafts })}

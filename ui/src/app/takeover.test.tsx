@@ -12,7 +12,7 @@ const fill = (id: string, value: string) => fireEvent.change(screen.getByTestId(
 
 it("warns on Home while the backups stay on the main computer", async () => {
   const losses = { count: 0, first: [] };
-  const backup = { folder: "/home", written: null, failed: null, losses, passphrase_file: null, on_same_drive: true };
+  const backup = { folder: "/home", written: null, failed: null, losses, on_same_drive: true };
   renderApp(MAIN, "#/", { "daily-backup": () => backup });
   expect(await screen.findByText("Your backups are on the same drive as your data.")).toBeVisible();
 });

@@ -367,7 +367,7 @@ function cannedKeysReply(request: Call): unknown {
     case "updates":
       return NO_UPDATES;
     case "daily-backup":
-      return { folder: null, written: null, failed: null, losses: { count: 0, first: [] }, passphrase_file: null };
+      return { folder: null, written: null, failed: null, losses: { count: 0, first: [] } };
     case "keys":
     case "kit-forget":
       return KEYS_PAGE;

@@ -195,6 +195,18 @@ impl App {
         }
     }
 
+    /// Writes the day's backup unless it exists, for a command that ends before the daily thread looks.
+    ///
+    /// # Errors
+    /// Why the daily backups fail.
+    pub fn back_up_if_due(&self) -> Result<()> {
+        let Some(workspace) = self.workspace().ok().filter(|workspace| !workspace.is_locked()) else {
+            return Ok(());
+        };
+        with_large_stack(|| backup::daily::run_if_due(&workspace, workspace.clock.now()))??;
+        backup::daily::load(&workspace.local_store).failed.map_or(Ok(()), Err)
+    }
+
     /// The opened data folder.
     #[must_use]
     pub fn folder(&self) -> &DataFolder {

@@ -32,7 +32,7 @@ calls!(
         app: &App,
         /// The firm.
         profile: systems::parties::records::Profile,
-        /// Encrypts the keystore where the system has no keychain; at least 8 characters. None: use the keychain.
+        /// Encrypts the keys, the data and its backups; at least 8 characters.
         passphrase: Option<String>,
         /// Invitation file of the network to join, base64; the firm registers once it is admitted. None: create a solo
         /// ledger.
@@ -139,16 +139,17 @@ calls!(
         session::switch_sample_party(app, &party)
     }
 
-    /// Unlock the keystore to enable signing, and open the lock of a protected folder.
+    /// Open the lock and the keys. A folder of an earlier release is encrypted first, with the events
+    /// `{"event":"encrypt","done":…,"of":…}` in bytes.
     fn unlock(
         app: &App,
-        /// The passphrase.
+        /// The passphrase. If `key_store` is `open-file`, it replaces the one in that file.
         passphrase: String,
     ) -> Result<Session> {
         run_logged("unlock", || session::unlock(app, passphrase))
     }
 
-    /// Open the lock of a protected folder for reading and for `recover`. The keystore is locked afterwards.
+    /// Open the lock for reading and for `recover`. The keystore is locked afterwards.
     fn unlock_with_kit(
         app: &App,
         /// The 24 words, or the text of the QR code.
@@ -157,18 +158,16 @@ calls!(
         run_logged("unlock with the kit", || lock::open_with_kit(app, &words))
     }
 
-    /// Protect the folder for good: its databases and backups are encrypted, and reading needs the passphrase.
-    /// Emits `{"event":"encrypt","done":…,"of":…}`, in bytes.
-    fn protect(
+    /// Choose after how long without input a window locks.
+    fn set_idle_time(
         app: &App,
-        /// Minutes without input after which a window locks, at most 480; 0: never. None: as before, at first 15.
-        #[ts(optional)]
-        idle_minutes: Option<u32>,
+        /// At most 480; 0: never. At first it is 15.
+        minutes: u32,
     ) -> Result<Session> {
-        run_logged("protect", || lock::protect(app, idle_minutes))
+        lock::set_idle_time(app, minutes)
     }
 
-    /// Lock a protected folder. Calls then fail with `window-locked`, unless their member `unlock_with` is the
+    /// Lock the folder. Calls then fail with `window-locked`, unless their member `unlock_with` is the
     /// passphrase. Synchronisation and served pages go on.
     fn lock(app: &App) -> Result<Session> {
         lock::close(app)

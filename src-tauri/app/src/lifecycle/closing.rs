@@ -26,7 +26,7 @@ impl Closing {
 
     /// Announces and writes the backup. Returns whether the window may close: it stays to show the first failure.
     pub fn back_up(&self, app: &App) -> bool {
-        if daily_backup(app).is_some_and(|backup| backup.folder.is_some()) {
+        if app.workspace().is_ok_and(|workspace| !workspace.is_sample()) {
             app.listeners.emit(&json!({ "event": "closing", "failed": null }));
         }
         // What a script wrote after the backup would be missing in it.
@@ -81,7 +81,7 @@ mod tests {
                 .collect()
         };
         assert!(Closing::default().back_up(&app));
-        assert!(notices().is_empty());
+        assert_eq!(notices(), ["begun"]);
 
         call_ok(&app, json!({ "call": "set-daily-backup", "folder": drive.0 }));
         assert!(Closing::default().back_up(&app));

@@ -3,6 +3,7 @@
 use super::app::App;
 use super::endpoint::{BODY_TIMEOUT, ServerState, TOKEN_HEADER, is_valid_token};
 use super::endpoint_errors::{ErrorWriter, refuse};
+use super::token_rights;
 use axum::Router;
 use axum::body::to_bytes;
 use axum::extract::{Request, State};
@@ -115,6 +116,7 @@ fn answer(app: &App, headers: &HeaderMap, request: Result<Value>) -> Response {
     let name = request.as_ref().ok().and_then(|request| request["call"].as_str());
     let call = name.and_then(public_call);
     let answered = request
+        .and_then(|request| token_rights::check(app, &request).map(|()| request))
         .map_err(|error| json!(error))
         .and_then(|request| app.call(request));
     let (status, mut body) = match answered {

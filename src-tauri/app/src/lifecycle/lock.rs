@@ -1,16 +1,18 @@
-//! The lock of a protected folder. It refuses calls and leaves the ledger open, so that synchronisation, feeds, backups
+//! The lock of a firm's folder. It refuses calls and leaves the ledger open, so that synchronisation, feeds, backups
 //! and served pages go on (decision 0091).
 
 use super::app::{App, Stage};
-use super::session::{self, choose_key_lock, notify_session_changed};
+use super::script_access;
+use super::session::{choose_key_lock, key_store_kind, notify_session_changed};
 use super::types::{Protection, Session};
-use super::{script_access, validator_setup};
 use base::error::{ErrorCode, Result, UserError};
+use base::logging::warn_on_error;
 use membership::parties::phrase;
-use node::{KeyLock, KeyState, Keystore, StorageKey};
+use node::{KeyLock, KeyState, Keystore};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
+use workspace::backup::daily;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::protection;
@@ -18,7 +20,7 @@ use workspace::protection;
 /// The calls that are answered while locked. They tell nothing of the firm.
 const OPEN_CALLS: [&str; 5] = ["lock", "settings", "unlock", "unlock-with-kit", "window-activity"];
 /// The member of any request with which a script passes the lock without opening the window.
-const PASSPHRASE_MEMBER: &str = "unlock_with";
+pub(super) const PASSPHRASE_MEMBER: &str = "unlock_with";
 /// Namespace and key of the idle time.
 const IDLE_SETTING: (&str, &str) = ("settings", "idle-minutes");
 const DEFAULT_IDLE_MINUTES: u32 = 15;
@@ -59,8 +61,13 @@ pub(super) fn is_closed(app: &App) -> bool {
     match &*app.stage.read() {
         Stage::FirstRun => false,
         Stage::Locked | Stage::Damaged(_) => true,
-        Stage::Ready(workspace) => !workspace.is_sample(),
+        Stage::Ready(workspace) => !workspace.is_sample() && has_lock(app),
     }
+}
+
+/// A folder of an earlier release has none before its first unlocking, nor while the keychain opens it.
+fn has_lock(app: &App) -> bool {
+    app.local_store.is_protected() && Keystore::state(&app.folder) != KeyState::Keychain
 }
 
 /// Opens the lock, for somebody who has given the passphrase or the kit.
@@ -85,6 +92,10 @@ pub(crate) fn guard(app: &App, name: &str, request: &mut Value) -> Result<Option
     if let Stage::Damaged(error) = &*app.stage.read() {
         return if name == "repair" { Ok(None) } else { Err(error.clone()) };
     }
+    // The key file may be what is damaged. The repair checks the passphrase itself.
+    if name == "repair" && request["passphrase"].is_string() {
+        return Ok(None);
+    }
     if let Some(Value::String(passphrase)) = passphrase {
         let keys = Keystore::open(&app.folder, &KeyLock::Passphrase(passphrase))?;
         app.use_storage_key(keys.storage_key())?;
@@ -100,7 +111,7 @@ pub(super) fn concealed_session(app: &App) -> Result<Session> {
     Ok(Session {
         stage: "locked".to_owned(),
         locked: true,
-        key_store: "file".to_owned(),
+        key_store: key_store_kind(&app.folder).to_owned(),
         language: settings::read(&app.local_store)?.language,
         protection: status(app, true),
         ..Session::default()
@@ -109,41 +120,19 @@ pub(super) fn concealed_session(app: &App) -> Result<Session> {
 
 /// What the session says of the protection.
 pub(super) fn status(app: &App, concealed: bool) -> Option<Protection> {
-    app.local_store.is_protected().then(|| Protection {
+    (concealed || has_lock(app)).then(|| Protection {
         concealed,
         idle_minutes: idle_minutes(app),
     })
 }
 
-/// Protects the folder, or changes its idle time.
-pub(super) fn protect(app: &App, minutes: Option<u32>) -> Result<Session> {
-    let workspace = app.workspace()?;
-    if workspace.is_sample() {
-        return Err(UserError::new(ErrorCode::NotInTheSample));
-    }
-    if Keystore::state(&app.folder) == KeyState::Keychain {
-        return Err(UserError::new(ErrorCode::ProtectionKeychain));
-    }
-    if let Some(minutes) = minutes.filter(|minutes| *minutes > MAX_IDLE_MINUTES) {
-        let error = ErrorCode::ProtectionIdleTime.at("idle_minutes");
+/// Changes the idle time.
+pub(super) fn set_idle_time(app: &App, minutes: u32) -> Result<Session> {
+    if minutes > MAX_IDLE_MINUTES {
+        let error = ErrorCode::ProtectionIdleTime.at("minutes");
         return Err(error.with("value", minutes).with("expected", MAX_IDLE_MINUTES));
     }
-    if !app.local_store.is_protected() {
-        drop(workspace);
-        let (mut stage, workspace) = validator_setup::lock_workspace(app)?;
-        // From here on, any unlocking encrypts what an interruption has left plain.
-        let key = StorageKey::generate()?;
-        workspace
-            .keys()
-            .as_mut()
-            .ok_or(ErrorCode::Locked)?
-            .set_storage_key(&key)?;
-        open(app);
-        session::reopen(app, &mut stage, workspace, |_| Ok(()))?;
-    }
-    if let Some(minutes) = minutes {
-        app.local_store.put(IDLE_SETTING.0, IDLE_SETTING.1, &json!(minutes))?;
-    }
+    app.local_store.put(IDLE_SETTING.0, IDLE_SETTING.1, &json!(minutes))?;
     notify_session_changed(app)
 }
 
@@ -163,17 +152,14 @@ pub(super) fn change_passphrase(app: &App, current: Option<String>, passphrase: 
         .as_mut()
         .ok_or(ErrorCode::Locked)?
         .set_passphrase(passphrase)?;
-    // The terminal would try the stored passphrase instead of asking. Earlier backups still need it.
-    let stored = workspace.path.join(workspace::backup::PASSPHRASE_FILE);
-    if stored.exists() {
-        node::fs::rename(&stored, &stored.with_extension("old")).map_err(|error| UserError::file(&stored, &error))?;
-    }
+    open(app);
+    warn_on_error("back up the new key file", daily::renew(&workspace));
     notify_session_changed(app)
 }
 
 /// Closes the lock.
 pub(super) fn close(app: &App) -> Result<Session> {
-    if !app.local_store.is_protected() {
+    if !has_lock(app) {
         return Err(UserError::new(ErrorCode::ProtectionOff));
     }
     app.lock_state.lock().is_open = false;
@@ -198,13 +184,13 @@ pub(super) fn open_with_kit(app: &App, words: &str) -> Result<Session> {
         let key = app.local_store.storage_key_by_kit(&entered.seed)?;
         app.use_storage_key(Some(key.ok_or_else(|| ErrorCode::ProtectionOtherKit.at("words"))?))
     };
+    if !is_closed(app) {
+        return Err(UserError::new(ErrorCode::NotLocked));
+    }
     if matches!(*app.stage.read(), Stage::Locked) {
         use_kit()?;
     }
     let workspace = app.workspace()?;
-    if !is_closed(app) {
-        return Err(UserError::new(ErrorCode::NotLocked));
-    }
     // Only the ledger knows whether the kit has been replaced.
     protection::follow_kit(&workspace)?;
     use_kit()?;
@@ -219,11 +205,34 @@ pub(super) fn open_with_kit(app: &App, words: &str) -> Result<Session> {
 }
 
 impl App {
+    /// Opens the lock for a command that only reads. The keys stay locked, so nothing is signed, fetched or sent.
+    ///
+    /// # Errors
+    /// If the passphrase is wrong.
+    pub fn unlock_for_reading(&self, passphrase: &str) -> Result<()> {
+        let mut keys = protection::open_keys(self.folder.path(), passphrase)?;
+        if node::has_plain_data(self.folder.path()) {
+            let mut stage = self.stage.write();
+            // Encrypting replaces the files, which must not be open.
+            if let Stage::Ready(workspace) = std::mem::replace(&mut *stage, Stage::Locked) {
+                workspace.close();
+            }
+            protection::unlock(&mut keys, &self.local_store, &self.listeners)?;
+            *stage = self.stage_on_disk()?;
+            if let Stage::Ready(workspace) = &*stage {
+                warn_on_error("follow the recovery kit", protection::follow_kit(workspace).map(drop));
+            }
+        }
+        self.use_storage_key(keys.storage_key())?;
+        open(self);
+        Ok(())
+    }
+
     /// The workspace for an interface that machines use. It goes on behind the lock, once the keys were unlocked,
     /// except in a window.
     ///
     /// # Errors
-    /// If there is no ledger, or a protected one has not been unlocked since the start.
+    /// If there is no ledger, or it has not been unlocked since the start.
     pub fn served_workspace(&self) -> Result<Arc<Workspace>> {
         let workspace = self.workspace()?;
         let is_refused = if self.is_beside_window {
@@ -249,7 +258,6 @@ mod tests {
     fn idle_window_locks_unless_that_is_switched_off() {
         let folder = TempFolder::new("lock");
         let app = app_with_firm(&folder);
-        call_ok(&app, json!({ "call": "protect" }));
         let input_after = |minutes: u64| {
             let last = SystemTime::now() - Duration::from_secs(minutes * 60);
             app.lock_state.lock().last_input = Some((Instant::now(), last));
@@ -259,7 +267,7 @@ mod tests {
         assert_eq!(input_after(16), true);
         assert_eq!(call_error_code(&app, json!({ "call": "home" })), "window-locked");
         call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
-        call_ok(&app, json!({ "call": "protect", "idle_minutes": 0 }));
+        call_ok(&app, json!({ "call": "set-idle-time", "minutes": 0 }));
         assert_eq!(input_after(600), false);
     }
 }

@@ -1,7 +1,10 @@
 //! Finds the backups for a repair, and brings private values and documents back from them or gives them up.
 
 use base::error::{ErrorCode, Result};
-use node::{BackupSources, DataFolder, EncryptedBackup, FsckReport, LocalStore, Loss, MendedStore, RepairBackups};
+use node::{
+    BackupSecret, BackupSources, DataFolder, EncryptedBackup, FsckReport, Invitation, KeyLock, Keystore, LocalStore,
+    Loss, MendedStore, NodeError, RepairBackups,
+};
 use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use workspace::backup::{self, BACKUP_FOLDER, EXTENSION, list_folder, losses};
@@ -38,20 +41,41 @@ impl LostDataPlan {
         }
     }
 
+    /// Opens the keys. A key file that is lost or damaged is first replaced by that of a backup.
+    ///
+    /// # Errors
+    /// If the passphrase opens neither.
+    pub fn open_keys(&self, folder: &DataFolder, passphrase: &str) -> Result<Keystore> {
+        let open = || Keystore::open(folder, &KeyLock::Passphrase(passphrase.to_owned()));
+        let failure = match open() {
+            Ok(keys) => return Ok(keys),
+            Err(failure) => failure,
+        };
+        let own = backups_at(&folder.path().join(BACKUP_FOLDER)).unwrap_or_default();
+        let candidates = newest_first([self.backups.clone(), own].concat());
+        let secret = BackupSecret::Passphrase(passphrase.to_owned());
+        let intact = candidates.iter().find_map(|backup| {
+            let (key, file) = node::unlock_backup(backup, &secret)?;
+            file.filter(|_| key.is_of(folder.path()))
+        });
+        match intact {
+            Some(intact) if Keystore::replace_damaged(folder, &intact)? => Ok(open()?),
+            _ if matches!(failure, NodeError::WrongPassphrase) => Err(failure.into()),
+            _ => Err(ErrorCode::RepairKeyFile.into()),
+        }
+    }
+
     /// Rebuilds the local store if its file is damaged, and opens it. The ledger must be closed.
     ///
     /// # Errors
     /// If the data folder is locked, or cannot be written.
     pub fn mend_store(&self, folder: &DataFolder, store: &LocalStore) -> Result<Option<MendedStore>> {
-        let mut backups = self.for_blocks(folder, store).paths;
-        // Their names order them only within one folder.
-        let written = |path: &PathBuf| {
-            std::fs::metadata(path.join("desk.db"))
-                .and_then(|data| data.modified())
-                .ok()
-        };
-        backups.sort_by_cached_key(|path| Reverse(written(path)));
-        Ok(store.while_closed(|| node::mend_local_store(folder.path(), &backups))?)
+        let backups = newest_first(self.for_blocks(folder, store).paths);
+        let mended = store.while_closed(|| node::mend_local_store(folder.path(), &backups))?;
+        if mended.as_ref().is_some_and(MendedStore::has_gaps) {
+            store.ask_peers_again()?;
+        }
+        Ok(mended)
     }
 
     /// Deals with the losses in the report of a closed ledger, and updates it. Returns how many came back.
@@ -81,6 +105,8 @@ impl LostDataPlan {
             if self.gives_up {
                 node::give_up(folder, store, &report.losses)?;
                 *report = node::fsck(folder.path())?;
+            } else if has_lost_values(report) && Invitation::load(folder.path())?.is_some() {
+                store.ask_peers_again()?;
             }
         }
         losses::save(store, &report.losses);
@@ -99,6 +125,13 @@ impl LostDataPlan {
         }
         Ok(backups)
     }
+}
+
+/// Their names order them only within one folder.
+fn newest_first(mut backups: Vec<PathBuf>) -> Vec<PathBuf> {
+    let written = |path: &PathBuf| std::fs::metadata(path.join("desk.db")).and_then(|data| data.modified());
+    backups.sort_by_cached_key(|path| Reverse(written(path).ok()));
+    backups
 }
 
 /// The data folder's own backups, and the daily ones.

@@ -30,9 +30,12 @@ mod session;
 pub(crate) mod startup;
 pub mod storage;
 mod storage_types;
+mod token_rights;
 mod types;
 mod updates;
 #[cfg(test)]
 mod updates_tests;
 mod validator_setup;
 mod wal;
+
+pub use session::choose_key_lock;

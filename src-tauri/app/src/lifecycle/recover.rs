@@ -1,7 +1,7 @@
 //! Recovers from lost or stolen keys with the printed kit, whose key names a new root key.
 
 use super::app::{App, Stage};
-use super::session;
+use super::{lock, session};
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::run_logged;
 use ledger::{SecretKey, Time};
@@ -100,9 +100,6 @@ fn reopen_with_new_keystore(
     passphrase: Option<String>,
 ) -> Result<Arc<Workspace>> {
     let lock = session::choose_key_lock(passphrase)?;
-    if locked.local_store.is_protected() && matches!(lock, node::KeyLock::Keychain) {
-        return Err(UserError::from(node::NodeError::PassphraseTooShort).at("passphrase"));
-    }
     let escrowed = escrow::open(&locked.local_store, &key.public(), &entered.seed)?;
     let party = locked.party();
     let current = validators::current_validators(&locked.node)?;
@@ -122,7 +119,9 @@ fn reopen_with_new_keystore(
     former_keys::forget_count(&app.local_store)?;
     Keystore::archive_key_file(&app.folder)?;
     let mut keys = Keystore::create(&app.folder, &lock)?;
-    workspace::protection::hand_over(&mut keys, &app.local_store)?;
+    if let Some(storage_key) = app.local_store.storage_key() {
+        keys.set_storage_key(&storage_key)?;
+    }
     for (name, seed) in escrowed {
         keys.import_key(name, seed)?;
     }
@@ -142,5 +141,6 @@ fn reopen_with_new_keystore(
         }
     }
     drop(keys);
+    lock::open(app);
     session::open_or_read_only(app, &mut stage, lock)
 }

@@ -10,7 +10,7 @@ use base::error::{ErrorCode, Result, UserError};
 use base::logging::{run_logged, warn_on_error};
 use membership::alliance::{local_state, validators};
 use membership::colleagues;
-use node::{BadInvitation, Halt, Invitation, KeyLock, Keystore, NodeError, RepairReport};
+use node::{BadInvitation, Halt, Invitation, NodeError, RepairReport};
 use serde_json::json;
 use std::path::Path;
 use workspace::backup::losses;
@@ -35,8 +35,8 @@ pub(crate) fn repair(
     }
     let plan = LostDataPlan::new(backup, give_up)?;
     if let Some(passphrase) = passphrase {
-        let keys = Keystore::open(&app.folder, &KeyLock::Passphrase(passphrase));
-        let keys = keys.map_err(|error| UserError::from(error).at("passphrase"))?;
+        let keys = plan.open_keys(&app.folder, &passphrase);
+        let keys = keys.map_err(|error| error.at("passphrase"))?;
         // A store that does not open is mended below.
         warn_on_error("open the local store", app.use_storage_key(keys.storage_key()));
     }

@@ -29,6 +29,7 @@ use workspace::keys::ROOT_KEY_NAME;
 use workspace::local::trusted_networks::PinnedNetwork;
 use workspace::local::{drafts, settings};
 use workspace::open_ledger::{Identity, LedgerFolder, Workspace};
+use workspace::protection;
 use workspace::query::numbering;
 use workspace::query::views;
 use workspace::records::compose;
@@ -37,16 +38,15 @@ use workspace::signing::sign;
 /// Minimum passphrase length in characters. NIST SP 800-63B (2017), 5.1.1.2 requires at least 8.
 const MIN_PASSPHRASE_CHARS: usize = 8;
 
-/// Chooses how new keys are sealed: with the passphrase, which must be long enough, or without one by the system
-/// keychain.
-pub(crate) fn choose_key_lock(passphrase: Option<String>) -> Result<KeyLock> {
-    match passphrase {
-        Some(text) if text.chars().count() < MIN_PASSPHRASE_CHARS => Err(ErrorCode::PassphraseShort
-            .at("passphrase")
-            .with("expected", MIN_PASSPHRASE_CHARS)),
-        Some(text) => Ok(KeyLock::Passphrase(text)),
-        None => Ok(KeyLock::Keychain),
-    }
+/// The lock of new keys. There is none without a passphrase, since only that opens a backup on another computer.
+///
+/// # Errors
+/// If it is missing or too short.
+pub fn choose_key_lock(passphrase: Option<String>) -> Result<KeyLock> {
+    let long_enough = passphrase.filter(|text| text.chars().count() >= MIN_PASSPHRASE_CHARS);
+    let too_short = ErrorCode::PassphraseShort.at("passphrase");
+    let text = long_enough.ok_or_else(|| too_short.with("expected", MIN_PASSPHRASE_CHARS))?;
+    Ok(KeyLock::Passphrase(text))
 }
 
 /// Joins the network of an invitation and opens its ledger.
@@ -59,6 +59,7 @@ fn join_by_invitation(
 ) -> Result<()> {
     let invitation = Invitation::parse(&decode_base64(invitation, "invitation")?)?;
     join(&lock, &invitation)?;
+    lock::open(app);
     let folder = LedgerFolder::Own(&app.folder, app.node_options.days_ahead);
     let local_store = Arc::clone(&app.local_store);
     *stage = Stage::Ready(startup::open(
@@ -174,6 +175,7 @@ pub(super) fn create_own_ledger(app: &App, name: &str, profile: Profile, lock: K
     )?;
     sign::sign_without_review(&workspace, vec![Payload::Registered(Registered { profile })])?;
     *stage = Stage::Ready(workspace);
+    lock::open(app);
     Ok(())
 }
 
@@ -183,9 +185,8 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
     if matches!(*app.stage.read(), Stage::FirstRun) {
         return Err(UserError::new(ErrorCode::NotLocked));
     }
-    let lock = KeyLock::Passphrase(passphrase);
     // Verify the passphrase first, so that a wrong one changes nothing.
-    app.use_storage_key(Keystore::open(&app.folder, &lock)?.storage_key())?;
+    app.use_storage_key(protection::open_keys(app.folder.path(), &passphrase)?.storage_key())?;
     lock::open(app);
     {
         let mut stage = app.stage.write();
@@ -193,7 +194,7 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
             && workspace.is_locked()
         {
             workspace.close();
-            open_or_read_only(app, &mut stage, lock)?;
+            open_or_read_only(app, &mut stage, KeyLock::Passphrase(passphrase))?;
         }
     }
     notify_session_changed(app)
@@ -391,6 +392,12 @@ pub(crate) fn current_session(app: &App) -> Result<Session> {
     session.stage = if session.locked { "locked" } else { "ready" }.to_owned();
     fill_from_workspace(&workspace, &mut session)?;
     session.protection = lock::status(app, false).filter(|_| !session.sample);
+    let is_encrypted = if session.locked {
+        node::is_encrypted(app.folder.path())
+    } else {
+        app.local_store.is_all_encrypted()
+    };
+    session.unencrypted = (!session.sample && !is_encrypted).then_some(true);
     session.exposed_folder = folder_access::exposed_folder(app)?;
     session.synchronised_folder = folder_place::synchronised_folder(&workspace);
     Ok(session)
@@ -457,9 +464,10 @@ fn party_view(workspace: &Workspace, party: &Party) -> Result<Option<PartyView>>
     views::party_view(workspace, &Subject::party(party))
 }
 
-fn key_store_kind(folder: &DataFolder) -> &'static str {
+pub(super) fn key_store_kind(folder: &DataFolder) -> &'static str {
     match Keystore::state(folder) {
         KeyState::None => "none",
+        KeyState::Locked if folder.path().join(protection::STORED_PASSPHRASE_FILE).exists() => "open-file",
         KeyState::Locked => "file",
         KeyState::Keychain => "keychain",
     }

@@ -34,6 +34,12 @@ pub(crate) fn initial_stage(
     listeners: &Listeners,
     node_options: NodeOptions,
 ) -> Result<Stage> {
+    if local_store.is_locked()
+        && Keystore::state(folder) == KeyState::Keychain
+        && let Ok(keys) = Keystore::open(folder, &KeyLock::Keychain)
+    {
+        local_store.use_storage_key(keys.storage_key())?;
+    }
     if local_store.is_locked() {
         // Peers can give a lost ledger back. Without any, a backup is restored as on the first run.
         let has_peers =
@@ -91,6 +97,14 @@ pub(crate) fn initial_stage(
     )?))
 }
 
+/// Only the sample's invented data stays plain.
+fn unlock_own(folder: &LedgerFolder, keys: &mut Keystore, store: &LocalStore, listeners: &Listeners) -> Result<()> {
+    match folder {
+        LedgerFolder::Own(..) => protection::unlock(keys, store, listeners),
+        LedgerFolder::Sample(..) => Ok(()),
+    }
+}
+
 /// Parameters for creating a ledger.
 pub(crate) struct NewLedger<'a> {
     /// The network's name.
@@ -111,7 +125,7 @@ pub(crate) fn create(
     params: NewLedger<'_>,
 ) -> Result<Arc<Workspace>> {
     let mut keys = Keystore::create(folder.folder(), &params.lock)?;
-    protection::hand_over(&mut keys, &local_store)?;
+    unlock_own(&folder, &mut keys, &local_store, listeners)?;
     let mut first = None;
     for root in params.roots {
         let key = keys.get_or_create(root)?;
@@ -177,7 +191,7 @@ pub(crate) fn open_with(
     roots: &[&str],
     node_options: NodeOptions,
 ) -> Result<Arc<Workspace>> {
-    protection::unlock(&mut keys, &local_store, listeners)?;
+    unlock_own(&folder, &mut keys, &local_store, listeners)?;
     warn_on_error("read the time zone", time_zone::load(&local_store));
     // A solo ledger of an earlier release may lack it, and must open on a full disk too.
     warn_on_error("make the reading key", keys.get_or_create(DECRYPTION_KEY).map(drop));

@@ -33,8 +33,18 @@ pub(crate) fn fsck(app: &App) -> Result<Fsck> {
 
 /// Checks the integrity of a ledger that is not open.
 pub fn fsck_closed(folder: &Path, passphrase: Option<&str>) -> Result<Fsck> {
-    let report = node::fsck(folder)?;
-    fsck_report(report, node::fsck_keys(folder, passphrase), closed_key_warnings(folder))
+    let key_faults = node::fsck_keys(folder, passphrase);
+    if node::is_locked(folder) && !key_faults.is_empty() {
+        // Nothing else can be read.
+        return Ok(Fsck {
+            clean: false,
+            warnings: Vec::new(),
+            height: 0,
+            root: String::new(),
+            faults: key_faults.iter().map(fault_reply).collect(),
+        });
+    }
+    fsck_report(node::fsck(folder)?, key_faults, closed_key_warnings(folder))
 }
 
 /// What of the files of a folder that is not open cannot be opened, here or with the recovery kit alone.

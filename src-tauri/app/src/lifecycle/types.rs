@@ -20,6 +20,10 @@ pub struct Session {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub protection: Option<Protection>,
+    /// Present while an earlier release's data, or a part of it, is not encrypted. Each unlocking tries it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub unencrypted: Option<bool>,
     /// We are in the sample company.
     pub sample: bool,
     /// did:key of the signing party; null before set-up.
@@ -82,7 +86,7 @@ pub struct Session {
     pub drafts: u32,
     /// The ledger's clock is simulated.
     pub simulated_clock: bool,
-    /// Where keys are stored: `keychain`, `file`, `none`.
+    /// Where keys are stored: `keychain`, `file`, `none`; `open-file` while their passphrase lies beside them.
     pub key_store: String,
     /// Language setting: `en`, `zh`, `de`, or `system`.
     pub language: String,
@@ -119,7 +123,7 @@ pub struct Session {
     pub validator_loss: Option<ValidatorLoss>,
 }
 
-/// The lock of a protected folder.
+/// The lock of a folder.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Protection {
     /// Whether calls fail with `window-locked`; the session then tells nothing of the firm.

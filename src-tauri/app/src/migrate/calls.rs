@@ -11,8 +11,11 @@ calls!(
         workspace: &Workspace,
         /// Absolute path of the source ledger's folder, which must not be open elsewhere.
         folder: String,
+        /// The source ledger's passphrase.
+        #[ts(optional)]
+        passphrase: Option<String>,
     ) -> Result<MigrationPreview> {
-        super::preview(workspace, &folder)
+        super::preview(workspace, &folder, passphrase)
     }
 
     /// Migrate products and lots with their dependencies, skipping existing ones.
@@ -22,7 +25,7 @@ calls!(
         folder: String,
         /// Subjects of the source ledger; empty: all eligible ones.
         subjects: Vec<String>,
-        /// The source ledger's passphrase, which opens its lists of serial numbers.
+        /// The source ledger's passphrase.
         #[ts(optional)]
         passphrase: Option<String>,
     ) -> Result<MigrationResult> {

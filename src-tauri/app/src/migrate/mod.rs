@@ -37,9 +37,9 @@ fn require_alliance(workspace: &Workspace) -> Result<()> {
 }
 
 /// Lists what can be migrated from the ledger in `folder`.
-pub(crate) fn preview(workspace: &Workspace, folder: &str) -> Result<MigrationPreview> {
+pub(crate) fn preview(workspace: &Workspace, folder: &str, passphrase: Option<String>) -> Result<MigrationPreview> {
     require_alliance(workspace)?;
-    build_preview(workspace, &SourceLedger::open(folder, None)?)
+    build_preview(workspace, &SourceLedger::open(folder, passphrase)?)
 }
 
 fn build_preview(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview> {

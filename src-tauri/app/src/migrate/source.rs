@@ -403,7 +403,8 @@ impl SourceLedger {
     }
 }
 
-/// The keys, if the keychain or a passphrase opens them. Only lists of serial numbers need them.
+/// The keys, if the keychain or a passphrase opens them. A plain folder of an earlier release needs them only for its lists
+/// of serial numbers.
 fn open_keys(folder: &DataFolder, passphrase: Option<String>) -> Result<Option<Keystore>> {
     match (Keystore::state(folder), passphrase) {
         // They may be in another computer's keychain; the preview then calls the lists locked.

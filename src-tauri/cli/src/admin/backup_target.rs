@@ -69,6 +69,13 @@ impl<'a> BackupTarget<'a> {
         staging.map_err(|error| UserError::file(self.path, &error))
     }
 
+    /// A place on the target's drive for a copy of the data folder, cleared like the [staging folder](Self::staging).
+    pub(super) fn workplace(&self) -> Result<PathBuf> {
+        let place = self.staging()?.with_added_extension("source");
+        fs::remove_folder(&place).map_err(|error| UserError::file(self.path, &error))?;
+        Ok(place)
+    }
+
     /// Moves the backup from its [staging folder](Self::staging) into place.
     pub(super) fn receive(&self, staged: &Path) -> Result<()> {
         let received = self.resolved().and_then(|folder| {

@@ -5,6 +5,7 @@ use crate::alliance::applications;
 use crate::alliance::governance::{self, text_field};
 use crate::alliance::network::JsonFlag;
 use crate::client::{self, Client};
+use crate::passphrase;
 use crate::{CliContext, absolute_path, file_error, print_output, read_file};
 use app::{ErrorCode, Result};
 use base::convert::encode_base64;
@@ -195,7 +196,7 @@ fn revocation_body(key: &str, why: &RevocationArgs) -> Value {
 }
 
 fn submit(context: &CliContext, kind: &str, body: Value, as_json: bool) -> Result<u8> {
-    let client = Client::open_unlocked(context)?;
+    let client = Client::open_with_passphrase(context)?;
     let receipt = governance::submit(&client, json!({ "kind": kind, "body": body }))?;
     governance::print_receipt(context, &receipt, as_json)
 }
@@ -210,7 +211,7 @@ fn show_keys(context: &CliContext, as_json: bool) -> Result<u8> {
 }
 
 fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8> {
-    let client = Client::open_unlocked(context)?;
+    let client = Client::open_with_passphrase(context)?;
     match command {
         KitCommand::Make { out, json } => {
             let out = absolute_path(out.as_deref())?;
@@ -292,8 +293,7 @@ fn join_with_invitation(
     party: &str,
     label: Option<&str>,
 ) -> Result<()> {
-    let folder = context.folder()?;
-    let passphrase = client::new_passphrase(context, &folder)?;
+    let passphrase = passphrase::obtain_new(context)?;
     let invitation = encode_base64(&read_file(file)?);
     client.call(
         json!({ "call": "join-firm", "invitation": invitation, "party": party, "passphrase": passphrase,
@@ -327,7 +327,8 @@ fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8> {
     while Instant::now() < until && client.request("keys")?["root"].is_null() {
         std::thread::sleep(governance::POLL_INTERVAL);
     }
-    let passphrase = client::new_passphrase(context, &context.folder()?)?;
+    let needs_new_keys = client.request("session")?["locked"] == true;
+    let passphrase = needs_new_keys.then(|| passphrase::obtain_new(context)).transpose()?;
     let review = client.call(json!({
         "call": "recover", "words": *recovery_phrase, "reason": recover.why.reason,
         "suspected_since": recover.why.suspected_since, "passphrase": passphrase,

@@ -1,20 +1,20 @@
 //! `sealroad fsck | network id | backup | restore`: ledger maintenance commands.
 
 use super::backup_target::BackupTarget;
+use super::folder_copy::{FolderCopy, is_read_only};
 use crate::alliance::governance::{list_field, text_field};
-use crate::client::{self, Client};
+use crate::client::Client;
 use crate::output::{errln, outln};
+use crate::passphrase;
 use crate::{CliContext, print_json, read_file};
 use app::lifecycle::storage;
 use app::sample;
 use app::{ErrorCode, Result, UserError};
 use membership::parties::phrase;
-use node::{BackupSecret, DataFolder, Invitation};
+use node::{BackupSecret, DataFolder, Invitation, KeyLock, KeyState, Keystore, NodeError};
 use serde_json::{Value, json};
-use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-use workspace::backup::{PASSPHRASE_FILE, require_whole};
-use workspace::backup::{erasures, losses};
+use workspace::backup::{erasures, losses, require_whole};
 
 /// The advice message for each damaged or missing file.
 const FSCK_ADVICE: [(&str, &str); 6] = [
@@ -25,6 +25,9 @@ const FSCK_ADVICE: [(&str, &str); 6] = [
     ("views.db", "terminal.fsck-do.views.db"),
     ("documents", "terminal.fsck-do.documents"),
 ];
+
+/// How opening a folder fails on a full drive.
+const LACKS_ROOM: [ErrorCode; 2] = [ErrorCode::NodeDiskFull, ErrorCode::NodeNoSpaceForUpdate];
 
 /// Checks all stored data, even if parts are damaged or missing.
 pub(crate) fn fsck(context: &CliContext, json: bool) -> Result<u8> {
@@ -58,14 +61,20 @@ fn no_ledger_error(folder: &Path) -> UserError {
 fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value> {
     let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
     let passphrase = if place == folder {
-        client::passphrase_for_closed(context, folder)?
+        let passphrase = passphrase::of_closed(context)?;
+        // The report names a key file that does not open.
+        let _unlocks = Keystore::open_in(
+            folder,
+            &passphrase.clone().map_or(KeyLock::Keychain, KeyLock::Passphrase),
+        );
+        passphrase
     } else {
         Some(sample::PASSPHRASE.to_owned())
     };
     let passphrase = passphrase.as_deref().map(str::trim);
     let report = if is_read_only(&place) {
-        let copy = FolderCopy::create(context, &place)?;
-        storage::fsck_closed(&copy.0, passphrase)
+        let copy = FolderCopy::create(context, &place, None)?;
+        storage::fsck_closed(copy.path(), passphrase)
     } else {
         // The lock prevents concurrent writes.
         let _lock = DataFolder::open_for_check(folder)?;
@@ -81,14 +90,24 @@ pub(crate) fn open_existing(context: &CliContext) -> Result<(Client, Option<Fold
     if !is_read_only(&folder) {
         return Ok((Client::open_readable(context)?, None));
     }
-    let copy = FolderCopy::create(context, &folder)?;
-    let data = Some(copy.0.clone());
-    let copy_context = CliContext {
-        language: context.language,
-        data,
-        passphrase_file: context.passphrase_file.clone(),
+    FolderCopy::create(context, &folder, None)?.open(context)
+}
+
+/// Like [`open_existing`], for a backup to another drive. A full folder is opened through a copy too, which is made on
+/// that drive.
+fn open_for_backup(context: &CliContext, target: &BackupTarget<'_>) -> Result<(Client, Option<FolderCopy>)> {
+    let folder = context.folder()?;
+    let _lock = if is_read_only(&folder) {
+        None
+    } else {
+        match Client::open_readable(context).and_then(|client| client.request("session").map(|_| client)) {
+            Err(error) if LACKS_ROOM.iter().any(|code| error.code == *code) => {
+                Some(DataFolder::open_for_check(&folder)?)
+            }
+            opened => return Ok((opened?, None)),
+        }
     };
-    Ok((Client::open_readable(&copy_context)?, Some(copy)))
+    FolderCopy::create(context, &folder, Some(target.workplace()?))?.open(context)
 }
 
 fn ensure_ledger_exists(folder: &Path) -> Result<()> {
@@ -97,45 +116,6 @@ fn ensure_ledger_exists(folder: &Path) -> Result<()> {
         Ok(())
     } else {
         Err(ErrorCode::LedgerMissing.with("folder", place.display()))
-    }
-}
-
-/// Whether a folder is read-only, in which case no other process can change it either.
-fn is_read_only(folder: &Path) -> bool {
-    let lock = folder.join("lock");
-    let opened = std::fs::OpenOptions::new()
-        .write(true)
-        .create(true)
-        .truncate(false)
-        .open(lock);
-    opened.is_err_and(|error| {
-        matches!(
-            error.kind(),
-            ErrorKind::ReadOnlyFilesystem | ErrorKind::PermissionDenied
-        )
-    })
-}
-
-/// A temporary copy of a read-only data folder, private to this user and deleted on drop.
-pub(crate) struct FolderCopy(PathBuf);
-
-impl FolderCopy {
-    fn create(context: &CliContext, folder: &Path) -> Result<Self> {
-        let name = format!("sealroad-{}", hex::encode(node::random::<8>()?));
-        let copy = Self(std::env::temp_dir().join(name));
-        node::fs::create_private_folder(&copy.0).map_err(|error| UserError::file(&copy.0, &error))?;
-        context.eprint("terminal.read-only", &[("folder", &folder.display().to_string())]);
-        let unneeded = ["lock", "backups", app::log_file::LOG_FOLDER, PASSPHRASE_FILE];
-        node::fs::copy_folder(folder, &copy.0, &unneeded).map_err(|error| UserError::file(folder, &error))?;
-        node::skip_update_backup(&copy.0)?;
-        Ok(copy)
-    }
-}
-
-impl Drop for FolderCopy {
-    fn drop(&mut self) {
-        // On failure the operating system cleans up its temporary folder.
-        let _left = node::fs::remove_folder(&self.0);
     }
 }
 
@@ -188,8 +168,8 @@ pub(crate) fn backup(context: &CliContext, args: &BackupArgs) -> Result<u8> {
     let out = args.out.as_deref();
     ensure_ledger_exists(&context.folder()?)?;
     let target = out.map(BackupTarget::check).transpose()?;
-    let (client, _copy) = match target {
-        Some(_) => open_existing(context)?,
+    let (client, _copy) = match &target {
+        Some(target) => open_for_backup(context, target)?,
         None => (Client::open_readable(context)?, None),
     };
     if args.keep_main_computer {
@@ -219,9 +199,6 @@ pub(crate) fn backup(context: &CliContext, args: &BackupArgs) -> Result<u8> {
         context.print("terminal.backup-written", &[("path", &path)]);
     }
     print_warnings(context, &written["warnings"]);
-    if let Some(file) = written["passphrase_file"].as_str() {
-        context.eprint("backups.passphrase-file", &[("path", file)]);
-    }
     Ok(0)
 }
 
@@ -268,6 +245,13 @@ pub(crate) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
         require_whole(file)?;
     }
     let folder = context.folder()?;
+    let supplied = passphrase::supplied(context)?.filter(|_| !args.kit);
+    if let Some(supplied) = supplied.clone().filter(|_| !is_encrypted && !folder.exists())
+        && let Err(NodeError::WrongPassphrase) = Keystore::open_in(file, &KeyLock::Passphrase(supplied))
+        && Keystore::state_in(file) != KeyState::Keychain
+    {
+        return Err(ErrorCode::BackupWrongSecret.into());
+    }
     let held = DataFolder::open_for_restore(&folder)?;
     let secret = || {
         if args.kit {
@@ -275,7 +259,7 @@ pub(crate) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
                 phrase::parse(&super::keys::read_phrase(context)?)?.seed,
             ))
         } else {
-            match client::obtain_passphrase(context, &folder) {
+            match passphrase::obtain(context) {
                 Err(error) if error.code == ErrorCode::Locked => Err(UserError::new(ErrorCode::BackupEncrypted)),
                 other => other.map(BackupSecret::Passphrase),
             }
@@ -295,10 +279,7 @@ pub(crate) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
     if !has_erasures {
         context.eprint("terminal.restored-no-erasures", &[]);
     }
-    if args.nothing_later {
-        let client = Client::open_unlocked(context)?;
-        client.request("confirm-votes-lost")?;
-    }
+    finish_restore(context, args.nothing_later, supplied.is_some())?;
     let code = if lacking.is_empty() {
         "terminal.restored"
     } else {
@@ -306,4 +287,29 @@ pub(crate) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
     };
     context.print(code, &[("folder", &folder.display().to_string())]);
     Ok(0)
+}
+
+/// Unlocking encrypts the data of an earlier release, and repeats the erasures since the backup.
+fn finish_restore(context: &CliContext, nothing_later: bool, has_passphrase: bool) -> Result<()> {
+    let folder = context.folder()?;
+    if nothing_later {
+        return Client::open_unlocked(context)?.request("confirm-votes-lost").map(drop);
+    }
+    let is_solo = Invitation::load(&folder)?.is_none();
+    if has_passphrase {
+        // The data is restored even if its key file is among the losses.
+        let opened = if is_solo {
+            Client::open_unlocked(context)
+        } else {
+            Client::open_readable(context)
+        };
+        base::logging::warn_on_error("unlock the restored folder", opened.map(drop));
+    }
+    if !node::is_encrypted(&folder) {
+        context.eprint("locked.line-unencrypted", &[]);
+    }
+    if is_solo {
+        context.eprint("terminal.restored-read-only", &[]);
+    }
+    Ok(())
 }

@@ -3,9 +3,11 @@
 mod backup_target;
 pub(super) mod clock;
 pub(super) mod erasure;
+mod folder_copy;
 pub(super) mod keys;
 pub(super) mod keys_output;
 pub(super) mod last_numbers;
 pub(super) mod maintenance;
 pub(super) mod repair;
+pub(crate) mod set_up;
 pub(super) mod update;

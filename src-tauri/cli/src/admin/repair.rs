@@ -4,10 +4,10 @@ use crate::output::outln;
 use crate::{CliContext, print_json};
 use app::lifecycle::lost_data::LostDataPlan;
 use app::lifecycle::storage;
-use app::{ErrorCode, Result};
+use app::{ErrorCode, Result, UserError};
 use membership::alliance::connect::read_node_key;
 use membership::alliance::local_state::is_full_node;
-use node::{DataFolder, FsckFault, Invitation, LocalStore, RepairReport, ValidatorDescriptor};
+use node::{DataFolder, FsckFault, Invitation, KeyLock, Keystore, LocalStore, RepairReport, ValidatorDescriptor};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -27,16 +27,22 @@ pub(crate) fn run(context: &CliContext, from: Option<&Path>, give_up: bool, json
     let place = place.ok_or_else(|| ErrorCode::NodeNoLedger.with("folder", data.display()))?;
     let folder = DataFolder::open(&place)?;
     let mut last = Instant::now();
-    let passphrase = crate::client::passphrase_for_closed(context, &place)?;
-    let node_key = read_node_key(&folder, passphrase.clone());
+    let passphrase = crate::passphrase::of_closed(context)?.filter(|_| place == data);
+    let keys = match &passphrase {
+        Some(passphrase) => plan.open_keys(&folder, passphrase),
+        None => Keystore::open(&folder, &KeyLock::Keychain).map_err(UserError::from),
+    };
+    // Plain data of an earlier release is repaired without the keys too.
+    let storage_key = match keys {
+        Err(error) if node::is_encrypted(&place) => return Err(error),
+        keys => keys.ok().and_then(|keys| keys.storage_key()),
+    };
+    let node_key = read_node_key(&folder, passphrase);
     let store = LocalStore::open(&folder).or_else(|_| LocalStore::locked(&folder))?;
     let mended = plan.mend_store(&folder, &store)?;
     // The node type from the local store, used only if the ledger does not show it.
     let light = invitation.is_some() && matches!(is_full_node(&folder, &store), Ok(false));
-    if store.is_protected() {
-        let keys = passphrase.and_then(|text| node::Keystore::open(&folder, &node::KeyLock::Passphrase(text)).ok());
-        store.use_storage_key(keys.and_then(|keys| keys.storage_key()))?;
-    }
+    store.use_storage_key(storage_key)?;
     let backups = plan.for_blocks(&folder, &store);
     let mut report = node::repair_from(&folder, light, node_key, &backups, &mut |height, of| {
         if last.elapsed() >= PROGRESS_INTERVAL || height == of {

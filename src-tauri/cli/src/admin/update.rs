@@ -1,6 +1,7 @@
 //! `sealroad update` and `sealroad rollback`. `update` does not open the data folder, so it works beside a validator.
 
 use crate::output::outln;
+use crate::passphrase;
 use crate::{CliContext, print_output, read_file};
 use app::updates::types::UpdateOffer;
 use app::updates::{Manifest, UpdateSource, Updater, VERSION};
@@ -9,6 +10,7 @@ use clap::Subcommand;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use workspace::backup::rotation;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum UpdateCommand {
@@ -92,9 +94,25 @@ fn print_offer(context: &CliContext, offer: Option<&UpdateOffer>) {
     }
 }
 
+/// A folder that has been rolled back before has another storage key than its copies, or none.
+fn unlock_with_copies(context: &CliContext, to: Option<&Path>) -> Result<()> {
+    let mut passphrase = passphrase::unlock_closed(context)?;
+    let copies = match to {
+        Some(to) => vec![to.to_path_buf()],
+        None => rotation::made_unasked(&context.folder()?.join(node::BACKUP_FOLDER))?,
+    };
+    for copy in copies.iter().filter(|copy| node::is_locked(copy)) {
+        let text = passphrase.map_or_else(|| passphrase::obtain(context), Ok)?;
+        // The rollback refuses the copy that it needs if that stays locked.
+        let _unlocks = node::unlock_backup(copy, &node::BackupSecret::Passphrase(text.clone()));
+        passphrase = Some(text);
+    }
+    Ok(())
+}
+
 /// Takes the data folder back to before an update, and says what that means for its ledger.
 pub(crate) fn roll_back(context: &CliContext, to: Option<&Path>, discard: bool, as_json: bool) -> Result<u8> {
-    crate::client::unlock_storage(context, &context.folder()?)?;
+    unlock_with_copies(context, to)?;
     print_output(&node::roll_back(&context.folder()?, to, discard)?, as_json, |done| {
         let Some(aside) = &done.aside else {
             let version = done.version.as_deref().unwrap_or_default();
@@ -103,6 +121,9 @@ pub(crate) fn roll_back(context: &CliContext, to: Option<&Path>, discard: bool, 
         match &done.version {
             Some(version) => context.print("terminal.rolled-back", &[("version", version)]),
             None => context.print("terminal.rolled-back-first", &[]),
+        }
+        if context.folder().is_ok_and(|folder| !node::is_encrypted(&folder)) {
+            context.print("terminal.rollback-plain", &[]);
         }
         context.print("terminal.rollback-aside", &[("path", &aside.display().to_string())]);
         let blocks = done.aside_height.zip(done.height);

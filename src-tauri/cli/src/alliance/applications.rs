@@ -168,7 +168,7 @@ pub(crate) fn show_pending(context: &CliContext, as_json: bool) -> Result<u8> {
 
 /// Applies again or offers a validator, and prints where the application stands.
 pub(crate) fn apply(context: &CliContext, offer: &OfferArgs, as_json: bool) -> Result<u8> {
-    let client = Client::open_unlocked(context)?;
+    let client = Client::open_with_passphrase(context)?;
     client.call(json!({ "call": "apply", "contact": offer.contact, "validator": offer.validator }))?;
     print_page(context, &client, as_json)
 }
@@ -245,7 +245,7 @@ fn print_entries(context: &CliContext, page: &Value, network: &Value) {
 pub(crate) fn admit(context: &CliContext, args: &AdmitArgs) -> Result<u8> {
     let EntryArgs { who, json } = &args.entries;
     if args.with_validator {
-        let client = Client::open_unlocked(context)?;
+        let client = Client::open_with_passphrase(context)?;
         let page = fresh_page(&client)?;
         let entries: Vec<&Value> = list_field(&page, "pending").collect();
         return answer_entries(context, &client, &find_with_validators(&entries, who)?, "yes", *json);
@@ -260,7 +260,7 @@ pub(crate) fn admit(context: &CliContext, args: &AdmitArgs) -> Result<u8> {
     let standing = if args.authority { "authority" } else { "admitted" };
     let reason = args.reason.clone();
     let reason = reason.unwrap_or_else(|| context.translate("joining.reason", &[]));
-    let client = Client::open_unlocked(context)?;
+    let client = Client::open_with_passphrase(context)?;
     let parties: Vec<String> = who
         .iter()
         .map(|one| resolve_party(&client, one))
@@ -274,7 +274,7 @@ pub(crate) fn admit(context: &CliContext, args: &AdmitArgs) -> Result<u8> {
 
 /// Gives one answer to the pending entries that the arguments name.
 pub(crate) fn decide(context: &CliContext, args: &EntryArgs, answer: &str) -> Result<u8> {
-    let client = Client::open_unlocked(context)?;
+    let client = Client::open_with_passphrase(context)?;
     let page = fresh_page(&client)?;
     let entries: Vec<&Value> = list_field(&page, "pending").collect();
     let chosen = find_each(context, &entries, &args.who)?;

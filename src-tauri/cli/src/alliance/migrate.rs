@@ -32,7 +32,11 @@ pub(crate) struct MigrateArgs {
 pub(crate) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8> {
     let from = std::path::absolute(&args.from).map_err(|error| UserError::file(&args.from, &error))?;
     let client = Client::open_unlocked(context)?;
-    let page = client.call(json!({ "call": "bring-look", "folder": from }))?;
+    let passphrase = match &args.from_passphrase_file {
+        Some(path) => Some(base::files::read_text(path)?.trim_end_matches(['\r', '\n']).to_owned()),
+        None => crate::passphrase::supplied(context)?.filter(|_| node::is_encrypted(&from)),
+    };
+    let page = client.call(json!({ "call": "bring-look", "folder": from, "passphrase": passphrase }))?;
     if args.list {
         if args.json {
             print_json(&page)?;
@@ -43,10 +47,7 @@ pub(crate) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8> {
     }
     let subjects = args.subject.iter().map(|text| matching_subjects(&page, text));
     let subjects = subjects.collect::<Result<Vec<_>, _>>()?.concat();
-    let mut request = json!({ "call": "bring", "folder": from, "subjects": subjects });
-    if let Some(path) = &args.from_passphrase_file {
-        request["passphrase"] = json!(base::files::read_text(path)?.trim_end_matches(['\r', '\n']));
-    }
+    let request = json!({ "call": "bring", "folder": from, "subjects": subjects, "passphrase": passphrase });
     let done = client.call(request)?;
     let refused = done["refused"].as_array().map_or(&[][..], Vec::as_slice);
     if args.json {

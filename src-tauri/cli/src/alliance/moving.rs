@@ -31,7 +31,7 @@ fn text(value: &Value) -> String {
 
 /// Exit 0, or 1 if something cannot be moved.
 pub(crate) fn run(context: &CliContext, args: &MoveArgs, file: &[u8], contact: Option<&str>, json: bool) -> Result<u8> {
-    let client = Client::open_unlocked(context)?;
+    let client = Client::open_with_passphrase(context)?;
     let invitation = encode_base64(file);
     let preview = client.call(json!({ "call": "move-preview", "invitation": invitation }))?;
     if !json {

@@ -5,7 +5,7 @@ use super::{governance, migrate, moving, sign_again, status, validator};
 use crate::admin::maintenance;
 use crate::client::Client;
 use crate::output::outln;
-use crate::{CliContext, client, print_json, read_file, write_file};
+use crate::{CliContext, passphrase, print_json, read_file, write_file};
 use app::{ErrorCode, Result, UserError};
 use base::convert::{decode_base64, encode_base64};
 use clap::{Args, Subcommand, ValueEnum};
@@ -14,6 +14,7 @@ use membership::alliance::connect::NodeOptions;
 use membership::alliance::local_state::{parse_validator_file, save_validator};
 use membership::alliance::setup;
 use membership::alliance::setup::JoinAs;
+use node::KeyLock;
 use node::{DataFolder, Invitation, ValidatorDescriptor};
 use serde_json::{Value, json};
 use std::net::{Ipv4Addr, TcpListener};
@@ -234,7 +235,7 @@ pub(crate) struct JoinArgs {
 
 /// The values of `--role`.
 #[derive(Clone, Copy, Debug, ValueEnum)]
-enum RoleArg {
+pub(crate) enum RoleArg {
     Manufacturer,
     Exporter,
     Buyer,
@@ -316,6 +317,7 @@ fn create_network(context: &CliContext, new: &NewNetworkArgs) -> Result<u8> {
 /// move them to several computers.
 fn create_local_validators(context: &CliContext, new: &NewNetworkArgs, count: u16, file: &Path) -> Result<Vec<Value>> {
     let role = Role::Warehouse;
+    let lock = KeyLock::Passphrase(passphrase::obtain_new(context)?);
     let mut folders = Vec::new();
     let mut descriptors: Vec<ValidatorDescriptor> = Vec::new();
     for (number, port) in (1..=count).zip(allocate_ports(new.port, count)?) {
@@ -325,20 +327,19 @@ fn create_local_validators(context: &CliContext, new: &NewNetworkArgs, count: u1
             return Err(UserError::new(ErrorCode::AlreadyFounded));
         }
         let name = format!("{} {number}", new.name);
-        let lock = client::new_key_lock(context, &path)?;
         descriptors.push(setup::create_validator(
             &folder,
             &lock,
             &name,
             &format!("127.0.0.1:{port}"),
         )?);
-        folders.push((folder, lock, setup::minimal_profile(&name, &new.country, role)));
+        folders.push((folder, setup::minimal_profile(&name, &new.country, role)));
     }
     let invitation = setup::create_network(&new.name, descriptors)?;
     let mut created = Vec::new();
-    for ((folder, lock, profile), descriptor) in folders.iter().zip(&invitation.seats) {
+    for ((folder, profile), descriptor) in folders.iter().zip(&invitation.seats) {
         let local_store = node::LocalStore::open(folder)?;
-        let party = setup::join(folder, &local_store, lock, &invitation, JoinAs::New(profile))?;
+        let party = setup::join(folder, &local_store, &lock, &invitation, JoinAs::New(profile))?;
         created.push(json!({
             "name": descriptor.name,
             "folder": folder.path(),
@@ -401,7 +402,7 @@ fn write_validator_file(context: &CliContext, args: &ValidatorFileArgs) -> Resul
         validator_file_from_ledger(context, args)?
     } else {
         let folder = DataFolder::open(data)?;
-        let lock = client::new_key_lock(context, folder.path())?;
+        let lock = passphrase::obtain_lock(context)?;
         setup::descriptor_json(&setup::create_validator(&folder, &lock, &args.name, &args.address)?)?
     };
     match &args.out {
@@ -431,7 +432,7 @@ fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8> {
     };
     let folder = DataFolder::open(context.folder()?)?;
     let local_store = node::LocalStore::open(&folder)?;
-    let lock = client::new_key_lock(context, folder.path())?;
+    let lock = passphrase::obtain_lock(context)?;
     let offer = Offer {
         contact: join.offer.contact.clone(),
         validator: join.offer.validator.clone(),
@@ -494,7 +495,7 @@ fn run_validator_if(context: &CliContext, run: bool) -> Result<u8> {
 
 fn found_network(context: &CliContext, args: &FoundArgs) -> Result<u8> {
     let client = Client::open(context)?;
-    let passphrase = client::new_passphrase(context, &context.folder()?)?;
+    let passphrase = passphrase::obtain_new(context)?;
     let profile = setup::minimal_profile(&args.name, &args.country, args.role.into());
     let session = client.call(
         json!({ "call": "found-network", "name": args.network, "profile": profile,

@@ -77,11 +77,12 @@ fn import(
 ) -> Result<Vec<SanctionsList>> {
     let contents = files.iter().map(|file| read_file(file)).collect::<Result<Vec<_>>>()?;
     let client = Client::open(context)?;
-    let session = client.request("session")?;
-    let is_closed = session["stage"] == "first-run" || crate::client::is_concealed(&session);
-    if is_closed && client.ensure_ready(context, true)? {
+    if client.found_if_empty(|| crate::passphrase::obtain_new(context))? {
         let folder = context.folder()?.display().to_string();
         context.eprint("terminal.founded", &[("folder", &folder)]);
+    }
+    if crate::client::is_concealed(&client.request("session")?) {
+        client.ensure_ready(context)?;
     }
     client.adopt_firm_zone()?;
     let mut lists: Vec<SanctionsList> = Vec::new();

@@ -238,10 +238,16 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
         None => None,
     };
     let client = Client::open(context)?;
-    if client.ensure_ready(context, true)? && is_permanent {
+    // A trial's folder is deleted at its end.
+    let passphrase = || match is_permanent {
+        true => crate::passphrase::obtain_new(context),
+        false => Ok(hex::encode(node::random::<16>()?)),
+    };
+    if client.found_if_empty(passphrase)? && is_permanent {
         let folder = context.folder()?.display().to_string();
         context.eprint("terminal.founded", &[("folder", &folder)]);
     }
+    client.ensure_ready(context)?;
     let name = import
         .file
         .file_name()
@@ -489,19 +495,19 @@ pub(crate) fn export(context: &CliContext, export: &ExportArgs) -> Result<u8> {
     }
     let (client, _copy) = crate::admin::maintenance::open_existing(context)?;
     if matches!(export.kind.as_deref(), Some("dcsa" | "efti" | "untp" | "untp-jose")) {
-        client.ensure_ready(context, false)?;
+        client.ensure_ready(context)?;
     }
     if let Some(audience) = &export.audience {
         // The names of partners are sealed.
         if audience != "full" {
-            client.ensure_ready(context, false)?;
+            client.ensure_ready(context)?;
         }
         call["for"] = json!(audience);
     }
     let exported = match client.call(call.clone()) {
         // The keys sign a statement for an audience, or the request for one, and open a list of serial numbers.
         Err(error) if error.code == ErrorCode::Locked || error.code == NodeError::NoAttestingKey.code() => {
-            client.ensure_ready(context, false)?;
+            client.ensure_ready(context)?;
             client.call(call)?
         }
         exported => exported?,

@@ -247,7 +247,9 @@ pub(super) fn erase(context: &CliContext, args: &EraseArgs) -> Result<u8> {
             } else {
                 "terminal.erase-confirm"
             };
-            context.print(code, &[("orders", &erased.to_string())]);
+            if !chosen.is_empty() {
+                context.print(code, &[("orders", &erased.to_string())]);
+            }
         },
     )
 }

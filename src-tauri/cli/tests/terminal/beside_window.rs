@@ -123,9 +123,13 @@ fn the_setting_survives_a_restart_but_no_command_unlocks_the_window() {
 fn a_locked_window_refuses_all_but_the_progress_of_a_started_import() {
     let folder = TempFolder::new("window");
     let window = window_with_firm(&folder);
-    window.call(json!({ "call": "protect" })).unwrap();
     allow(&window, true).unwrap();
-    for name in ["window-activity", "protect", "set-script-access", "install-update"] {
+    for name in [
+        "window-activity",
+        "set-idle-time",
+        "set-script-access",
+        "install-update",
+    ] {
         assert_eq!(call(&folder, &json!({ "call": name }))["code"], "window-only");
     }
     let events = || send(&published(&folder).unwrap(), "GET /epcis/events", "");
@@ -152,7 +156,6 @@ fn a_locked_window_refuses_all_but_the_progress_of_a_started_import() {
 fn a_public_call_has_its_own_path_behind_the_same_guards() {
     let folder = TempFolder::new("window");
     let window = window_with_firm(&folder);
-    window.call(json!({ "call": "protect" })).unwrap();
     allow(&window, true).unwrap();
     let address = published(&folder).unwrap();
     let assert_answer = |address: &(String, String), route: &str, status: &str, words: &str| {

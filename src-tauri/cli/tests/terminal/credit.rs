@@ -54,7 +54,7 @@ fn score_lists_its_reasons_in_stable_format() {
     let data = folder.path_of("data");
     let demo = sealroad(&["demo", "--out", &folder.path_of("out"), "--data", &data]);
     assert!(demo.status.success(), "{demo:?}");
-    let views = rusqlite::Connection::open(std::path::Path::new(&data).join("sample/views.db")).unwrap();
+    let views = node::open_connection(std::path::Path::new(&data).join("sample/views.db")).unwrap();
     let party: String = views
         .query_row("SELECT number FROM rows WHERE type = 'party' LIMIT 1", [], |row| {
             row.get(0)

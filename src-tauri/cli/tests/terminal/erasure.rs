@@ -14,9 +14,12 @@ fn erase_shows_first_and_destroys_only_when_confirmed() {
     let imported = run(&["import", &file, "--as", "shipments"]);
     assert!(imported.status.success(), "{imported:?}");
     let holds_name = || {
-        let files = std::fs::read_dir(&data).unwrap();
-        let mut contents = files.map(|entry| std::fs::read(entry.unwrap().path()).unwrap_or_default());
-        contents.any(|bytes| String::from_utf8_lossy(&bytes.to_ascii_lowercase()).contains("quandt"))
+        let count = |file: &str, sql: &str| -> u32 {
+            let database = super::open_database(std::path::Path::new(&data).join(file));
+            database.query_row(sql, [], |row| row.get(0)).unwrap()
+        };
+        let in_store = count("desk.db", "SELECT count(*) FROM desk WHERE value LIKE '%quandt%'");
+        in_store + count("views.db", "SELECT count(*) FROM rows WHERE name LIKE '%quandt%'") > 0
     };
     let shown = String::from_utf8(run(&["erase", "Ottilie Quandt"]).stdout).unwrap();
     assert!(

@@ -7,6 +7,7 @@ mod channels;
 mod conformity;
 mod credit;
 mod customs;
+mod encryption;
 mod epcis;
 mod erasure;
 mod exports;
@@ -35,11 +36,13 @@ use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 use test_support::TempFolder;
 
+const PASSPHRASE: &str = "correct horse";
+
 fn sealroad_command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_sealroad"));
     command
         .args(arguments)
-        .env_remove("SEALROAD_PASSPHRASE")
+        .env("SEALROAD_PASSPHRASE", PASSPHRASE)
         .env("LANG", "C")
         .env_remove("LC_ALL")
         .stdin(Stdio::null());
@@ -48,6 +51,13 @@ fn sealroad_command(arguments: &[&str]) -> Command {
 
 fn sealroad(arguments: &[&str]) -> Output {
     sealroad_command(arguments).output().unwrap()
+}
+
+/// Opens a database of a firm's folder.
+fn open_database(file: impl AsRef<Path>) -> rusqlite::Connection {
+    let lock = node::KeyLock::Passphrase(PASSPHRASE.to_owned());
+    let _unless_sample = node::Keystore::open_in(file.as_ref().parent().unwrap(), &lock);
+    node::open_connection(file).unwrap()
 }
 
 fn stdout_json(output: &Output) -> Value {
@@ -145,7 +155,7 @@ fn verify_prints_recall_first() {
     let file = folder.path_of("lot.json");
     let demo = sealroad(&["demo", "--out", &folder.path_of("out"), "--data", &data]);
     assert!(demo.status.success(), "{demo:?}");
-    let views = rusqlite::Connection::open(Path::new(&data).join("sample/views.db")).unwrap();
+    let views = node::open_connection(Path::new(&data).join("sample/views.db")).unwrap();
     let lot: String = views
         .query_row("SELECT subject FROM rows WHERE number = 'PC-1098'", [], |row| {
             row.get(0)
@@ -444,32 +454,6 @@ fn serve_rejects_bad_requests_before_reading_body() {
 }
 
 #[test]
-fn interrupted_ledger_creation_resumes() {
-    for leftover in ["0123456789abcdef0123456789abcdef", ""] {
-        let folder = TempFolder::new("main");
-        std::fs::create_dir_all(folder.0.join("data")).unwrap();
-        std::fs::write(folder.0.join("data/terminal-passphrase"), leftover).unwrap();
-        std::fs::write(folder.0.join("p.csv"), "number,name,unit\nP-1,Cup,pcs\n").unwrap();
-        let done = sealroad(&[
-            "import",
-            &folder.path_of("p.csv"),
-            "--as",
-            "products",
-            "--data",
-            &folder.path_of("data"),
-            "--json",
-        ]);
-        assert_eq!(
-            (done.status.code(), &stdout_json(&done)["accepted"]),
-            (Some(0), &Value::from(1)),
-            "{done:?}"
-        );
-        let stored = std::fs::read_to_string(folder.0.join("data/terminal-passphrase")).unwrap();
-        assert!(stored == leftover || leftover.is_empty(), "{leftover} became {stored}");
-    }
-}
-
-#[test]
 #[cfg_attr(not(unix), ignore = "needs Unix: /dev/zero")]
 fn rejects_endless_input_and_failed_write_keeps_old_file() {
     let folder = TempFolder::new("main");
@@ -556,6 +540,7 @@ fn serve_backs_up_the_days_work_when_it_ends() {
         .status()
         .unwrap();
     assert_eq!(server.child.wait().unwrap().code(), Some(0));
+    drop(open_database(Path::new(&data).join("desk.db")));
     let backups = std::fs::read_dir(&drive).unwrap().map(|entry| entry.unwrap().path());
     assert_eq!(node::fsck(&backups.max().unwrap()).unwrap().height, 3);
 }

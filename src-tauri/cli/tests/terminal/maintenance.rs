@@ -1,12 +1,10 @@
 //! Tests the CLI's messages and exit codes for backups, corrupt files and passphrases.
 
-use super::{Server, sealroad_command, stdout_json};
+use super::{PASSPHRASE, Server, sealroad_command, stdout_json};
 use serde_json::Value;
 use std::path::Path;
 use std::process::Output;
 use test_support::TempFolder;
-
-const PASSPHRASE: &str = "correct horse";
 
 fn run_with_passphrase(passphrase: &str, arguments: &[&str]) -> Output {
     sealroad_command(arguments)
@@ -207,7 +205,7 @@ fn backup_and_restore_say_what_is_not_in_the_backup() {
         let (code, text) = code_and_stderr(&run(arguments));
         assert!(code == Some(0) && text.contains(about), "{about}: {text}");
     };
-    assert_warns(&["backup", "--out", &whole, "--data", &data], "terminal-passphrase");
+    assert!(run(&["backup", "--out", &whole, "--data", &data]).status.success());
     flip_byte(&Path::new(&data).join("documents").join(&hash[..2]).join(&hash), 0);
     assert_warns(&["backup", "--out", &half, "--data", &data], &hash);
     delete(&Path::new(&half).join("desk.db"));
@@ -334,25 +332,20 @@ fn corrupt_views_are_rebuilt_silently() {
 }
 
 #[test]
-fn ledger_without_usable_keys_is_read_only() {
+fn ledger_without_usable_keys_says_what_is_wrong_with_them() {
     let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     let file = product_csv(&folder, "002");
     let import = ["import", &file, "--as", "products", "--data", &data, "--json"];
     assert_fails_with(&run_with_passphrase("wrong horse!", &import), &["passphrase is wrong"]);
-    assert_fails_with(&run(&import), &["locked", "SEALROAD_PASSPHRASE"]);
+    let without = sealroad_command(&import).env_remove("SEALROAD_PASSPHRASE").output();
+    assert_fails_with(&without.unwrap(), &["locked", "SEALROAD_PASSPHRASE"]);
     let keys = Path::new(&data).join("keys.sealed");
     let whole = std::fs::read(&keys).unwrap();
     std::fs::write(&keys, &whole[..whole.len() / 2]).unwrap();
     assert_fails_with(&run_with_passphrase(PASSPHRASE, &import), &["keys.sealed", "damaged"]);
     std::fs::remove_file(&keys).unwrap();
     assert_fails_with(&run_with_passphrase(PASSPHRASE, &import), &["no keys"]);
-    // Reading needs no keys.
-    let id = run(&["network", "id", "--data", &data]);
-    assert_eq!(String::from_utf8_lossy(&id.stdout).trim().len(), 64, "{id:?}");
-    let out = folder.path_of("anchor.json");
-    let anchor = run(&["export", "--anchor", "--out", &out, "--data", &data]);
-    assert_eq!(anchor.status.code(), Some(0), "{anchor:?}");
     assert_eq!(faulty_files(&data), ["keys.sealed"]);
     std::fs::write(&keys, &whole).unwrap();
     assert_eq!(run_with_passphrase(PASSPHRASE, &import).status.code(), Some(0));
@@ -376,7 +369,7 @@ fn flip_byte(file: &Path, at: usize) {
 }
 
 fn execute_sql(file: &Path, statement: &str) {
-    let database = rusqlite::Connection::open(file).unwrap();
+    let database = super::open_database(file);
     assert!(database.execute(statement, []).unwrap() > 0, "{statement}");
 }
 
@@ -462,7 +455,6 @@ fn fsck_names_each_damaged_or_missing_company_file() {
     let folder = TempFolder::new("maintenance");
     let data = folder.path_of("data");
     let file = product_csv(&folder, "001");
-    // The passphrase is stored in the data folder, so that `fsck` can open the keys.
     let imported = run(&["import", &file, "--as", "products", "--data", &data, "--json"]);
     assert_eq!(imported.status.code(), Some(0), "{imported:?}");
     assert_fsck_names_every_damage(&folder, &data, "");
@@ -489,7 +481,7 @@ fn tampered_views_are_rebuilt() {
     assert_eq!(faulty_files(&data), ["views.db"]);
     assert_eq!(import_product(&folder, &data, "002").status.code(), Some(0));
     assert_eq!(fsck(&data).0, Some(0));
-    let views = rusqlite::Connection::open(Path::new(&data).join("views.db")).unwrap();
+    let views = super::open_database(Path::new(&data).join("views.db"));
     let tampered: i64 = views
         .query_row("SELECT count(*) FROM rows WHERE name = 'TAMPERED'", [], |row| {
             row.get(0)
@@ -512,26 +504,6 @@ fn commands_create_nothing_without_a_ledger() {
         assert_fails_with(&run(&[arguments, &["--data", &data]].concat()), &["no ledger"]);
         assert!(!Path::new(&data).exists(), "{arguments:?}");
     }
-}
-
-#[test]
-fn generated_passphrase_location_is_printed_once() {
-    let folder = TempFolder::new("maintenance");
-    let data = folder.path_of("data");
-    let args = [
-        "network",
-        "seat",
-        "--name",
-        "Bern",
-        "--address",
-        "127.0.0.1:4747",
-        "--data",
-        &data,
-    ];
-    let (code, stderr) = code_and_stderr(&run(&args));
-    assert_eq!(code, Some(0), "{stderr}");
-    assert!(stderr.contains(&format!("{data}/terminal-passphrase")), "{stderr}");
-    assert_eq!(code_and_stderr(&run(&args)), (Some(0), String::new()));
 }
 
 #[test]
@@ -563,7 +535,7 @@ fn prints_invitation_network_id_before_joining() {
 fn invalid_evidence_is_not_written() {
     let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
-    let views = rusqlite::Connection::open(Path::new(&data).join("views.db")).unwrap();
+    let views = super::open_database(Path::new(&data).join("views.db"));
     let subject: String = views
         .query_row("SELECT subject FROM rows WHERE type = 'product'", [], |row| row.get(0))
         .unwrap();
@@ -629,6 +601,7 @@ fn run_in_mount_namespace(script: &str, data: &str, point: &str) -> Output {
             point,
         ])
         .arg(env!("CARGO_BIN_EXE_sealroad"))
+        .env("SEALROAD_PASSPHRASE", PASSPHRASE)
         .output()
         .unwrap()
 }
@@ -655,9 +628,30 @@ fn reads_from_read_only_folder() {
 fn full_disk_is_not_reported_as_damage() {
     let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
-    let script = "mount -t tmpfs -o size=4m sealroad \"$2\" && cp \"$1\"/* \"$2\" && (cat /dev/zero > \"$2/fill\" 2>/dev/null || true) && \"$3\" fsck --json --data \"$2\"";
+    let script = "mount -t tmpfs -o size=4m sealroad \"$2\" && cp -r \"$1\"/* \"$2\" && (cat /dev/zero > \"$2/fill\" 2>/dev/null || true) && \"$3\" fsck --json --data \"$2\"";
     let output = run_in_mount_namespace(script, &data, &folder.path_of("point"));
     assert_fails_with(&output, &["disk is full"]);
+}
+
+#[test]
+#[ignore = "needs mount namespaces"]
+fn full_and_read_only_drives_are_backed_up_and_nothing_is_left_behind() {
+    let full = r#"mount -t tmpfs -o size=8m sealroad "$2" && cp -r "$1"/* "$2" && (cat /dev/zero > "$2/fill" || true)"#;
+    let read_only = r#"mount --bind "$1" "$2" && mount -o remount,bind,ro "$2""#;
+    for mount in [full, read_only] {
+        let folder = TempFolder::new("maintenance");
+        let data = create_ledger(&folder);
+        let drive = TempFolder::new("drive");
+        let out = drive.path_of("backup");
+        let script = format!(r#"{mount} && TMPDIR="$2" "$3" backup --out '{out}' --data "$2""#);
+        let output = run_in_mount_namespace(&script, &data, &folder.path_of("point"));
+        assert!(output.status.success(), "{output:?}");
+        assert_eq!(std::fs::read_dir(drive.path()).unwrap().count(), 1);
+        let restored = folder.path_of("restored");
+        let output = run(&["restore", &out, "--only-whole", "--nothing-later", "--data", &restored]);
+        assert!(output.status.success(), "{output:?}");
+        assert_eq!(fsck(&restored).1["root"], fsck(&data).1["root"]);
+    }
 }
 
 #[test]

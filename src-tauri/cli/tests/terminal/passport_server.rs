@@ -130,7 +130,7 @@ fn passports_stay_current_whoever_has_the_folder_open() {
     let fsck = sealroad(&["fsck", "--data", &data]);
     assert!(fsck.status.success(), "{fsck:?}");
     page(&public);
-    let office = Server::start(&data);
+    let office = Server::spawn(sealroad_command(&["serve", "--data", &data]).env_remove("SEALROAD_PASSPHRASE"));
     assert_eq!(status(&public, &format!("GET {LABEL}"), ""), "503");
     call(&office, &json!({ "call": "unlock", "passphrase": "correct horse" }));
     let recall = json!({ "about": [lot], "hazard": "serious", "reason": { "en": "Cable overheats" },

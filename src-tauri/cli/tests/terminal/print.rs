@@ -26,7 +26,7 @@ fn import_order(folder: &TempFolder, data: &str) -> String {
         "Order,Customer,SKU,Qty,Price,Incoterm,Delivery date\nSO-7,Weber,007,3,2.5,EXW,2090-06-30\n",
         &["orders", "--set", "currency=EUR"],
     );
-    let views = rusqlite::Connection::open(Path::new(data).join("views.db")).unwrap();
+    let views = super::open_database(Path::new(data).join("views.db"));
     let query = "SELECT subject FROM rows WHERE subject LIKE 'order:%'";
     views.query_row(query, [], |row| row.get(0)).unwrap()
 }

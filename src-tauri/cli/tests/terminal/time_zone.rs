@@ -20,7 +20,7 @@ fn assert_days(server: &Server, zone: &str, departure: &str) {
 
 /// The read model is rebuilt whenever this changes.
 fn model_context(data: &str) -> String {
-    let views = rusqlite::Connection::open(Path::new(data).join("views.db")).unwrap();
+    let views = super::open_database(Path::new(data).join("views.db"));
     views
         .query_row("SELECT context FROM model_progress", [], |row| row.get(0))
         .unwrap()
@@ -28,7 +28,7 @@ fn model_context(data: &str) -> String {
 
 /// Leaves the folder as a release does.
 fn forget_zone(data: &str) {
-    let store = rusqlite::Connection::open(Path::new(data).join("desk.db")).unwrap();
+    let store = super::open_database(Path::new(data).join("desk.db"));
     store
         .execute("DELETE FROM desk WHERE 'time-zone' IN (space, key)", [])
         .unwrap();
@@ -54,7 +54,7 @@ fn days_follow_the_firms_zone_and_not_the_computers() {
     let profile = json!({ "name": { "en": "Lanxi" }, "country": "CN", "identifiers": [], "roles": ["exporter"] });
     call(
         &at_home,
-        json!({ "call": "set-up", "profile": profile, "passphrase": "a long journey" }),
+        json!({ "call": "set-up", "profile": profile, "passphrase": super::PASSPHRASE }),
     );
     let sheet = folder.path_of("shipments.csv");
     let text = "Shipment number,Shipper,Consignee,From,To,Mode,ETD\n\

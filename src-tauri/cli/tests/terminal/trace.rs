@@ -44,8 +44,15 @@ fn a_lot_is_traced_and_its_recall_listed_by_number_and_signed_only_with_the_pass
         &list,
         "--json",
     ];
-    assert!(!run(&recall).status.success());
     let mut command = sealroad_command(&[&recall[..], &["--data", &data]].concat());
+    assert!(
+        !command
+            .env_remove("SEALROAD_PASSPHRASE")
+            .output()
+            .unwrap()
+            .status
+            .success()
+    );
     let page = stdout_json(&command.env("SEALROAD_PASSPHRASE", "correct horse").output().unwrap());
     assert_eq!(page["summary"]["terms"]["reason"], json!({ "en": "It melts" }));
     assert!(std::fs::read(&list).unwrap().starts_with(b"PK"));

@@ -20,6 +20,7 @@ fn void_shows_what_follows_and_counts_once() {
             data: Some(data.clone().into()),
         })
         .unwrap();
+        app.unlock_for_reading(super::PASSPHRASE).unwrap();
         let session = app.call(json!({ "call": "session" })).unwrap();
         let invoice = format!("invoice:{}:R-7", session["party"].as_str().unwrap());
         app.call(json!({ "call": "open", "subject": invoice })).unwrap()["timeline"].take()

@@ -16,6 +16,8 @@ use zeroize::Zeroizing;
 pub enum BackupSecret {
     /// The passphrase of the keys.
     Passphrase(String),
+    /// This computer's keychain, for keys that an earlier release has sealed by it.
+    Keychain,
     /// The seed of a recovery kit.
     Kit(Zeroizing<[u8; 32]>),
 }
@@ -49,18 +51,20 @@ pub fn unlock_backup(backup: &Path, secret: &BackupSecret) -> Option<(StorageKey
     places.find_map(|place| {
         let (_, kits) = readers(&place).filter(|(other, _)| *other == public)?;
         let is_wanted = |key: &StorageKey| key.public == public;
-        match secret {
+        let lock = match secret {
             BackupSecret::Kit(seed) => {
                 let mut keys = kits.iter().filter_map(|sealed| StorageKey::open_with_kit(sealed, seed));
-                Some((keys.find(is_wanted)?, None))
+                return Some((keys.find(is_wanted)?, None));
             }
-            BackupSecret::Passphrase(text) => [KEYSTORE_FILE, STORAGE_KEYS_FILE].iter().find_map(|name| {
-                let file = place.join(name);
-                // Each attempt is slow on purpose, and most backups have the same key file.
-                tried.insert(hash_file(&file).ok()?).then_some(())?;
-                let keys = Keystore::open_file(file.clone(), &KeyLock::Passphrase(text.clone())).ok()?;
-                Some((keys.storage_key().filter(is_wanted)?, Some(file)))
-            }),
-        }
+            BackupSecret::Passphrase(text) => KeyLock::Passphrase(text.clone()),
+            BackupSecret::Keychain => KeyLock::Keychain,
+        };
+        [KEYSTORE_FILE, STORAGE_KEYS_FILE].iter().find_map(|name| {
+            let file = place.join(name);
+            // Each attempt is slow on purpose, and most backups have the same key file.
+            tried.insert(hash_file(&file).ok()?).then_some(())?;
+            let keys = Keystore::open_file(file.clone(), &lock).ok()?;
+            Some((keys.storage_key().filter(is_wanted)?, Some(file)))
+        })
     })
 }

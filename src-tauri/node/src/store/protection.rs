@@ -3,7 +3,7 @@
 use super::local_store::LocalStore;
 use crate::cipher;
 use crate::error::Result;
-use crate::folder_encryption::encrypt_folder;
+use crate::folder_encryption::{encrypt_folder, note_in_copies};
 use crate::key_note::KeyNote;
 use crate::storage_key::StorageKey;
 use ledger::{Hash, PublicKey, SecretKey};
@@ -24,6 +24,7 @@ pub(super) struct Protection {
     folder: PathBuf,
     public: Option<Hash>,
     key: Option<StorageKey>,
+    is_all_encrypted: bool,
 }
 
 impl LocalStore {
@@ -34,6 +35,7 @@ impl LocalStore {
             folder: folder.to_path_buf(),
             public,
             key: None,
+            is_all_encrypted: false,
         };
     }
 
@@ -77,7 +79,15 @@ impl LocalStore {
     /// If a file cannot be encrypted now. It stays readable.
     pub fn encrypt(&self, progress: &dyn Fn(u64, u64)) -> Result<()> {
         self.write_key_note()?;
-        self.encrypt_as_noted(progress)
+        self.encrypt_as_noted(progress)?;
+        self.protection().is_all_encrypted = true;
+        Ok(())
+    }
+
+    /// Whether [encrypting](Self::encrypt) has succeeded since the store was opened.
+    #[must_use]
+    pub fn is_all_encrypted(&self) -> bool {
+        self.protection().is_all_encrypted
     }
 
     pub(crate) fn encrypt_as_noted(&self, progress: &dyn Fn(u64, u64)) -> Result<()> {
@@ -105,7 +115,8 @@ impl LocalStore {
             kits: self.kit_slots()?,
             settings: self.get(WINDOW_SETTINGS.0, WINDOW_SETTINGS.1).unwrap_or_default(),
         };
-        note.write(&self.folder())
+        note.write(&self.folder())?;
+        note_in_copies(&self.folder(), &note)
     }
 
     /// Repeats the kits' slots and the window's settings outside an encrypted store. Call it when one has changed.

@@ -14,6 +14,9 @@ const RESTORED_AT_KEY: (&str, &str) = ("desk", "restored");
 /// Likewise of the [`OpenRestore`].
 const OPEN_RESTORE_KEY: (&str, &str) = ("desk", "open-restore");
 
+/// Namespace of how far this device is with each validator's mailbox.
+pub const MAIL_PROGRESS_SPACE: &str = "mail-progress";
+
 /// Key that marks a vote key as generated in this folder and not yet used.
 pub const FRESH_VOTE_MARKER: &str = "fresh-vote";
 
@@ -61,6 +64,15 @@ impl LocalStore {
             RESTORED_AT_KEY.1,
             &serde_json::json!(SystemClock.now()),
         )
+    }
+
+    /// Has mailboxes and contacts send again what they have sent before, after rows of this store were lost.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn ask_peers_again(&self) -> Result<()> {
+        self.clear(MAIL_PROGRESS_SPACE)?;
+        self.note_ledger_lost()
     }
 
     /// When the store was last restored from a backup or lost its ledger, if ever.

@@ -146,6 +146,22 @@ pub struct Profile {
     pub contacts: Option<Vec<ContactPerson>>,
 }
 
+/// The name of a firm that a command has founded without being told one.
+#[must_use]
+pub fn placeholder_name() -> LocalText {
+    LocalText {
+        en: Some("My firm".to_owned()),
+        zh: Some("我的公司".to_owned()),
+        de: Some("Meine Firma".to_owned()),
+    }
+}
+
+/// The country of a registered firm, unless it is a placeholder: the rules demand one, but nobody has stated it.
+#[must_use]
+pub fn stated_country(name: &LocalText, country: &str) -> Option<String> {
+    (*name != placeholder_name()).then(|| country.to_owned())
+}
+
 impl Profile {
     /// Whether its name is sealed.
     #[must_use]

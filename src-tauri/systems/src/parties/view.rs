@@ -63,6 +63,7 @@ pub fn party_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord
         party,
         profile: Profile {
             name: name_or_neutral(&profile.name, subject),
+            country: super::records::stated_country(&profile.name, &profile.country).unwrap_or_default(),
             ..profile.clone()
         },
         mandates,

@@ -357,7 +357,7 @@ mod tests {
             read[0]["merchant"]["score"]["parts"],
             read[1]["merchant"]["score"]["parts"]
         );
-        let views = rusqlite::Connection::open(folder.0.join("views.db")).unwrap();
+        let views = node::open_connection(folder.0.join("views.db")).unwrap();
         let snapshots = views.query_row("SELECT count(*) FROM folded", [], |row| row.get::<_, u32>(0));
         assert_eq!(snapshots, Ok(3), "two files, and the buyer's partners");
         assert_eq!(scored(&[earlier, earlier + 1]), read);

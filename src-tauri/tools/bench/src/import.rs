@@ -48,6 +48,7 @@ fn import_apart(folder: &Path, file: Vec<u8>) -> Result<Value, UserError> {
     let mut report = in_own_process(&["import"], folder)?;
     let files = files_in(&folder.join("data"))?;
     report["disk_mb"] = json!(megabytes(&files));
+    node::Keystore::open_in(&folder.join("data"), &node::KeyLock::Passphrase(PASSPHRASE.to_owned()))?;
     for file in files
         .iter()
         .filter(|file| file.extension().is_some_and(|end| end == "db"))

@@ -6,7 +6,8 @@ use super::BenchArgs;
 use super::measure::round_to_thousandths;
 use super::network::bench_error;
 use super::solo::scratch_path;
-use app::{App, Options, UserError};
+use crate::app_calls::{PASSPHRASE, open};
+use app::UserError;
 use fill::{Form, Outcome};
 use recall::impact::types::RecallImpact;
 use serde_json::{Value, json};
@@ -30,12 +31,6 @@ fn run_sized(tiers: u32, units: usize) -> Result<Value, UserError> {
         report[name] = outcome?;
     }
     Ok(report)
-}
-
-fn open(path: &Path) -> Result<App, UserError> {
-    App::open(Options {
-        data: Some(path.to_path_buf()),
-    })
 }
 
 /// An impact in the form in which it was planted.
@@ -68,6 +63,7 @@ fn measure(path: &Path, form: Form, tiers: u32, units: usize) -> Result<Value, U
     let (dye, planted) = fill::fill(&open(path)?, form, tiers, units)?;
     let fill_s = start.elapsed().as_secs();
     let app = open(path)?;
+    app.unlock_for_reading(PASSPHRASE)?;
     app.workspace()?.node.wait_for_views();
     let timed = |request: Value| -> Result<(Value, f64), UserError> {
         let start = Instant::now();

@@ -1954,7 +1954,7 @@ limit: number, }
  */
 profile: Profile, 
 /**
- * Encrypts the keystore where the system has no keychain; at least 8 characters. None: use the keychain.
+ * Encrypts the keys, the data and its backups; at least 8 characters.
  */
 passphrase: string | null, 
 /**
@@ -2042,7 +2042,7 @@ full?: boolean, }
 party: string, }
 | { "call": "unlock", 
 /**
- * The passphrase.
+ * The passphrase. If `key_store` is `open-file`, it replaces the one in that file.
  */
 passphrase: string, }
 | { "call": "unlock-with-kit", 
@@ -2050,11 +2050,11 @@ passphrase: string, }
  * The 24 words, or the text of the QR code.
  */
 words: string, }
-| { "call": "protect", 
+| { "call": "set-idle-time", 
 /**
- * Minutes without input after which a window locks, at most 480; 0: never. None: as before, at first 15.
+ * At most 480; 0: never. At first it is 15.
  */
-idle_minutes?: number, }
+minutes: number, }
 | { "call": "lock", }
 | { "call": "window-activity", 
 /**
@@ -2312,7 +2312,11 @@ language: string, }
 /**
  * Absolute path of the source ledger's folder, which must not be open elsewhere.
  */
-folder: string, }
+folder: string, 
+/**
+ * The source ledger's passphrase.
+ */
+passphrase?: string, }
 | { "call": "bring", 
 /**
  * As in `bring-look`.
@@ -2323,7 +2327,7 @@ folder: string,
  */
 subjects: Array<string>, 
 /**
- * The source ledger's passphrase, which opens its lists of serial numbers.
+ * The source ledger's passphrase.
  */
 passphrase?: string, }
 | { "call": "move-preview", 
@@ -2478,7 +2482,7 @@ passphrase: string, }
 | { "call": "keep-main-computer", }
 | { "call": "set-daily-backup", 
 /**
- * An absolute path; null stops them.
+ * An absolute path; null for the data folder.
  */
 folder: string | null, 
 /**
@@ -8771,7 +8775,7 @@ export type CustomsRulesPart = "pack" | "rates";
 
 export type DailyBackup = { 
 /**
- * The folder that they go to; null if they are off.
+ * The folder that they go to; null for `backups` in the data folder.
  */
 folder: string | null, 
 /**
@@ -8783,13 +8787,9 @@ written: string | null,
  */
 failed: UserError | null, 
 /**
- * What the last backup, check or restore found damaged or missing, also while daily backups are off.
+ * What the last backup, check or restore found damaged or missing.
  */
 losses: Losses, 
-/**
- * The file with the passphrase of the keys, which is in no backup.
- */
-passphrase_file: string | null, 
 /**
  * Whether the newest is on the same drive as the data; absent if that is not known.
  */
@@ -22101,7 +22101,7 @@ export type Replies = {
 "step-into": Session,
 "unlock": Session,
 "unlock-with-kit": Session,
-"protect": Session,
+"set-idle-time": Session,
 "lock": Session,
 "window-activity": boolean,
 "settings": Settings,
@@ -22706,6 +22706,10 @@ locked: boolean,
  */
 protection?: Protection, 
 /**
+ * Present while an earlier release's data, or a part of it, is not encrypted. Each unlocking tries it.
+ */
+unencrypted?: boolean, 
+/**
  * We are in the sample company.
  */
 sample: boolean, 
@@ -22798,7 +22802,7 @@ drafts: number,
  */
 simulated_clock: boolean, 
 /**
- * Where keys are stored: `keychain`, `file`, `none`.
+ * Where keys are stored: `keychain`, `file`, `none`; `open-file` while their passphrase lies beside them.
  */
 key_store: string, 
 /**
@@ -24356,6 +24360,10 @@ locked: boolean,
  */
 protection?: Protection, 
 /**
+ * Present while an earlier release's data, or a part of it, is not encrypted. Each unlocking tries it.
+ */
+unencrypted?: boolean, 
+/**
  * We are in the sample company.
  */
 sample: boolean, 
@@ -24448,7 +24456,7 @@ drafts: number,
  */
 simulated_clock: boolean, 
 /**
- * Where keys are stored: `keychain`, `file`, `none`.
+ * Where keys are stored: `keychain`, `file`, `none`; `open-file` while their passphrase lies beside them.
  */
 key_store: string, 
 /**
@@ -27937,10 +27945,6 @@ export type WrittenBackup = {
  * What it lacks.
  */
 losses: Losses, 
-/**
- * The file with the passphrase of its keys, which is in no backup.
- */
-passphrase_file: string | null, 
 /**
  * What could not be opened after restoring it, and what would open that.
  */

@@ -20,7 +20,9 @@ import { ErrorBanner } from "../errors/CallStatus";
 import { useLocale } from "../format/format";
 
 /** Whether the backups would be lost together with this computer. */
-export const staysOnComputer = (backup: DailyBackup) => backup.on_same_drive === true && !backup.synchronised;
+const staysOnComputer = (backup: DailyBackup) => backup.on_same_drive === true && !backup.synchronised;
+
+export const hasSecondPlace = (backup: DailyBackup) => backup.folder !== null && !staysOnComputer(backup);
 
 function SameDriveWarning({ folder }: { folder: string | null }) {
   const { t } = useLocale();
@@ -46,7 +48,7 @@ export function BackupPlaceRequest() {
   const { t } = useLocale();
   const { data } = useCall({ call: "daily-backup" });
   const [wasNeeded, setWasNeeded] = useState(false);
-  if (!wasNeeded && data && (!data.folder || data.failed || staysOnComputer(data))) setWasNeeded(true);
+  if (!wasNeeded && data && (data.failed || !hasSecondPlace(data))) setWasNeeded(true);
   return wasNeeded ? <DailyBackupSection title={t("backups.ask")} hint={t("backups.ask-why")} /> : null;
 }
 
@@ -84,15 +86,12 @@ export function DailyBackupSection({ title, hint }: { title?: string; hint?: str
       </SubmitForm>
       <Space h="sm" />
       <ErrorBanner error={mutation.error} />
-      {staysOnComputer(data) && <SameDriveWarning folder={data.folder} />}
+      {data.folder && staysOnComputer(data) && <SameDriveWarning folder={data.folder} />}
       {data.folder && !data.on_same_drive && <Hint>{t("backups.built-in")}</Hint>}
       {data.failed && (
         <Banner tone="refused" title={t("backups.failed")}>
           {errorMessage(t, data.failed)}
         </Banner>
-      )}
-      {data.passphrase_file && (
-        <Banner tone="late" title={t("backups.passphrase-file", { path: data.passphrase_file })} />
       )}
       {data.written && (
         <p role="status" data-testid="backup-written">

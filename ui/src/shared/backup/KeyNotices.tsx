@@ -72,11 +72,18 @@ function DueBackup({ isDue }: { isDue: boolean }) {
 
 /** For Home. */
 export function KeyNotices() {
-  const { sample } = useSession();
+  const { t } = useLocale();
+  const { sample, locked, unencrypted, key_store } = useSession();
   const { data } = useCall({ call: "daily-backup" }, { enabled: !sample });
   if (sample || !data) return null;
   return (
     <>
+      {unencrypted && !locked && (
+        <Banner tone="refused" title={t("protection.unencrypted")} id="unencrypted">
+          {t("protection.unencrypted-why")}
+        </Banner>
+      )}
+      {key_store === "keychain" && <Banner tone="late" title={t("errors.protection.keychain")} id="keychain" />}
       {data.closed_files !== undefined && <ClosedFiles total={data.closed_files} />}
       <DueBackup isDue={data.is_due === true} />
     </>

@@ -46,7 +46,7 @@ it("repairs a damaged ledger and shows progress and result", async () => {
 it("names a damaged attachment on Home, and gives it up only after a confirmation", async () => {
   const losses = { count: 1, first: [{ kind: "document" as const, name: "report.pdf" }] };
   const transport = renderPage(READY_SESSION, "#/", {
-    "daily-backup": () => ({ folder: "/usb", written: null, failed: null, losses, passphrase_file: null }),
+    "daily-backup": () => ({ folder: "/usb", written: null, failed: null, losses }),
     repair: () => ({ ...REPAIR_RESULT, clean: false, losses }),
   });
   expect(await screen.findByTestId("losses")).toHaveTextContent("report.pdf");

@@ -7,8 +7,8 @@ import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
-import { useCallMutation } from "../../api/hooks";
-import { EmptyState, Link, Note, SubmitForm } from "../../components/Blocks";
+import { useCall, useCallMutation } from "../../api/hooks";
+import { EmptyState, Link, Note, Paragraph, SubmitForm } from "../../components/Blocks";
 import { focusPage } from "../../components/focus";
 import { heldKit } from "../backup/takeover";
 import { Dialog } from "../inputs/controls";
@@ -36,14 +36,19 @@ export function UnlockForm(props: { takesFocus?: boolean; onDone?(): void }) {
     client.invalidateQueries();
     props.onDone?.();
   });
+  // The passphrase that is typed replaces a stored one, so a slip must not go unnoticed.
+  const choosesNew = useCall({ call: "session" }).data?.key_store === "open-file";
+  const [repeated, setRepeated] = useInputState("");
+  const differs = choosesNew && repeated !== passphrase;
   const submit = () => {
-    if (passphrase) mutation.mutate({ call: "unlock", passphrase });
+    if (passphrase && !differs) mutation.mutate({ call: "unlock", passphrase });
   };
   return (
     <SubmitForm onSubmit={submit}>
+      {choosesNew && <Paragraph>{t("protection.choose-why")}</Paragraph>}
       <PasswordInput
         visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
-        label={t("first.passphrase")}
+        label={t(choosesNew ? "protection.passphrase.new" : "first.passphrase")}
         value={passphrase}
         onChange={setPassphrase}
         error={mutation.isError ? errorMessage(t, mutation.error) : null}
@@ -52,7 +57,18 @@ export function UnlockForm(props: { takesFocus?: boolean; onDone?(): void }) {
         data-testid="field-passphrase"
         autoComplete="current-password"
       />
-      <Button type="submit" mt={16} loading={mutation.isPending} data-testid="unlock">
+      {choosesNew && (
+        <PasswordInput
+          mt={8}
+          visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
+          label={t("protection.passphrase.repeat")}
+          value={repeated}
+          onChange={setRepeated}
+          error={repeated && differs && t("protection.passphrase.differs")}
+          data-testid="passphrase-repeat"
+        />
+      )}
+      <Button type="submit" mt={16} disabled={differs} loading={mutation.isPending} data-testid="unlock">
         {t("locked.unlock")}
       </Button>
       <EncryptionProgress pending={mutation.isPending} />
@@ -65,12 +81,16 @@ export function LockedBanner() {
   const { t } = useTranslation();
   const session = useSession();
   // A member of a network receives nothing while it is locked, so it is asked at once, unless it uses the kit.
-  const [open, setOpen] = useState(session.shared && session.locked && !heldKit());
+  // So is a company whose data only the unlocking encrypts.
+  const [open, setOpen] = useState((session.shared || session.unencrypted === true) && session.locked && !heldKit());
   if (!session.locked) return null;
   return (
     <div className="sr-locked" role="status" data-testid="locked">
       <IconLock size={16} aria-hidden="true" />
-      <span>{t(session.shared ? "locked.line-network" : "locked.line")}</span>
+      <span>
+        {t(session.shared ? "locked.line-network" : "locked.line")}{" "}
+        {session.unencrypted && t("locked.line-unencrypted")}
+      </span>
       <Button size="compact-sm" onClick={() => setOpen(true)} data-testid="unlock-open">
         {t("locked.open")}
       </Button>

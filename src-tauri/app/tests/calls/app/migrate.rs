@@ -124,7 +124,7 @@ fn solo_goods_migrate_once_with_their_evidence() {
     let new = TestFolder::new();
     let anchor = fill_solo_ledger(&old);
     let app = found_alliance(&new);
-    let preview = json!({ "call": "bring-look", "folder": old.0 });
+    let preview = json!({ "call": "bring-look", "folder": old.0, "passphrase": "correct horse" });
     let page = call_ok(&app, preview.clone());
     let expected = [
         ("L-1", "ready"),
@@ -138,7 +138,10 @@ fn solo_goods_migrate_once_with_their_evidence() {
     assert_eq!(line_states(&page), expected);
     assert_eq!(page["lines"][1]["along"], json!(["P-1", "P-2", "L-1"]));
     let migrate = |subjects: &Value| {
-        let done = call_ok(&app, json!({ "call": "bring", "folder": old.0, "subjects": subjects }));
+        let done = call_ok(
+            &app,
+            json!({ "call": "bring", "folder": old.0, "passphrase": "correct horse", "subjects": subjects }),
+        );
         assert_eq!(done["refused"], json!([]));
         wait_for_empty_outbox(&app);
         done["records"].clone()
@@ -216,7 +219,10 @@ fn lots_are_migrated_as_they_were_corrected_and_counted() {
     }
     drop(app);
     let app = found_alliance(&new);
-    let done = call_ok(&app, json!({ "call": "bring", "folder": old.0, "subjects": [] }));
+    let done = call_ok(
+        &app,
+        json!({ "call": "bring", "folder": old.0, "passphrase": "correct horse", "subjects": [] }),
+    );
     assert_eq!(done["refused"], json!([]));
     let state = |number: &str| {
         let lot = own_subject(&app, "lot", number).parse().unwrap();

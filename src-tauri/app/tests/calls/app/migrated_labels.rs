@@ -80,7 +80,7 @@ fn trading_firm() -> (Machine, Label) {
 }
 
 fn bring(old: &Machine) -> Value {
-    json!({ "call": "bring", "folder": old.folder.0, "subjects": [] })
+    json!({ "call": "bring", "folder": old.folder.0, "passphrase": PASSPHRASE, "subjects": [] })
 }
 
 fn migrate(old: &mut Machine) -> Machine {
@@ -200,7 +200,7 @@ fn serial_numbers_of_the_old_ledger_are_known_and_not_issued_again() {
 }
 
 #[test]
-fn random_serial_numbers_are_undecided_until_the_old_passphrase_is_given() {
+fn random_serial_numbers_come_along_with_the_old_passphrase() {
     let mut old = solo_firm(None);
     let site = TestFolder::new();
     let label = label_lot(&old, "A", json!({ "random": 5 }));
@@ -209,18 +209,13 @@ fn random_serial_numbers_are_undecided_until_the_old_passphrase_is_given() {
     let firm = migrate(&mut old);
     let is_made =
         |serial: &str| firm.call(json!({ "call": "serial-check", "subject": "A", "serial": serial }))["made"].take();
-    assert_eq!((is_made(&label.serial), is_made("X1")), (Value::Null, json!(true)));
+    assert_eq!((is_made(&label.serial), is_made("X1")), (json!(true), json!(true)));
     publish(&firm, &site);
-    let mut again = bring(&old);
-    assert_eq!(firm.call(again.clone())["page"]["lines"][0]["labels"], "locked");
-    again["passphrase"] = json!("wrong horse");
-    assert_eq!(firm.app().call(again.clone()).unwrap_err()["field"], "passphrase");
-    again["passphrase"] = json!(PASSPHRASE);
-    let done = firm.call(again);
-    assert_eq!(
-        (&done["refused"], &done["page"]["lines"][0]["labels"]),
-        (&json!([]), &Value::Null)
-    );
+    for wrong in [Value::Null, json!("wrong horse")] {
+        let mut again = bring(&old);
+        again["passphrase"] = wrong;
+        assert_eq!(firm.app().call(again).unwrap_err()["field"], "passphrase");
+    }
     assert_genuine(&firm, &label);
     assert_eq!(is_made("X2"), false);
     assert_eq!(firm.call(bring(&old))["records"], 0);
@@ -378,7 +373,7 @@ fn damaged_profile_of_a_maker_is_not_signed_again() {
     }
     drop(workspace);
     old.stop();
-    let error = SourceLedger::open(old.folder.0.to_str().unwrap(), None).err();
+    let error = SourceLedger::open(old.folder.0.to_str().unwrap(), Some(PASSPHRASE.to_owned())).err();
     assert!(error.unwrap().code.contains("damaged"));
 }
 

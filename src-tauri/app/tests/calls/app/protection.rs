@@ -1,6 +1,5 @@
-//! Tests the lock, the encrypted databases and the backups of a protected folder.
+//! Tests the lock, the encrypted databases and the backups of a firm's folder.
 
-use crate::import::files::documents::{assert_accepted, run};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product_payload, recovery_phrase, sign};
 use app::App;
 use serde_json::{Value, json};
@@ -38,16 +37,15 @@ fn assert_locked(app: &App) {
         "backup",
         "set-daily-backup",
         "sanctions-remove",
-        "protect",
+        "set-idle-time",
     ] {
         assert_eq!(call_error_code(app, json!({ "call": name })), "window-locked");
     }
     assert!(ask(app, "session")["party_view"].is_null());
 }
 
-fn protected_firm(folder: &TestFolder) -> App {
+fn firm_with_letterhead(folder: &TestFolder) -> App {
     let app = app_with_firm(folder);
-    ask(&app, "protect");
     save_letterhead(&app);
     app
 }
@@ -80,7 +78,7 @@ fn holds(path: &Path, text: &str) -> bool {
 #[test]
 fn lock_refuses_calls_on_demand_and_after_a_start() {
     let folder = TestFolder::new();
-    let app = protected_firm(&folder);
+    let app = firm_with_letterhead(&folder);
     let review = call_ok(&app, json!({ "call": "review", "payloads": [product_payload("P-1")] }));
     ask(&app, "lock");
     for wrong in [
@@ -99,114 +97,11 @@ fn lock_refuses_calls_on_demand_and_after_a_start() {
     );
 
     drop(app);
-    let app = folder.open();
+    let app = folder.start();
     assert_locked(&app);
     assert!(app.served_workspace().is_err());
     unlock(&app, PASSPHRASE);
     assert_readable(&app);
-}
-
-#[test]
-fn protecting_an_existing_folder_leaves_no_secret_in_its_files() {
-    let folder = TestFolder::new();
-    let app = app_with_firm(&folder);
-    // Large enough to be stored in pieces, as a stamp is.
-    let large = json!({ "signatory": SIGNATORY, "stamp": "STAMP".repeat(20_000) });
-    let large: trade::papers::types::LetterheadSettings = serde_json::from_value(large).unwrap();
-    let open = app.workspace().unwrap();
-    let change = workspace::records::details::change(&open, &ledger::Subject::party(&open.party()), &large);
-    workspace::signing::review::sign_changes(&open, vec![change.unwrap()]).unwrap();
-    drop((open, app));
-    let pieces = ["STAMPSTAMP", SIGNATORY];
-    assert!(pieces.iter().all(|text| holds(&folder.0, text)));
-    let app = folder.open();
-    assert_readable(&app);
-    assert_eq!(call_error_code(&app, json!({ "call": "protect" })), "locked");
-    unlock(&app, PASSPHRASE);
-    ask(&app, "protect");
-    assert_readable(&app);
-    save_letterhead(&app);
-    assert_eq!(ask(&app, "fsck")["clean"], true);
-    drop(app);
-    assert!(!pieces.iter().any(|text| holds(&folder.0, text)));
-}
-
-const MARKS: [&str; 5] = ["Quastenflosser", "Zebrafinkenweg", "Xylophonbau", "987654", SIGNATORY];
-
-/// Enters marked texts and an amount by a call and by imports, and has them indexed and backed up.
-fn enter_marks(app: &App, number: u32) {
-    save_letterhead(app);
-    for (kind, file) in [
-        (
-            "products",
-            format!("SKU,Name,Unit\nP{number},Quastenflosser {number},pcs\n"),
-        ),
-        (
-            "partners",
-            format!("Name,Country,Address\nXylophonbau {number},DE,Zebrafinkenweg 7\n"),
-        ),
-        (
-            "orders",
-            format!(
-                "Order No,Customer,SKU,Qty,Price,Currency,Incoterm\nO{number},Xylophonbau {number},P{number},1,987654,EUR,EXW\n"
-            ),
-        ),
-    ] {
-        assert_accepted(&run(app, kind, &file, json!({})), 1);
-    }
-    call_ok(app, json!({ "call": "search", "text": "Xylophonbau", "limit": 5 }));
-    back_up(app);
-}
-
-fn marks_in(folder: &TestFolder) -> Vec<&'static str> {
-    MARKS.into_iter().filter(|mark| holds(&folder.0, mark)).collect()
-}
-
-#[test]
-fn no_file_of_a_protected_folder_shows_what_was_entered() {
-    let folder = TestFolder::new();
-    let app = app_with_firm(&folder);
-    enter_marks(&app, 1);
-    // Reading a database as a file would end this process's locks on it.
-    drop(app);
-    assert_eq!(marks_in(&folder), MARKS);
-    let app = folder.open();
-    unlock(&app, PASSPHRASE);
-    ask(&app, "protect");
-    enter_marks(&app, 2);
-    assert_eq!(marks_in(&folder), [""; 0], "while it runs");
-    drop(app);
-    assert_eq!(marks_in(&folder), [""; 0]);
-}
-
-#[test]
-fn an_interrupted_encryption_goes_on_at_the_next_unlocking() {
-    let plain = TestFolder::new();
-    let app = app_with_firm(&plain);
-    enter_marks(&app, 1);
-    drop(app);
-    let encrypted = TestFolder::new();
-    node::fs::copy_folder(&plain.0, &encrypted.0, &[]).unwrap();
-    let app = encrypted.open();
-    unlock(&app, PASSPHRASE);
-    ask(&app, "protect");
-    drop(app);
-    let steps = [node::KEYSTORE_FILE, "storage.json", "ledger.db", "desk.db"];
-    for done in 1..=steps.len() {
-        let folder = TestFolder::new();
-        node::fs::copy_folder(&plain.0, &folder.0, &[]).unwrap();
-        for name in &steps[..done] {
-            std::fs::copy(encrypted.0.join(name), folder.0.join(name)).unwrap();
-        }
-        std::fs::write(folder.0.join("views.db.converting"), "half a file").unwrap();
-        let app = folder.open();
-        assert_locked(&app);
-        unlock(&app, PASSPHRASE);
-        assert_readable(&app);
-        assert_eq!(ask(&app, "fsck")["clean"], true);
-        drop(app);
-        assert_eq!(marks_in(&folder), [""; 0], "after {done} steps");
-    }
 }
 
 #[test]
@@ -215,7 +110,6 @@ fn backup_opens_with_earlier_and_later_passphrase_and_kit() {
     let app = app_with_firm(&folder);
     let first_kit = new_kit(&app, &folder);
     save_letterhead(&app);
-    ask(&app, "protect");
     let backup = back_up(&app);
     assert!(!holds(&backup, "Test firm") && !holds(&backup, "SQLite"));
 
@@ -242,7 +136,7 @@ fn backup_opens_with_earlier_and_later_passphrase_and_kit() {
         ("unlock-with-kit", "words", second_kit.as_str()),
     ] {
         let other = TestFolder::new();
-        let app = other.open();
+        let app = other.start();
         let mut restore = json!({ "call": "restore", "folder": backup, "only_whole": true });
         assert_eq!(call_error_code(&app, restore.clone()), "backup-encrypted");
         restore["passphrase"] = json!("wrong horse");
@@ -252,7 +146,7 @@ fn backup_opens_with_earlier_and_later_passphrase_and_kit() {
         call_ok(&app, restore);
         assert_readable(&app);
         drop(app);
-        let app = other.open();
+        let app = other.start();
         assert_locked(&app);
         call_ok(&app, json!({ "call": call, member: secret }));
         assert_readable(&app);
@@ -264,7 +158,7 @@ fn encrypted_backup_mends_a_secret_and_shows_its_own_damage() {
     let folder = TestFolder::new();
     let stick = TestFolder::new();
     let other = TestFolder::new();
-    let app = protected_firm(&folder);
+    let app = firm_with_letterhead(&folder);
     call_ok(&app, json!({ "call": "set-daily-backup", "folder": stick.0 }));
     let backup = std::fs::read_dir(&stick.0).unwrap().next().unwrap().unwrap().path();
     assert!(!holds(&stick.0, "Test firm"));
@@ -280,7 +174,7 @@ fn encrypted_backup_mends_a_secret_and_shows_its_own_damage() {
     assert_eq!(ask(&app, "repair")["recovered"], 1);
     assert_readable(&app);
 
-    let app = other.open();
+    let app = other.start();
     let restore = json!({ "call": "restore", "folder": backup, "only_whole": true, "passphrase": PASSPHRASE });
     for (name, code) in [("desk.db", "backup-incomplete"), ("ledger.db", "node.damaged")] {
         let bytes = std::fs::read(backup.join(name)).unwrap();
@@ -292,7 +186,7 @@ fn encrypted_backup_mends_a_secret_and_shows_its_own_damage() {
 #[test]
 fn changed_passphrase_replaces_the_old_one_and_keeps_the_kit() {
     let folder = TestFolder::new();
-    let app = protected_firm(&folder);
+    let app = firm_with_letterhead(&folder);
     let kit = new_kit(&app, &folder);
     let change =
         |old: Option<&str>, new: &str| json!({ "call": "passphrase-change", "current": old, "passphrase": new });
@@ -308,7 +202,7 @@ fn changed_passphrase_replaces_the_old_one_and_keeps_the_kit() {
     );
     call_ok(&app, change(Some(PASSPHRASE), "another horse"));
     drop(app);
-    let app = folder.open();
+    let app = folder.start();
     let old = json!({ "call": "unlock", "passphrase": PASSPHRASE });
     assert_eq!(call_error_code(&app, old), "node.wrong-passphrase");
     unlock(&app, "another horse");
@@ -330,17 +224,13 @@ fn keys_from_the_keychain_get_a_passphrase_and_then_a_lock() {
         std::fs::read_to_string(&file).unwrap().replace("argon2id", "keychain"),
     )
     .unwrap();
-    assert_eq!(
-        call_error_code(&app, json!({ "call": "protect" })),
-        "protection.keychain"
-    );
+    assert_eq!(call_error_code(&app, json!({ "call": "lock" })), "protection.off");
     call_ok(
         &app,
         json!({ "call": "passphrase-change", "passphrase": "another horse" }),
     );
-    ask(&app, "protect");
     drop(app);
-    let app = folder.open();
+    let app = folder.start();
     assert_locked(&app);
     unlock(&app, "another horse");
     assert_readable(&app);
@@ -351,14 +241,14 @@ fn backup_goes_to_the_chosen_drive_and_is_found_there() {
     let folder = TestFolder::new();
     let stick = TestFolder::new();
     let other = TestFolder::new();
-    let app = protected_firm(&folder);
+    let app = firm_with_letterhead(&folder);
     let chosen = stick.0.join("Sicherungen");
     call_ok(&app, json!({ "call": "set-daily-backup", "folder": chosen }));
     let back_up = json!({ "call": "backup", "to_daily_folder": true });
     let newest = call_ok(&app, back_up.clone())["path"].take();
     assert!(Path::new(newest.as_str().unwrap()).starts_with(&chosen));
 
-    let new = other.open();
+    let new = other.start();
     for folder in [&stick.0, &chosen] {
         let found = call_ok(&new, json!({ "call": "backups-in", "folder": folder }));
         assert_eq!((found.as_array().unwrap().len(), &found[0]["path"]), (2, &newest));

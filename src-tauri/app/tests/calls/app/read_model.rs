@@ -156,13 +156,8 @@ impl Office {
         let partner = self.customer(number)?["partner"].take();
         self.firm
             .call(json!({ "call": "erase", "subject": partner, "contact": null, "mentions": [] }));
-        for file in ["views.db", "views.db-wal"] {
-            let bytes = std::fs::read(self.firm.folder.0.join(file)).unwrap();
-            assert!(
-                !String::from_utf8_lossy(&bytes).contains(&format!("Person{number}")),
-                "{file}"
-            );
-        }
+        let views = crate::testing::unlocked_content(&self.firm.folder.0.join("views.db"));
+        assert!(!views.contains(&format!("Person{number}")));
         Some(())
     }
 

@@ -11,6 +11,12 @@ use std::sync::{Arc, Mutex};
 use workspace::call::Host as _;
 
 fn open_for_repair(folder: &TestFolder) -> App {
+    let app = start_for_repair(folder);
+    let _may_report_the_damage = app.unlock_for_reading(PASSPHRASE);
+    app
+}
+
+fn start_for_repair(folder: &TestFolder) -> App {
     let options = Options {
         data: Some(folder.0.clone()),
     };
@@ -93,40 +99,33 @@ fn damage_block(folder: &TestFolder, first_record: u32) {
 
 #[test]
 fn old_damage_is_mended_from_a_backup_and_newer_work_stays() {
-    for is_protected in [false, true] {
-        let folder = TestFolder::new();
-        let app = app_with_firm(&folder);
-        if is_protected {
-            call_ok(&app, json!({ "call": "protect" }));
-        }
-        define(&app, "OLD");
-        call_ok(&app, json!({ "call": "backup" }));
-        define(&app, "NEWER");
-        let root = call_ok(&app, json!({ "call": "fsck" }))["root"].take();
-        drop(app);
-        damage_block(&folder, 1);
-        let ledger = node::open_connection(folder.0.join("ledger.db")).unwrap();
-        ledger
-            .execute_batch("UPDATE meta SET value = x'00' WHERE key = 'genesis'")
-            .unwrap();
-        drop(ledger);
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    define(&app, "OLD");
+    call_ok(&app, json!({ "call": "backup" }));
+    define(&app, "NEWER");
+    let root = call_ok(&app, json!({ "call": "fsck" }))["root"].take();
+    drop(app);
+    damage_block(&folder, 1);
+    let ledger = node::open_connection(folder.0.join("ledger.db")).unwrap();
+    ledger
+        .execute_batch("UPDATE meta SET value = x'00' WHERE key = 'genesis'")
+        .unwrap();
+    drop(ledger);
 
-        let app = open_for_repair(&folder);
-        if is_protected {
-            assert_eq!(call_error_code(&app, json!({ "call": "repair" })), "window-locked");
-            let unlock = json!({ "call": "unlock", "passphrase": PASSPHRASE });
-            assert_eq!(call_error_code(&app, unlock), "node.damaged");
-        }
-        let done = call_ok(&app, json!({ "call": "repair", "passphrase": PASSPHRASE }));
-        assert_eq!(
-            (&done["clean"], &done["from_backups"]),
-            (&json!(true), &json!(1)),
-            "{done}"
-        );
-        call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
-        assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["root"], root);
-        define(&app, "AFTERWARDS");
-    }
+    let app = start_for_repair(&folder);
+    assert_eq!(call_error_code(&app, json!({ "call": "repair" })), "window-locked");
+    let unlock = json!({ "call": "unlock", "passphrase": PASSPHRASE });
+    assert_eq!(call_error_code(&app, unlock), "node.damaged");
+    let done = call_ok(&app, json!({ "call": "repair", "passphrase": PASSPHRASE }));
+    assert_eq!(
+        (&done["clean"], &done["from_backups"]),
+        (&json!(true), &json!(1)),
+        "{done}"
+    );
+    call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["root"], root);
+    define(&app, "AFTERWARDS");
 }
 
 #[test]
@@ -178,44 +177,39 @@ fn closed_ledgers_leave_no_file_open() {
 
 #[test]
 fn a_bad_sector_in_the_local_store_costs_only_its_rows_that_no_backup_has() {
-    for is_protected in [false, true] {
-        let folder = TestFolder::new();
-        let app = app_with_firm(&folder);
-        if is_protected {
-            call_ok(&app, json!({ "call": "protect" }));
-        }
-        let note = |number: u32| {
-            let text = json!("x".repeat(900));
-            app.local_store().put("notes", &format!("{number:03}"), &text).unwrap();
-        };
-        (0..100).for_each(note);
-        call_ok(&app, json!({ "call": "backup" }));
-        (100..200).for_each(note);
-        drop(app);
-        let file = folder.0.join("desk.db");
-        let database = node::open_connection(&file).unwrap();
-        let sql = "SELECT pgoffset, ncell FROM dbstat WHERE name = 'desk' AND pagetype = 'leaf' ORDER BY path";
-        let mut statement = database.prepare(sql).unwrap();
-        let pages = statement.query_map([], |row| Ok((row.get::<_, u32>(0)?, row.get::<_, u32>(1)? as usize)));
-        let pages: Vec<_> = pages.unwrap().map(Result::unwrap).collect();
-        drop(statement);
-        drop(database);
-        let backed_up = pages[pages.len() / 3];
-        let newer = pages[pages.len() - 5];
-        let mut bytes = std::fs::read(&file).unwrap();
-        for (offset, _) in [backed_up, newer] {
-            bytes[offset as usize..][..512].fill(0);
-        }
-        std::fs::write(&file, bytes).unwrap();
-
-        let app = open_for_repair(&folder);
-        let _may_report_the_damage = app.call(json!({ "call": "unlock", "passphrase": PASSPHRASE }));
-        let done = call_ok(&app, json!({ "call": "repair" }));
-        assert_eq!(done["left"].as_array().unwrap().len(), newer.1, "{done}");
-        assert!(done["left"][0]["what"].as_str().unwrap().starts_with("lost: notes 1"));
-        assert_eq!(app.local_store().list("notes").unwrap().len(), 200 - newer.1);
-        call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
-        assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["clean"], true);
-        define(&app, "AFTERWARDS");
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let note = |number: u32| {
+        let text = json!("x".repeat(900));
+        app.local_store().put("notes", &format!("{number:03}"), &text).unwrap();
+    };
+    (0..100).for_each(note);
+    call_ok(&app, json!({ "call": "backup" }));
+    (100..200).for_each(note);
+    drop(app);
+    let file = folder.0.join("desk.db");
+    let database = node::open_connection(&file).unwrap();
+    let sql = "SELECT pgoffset, ncell FROM dbstat WHERE name = 'desk' AND pagetype = 'leaf' ORDER BY path";
+    let mut statement = database.prepare(sql).unwrap();
+    let pages = statement.query_map([], |row| Ok((row.get::<_, u32>(0)?, row.get::<_, u32>(1)? as usize)));
+    let pages: Vec<_> = pages.unwrap().map(Result::unwrap).collect();
+    drop(statement);
+    drop(database);
+    let backed_up = pages[pages.len() / 3];
+    let newer = pages[pages.len() - 5];
+    let mut bytes = std::fs::read(&file).unwrap();
+    for (offset, _) in [backed_up, newer] {
+        bytes[offset as usize..][..512].fill(0);
     }
+    std::fs::write(&file, bytes).unwrap();
+
+    let app = open_for_repair(&folder);
+    let _may_report_the_damage = app.call(json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    let done = call_ok(&app, json!({ "call": "repair" }));
+    assert_eq!(done["left"].as_array().unwrap().len(), newer.1, "{done}");
+    assert!(done["left"][0]["what"].as_str().unwrap().starts_with("lost: notes 1"));
+    assert_eq!(app.local_store().list("notes").unwrap().len(), 200 - newer.1);
+    call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["clean"], true);
+    define(&app, "AFTERWARDS");
 }

@@ -15,7 +15,6 @@ fn ask(computer: &Machine, name: &str) -> Value {
 fn main_computer() -> Machine {
     let folder = TestFolder::new();
     let main = Machine::new(app_with_firm(&folder), folder);
-    ask(&main, "protect");
     ship(&main, "S1");
     main
 }
@@ -111,7 +110,6 @@ fn locked_colleague_returns_records_private_values_and_documents() {
     colleague.wait_until_sent();
     dead.stop();
     ship(&colleague, "S4");
-    ask(&colleague, "protect");
     ask(&colleague, "lock");
 
     let main = Machine::restored(&backup);
@@ -399,6 +397,12 @@ fn a_colleague_still_lists_all_work_long_after_the_main_computer_is_lost() {
     let mut dead = main_computer();
     let mut colleague = add_colleague(&dead, "Li Na");
     colleague.wait_until_sent();
+    // The partners' names arrive by mail, and an import's preview would change with them.
+    colleague.wait_until(&json!({ "call": "parties" }), "the names", |parties| {
+        ["Maker", "Rhine Home"]
+            .iter()
+            .all(|name| parties.to_string().contains(name))
+    });
     dead.stop();
     ship(&colleague, "S2");
     colleague.start_on_day(90);

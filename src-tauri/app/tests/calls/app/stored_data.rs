@@ -74,7 +74,7 @@ fn customer(firm: &Machine) -> Value {
 }
 
 fn alter(folder: &Path, from: &str, to: &str) {
-    let store = rusqlite::Connection::open(folder.join("desk.db")).unwrap();
+    let store = node::open_connection(folder.join("desk.db")).unwrap();
     let sql = "UPDATE desk SET value = replace(value, ?1, ?2) WHERE instr(value, ?1)";
     assert!(store.execute(sql, [from, to]).unwrap() > 0, "{from}");
 }
@@ -179,7 +179,10 @@ fn restore_names_what_a_backup_lacks_with_or_without_its_list() {
         let folder = TestFolder::new();
         node::fs::copy_folder(&whole, &half.0, left_out).unwrap();
         let app = folder.open();
-        let restored = call_ok(&app, json!({ "call": "restore", "folder": half.0 }));
+        let restored = call_ok(
+            &app,
+            json!({ "call": "restore", "folder": half.0, "passphrase": "correct horse" }),
+        );
         assert_eq!(lost_names(&restored), named, "{left_out:?}");
         assert_eq!(lost_names(&call_ok(&app, json!({ "call": "daily-backup" }))), named);
     }
@@ -194,9 +197,12 @@ fn half_copied_backup_is_refused_on_request_or_completed_from_another() {
     std::fs::write(half.join("desk.db"), "SQLite format 3").unwrap();
     std::fs::remove_dir_all(half.join("documents")).unwrap();
     let app = folder.open();
-    let strict = json!({ "call": "restore", "folder": half, "only_whole": true });
+    let strict = json!({ "call": "restore", "folder": half, "only_whole": true, "passphrase": "correct horse" });
     assert_eq!(call_error_code(&app, strict), "backup-incomplete");
-    call_ok(&app, json!({ "call": "restore", "folder": half }));
+    call_ok(
+        &app,
+        json!({ "call": "restore", "folder": half, "passphrase": "correct horse" }),
+    );
     let mut restored = Machine::new(app, folder);
     assert!(request(&restored, "fsck")["faults"].to_string().contains("SO-1"));
     assert_eq!(
@@ -288,17 +294,6 @@ fn only_the_owner_reads_new_folders_and_backups() {
             (mode(&firm.folder.0), &session["exposed_folder"]),
             (expected, &Value::Null)
         );
-    }
-}
-
-#[test]
-fn backup_names_the_passphrase_file_that_it_needs() {
-    let firm = firm();
-    assert_eq!(request(&firm, "backup")["passphrase_file"], Value::Null);
-    let file = firm.folder.0.join("terminal-passphrase");
-    std::fs::write(&file, "correct horse").unwrap();
-    for call in ["backup", "daily-backup"] {
-        assert_eq!(request(&firm, call)["passphrase_file"], json!(file));
     }
 }
 

@@ -8,7 +8,6 @@ use finance::lending::query::figures::mark_answered;
 use goods::events::resolver::Resolver;
 use goods::serials::series::issue_list;
 use ledger::DAY_MILLIS;
-use rusqlite::Connection;
 use serde_json::{Value, json};
 use trade::sales::order::order_changes;
 use workspace::local::{contacts, drafts};
@@ -80,7 +79,7 @@ fn invoice(firm: &Machine, number: &str) -> String {
 }
 
 fn change_row(firm: &Machine, file: &str, sql: &str, key: &str) {
-    let database = Connection::open(firm.app().workspace().unwrap().path.join(file)).unwrap();
+    let database = node::open_connection(firm.app().workspace().unwrap().path.join(file)).unwrap();
     assert_eq!(database.execute(sql, [key]).unwrap(), 1);
 }
 
@@ -404,7 +403,7 @@ fn a_draft_that_outlives_its_signing_is_not_signed_twice() {
     let mut firm = firm();
     invoice(&firm, "R1");
     let draft = save_draft(&firm);
-    let store = Connection::open(firm.folder.0.join("desk.db")).unwrap();
+    let store = node::open_connection(firm.folder.0.join("desk.db")).unwrap();
     let pay = |firm: &Machine| {
         let input = json!({ "about": firm.subject("invoice", "R1"), "amount": 100 });
         let review = firm.call(json!({ "call": "payment-review", "input": input }));

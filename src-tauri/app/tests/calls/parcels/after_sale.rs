@@ -275,7 +275,9 @@ fn recall_reaches_those_who_still_have_the_goods_in_their_language() {
 pub(super) fn holds(path: &Path, text: &str) -> bool {
     match std::fs::read_dir(path) {
         Ok(mut entries) => entries.any(|entry| holds(&entry.unwrap().path(), text)),
-        Err(_) => String::from_utf8_lossy(&std::fs::read(path).unwrap_or_default().to_ascii_lowercase()).contains(text),
+        Err(_) => crate::testing::unlocked_content(path)
+            .to_ascii_lowercase()
+            .contains(text),
     }
 }
 

@@ -43,7 +43,7 @@ fn read_all(folder: &Path) -> String {
         if path.is_dir() {
             read_all(path)
         } else {
-            String::from_utf8_lossy(&std::fs::read(path).unwrap_or_default()).into_owned()
+            crate::testing::unlocked_content(path)
         }
     };
     std::fs::read_dir(folder)

@@ -5,6 +5,8 @@ pub(crate) mod pdf;
 pub(crate) mod proxy;
 pub(crate) mod read_model;
 pub(crate) mod trade;
+#[path = "../../../../../tests/support/unlocked.rs"]
+mod unlocked;
 pub(crate) mod volumes;
 
 use app::{App, Options};
@@ -32,7 +34,17 @@ impl TestFolder {
         Self(path)
     }
 
+    /// Opens it for reading, with its keys locked, if it has the tests' passphrase.
     pub fn open(&self) -> App {
+        let app = self.start();
+        if node::is_encrypted(&self.0) {
+            let _has_another = app.unlock_for_reading(network::PASSPHRASE);
+        }
+        app
+    }
+
+    /// Opens it as a start of the program does.
+    pub fn start(&self) -> App {
         App::open(Options {
             data: Some(self.0.clone()),
         })
@@ -218,4 +230,8 @@ pub fn answer_billing(app: &App, mut request: Value) -> Value {
 pub fn sign_unaware(app: &App, review: &Value) {
     let id = review["review"].as_str().unwrap();
     workspace::signing::review::sign(&app.workspace().unwrap(), id, None).unwrap();
+}
+
+pub fn unlocked_content(file: &std::path::Path) -> String {
+    String::from_utf8_lossy(&unlocked::content(file, network::PASSPHRASE)).into_owned()
 }

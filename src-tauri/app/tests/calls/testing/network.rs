@@ -179,7 +179,9 @@ impl TestNetwork {
             setup::join(&data, &local_store, &lock, &invitation, setup::JoinAs::New(&operator)).unwrap();
             drop((data, local_store));
             if rules < RuleSet::NEWEST {
-                test_support::set_initial_rules(&folder.0, &rules.hash().to_string());
+                let ledger = node::open_connection(folder.0.join("ledger.db")).unwrap();
+                let statement = format!("REPLACE INTO meta VALUES('initial-rules', x'{}')", rules.hash());
+                ledger.execute(&statement, []).unwrap();
             }
             Machine::new(open_unlocked(&folder), folder)
         };

@@ -509,7 +509,7 @@ fn invoice_credited_in_full_is_cancelled_in_list_search_and_page() {
 fn invoice_whose_credit_note_is_not_here_does_not_pass_for_paid() {
     let (firm, [first, _]) = with_credited_invoices();
     let note = firm.call(billing(&first))["invoices"][0]["credit_notes"][0]["record"].take();
-    let store = rusqlite::Connection::open(firm.app().workspace().unwrap().path.join("desk.db")).unwrap();
+    let store = node::open_connection(firm.app().workspace().unwrap().path.join("desk.db")).unwrap();
     let sql = "DELETE FROM desk WHERE space = 'openings' AND key = ?1";
     assert_eq!(store.execute(sql, [note.as_str()]).unwrap(), 1);
     let found = firm.call(json!({ "call": "search", "text": "R1", "limit": 10 }));

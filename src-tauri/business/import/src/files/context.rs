@@ -245,10 +245,10 @@ impl<'a> Context<'a> {
         Some(place)
     }
 
-    /// Where our firm is.
+    /// Where our firm is; a dash while it has not said so.
     pub(super) fn own_seat(&self) -> Place {
         let seat = self.seat_of(self.profile.address.as_deref(), &self.profile.country);
-        seat.unwrap_or_else(|| places::unlisted_place(&self.profile.country, None))
+        seat.unwrap_or_else(|| places::unlisted_place("—", None))
     }
 
     /// Adds a value to the note with this code.

@@ -21,6 +21,8 @@ use std::path::Path;
 use systems::parties::records::{Profile, Role};
 use systems::shared::goods::LocalText;
 use workspace::keys::{NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
+use workspace::listeners::Listeners;
+use workspace::protection;
 use workspace::records::compose;
 
 /// A profile with only the required fields.
@@ -36,18 +38,23 @@ pub fn minimal_profile(name: &str, country: &str, role: Role) -> Profile {
     }
 }
 
-fn open_or_create_keystore(folder: &DataFolder, lock: &KeyLock) -> Result<Keystore> {
-    Ok(match Keystore::state(folder) {
-        KeyState::None => Keystore::create(folder, lock)?,
-        KeyState::Locked | KeyState::Keychain => Keystore::open(folder, lock)?,
-    })
+/// Opens or creates the keys, and with them the folder's store.
+fn unlock_folder(folder: &DataFolder, local_store: &LocalStore, lock: &KeyLock) -> Result<Keystore> {
+    let mut keys = match (Keystore::state(folder), lock) {
+        (KeyState::None, _) => Keystore::create(folder, lock)?,
+        (KeyState::Locked, KeyLock::Passphrase(text)) => protection::open_keys(folder.path(), text)?,
+        _ => Keystore::open(folder, &KeyLock::Keychain)?,
+    };
+    protection::unlock(&mut keys, local_store, &Listeners::default())?;
+    Ok(keys)
 }
 
 /// Generates any missing validator keys, and writes and returns the validator's descriptor.
 pub fn create_validator(folder: &DataFolder, lock: &KeyLock, name: &str, at: &str) -> Result<ValidatorDescriptor> {
     let at = parse_address(at)?;
-    let mut keys = open_or_create_keystore(folder, lock)?;
-    create_validator_with(folder.path(), &LocalStore::open(folder)?, &mut keys, name, vec![at])
+    let local_store = LocalStore::open(folder)?;
+    let mut keys = unlock_folder(folder, &local_store, lock)?;
+    create_validator_with(folder.path(), &local_store, &mut keys, name, vec![at])
 }
 
 /// Like [`create_validator`], with the keystore and local store already open.
@@ -122,7 +129,7 @@ pub fn join(
         check_profile_for(profile, invitation)?;
     }
     invitation.trusted_state()?;
-    let mut keys = open_or_create_keystore(folder, lock)?;
+    let mut keys = unlock_folder(folder, local_store, lock)?;
     let vote = keys.get(VOTE_KEY).map(SecretKey::public);
     let fresh = local_store.get(NAMESPACE, FRESH_VOTE_KEY)?;
     let may_have_signed = vote.is_some_and(|vote| fresh != Some(json!(vote.to_string())));
@@ -215,7 +222,7 @@ pub fn join_with_offer(
         // A validator's name is public.
         let public_name = profile.public_part().name;
         let label = Some(validator_label(&public_name)).filter(|label| !label.is_empty());
-        let mut keys = open_or_create_keystore(folder, lock)?;
+        let mut keys = unlock_folder(folder, local_store, lock)?;
         create_validator_with(
             folder.path(),
             local_store,

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, profile_of};
+use workspace::backup::daily;
 use workspace::firm_data;
 use workspace::open_ledger::Workspace;
 use workspace::reads::malformed_keys;
@@ -193,6 +194,7 @@ pub(super) fn resume(workspace: &Workspace) -> Result<()> {
     warn_on_error("note erasures for the backups", backups::note_requests(workspace));
     store.scrub()?;
     workspace::read_model::remove_erased(workspace)?;
+    warn_on_error("replace the copies of erased data", daily::forget_erased(workspace));
     for (id, unfinished, retained) in done {
         acknowledge(workspace, unfinished, retained)?;
         store.delete(UNFINISHED_NAMESPACE, &id)?;

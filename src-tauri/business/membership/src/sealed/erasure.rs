@@ -15,7 +15,7 @@ use systems::parties::records::{ContactPerson, PartnerNamed, Profile, Visibility
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, is_sealed_field, profile_of};
 use systems::shared::amendment::{Amendment, Lifecycle};
 use systems::shared::goods::LocalText;
-use workspace::backup::{BACKUP_FOLDER, erasures, list_folder};
+use workspace::backup::{BACKUP_FOLDER, erasures, list_folder, rotation};
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, parties};
 use workspace::records::private::find_record;
@@ -179,13 +179,16 @@ fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>>
     Ok(mentions)
 }
 
-/// The backups in the data folder, which no erasure reaches.
+/// The backups that somebody has made in the data folder. No erasure reaches them.
 pub fn backups_here(workspace: &Workspace) -> Result<u32> {
-    match list_folder(&workspace.data_path().join(BACKUP_FOLDER)) {
+    let own = workspace.data_path().join(BACKUP_FOLDER);
+    match list_folder(&own) {
         Err(error) if error.code == ErrorCode::FileNotFound => Ok(0),
         listed => {
-            let backups = listed?.into_iter().filter(|(name, _)| name != erasures::FOLDER);
-            Ok(saturating_u32(backups.count() as u64))
+            let all = listed?.into_iter().filter(|(name, _)| name != erasures::FOLDER).count();
+            Ok(saturating_u32(
+                all.saturating_sub(rotation::made_unasked(&own)?.len()) as u64
+            ))
         }
     }
 }

@@ -84,6 +84,10 @@ pub fn order_subject(workspace: &Workspace, shop: &Shop, number: &str) -> Result
 
 /// All that a record's body says of where a consumer lives.
 pub fn country_place(country: &str) -> Place {
+    // Our own is unknown until the firm has stated it.
+    if country.is_empty() {
+        return formats::places::unlisted_place("—", None);
+    }
     Place {
         name: country_name(country)
             .and_then(|name| name.en)

@@ -83,7 +83,7 @@ impl LedgerLink {
             Err(error) if error.code == ErrorCode::NodeInUse => return Ok(()),
             opened => opened?,
         };
-        if app.workspace()?.is_locked() {
+        if !app.workspace().is_ok_and(|workspace| !workspace.is_locked()) {
             let unlocked = app.call(json!({ "call": "unlock", "passphrase": passphrase }));
             unlocked
                 .map_err(|error| base::json::from_value::<UserError>(error).unwrap_or_else(UserError::bad_reply))?;

@@ -4,7 +4,7 @@ mod ledger_link;
 mod limits;
 
 use crate::servers::serve::termination_signal;
-use crate::{CliContext, client, print_json};
+use crate::{CliContext, print_json};
 use app::lifecycle::endpoint::port_error;
 use app::{ErrorCode, Result};
 use axum::body::{Body, to_bytes};
@@ -67,7 +67,7 @@ pub(crate) fn run(context: &CliContext, args: &ServeArgs) -> Result<u8> {
     if !folder.join("ledger.db").exists() {
         return Err(ErrorCode::FirstRun.into());
     }
-    let passphrase = client::known_passphrase(context, &folder)?;
+    let passphrase = crate::passphrase::supplied(context)?;
     if passphrase.is_none() {
         context.eprint("terminal.passport-server-locked", &[]);
     }

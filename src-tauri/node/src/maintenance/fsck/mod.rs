@@ -289,7 +289,11 @@ impl Checker {
             .and_then(|mut statement| statement.query_map([], |row| row.get(0))?.collect());
         match lines {
             Ok(lines) if lines == ["ok"] => {}
-            Ok(lines) => lines.into_iter().for_each(|line| self.report_ledger(line)),
+            Ok(lines) => {
+                let findings = lines.iter().flat_map(|finding| finding.lines());
+                let without_headings = findings.filter(|line| !line.starts_with("***"));
+                without_headings.for_each(|line| self.report_ledger(line));
+            }
             Err(error) => self.report_ledger(error.to_string()),
         }
         // An unreadable header is reported with its block.

@@ -21,6 +21,7 @@ const CONFIRM_ADVICE: &str = "open Sealroad and give your word that this ledger 
 const REJOIN_ADVICE: &str =
     "start Sealroad: it follows the others, and votes again when nothing it may have signed can contradict it";
 const BACKUP_ADVICE: &str = "copy it from the newest backup";
+const MENDING_ADVICE: &str = "a repair keeps what is readable, and looks for the rest in the backups";
 const RECOVERY_ADVICE: &str = "a repair looks for it in the backups";
 
 impl Checker {
@@ -92,7 +93,7 @@ impl Checker {
             && !(has_no_schema(&file) && self.is_new())
         {
             let description = describe_fault(folder, error)?;
-            self.report_fault(LOCAL_STORE_FILE, None, None, format!("{description}: {BACKUP_ADVICE}"));
+            self.report_fault(LOCAL_STORE_FILE, None, None, format!("{description}: {MENDING_ADVICE}"));
             self.fields.losses.insert(0, Loss::File(LOCAL_STORE_FILE.to_owned()));
         }
         Ok(())
@@ -113,7 +114,7 @@ impl Checker {
             && let Err(error) = open_intact(&file, MAILBOX_FILE)
         {
             let description = describe_fault(folder, error)?;
-            let advice = "stop the validator and put it aside; the members send its mail again";
+            let advice = "a repair empties it, and the members send its mail again";
             self.report_fault(MAILBOX_FILE, None, None, format!("{description}: {advice}"));
         }
         Ok(())
@@ -147,7 +148,7 @@ impl Checker {
                 ARCHIVE_FILE,
                 None,
                 None,
-                format!("{description}: put it aside; Sealroad writes it again"),
+                format!("{description}: after a repair Sealroad writes it again"),
             );
         }
         Ok(())
@@ -275,7 +276,7 @@ pub fn fsck_keys(folder: &Path, passphrase: Option<&str>) -> Vec<FsckFault> {
         Err(other) => Some(other.to_string()),
     };
     if let Some(description) = description {
-        let advice = "copy it from the newest backup; without it nothing can be signed";
+        let advice = "a repair takes it from the newest backup; without it nothing can be signed";
         faults.push(fault(KEYSTORE_FILE, format!("{description}: {advice}")));
     }
     if !folder.join(LOCAL_STORE_FILE).exists() {

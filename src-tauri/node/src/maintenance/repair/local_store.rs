@@ -30,6 +30,12 @@ pub struct MendedStore {
 }
 
 impl MendedStore {
+    /// Whether a row may be missing, or older than it was.
+    #[must_use]
+    pub const fn has_gaps(&self) -> bool {
+        self.aside.is_some()
+    }
+
     /// Adds the damage, and each row that stays lost, to the report of the same repair.
     pub fn add_to(self, report: &mut RepairReport) {
         let fault = |description| FsckFault {

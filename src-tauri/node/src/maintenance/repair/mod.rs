@@ -20,11 +20,13 @@ pub use backups::RepairBackups;
 use crate::chain::Chain;
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, remove_database, remove_logs};
+use crate::folder_move::ARCHIVE_FILE;
 use crate::light::evidence_cache::EvidenceCache;
 use crate::light::{HighWaterMark, LightClient, RestoredChain};
 use crate::maintenance::fsck::{FsckFault, FsckReport};
 use crate::membership::Invitation;
 use crate::runtime::Driver;
+use crate::store::mailbox::MAILBOX_FILE;
 use crate::store::{LEDGER_FILE, Store, VOTES_FILE, VoteStore};
 use ledger::{Genesis, Hash, Party, PublicKey, Record, SecretKey};
 use rebuild::rebuild_ledger;
@@ -201,6 +203,7 @@ pub fn repair_from(
     }
     // The views are rebuilt at the next start.
     remove_database(path, "views.db")?;
+    set_aside_replaceable(path, &report.before, &quarantine)?;
     if let Some(invitation) = invitation.as_ref().filter(|_| !report.light_reset) {
         report.votes_reset = reset_damaged_votes(path, &invitation.genesis, &quarantine)?;
     }
@@ -216,6 +219,17 @@ pub fn repair_from(
         "repair finished"
     );
     Ok(report)
+}
+
+/// The members fill an empty mailbox again, and the archive is written anew from the former ledger.
+fn set_aside_replaceable(folder: &Path, faults: &[FsckFault], quarantine: &swap::Quarantine) -> Result<()> {
+    for name in [MAILBOX_FILE, ARCHIVE_FILE] {
+        if faults.iter().any(|fault| fault.file == name) {
+            quarantine.preserve(folder, name)?;
+            remove_database(folder, name)?;
+        }
+    }
+    Ok(())
 }
 
 /// Resets a light node after a fork to the folder's current invitation, which the user obtained from the network's

@@ -12,6 +12,7 @@ use crate::private::mail::letter::Letter;
 use crate::private::mail::receive::Received;
 use crate::runtime::Node;
 use crate::store::mailbox::{Allowance, OVER_QUOTA, Position};
+use crate::store::restores::MAIL_PROGRESS_SPACE;
 use ledger::{Hash, Party, Subject};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -21,8 +22,6 @@ use std::time::{Duration, Instant};
 use systems::RuleSet;
 use tracing::{debug, info};
 
-/// Namespace of each validator's [`Progress`], by vote key.
-const PROGRESS_SPACE: &str = "mail-progress";
 /// The pause after a validator of the first release has refused the route, which it counts against us.
 const UNSERVED_INTERVAL: Duration = Duration::from_secs(300);
 /// The pause after a refusal for quota, unless the quota changes.
@@ -73,7 +72,7 @@ pub struct Courier {
 
 impl Courier {
     pub fn new(client: Arc<MailboxClient>, link: Arc<Link>) -> Result<Self> {
-        let stored = client.mail.store.get(PROGRESS_SPACE, &link.vote.to_string())?;
+        let stored = client.mail.store.get(MAIL_PROGRESS_SPACE, &link.vote.to_string())?;
         Ok(Self {
             progress: stored
                 .and_then(|stored| serde_json::from_value(stored).ok())
@@ -149,7 +148,7 @@ impl Courier {
 
     pub fn save_progress(&self) -> Result<()> {
         let store = &self.client.mail.store;
-        store.put(PROGRESS_SPACE, &self.link.vote.to_string(), &json!(self.progress))
+        store.put(MAIL_PROGRESS_SPACE, &self.link.vote.to_string(), &json!(self.progress))
     }
 
     /// The bytes that this validator can be sent, or can send, in time.

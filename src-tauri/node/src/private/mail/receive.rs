@@ -117,7 +117,7 @@ impl MailStore {
             );
             let is_known = waiting.contains_key(&key)
                 || is_erased(&self.store, &opening)?
-                || (self.queue.contains(&item)? && self.sound_copy(&opening)?.is_some());
+                || (self.queue.contains(&item)? && self.sound_copy(&opening)?.as_ref() == Some(&opening));
             if is_known || !readers.contains(&sender) || !readers.contains(&self.party) {
                 continue;
             }

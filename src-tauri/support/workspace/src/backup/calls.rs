@@ -30,7 +30,7 @@ calls!(
     /// Choose the folder of the daily backups, and write today's.
     fn set_daily_backup(
         workspace: &Workspace,
-        /// An absolute path; null stops them.
+        /// An absolute path; null for the data folder.
         folder: Option<String>,
         /// Another program copies the folder off this computer, so Home does not warn if it is on the data's drive.
         #[ts(optional)]

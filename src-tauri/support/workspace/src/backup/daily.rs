@@ -1,19 +1,20 @@
-//! Writes a backup each day, on closing and after a new key, into a folder that the user has chosen.
+//! Writes a backup each day, on closing and after a new key, into the folder that the user has chosen or else
+//! into the data folder.
 
 use super::origin::Origin;
-use super::rotation::Rotation;
+use super::rotation::{self, Rotation};
 use super::types::{DailyBackup, WrittenBackup};
-use super::{BACKUP_FOLDER, drive, erasures, former_keys, losses, passphrase_file, successor};
+use super::{BACKUP_FOLDER, drive, erasures, former_keys, losses, successor};
 use crate::open_ledger::Workspace;
 use crate::{keys, protection};
 use base::background::BackgroundTask;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
 use ledger::Time;
-use node::LocalStore;
+use node::{Invitation, LocalStore};
 use parking_lot::Mutex;
 use serde_json::json;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Weak;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
@@ -24,8 +25,12 @@ const KEY: &str = "daily-backup";
 const REVISION_KEY: &str = "daily-backup-revision";
 /// Present while the recovery kit opens more of the folder than of its backups.
 const DUE_KEY: &str = "backup-due";
-/// How often the thread looks whether today's backup exists. A terminal command ends before the first look.
+/// Present while the copies in the data folder hold a person who has been erased.
+const ERASED_KEY: &str = "backups-hold-erased";
+/// How often the thread looks whether today's backup exists.
 const CHECK_INTERVAL: Duration = Duration::from_secs(120);
+/// How often a second place gets the work since its newest backup.
+const REFRESH_INTERVAL: Duration = Duration::from_secs(3_600);
 /// How often it looks whether the firm has a new key.
 const KEYS_INTERVAL: Duration = Duration::from_secs(10);
 /// How often a main computer that has taken over looks for the former one.
@@ -64,7 +69,6 @@ pub fn status(workspace: &Workspace) -> Result<DailyBackup> {
         is_due: is_due(&workspace.local_store)?.then_some(true),
         closed_files: Some(former_keys::closed_count(&workspace.local_store)?).filter(|count| *count > 0),
         losses: losses::load(&workspace.local_store)?,
-        passphrase_file: passphrase_file(workspace),
         ..stored
     })
 }
@@ -102,7 +106,7 @@ fn save(workspace: &Workspace, state: &DailyBackup) -> Result<DailyBackup> {
     status(workspace)
 }
 
-/// Chooses the folder, or none to stop. It counts only once today's backup is in it.
+/// Chooses the folder, or none for the data folder. It counts only once today's backup is in it.
 pub fn choose(workspace: &Workspace, folder: Option<&str>, synchronised: Option<bool>) -> Result<DailyBackup> {
     let lock = workspace.extension::<BackupLock>();
     let _guard = lock.0.lock();
@@ -123,6 +127,10 @@ pub fn choose(workspace: &Workspace, folder: Option<&str>, synchronised: Option<
         synchronised,
         ..DailyBackup::default()
     };
+    let own = workspace.path.join(BACKUP_FOLDER);
+    if own.is_dir() && own != path {
+        warn_on_error("delete the replaced backups", Rotation::new(workspace, &own).clear());
+    }
     save(workspace, &chosen)
 }
 
@@ -151,34 +159,94 @@ pub fn run_on_closing(workspace: &Workspace, now: Time) -> Result<()> {
     run(workspace, now, true)
 }
 
+/// Writes a backup after the key file has changed, which no earlier one can stand in for.
+pub fn renew(workspace: &Workspace) -> Result<()> {
+    workspace.local_store.delete(NAMESPACE, REVISION_KEY)?;
+    run(workspace, workspace.clock.now(), true)
+}
+
 fn run(workspace: &Workspace, now: Time, must_be_current: bool) -> Result<()> {
     let lock = workspace.extension::<BackupLock>();
     let _guard = lock.0.lock();
     // Another computer of the firm may have named a new kit.
     warn_on_error("follow the recovery kit", protection::follow_kit(workspace).map(drop));
     let mut status = load(&workspace.local_store);
-    let Some(folder) = status
-        .folder
-        .clone()
-        .filter(|_| protection::require_encrypted(workspace).is_ok())
-    else {
+    if protection::require_encrypted(workspace).is_err() || workspace.is_sample() {
         return Ok(());
+    }
+    warn_on_error("replace the copies of erased data", replace_own_copies(workspace, now));
+    let place = match &status.folder {
+        Some(chosen) => Some(PathBuf::from(chosen)),
+        None => own_place(workspace)?,
     };
+    let Some(folder) = place else { return Ok(()) };
     erasures::copy_to_daily(workspace);
     // A backup that failed on closing is made up for.
     let must_be_current = must_be_current || status.failed.is_some() || is_due(&workspace.local_store)?;
-    match write_if_due(workspace, Path::new(&folder), now, must_be_current) {
+    match write_if_due(workspace, &folder, now, must_be_current) {
         Ok(false) if status.failed.is_none() => return Ok(()),
         Ok(false) => status.failed = None,
         Ok(true) => {
             status.written = Some(now.to_string());
             status.failed = None;
             // A drive that is no longer mounted leaves its folder behind on this one.
-            status.on_same_drive = drive::is_same(Path::new(&folder), &workspace.path);
+            status.on_same_drive = drive::is_same(&folder, &workspace.path);
         }
-        Err(error) => status.failed = Some(error),
+        Err(error) => {
+            status.failed = Some(error);
+            if status.folder.is_some() {
+                warn_on_error("back up beside the data", write_beside_data(workspace, now));
+            }
+        }
     }
     save(workspace, &status).map(drop)
+}
+
+/// The data folder's own place for daily backups. One of several validators has none: it holds all firms' blocks, which
+/// its peers keep too.
+fn own_place(workspace: &Workspace) -> Result<Option<PathBuf>> {
+    let invitation = Invitation::load(&workspace.path)?;
+    if invitation.is_some_and(|invitation| invitation.is_one_of_several_validators(&workspace.path)) {
+        return Ok(None);
+    }
+    let own = workspace.path.join(BACKUP_FOLDER);
+    std::fs::create_dir_all(&own).map_err(|error| UserError::file(&own, &error))?;
+    Ok(Some(own))
+}
+
+/// While the chosen drive fails, a repair still needs a recent backup.
+fn write_beside_data(workspace: &Workspace, now: Time) -> Result<()> {
+    let Some(own) = own_place(workspace)? else {
+        return Ok(());
+    };
+    let rotation = Rotation::new(workspace, &own);
+    let to = rotation.first_of_day(now);
+    if to.exists() {
+        return Ok(());
+    }
+    rotation.prune(&to, &rotation.write(&to)?)
+}
+
+/// Lets an erasure reach the copies that the program has made unasked in the data folder. If that fails now, the next
+/// daily backup tries again.
+pub fn forget_erased(workspace: &Workspace) -> Result<()> {
+    let lock = workspace.extension::<BackupLock>();
+    let _guard = lock.0.lock();
+    workspace.local_store.put(NAMESPACE, ERASED_KEY, &json!(true))?;
+    replace_own_copies(workspace, workspace.clock.now())
+}
+
+/// They give way to one new backup, but for those that hold what it lacks.
+fn replace_own_copies(workspace: &Workspace, now: Time) -> Result<()> {
+    if workspace.local_store.get(NAMESPACE, ERASED_KEY)?.is_none() {
+        return Ok(());
+    }
+    let own = workspace.path.join(BACKUP_FOLDER);
+    let outdated = rotation::made_unasked(&own)?;
+    if !outdated.is_empty() {
+        Rotation::new(workspace, &own).replace(&outdated, now)?;
+    }
+    Ok(workspace.local_store.delete(NAMESPACE, ERASED_KEY)?)
 }
 
 /// Differs once a record, a draft or other local data has changed.
@@ -230,6 +298,7 @@ pub fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
     BackgroundTask::spawn("backup", move |shutdown| {
         let mut pause = CHECK_INTERVAL;
         let mut until_announcement = Duration::ZERO;
+        let mut until_refresh = REFRESH_INTERVAL;
         while shutdown.recv_timeout(KEYS_INTERVAL) == Err(RecvTimeoutError::Timeout) {
             let Some(workspace) = workspace.upgrade() else { return };
             until_announcement = until_announcement.saturating_sub(KEYS_INTERVAL);
@@ -243,12 +312,17 @@ pub fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
             let has_new_key = count > known_keys.or(Some(1));
             known_keys = known_keys.max(count);
             pause = pause.saturating_sub(KEYS_INTERVAL);
+            until_refresh = until_refresh.saturating_sub(KEYS_INTERVAL);
             if !has_new_key && !pause.is_zero() {
                 continue;
             }
+            let refreshes = until_refresh.is_zero() && load(&workspace.local_store).folder.is_some();
+            if refreshes {
+                until_refresh = REFRESH_INTERVAL;
+            }
             warn_on_error(
                 "record the daily backup",
-                run(&workspace, workspace.clock.now(), has_new_key),
+                run(&workspace, workspace.clock.now(), has_new_key || refreshes),
             );
             pause = match load(&workspace.local_store).failed {
                 Some(error) if error.code == ErrorCode::BackupDriveFull => FULL_DRIVE_INTERVAL,

@@ -22,15 +22,13 @@ use crate::protection;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::{run_logged, warn_on_error};
 use base::replies::GeneratedFile;
-use node::LocalStore;
+use node::{KeyState, Keystore, LocalStore};
 use std::fs::Metadata;
 use std::path::Path;
 use types::WrittenBackup;
 
 /// The end of a backup's name.
 pub const EXTENSION: &str = ".sealroad-backup";
-/// The passphrase of a ledger that the command line created. It is in no backup, which could otherwise sign.
-pub const PASSPHRASE_FILE: &str = "terminal-passphrase";
 
 /// Writes a backup into `backups` of a data folder. The node verifies it by reading it back.
 pub fn write(workspace: &Workspace, data: &Path) -> Result<WrittenBackup> {
@@ -54,13 +52,12 @@ fn write_into(workspace: &Workspace, folder: &Path) -> Result<WrittenBackup> {
 /// Writes a backup as the new folder `path`. The data folder's drive may be full.
 pub fn write_to(workspace: &Workspace, path: &Path) -> Result<WrittenBackup> {
     protection::require_encrypted(workspace)?;
-    protection::follow_kit(workspace)?;
+    warn_on_error("follow the recovery kit", protection::follow_kit(workspace).map(drop));
     let lacking = run_logged("backup", || Ok(workspace.node.backup(path)?))?;
     warn_on_error("note the backup", daily::note_backup(workspace));
     Ok(WrittenBackup {
         file: GeneratedFile::saved(path, stored_bytes(path)?),
         losses: losses::announce(workspace, &lacking),
-        passphrase_file: passphrase_file(workspace),
         warnings: current_key_warnings(workspace)?,
     })
 }
@@ -70,6 +67,8 @@ pub fn key_warnings(folder: &Path, store: &LocalStore) -> Result<Vec<UserError>>
     let closed = former_keys::closed_count(store)?;
     let mut warnings = Vec::from_iter((closed > 0).then(|| ErrorCode::BackupFormerKeys.with("total", closed)));
     warnings.extend(escrow::has_gap(folder, store)?.then(|| ErrorCode::BackupKitIncomplete.into()));
+    let needs_keychain = Keystore::state_in(folder) == KeyState::Keychain;
+    warnings.extend(needs_keychain.then(|| ErrorCode::ProtectionKeychain.into()));
     Ok(warnings)
 }
 
@@ -92,11 +91,6 @@ pub fn require_whole(backup: &Path) -> Result<()> {
     Err(ErrorCode::BackupIncomplete
         .with("total", lacking.count)
         .with("names", names.join("; ")))
-}
-
-pub(crate) fn passphrase_file(workspace: &Workspace) -> Option<String> {
-    let file = workspace.path.join(PASSPHRASE_FILE);
-    file.exists().then(|| file.display().to_string())
 }
 
 /// The size of a file or of all in a folder; 0 if there is none.

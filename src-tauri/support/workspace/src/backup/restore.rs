@@ -3,7 +3,9 @@
 use super::require_whole;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::SecretKey;
-use node::{BackupSecret, DataFolder, EncryptedBackup, KEYSTORE_FILE, KeyLock, Keystore, LocalStore, Loss, WorkFolder};
+use node::{
+    BackupSecret, DataFolder, EncryptedBackup, KEYSTORE_FILE, KeyLock, KeyState, Keystore, LocalStore, Loss, WorkFolder,
+};
 use std::path::{Path, PathBuf};
 
 /// Restores into a folder without a ledger, and returns what the backup lacks. `store` is the folder's, if it is open;
@@ -32,7 +34,9 @@ pub fn restore(
         }
         return restore_from(backup);
     }
-    let secret = secret()?;
+    let is_in_keychain = Keystore::state_in(backup) == KeyState::Keychain;
+    let opens_here = is_in_keychain && node::unlock_backup(backup, &BackupSecret::Keychain).is_some();
+    let secret = if opens_here { BackupSecret::Keychain } else { secret()? };
     let (key, opened_by) = node::unlock_backup(backup, &secret).ok_or(ErrorCode::BackupWrongSecret)?;
     let decrypted = earlier_form.map(|encrypted| encrypted.decrypt(&key, folder.path()));
     let decrypted = decrypted.transpose().map_err(at_folder)?;

@@ -1,6 +1,6 @@
 //! Names the daily backups in their folder, and decides which of them may be deleted.
 
-use super::{EXTENSION, list_folder, losses, stored_bytes};
+use super::{BACKUP_FOLDER, EXTENSION, list_folder, losses, stored_bytes};
 use crate::open_ledger::Workspace;
 use crate::protection;
 use base::error::{ErrorCode, Result, UserError};
@@ -13,6 +13,10 @@ use std::path::{Path, PathBuf};
 
 /// Days whose first backup is kept.
 pub const KEPT: usize = 14;
+/// The same in the data folder, whose drive the data needs.
+const KEPT_BESIDE_DATA: usize = 2;
+/// How the names of the daily backups in the data folder begin, and those of the copies before updates.
+const OWN_PREFIXES: [&str; 2] = ["daily-", "before-update-"];
 /// What follows the prefix in a day's first backup, with 0 for any digit.
 const DAY_FORM: &str = "0000-00-00";
 /// The same in a backup on closing, which is kept until there is a newer backup.
@@ -25,6 +29,17 @@ pub(super) struct Rotation<'a> {
     workspace: &'a Workspace,
     folder: &'a Path,
     prefix: String,
+    kept_days: usize,
+}
+
+/// The backups among a data folder's own that nobody has asked for.
+pub fn made_unasked(own_backups: &Path) -> Result<Vec<PathBuf>> {
+    if !own_backups.exists() {
+        return Ok(Vec::new());
+    }
+    let names = list_folder(own_backups)?.into_iter().map(|(name, _)| name);
+    let unasked = names.filter(|name| OWN_PREFIXES.iter().any(|prefix| name.starts_with(prefix)));
+    Ok(unasked.map(|name| own_backups.join(name)).collect())
 }
 
 impl<'a> Rotation<'a> {
@@ -35,11 +50,17 @@ impl<'a> Rotation<'a> {
             workspace.party(),
             workspace.path.display()
         );
-        let prefix = format!("sealroad-{:.8}-", ledger::Hash::of(place.as_bytes()).to_string());
+        let (prefix, kept_days) = if folder == workspace.path.join(BACKUP_FOLDER) {
+            (OWN_PREFIXES[0].to_owned(), KEPT_BESIDE_DATA)
+        } else {
+            let hash = ledger::Hash::of(place.as_bytes()).to_string();
+            (format!("sealroad-{hash:.8}-"), KEPT)
+        };
         Self {
             workspace,
             folder,
             prefix,
+            kept_days,
         }
     }
 
@@ -92,6 +113,23 @@ impl<'a> Rotation<'a> {
         })
     }
 
+    /// Writes a new backup, and deletes those of `outdated` that hold nothing which it lacks.
+    pub(super) fn replace(&self, outdated: &[PathBuf], now: Time) -> Result<()> {
+        let newest = self.on_closing(now);
+        let needed = BackupSources::open(outdated).needed_for(&self.write(&newest)?);
+        let mut needless = outdated.iter().filter(|path| !needed.contains(*path));
+        needless.try_for_each(|path| remove(path))
+    }
+
+    /// Deletes them all, unless data is damaged that they may hold.
+    pub(super) fn clear(&self) -> Result<()> {
+        if losses::load(&self.workspace.local_store)?.count > 0 {
+            return Ok(());
+        }
+        let all = self.list(&[DAY_FORM, CLOSING_FORM], "")?;
+        all.iter().try_for_each(|path| remove(path))
+    }
+
     /// Deletes what the backup `newest` makes unnecessary.
     pub(super) fn prune(&self, newest: &Path, losses: &[Loss]) -> Result<()> {
         let all = self.list(&[DAY_FORM, CLOSING_FORM], "")?;
@@ -99,7 +137,7 @@ impl<'a> Rotation<'a> {
         // Names from a time when the clock was ahead must not push out the recent ones.
         days.order_by_key(|path| path.as_path() > newest);
         let mut kept = BackupSources::open(&all).needed_for(losses);
-        kept.extend(days.into_iter().take(KEPT).chain([newest.to_path_buf()]));
+        kept.extend(days.into_iter().take(self.kept_days).chain([newest.to_path_buf()]));
         all.iter()
             .filter(|path| !kept.contains(*path))
             .try_for_each(|path| remove(path))

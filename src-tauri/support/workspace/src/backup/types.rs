@@ -8,17 +8,15 @@ use ts_rs::TS;
 /// The state of the daily backups.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
 pub struct DailyBackup {
-    /// The folder that they go to; null if they are off.
+    /// The folder that they go to; null for `backups` in the data folder.
     pub folder: Option<String>,
     /// When the newest was written.
     pub written: Option<String>,
     /// Why the last attempt failed.
     pub failed: Option<UserError>,
-    /// What the last backup, check or restore found damaged or missing, also while daily backups are off.
+    /// What the last backup, check or restore found damaged or missing.
     #[serde(default)]
     pub losses: Losses,
-    /// The file with the passphrase of the keys, which is in no backup.
-    pub passphrase_file: Option<String>,
     /// Whether the newest is on the same drive as the data; absent if that is not known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -79,8 +77,6 @@ pub struct WrittenBackup {
     pub file: GeneratedFile,
     /// What it lacks.
     pub losses: Losses,
-    /// The file with the passphrase of its keys, which is in no backup.
-    pub passphrase_file: Option<String>,
     /// What could not be opened after restoring it, and what would open that.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<UserError>>", optional)]

@@ -25,6 +25,7 @@ use node::PrivateValue;
 use parking_lot::Mutex;
 use serde_json::Value;
 use std::collections::BTreeSet;
+use systems::KindId;
 use systems::Payload;
 use systems::parties::sealed;
 use systems::sealed_texts::TEXTS_FIELD;
@@ -383,6 +384,17 @@ pub fn sign_repeatably(
             repeats::note(workspace, review, records)
         })
     })
+}
+
+/// The kinds of the records of an open review that this computer's keys sign. A recovery kit is a proof of its own.
+pub fn own_kinds(workspace: &Workspace, review: &str) -> Vec<KindId> {
+    let reviews = workspace.extension::<OpenReviews>();
+    let reviews = reviews.lock();
+    let found = reviews
+        .iter()
+        .filter(|(id, prepared)| id == review && prepared.kit.is_none());
+    let drafts = found.flat_map(|(_, prepared)| &prepared.drafts);
+    drafts.filter_map(|draft| KindId::parse(draft.kind.as_str())).collect()
 }
 
 /// Closes a review that nobody will sign.

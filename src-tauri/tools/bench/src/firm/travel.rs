@@ -16,7 +16,11 @@ const IDLE_TIME: Duration = Duration::from_secs(15);
 /// `bench travel`.
 pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
     match &bench.folder {
-        Some(folder) => Ok(json!({ "list_ms": sorted_list_ms(&open(folder)?)? })),
+        Some(folder) => {
+            let app = open(folder)?;
+            app.unlock_for_reading(crate::app_calls::PASSPHRASE)?;
+            Ok(json!({ "list_ms": sorted_list_ms(&app)? }))
+        }
         None => in_folder(bench, "travel", measure),
     }
 }

@@ -82,6 +82,12 @@ fn inspect(
 
 /// Checks the folders, whose processes have been killed.
 pub fn ledgers(alliance: &Alliance, records: &[(Hash, Option<Position>)]) -> Result<Value, UserError> {
+    for one in alliance.processes() {
+        node::Keystore::open_in(
+            &one.folder,
+            &node::KeyLock::Passphrase(super::process::PASSPHRASE.to_owned()),
+        )?;
+    }
     let reports = std::thread::scope(|scope| {
         let checks = alliance
             .processes()

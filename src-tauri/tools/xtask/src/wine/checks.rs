@@ -7,7 +7,7 @@ use std::{
 
 use serde_json::json;
 
-use super::systems::{System, wait_until};
+use super::systems::{PASSPHRASE, System, wait_until};
 use crate::{Result, paths, process::Cmd};
 
 /// Places in the user's profile.
@@ -86,16 +86,12 @@ impl Machines {
     }
 }
 
+/// Overwrites the ledger's last sector. The day's backup has all its blocks.
 fn damage(data: &Path) -> Result {
-    let script = "import sqlite3, sys
-file = sqlite3.connect(sys.argv[1])
-file.executescript('DELETE FROM touches WHERE subject = 1')
-file.close()";
-    Cmd::new("python3 -c", 1)
-        .arg(script)
-        .arg(data.join("ledger.db"))
-        .read()
-        .map(drop)
+    let file = data.join("ledger.db");
+    let mut bytes = fs::read(&file).map_err(paths::io_error(&file))?;
+    bytes.iter_mut().rev().take(512).for_each(|byte| *byte = 0);
+    fs::write(&file, bytes).map_err(paths::io_error(&file))
 }
 
 fn install(on: &Machines) -> Result {
@@ -218,15 +214,13 @@ fn replace_open_ledgers(on: &Machines) -> Result {
         !left.iter().any(|file| file.ends_with("ledger.db")),
         format!("{left:?}"),
     )?;
-    // Without a passphrase the keys are sealed by the Credential Manager.
     let profile = json!({ "name": { "en": "Jinling" }, "country": "CN", "identifiers": [], "roles": ["exporter"] });
-    server.call(&json!({ "call": "set-up", "profile": profile, "passphrase": null }))?;
+    server.call(&json!({ "call": "set-up", "profile": profile, "passphrase": PASSPHRASE }))?;
     drop(server);
+    let ledger = fs::read(data.join("ledger.db")).map_err(paths::io_error(&data))?;
+    ensure(!ledger.starts_with(b"SQLite"), "the ledger is not encrypted")?;
     let session = on.windows.serve("serve", &data)?.call(&json!({ "call": "session" }))?;
-    ensure(
-        session["stage"] == "ready" && session["key_store"] == "keychain",
-        session,
-    )
+    ensure(session["stage"] == "ready", session)
 }
 
 fn move_between_systems(on: &Machines) -> Result {

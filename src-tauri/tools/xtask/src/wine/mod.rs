@@ -28,7 +28,6 @@ pub fn run(built: Option<[&str; 2]>) -> Result<bool> {
         (&["wine"], Program(&["wine"])),
         (&["gcc-mingw-w64-x86-64"], Program(&["x86_64-w64-mingw32-gcc"])),
         (&["poppler-utils"], Program(&["pdftotext"])),
-        (&["python3"], Program(&["python3"])),
     ])?;
     let [installer, program] = built.map_or_else(build, |files| Ok(files.map(PathBuf::from)))?;
     let find = |file: PathBuf| file.canonicalize().map_err(paths::io_error(&file));

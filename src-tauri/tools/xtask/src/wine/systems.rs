@@ -16,7 +16,7 @@ use serde_json::Value;
 
 use crate::{Result, paths, process::Cmd};
 
-const PASSPHRASE: &str = "正确的 Pferdebatterie ü";
+pub const PASSPHRASE: &str = "正确的 Pferdebatterie ü";
 const TIMEOUT: Duration = Duration::from_secs(600);
 /// Wine would offer to download .NET and a browser, and add entries to the desktop's menu.
 const DISABLED_LIBRARIES: &str = "mscoree,mshtml,winemenubuilder.exe=";

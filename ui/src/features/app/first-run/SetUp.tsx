@@ -8,7 +8,6 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
 import type { Profile, Session, UserError } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
-import { call } from "../../../api/host";
 import { FormFoot, Lead, QuietButton, SubmitForm } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { assembleBody } from "../../../shared/form/assemble";
@@ -30,10 +29,7 @@ const profileFields = (roles: string[]): Field[] => [
 /** Returns a callback that switches to a newly opened ledger and navigates to `page`. */
 export function useEnterLedger(page = "#/") {
   const client = useQueryClient();
-  return async (opened: Session) => {
-    // A firm that is set up in the window is protected. If that fails, the status line says so.
-    const isNew = !opened.sample && !opened.locked && !opened.protection;
-    const session = isNew ? await call({ call: "protect" }).catch(() => opened) : opened;
+  return (session: Session) => {
     client.setQueryData(["session", { call: "session" }], session);
     client.invalidateQueries();
     window.location.hash = page;
@@ -56,6 +52,8 @@ const HEADINGS = {
   join: ["first.join-as", "first.join-lead", "first.join-do"],
   open: ["first.join-as", "open.join-lead", "open.join-do"],
 } as const;
+/** An applicant can name a recovery kit only once it is admitted; Home then asks for one. */
+const FIRST_PAGES = { solo: "#/keys/safeguards", found: "#/keys/safeguards?then=invite", join: "#/", open: "#/" };
 type Extras = Record<string, string | undefined>;
 
 function buildRequest(mode: SetUpMode, profile: Profile, passphrase: string, extras: Extras) {
@@ -123,7 +121,7 @@ export function SetUpForm({ mode, onBack }: { mode: SetUpMode; onBack(): void })
   const { t } = useTranslation();
   const joins = typeof mode !== "string";
   const kind = joins ? (mode.join.open ? "open" : "join") : mode;
-  const enter = useEnterLedger(kind === "found" ? "#/network?invite=1" : "#/");
+  const enter = useEnterLedger(FIRST_PAGES[kind]);
   const [entered, setEntered] = useState<FormValues>({ country: systemCountry() });
   const [extras, setExtras] = useState<Extras>({});
   const [secret, setSecret] = useInputState("");

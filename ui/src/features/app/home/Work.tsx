@@ -7,7 +7,7 @@ import type { Session } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Banner, Link, PlainList, SecondaryButton, Section, Soft, SoftParagraph } from "../../../components/Blocks";
-import { staysOnComputer } from "../../../shared/backup/DailyBackup";
+import { hasSecondPlace } from "../../../shared/backup/DailyBackup";
 import { LossesBanner } from "../../../shared/backup/Losses";
 import { RepairButton } from "../../../shared/backup/Repair";
 import { isMainComputer } from "../../../shared/backup/takeover";
@@ -176,11 +176,11 @@ function hasColleagues(session: Session): boolean {
   return isMainComputer(session) || (session.key_standing === "root" && hasClerk === true);
 }
 
-/** Warns of a failed daily backup, and asks for a place off this computer once there is something to lose. */
+/** Warns of a failed daily backup, and asks for a place off this computer. */
 export function BackupNotice() {
   const { t } = useLocale();
   const session = useSession();
-  const { sample, height } = session;
+  const { sample } = session;
   const { data } = useCall({ call: "daily-backup" }, { enabled: !sample });
   if (sample || !data) return null;
   const link = <Link href={routeUrl(["settings"])}>{t("backups.set-up")}</Link>;
@@ -192,16 +192,15 @@ export function BackupNotice() {
       </Banner>
     );
   }
-  if (data.folder && !staysOnComputer(data)) return null;
+  if (hasSecondPlace(data)) return null;
   const problem = t(data.folder ? "backups.same-drive" : "backups.off");
-  if (hasColleagues(session)) {
+  if (hasColleagues(session) || session.height >= ONBOARDING_END_HEIGHT) {
     return (
       <Banner tone="late" title={problem} id="home-backup">
-        {t("backups.ask-why")} {link}
+        {hasColleagues(session) && t("backups.ask-why")} {link}
       </Banner>
     );
   }
-  if (height < ONBOARDING_END_HEIGHT) return null;
   return (
     <SoftParagraph>
       {problem} {link}

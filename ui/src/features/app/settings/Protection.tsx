@@ -1,11 +1,10 @@
-// Turns the protection of the data folder on, and sets the idle time of its lock.
+// Sets the idle time of the lock, and changes the passphrase.
 
 import { useTranslation } from "react-i18next";
-import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { Banner, Hint, SecondaryButton, Section } from "../../../components/Blocks";
+import { useRefreshingMutation } from "../../../api/hooks";
+import { Hint, Section } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
-import { EncryptionProgress } from "../../../shared/session/Encrypting";
 import { useSession } from "../../../shared/session/session";
 import { ChangePassphrase } from "./Passphrase";
 
@@ -13,17 +12,18 @@ const IDLE_MINUTES = [2, 5, 15, 30, 60, 0];
 
 export function ProtectionSection() {
   const { t } = useTranslation();
-  const { protection, key_store } = useSession();
-  const mutation = useRefreshingMutation<"protect">();
-  const path = useCall({ call: "daily-backup" }).data?.passphrase_file;
+  const { protection, key_store, unencrypted } = useSession();
+  const mutation = useRefreshingMutation<"set-idle-time">();
   const option = (minutes: number) => ({
     value: String(minutes),
     label: minutes ? t("protection.minutes", { minutes }) : t("protection.never"),
   });
+  const withoutLock = key_store === "keychain" ? "errors.protection.keychain" : "errors.protection.off";
+  const withLock = unencrypted ? "protection.unencrypted" : "protection.on";
   return (
     <Section title={t("protection.title")} id="protection">
-      <Hint>{t(protection ? "protection.on" : "protection.off")}</Hint>
-      {protection ? (
+      <Hint>{t(protection ? withLock : withoutLock)}</Hint>
+      {protection && (
         <Select
           my={8}
           maw={260}
@@ -31,28 +31,11 @@ export function ProtectionSection() {
           data={[...new Set([...IDLE_MINUTES, protection.idle_minutes])].map(option)}
           value={String(protection.idle_minutes)}
           allowDeselect={false}
-          onChange={(value) => value && mutation.mutate({ call: "protect", idle_minutes: Number(value) })}
+          onChange={(value) => value && mutation.mutate({ call: "set-idle-time", minutes: Number(value) })}
         />
-      ) : key_store === "keychain" ? (
-        <Hint>{t("errors.protection.keychain")}</Hint>
-      ) : (
-        <SecondaryButton
-          my={8}
-          size="sm"
-          loading={mutation.isPending}
-          onClick={() => mutation.mutate({ call: "protect" })}
-          data-testid="protect"
-        >
-          {t("protection.turn-on")}
-        </SecondaryButton>
       )}
-      <EncryptionProgress pending={mutation.isPending} />
       <ChangePassphrase />
       <ErrorBanner error={mutation.error} />
-      {mutation.isSuccess && mutation.variables.idle_minutes === undefined && (
-        <Banner tone="late" title={t("protection.earlier-backups")} />
-      )}
-      {path && <Banner tone="late" title={t("protection.passphrase-file", { path })} />}
     </Section>
   );
 }

@@ -155,7 +155,7 @@ function MigrationSteps() {
   const migrate = useCallMutation<"bring">((done) => setPage(done.page));
   const submit = () => {
     migrate.reset();
-    preview.mutate({ call: "bring-look", folder: folder.trim() });
+    preview.mutate({ call: "bring-look", folder: folder.trim(), passphrase: passphrase || undefined });
   };
   const refused = preview.error?.field === "folder" ? errorMessage(t, preview.error) : null;
   return (
@@ -173,6 +173,13 @@ function MigrationSteps() {
           }}
           data-testid="field-folder"
         />
+        <PasswordInput
+          visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
+          label={t("bring.passphrase")}
+          value={passphrase}
+          onChange={(e) => setPassphrase(e.currentTarget.value)}
+          miw={240}
+        />
         <Button
           type="submit"
           variant={page ? "default" : "filled"}
@@ -185,15 +192,6 @@ function MigrationSteps() {
       {preview.isError && !refused && <ErrorBanner error={preview.error} />}
       <ErrorBanner error={migrate.error} />
       {migrate.data && <MigrationSummary result={migrate.data} />}
-      {page?.lines.some((line) => line.labels === "locked") && (
-        <PasswordInput
-          label={t("bring.passphrase")}
-          value={passphrase}
-          onChange={(e) => setPassphrase(e.currentTarget.value)}
-          maw={420}
-          my="md"
-        />
-      )}
       {page && (
         <GoodsSelection
           page={page}

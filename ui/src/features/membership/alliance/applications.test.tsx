@@ -122,6 +122,7 @@ describe("founding", () => {
     await user.click(await screen.findByRole("option", { name: "Germany (DE)" }));
     await user.type(screen.getByTestId("extra-address"), "bern.example:4747");
     await user.type(screen.getByTestId("field-passphrase"), "long enough{Enter}");
+    await user.click(await screen.findByTestId("safeguards-leave"));
     expect(await screen.findByTestId("invite-save")).toBeVisible();
     expect(requestsOf(transport, "found-network")).toMatchObject([{ name: null, address: "bern.example:4747" }]);
   });

@@ -122,7 +122,6 @@ pub(super) fn lists(firm: &Machine) -> Vec<Value> {
 fn a_year_later_the_firm_moves_with_its_dates_labels_and_documents() {
     let mut firm = solo_firm();
     let mut network = TestNetwork::new(1);
-    firm.call(json!({ "call": "protect" }));
     fill(&firm);
     let printed = labels(&firm);
     firm.start_on_day(365);
@@ -141,8 +140,7 @@ fn a_year_later_the_firm_moves_with_its_dates_labels_and_documents() {
     assert_eq!((lists(&firm), labels(&firm)), (before, printed));
     assert_eq!(read_note(&firm, "test report")["at"], written);
     for name in ["ledger.db", "desk.db"] {
-        let without_key =
-            rusqlite::Connection::open(format!("file:{}?immutable=1", firm.folder.0.join(name).display()));
+        let without_key = node::open_connection(format!("file:{}?immutable=1", firm.folder.0.join(name).display()));
         assert!(
             without_key.unwrap().execute_batch("PRAGMA schema_version").is_err(),
             "{name}"

@@ -293,7 +293,6 @@ fn only_the_hidden_code_makes_a_served_unit_read_as_copied() {
 #[test]
 fn passport_is_served_behind_the_lock() {
     let factory = Factory::new();
-    call_ok(&factory.app, json!({ "call": "protect" }));
     factory.make_labels();
     let label = factory.label("S1").replace("https://lamps.example", "");
     let (path, query) = label.split_once('?').unwrap();

@@ -59,7 +59,7 @@ fn wait_until_validating(machine: &Machine, count: usize) {
 fn holds_text(path: &Path, text: &str) -> bool {
     match std::fs::read_dir(path) {
         Ok(entries) => entries.map(Result::unwrap).any(|entry| holds_text(&entry.path(), text)),
-        Err(_) => String::from_utf8_lossy(&std::fs::read(path).unwrap()).contains(text),
+        Err(_) => crate::testing::unlocked_content(path).contains(text),
     }
 }
 

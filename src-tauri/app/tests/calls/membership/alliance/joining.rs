@@ -70,10 +70,7 @@ fn desktop_joins_on_first_run_and_awaits_admission() {
     assert!(invited["qr"].is_string());
     drop(app);
     // The party is known even while the keys are locked.
-    let app = App::open(Options {
-        data: Some(folder.0.clone()),
-    })
-    .unwrap();
+    let app = folder.open();
     let locked = call_ok(&app, json!({ "call": "session" }));
     assert_eq!(
         (&locked["stage"], &locked["party"]),

@@ -140,8 +140,10 @@ fn backup_from_before_opening_restores_a_solo_ledger() {
         std::fs::remove_file(folder.0.join(lost)).unwrap();
     }
     let app = folder.open();
-    call_ok(&app, json!({ "call": "restore", "folder": backup }));
-    call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
+    call_ok(
+        &app,
+        json!({ "call": "restore", "folder": backup, "passphrase": "correct horse" }),
+    );
     call_ok(&app, json!({ "call": "confirm-votes-lost" }));
     assert_eq!(network_page(&app)["profile"], "solo");
     assert_eq!(call_ok(&app, open_to_others_call(address))["listen"], json!(address));

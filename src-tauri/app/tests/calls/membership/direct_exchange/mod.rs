@@ -369,8 +369,10 @@ fn restored_peer_receives_pending_records_again() {
     });
     let folder = TestFolder::new();
     lane.carrier = folder.open();
-    call_ok(&lane.carrier, json!({ "call": "restore", "folder": backup }));
-    call_ok(&lane.carrier, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    call_ok(
+        &lane.carrier,
+        json!({ "call": "restore", "folder": backup, "passphrase": PASSPHRASE }),
+    );
     wait_for_exchange_page(&lane.carrier, "the offer is there again", |page| {
         !pending_of_kind(page, HANDOVER_OFFERED).is_empty()
     });

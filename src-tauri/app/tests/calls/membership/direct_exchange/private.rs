@@ -80,7 +80,7 @@ fn folder_contains(folder: &Path, text: &str) -> bool {
         if path.is_dir() {
             folder_contains(&path, text)
         } else {
-            std::fs::read(&path).is_ok_and(|bytes| String::from_utf8_lossy(&bytes).contains(text))
+            crate::testing::unlocked_content(&path).contains(text)
         }
     })
 }
@@ -214,8 +214,10 @@ fn restored_peer_regains_private_fields_of_both_sides() {
     wait_until_confirmed(&lane.carrier, &answer);
     let folder = TestFolder::new();
     lane.carrier = folder.open();
-    call_ok(&lane.carrier, json!({ "call": "restore", "folder": backup }));
-    call_ok(&lane.carrier, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    call_ok(
+        &lane.carrier,
+        json!({ "call": "restore", "folder": backup, "passphrase": PASSPHRASE }),
+    );
     wait_until_readable(&lane.carrier, &record, &private_prices());
     wait_until_readable(&lane.carrier, &answer, &private_note());
     drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));
@@ -250,8 +252,10 @@ fn contact_stores_the_price_of_a_record_that_it_submits() {
     lane.start_validator();
     wait_until_confirmed(&lane.carrier, &record);
     lane.carrier = TestFolder::new().open();
-    call_ok(&lane.seller, json!({ "call": "restore", "folder": backup }));
-    call_ok(&lane.seller, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    call_ok(
+        &lane.seller,
+        json!({ "call": "restore", "folder": backup, "passphrase": PASSPHRASE }),
+    );
     wait_until_readable(&lane.seller, &record, &private_prices());
     lane.seller = TestFolder::new().open();
 }

@@ -8,8 +8,10 @@ use crate::testing::network::PASSPHRASE;
 fn restore(backup: &Value) -> Machine {
     let folder = TestFolder::new();
     let app = folder.open();
-    call_ok(&app, json!({ "call": "restore", "folder": backup }));
-    call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    call_ok(
+        &app,
+        json!({ "call": "restore", "folder": backup, "passphrase": PASSPHRASE }),
+    );
     Machine::new(app, folder)
 }
 

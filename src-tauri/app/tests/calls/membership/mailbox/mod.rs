@@ -137,6 +137,26 @@ fn wait_until_read(machine: &Machine, subject: &str, record: &str, private: &Val
     find(&machine.wait_until(&open, "the private fields", |page| find(page).is_some())).unwrap()
 }
 
+#[test]
+fn a_repair_fetches_from_the_mailbox_what_no_backup_has() {
+    let network = TestNetwork::new(1);
+    let (mut seller, _) = join_and_list(&network);
+    let buyer = network.join("Rheinbett", "DE", "buyer");
+    let offer = order(&buyer, &seller, "O-1", PRICE);
+    let subject = buyer.subject("order", "O-1");
+    wait_until_read(&seller, &subject, &offer, &prices(PRICE));
+    let store = std::sync::Arc::clone(&seller.app().workspace().unwrap().local_store);
+    let changed = store.get("openings", &offer).unwrap().unwrap().to_string();
+    let changed = changed.replace(&PRICE.to_string(), "1").parse().unwrap();
+    store.put("openings", &offer, &changed).unwrap();
+    drop(store);
+    assert_eq!(seller.call(json!({ "call": "repair" }))["losses"]["count"], 1);
+    seller.stop();
+    seller.start();
+    wait_until_read(&seller, &subject, &offer, &prices(PRICE));
+    assert_eq!(seller.call(json!({ "call": "fsck" }))["clean"], true);
+}
+
 /// Whether this many validators have everything that a machine has to send.
 fn is_complete(machine: &Machine, count: usize) -> bool {
     let page = machine.call(json!({ "call": "mailbox" }));
@@ -157,7 +177,7 @@ fn holds(folder: &Path, text: &str) -> bool {
         if path.is_dir() {
             holds(&path, text)
         } else {
-            std::fs::read(&path).is_ok_and(|bytes| String::from_utf8_lossy(&bytes).contains(text))
+            crate::testing::unlocked_content(&path).contains(text)
         }
     })
 }

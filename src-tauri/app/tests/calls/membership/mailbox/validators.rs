@@ -235,7 +235,7 @@ fn a_damaged_queue_still_reaches_the_network_and_says_what_it_lost() {
     let second = order(&buyer, &seller, "O-2", AMOUNT);
     send_message(&buyer, &subject, &seller, QUESTION);
     buyer.stop();
-    let store = rusqlite::Connection::open(buyer.folder.0.join("desk.db")).unwrap();
+    let store = node::open_connection(buyer.folder.0.join("desk.db")).unwrap();
     let sql = "UPDATE desk SET value = '[]' WHERE space IN ('mail-unsent', 'mail-logs') OR instr(value, ?1)";
     store.execute(sql, [QUESTION]).unwrap();
     buyer.start();

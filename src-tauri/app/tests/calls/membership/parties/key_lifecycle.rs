@@ -128,7 +128,7 @@ fn kit_is_activated_after_check_and_sheet_is_deleted() {
     let first: String = kit_phrase.split(' ').take(3).collect::<Vec<_>>().join(" ");
     for entry in folder.0.read_dir().unwrap() {
         let path = entry.unwrap().path();
-        let Ok(bytes) = std::fs::read(&path) else { continue };
+        let bytes = crate::testing::unlocked_content(&path).into_bytes();
         let text = String::from_utf8_lossy(&bytes);
         assert!(!text.contains(&seed) && !text.contains(&first), "{}", path.display());
     }
@@ -165,7 +165,10 @@ fn firm_recovers_from_lost_disk_with_backup_and_kit() {
         call_error_code(&app, json!({ "call": "restore", "folder": "nowhere" })),
         "keys.path-relative"
     );
-    call_ok(&app, json!({ "call": "restore", "folder": backup }));
+    call_ok(
+        &app,
+        json!({ "call": "restore", "folder": backup, "words": kit_phrase }),
+    );
     assert_eq!(
         call_error_code(&app, json!({ "call": "restore", "folder": backup })),
         "already-founded"
@@ -241,8 +244,8 @@ fn kit_recovers_from_lost_keychain() {
     let file = folder.0.join("keys.sealed");
     let sealed = std::fs::read_to_string(&file).unwrap();
     std::fs::write(&file, sealed.replace("\"argon2id\"", "\"keychain\"")).unwrap();
-    let app = folder.open();
-    let session = call_ok(&app, json!({ "call": "session" }));
+    let app = folder.start();
+    let session = call_ok(&app, json!({ "call": "unlock-with-kit", "words": kit_phrase }));
     assert_eq!(
         (&session["locked"], &session["key_store"]),
         (&json!(true), &json!("keychain"))

@@ -89,7 +89,7 @@ fn traces(path: &Path, texts: &[&str]) -> Vec<String> {
             .flat_map(|entry| traces(&entry.unwrap().path(), texts))
             .collect();
     }
-    let bytes = std::fs::read(path).unwrap_or_default().to_ascii_lowercase();
+    let bytes = crate::testing::unlocked_content(path).into_bytes().to_ascii_lowercase();
     let bytes = String::from_utf8_lossy(&bytes);
     let found = texts.iter().filter(|text| bytes.contains(&text.to_ascii_lowercase()));
     found.map(|text| format!("{text} in {}", path.display())).collect()

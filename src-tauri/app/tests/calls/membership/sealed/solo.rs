@@ -83,7 +83,10 @@ fn owner_sees_a_sealed_partner_everywhere_and_the_ledger_holds_nothing_of_it() {
     assert_shows_partner(&firm, &partner, renamed);
     let folder = TestFolder::new();
     let restored = folder.open();
-    call_ok(&restored, json!({ "call": "restore", "folder": backup }));
+    call_ok(
+        &restored,
+        json!({ "call": "restore", "folder": backup, "passphrase": PASSPHRASE }),
+    );
     restored.workspace().unwrap().node.wait_for_views();
     assert_eq!(
         list_table(&restored, "shipments", "all")["rows"][0]["other"]["en"],
@@ -245,7 +248,8 @@ fn migration_seals_partners_of_both_forms() {
     let network = TestNetwork::new(1);
     let firm = network.join("Test firm", "CN", "exporter");
     for records in [5, 0] {
-        let done = firm.call(json!({ "call": "bring", "folder": old.folder.0, "subjects": [] }));
+        let done = firm
+            .call(json!({ "call": "bring", "folder": old.folder.0, "passphrase": "correct horse", "subjects": [] }));
         assert_eq!(json!([done["records"], done["refused"]]), json!([records, []]));
         firm.wait_until_sent();
     }

@@ -71,9 +71,13 @@ impl Export {
         let backup = self.firm.call(json!({ "call": "backup" }));
         let folder = TestFolder::new();
         let app = folder.open();
-        call_ok(&app, json!({ "call": "restore", "folder": backup["path"] }));
+        call_ok(
+            &app,
+            json!({ "call": "restore", "folder": backup["path"], "passphrase": "correct horse" }),
+        );
+        drop(app);
         Self {
-            firm: Machine::new(app, folder),
+            firm: Machine::new(folder.open(), folder),
             lines: self.lines,
         }
     }

@@ -37,7 +37,10 @@ fn closing_backs_up_only_after_a_change_and_keeps_one_such_backup() {
     let (count, newest) = close_at(13);
     assert!(count == 3 && newest.contains("T13"), "{newest}");
     let other = restored.open();
-    call_ok(&other, json!({ "call": "restore", "folder": target.0.join(newest) }));
+    call_ok(
+        &other,
+        json!({ "call": "restore", "folder": target.0.join(newest), "passphrase": "correct horse" }),
+    );
     assert_eq!(other.workspace().unwrap().height(), workspace.height());
 }
 
@@ -72,7 +75,7 @@ fn keeps_one_backup_a_day_for_two_weeks_and_reports_a_missing_folder() {
     let other = restored.open();
     call_ok(
         &other,
-        json!({ "call": "restore", "folder": target.0.join(&names[KEPT]) }),
+        json!({ "call": "restore", "folder": target.0.join(&names[KEPT]), "passphrase": "correct horse" }),
     );
     other.workspace().unwrap().node.wait_for_views();
     assert_eq!(list_table(&other, "products", "all")["total"], 1);

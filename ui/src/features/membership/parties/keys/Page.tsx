@@ -33,6 +33,7 @@ import { RecoverPage } from "./Recover";
 import { RecoveryKit } from "./RecoveryKit";
 import { RenewPage } from "./Renew";
 import { RootKeySection } from "./RootKey";
+import { SafeguardsPage } from "./Safeguards";
 
 /** Polling interval while a key record is pending, in milliseconds. */
 const POLL_INTERVAL_MS = 2_000;
@@ -224,6 +225,7 @@ function KeysOverview() {
 export function KeysPage({ tab }: { tab: string }) {
   const { query } = useRoute();
   if (tab === "recover") return <RecoverPage />;
+  if (tab === "safeguards") return <SafeguardsPage />;
   if (tab === "colleague") return <InviteColleaguePage />;
   if (tab === "edit") return <EditColleaguePage publicKey={query.get("key") ?? ""} />;
   if (tab === "renew") return <RenewPage publicKey={query.get("key") ?? ""} />;

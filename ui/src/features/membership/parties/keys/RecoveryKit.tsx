@@ -1,12 +1,13 @@
 // Guides the user through the printed recovery kit: create it, test it, register it on the ledger and delete its file.
 
 import { Button, TextInput } from "@mantine/core";
-import { useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../../api/errors";
-import type { KeysPage, KitLine } from "../../../../api/generated";
+import type { KeysPage, KitLine, UserError } from "../../../../api/generated";
 import { useCallMutation } from "../../../../api/hooks";
+import { call } from "../../../../api/host";
 import { Banner, Facts, Mono, Paragraph, SecondaryButton, Section, SubmitForm } from "../../../../components/Blocks";
 import { RecoveryPhraseInput } from "../../../../shared/backup/RecoveryPhraseInput";
 import { ErrorBanner } from "../../../../shared/errors/CallStatus";
@@ -152,9 +153,17 @@ function RegisteredKit({ kit }: { kit: KitLine; canManage: boolean }) {
   );
 }
 
+async function nameKit({ key }: KitLine): Promise<void> {
+  const payloads = [{ kind: "parties.recovery-named.1" as const, body: { key } }];
+  const { review, problems } = await call({ call: "review", payloads });
+  if (problems[0]) throw problems[0];
+  await call({ call: "sign", review, draft: null });
+}
+
 /** A kit that is created but not yet registered: print, test, register. */
-function UnregisteredKit({ kit, isPending }: { kit: KitLine; isPending: boolean }) {
+function UnregisteredKit({ kit, isPending, namesAtOnce }: { kit: KitLine; isPending: boolean; namesAtOnce?: boolean }) {
   const { t } = useLocale();
+  const naming = useMutation<unknown, UserError>({ mutationFn: () => nameKit(kit), onSuccess: useInvalidateKeys() });
   return (
     <div className="sr-kit-new" data-testid="kit-new">
       <h3>
@@ -171,19 +180,30 @@ function UnregisteredKit({ kit, isPending }: { kit: KitLine; isPending: boolean 
           {!isPending && (
             <Button
               size="sm"
-              onClick={() => openPrefilled("parties.recovery-named", { key: kit.key })}
+              loading={naming.isPending}
+              onClick={() =>
+                namesAtOnce ? naming.mutate() : openPrefilled("parties.recovery-named", { key: kit.key })
+              }
               data-testid="kit-name"
             >
               {t("actions.parties.recovery-named")}
             </Button>
           )}
+          <ErrorBanner error={naming.error} />
         </>
       )}
     </div>
   );
 }
 
-export function RecoveryKit({ page, canManage }: { page: KeysPage; canManage: boolean }) {
+interface RecoveryKitProps {
+  page: KeysPage;
+  canManage: boolean;
+  /** While the company is set up: the kit replaces none, so it is named without a review, and its lack is no warning. */
+  isFirst?: boolean;
+}
+
+export function RecoveryKit({ page, canManage, isFirst }: RecoveryKitProps) {
   const { t } = useLocale();
   const [creating, setCreating] = useState(false);
   const isPending = page.pending.some((one) => one.key === page.new_kit?.key);
@@ -191,13 +211,20 @@ export function RecoveryKit({ page, canManage }: { page: KeysPage; canManage: bo
   return (
     <Section title={t("keyring.kit")} id="kit">
       <p className="sr-soft sr-key-why">{t("keyring.kit-why")}</p>
-      {!page.kit && !page.new_kit && (
+      {!page.kit && !page.new_kit && !isFirst && (
         <Banner tone="late" title={t("keyring.kit-none")} id="kit-none">
           {t("keyring.kit-none-why")}
         </Banner>
       )}
       {page.kit && <RegisteredKit key={page.kit.key} kit={page.kit} canManage={canManage} />}
-      {page.new_kit && canManage && <UnregisteredKit key={page.new_kit.key} kit={page.new_kit} isPending={isPending} />}
+      {page.new_kit && canManage && (
+        <UnregisteredKit
+          key={page.new_kit.key}
+          kit={page.new_kit}
+          isPending={isPending}
+          namesAtOnce={isFirst && !page.kit}
+        />
+      )}
       {showCreateForm && (
         <CreateKitForm folder={page.folder} isReplacement={page.kit !== null} onCreated={() => setCreating(false)} />
       )}

@@ -373,8 +373,10 @@ fn restored_peer_receives_documents_sent_since_backup() {
     });
     let folder = TestFolder::new();
     lane.carrier = folder.open();
-    call_ok(&lane.carrier, json!({ "call": "restore", "folder": backup }));
-    call_ok(&lane.carrier, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    call_ok(
+        &lane.carrier,
+        json!({ "call": "restore", "folder": backup, "passphrase": PASSPHRASE }),
+    );
     let got = wait_for_document(&lane.carrier, "after.pdf", "it comes again", is_downloaded);
     assert_eq!(saved_content(&lane.carrier, &got), test_content(3_000));
     drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));

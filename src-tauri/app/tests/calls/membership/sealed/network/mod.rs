@@ -202,8 +202,10 @@ fn erased_person_does_not_return_with_an_old_backup() {
 
     let folder = TestFolder::new();
     let app = folder.open();
-    testing::call_ok(&app, json!({ "call": "restore", "folder": backup }));
-    testing::call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    testing::call_ok(
+        &app,
+        json!({ "call": "restore", "folder": backup, "passphrase": PASSPHRASE }),
+    );
     let restored = Machine::new(app, folder);
     wait_for_profile(&restored, &partner, json!([NAME, STREET, 1]));
     restored.wait_until(&json!({ "call": "session" }), "no trace is left", |_| {
