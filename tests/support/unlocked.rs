@@ -2,14 +2,15 @@
 
 use std::path::Path;
 
-/// What somebody who has the passphrase finds in a file: its bytes and, in a database, all values.
+/// What somebody who has the passphrase finds in a file: its bytes or, in an encrypted database, all values.
 #[allow(clippy::unwrap_used, reason = "tests")]
 pub fn content(file: &Path, passphrase: &str) -> Vec<u8> {
     // A running program may have replaced a temporary file.
     let mut bytes = std::fs::read(file).unwrap_or_default();
-    if file.extension() != Some("db".as_ref()) || bytes.is_empty() {
+    if file.extension() != Some("db".as_ref()) || bytes.is_empty() || bytes.starts_with(b"SQLite format") {
         return bytes;
     }
+    bytes.clear();
     let folder = file.parent().unwrap();
     if node::is_locked(folder) {
         node::Keystore::open_in(folder, &node::KeyLock::Passphrase(passphrase.to_owned())).unwrap();
@@ -23,7 +24,7 @@ pub fn content(file: &Path, passphrase: &str) -> Vec<u8> {
         let mut rows = all.query([]).unwrap();
         while let Some(row) = rows.next().unwrap() {
             let values = (0..columns).filter_map(|at| row.get_ref_unwrap(at).as_bytes().ok());
-            bytes.extend(values.flatten());
+            values.for_each(|value| bytes.extend_from_slice(value));
         }
     }
     bytes
