@@ -140,7 +140,6 @@ fn reopen_with_new_keystore(
             )?;
         }
     }
-    drop(keys);
     lock::open(app);
-    session::open_or_read_only(app, &mut stage, lock)
+    session::open_or_read_only(app, &mut stage, keys.with_all_keys())
 }

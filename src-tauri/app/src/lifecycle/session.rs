@@ -186,7 +186,8 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
         return Err(UserError::new(ErrorCode::NotLocked));
     }
     // Verify the passphrase first, so that a wrong one changes nothing.
-    app.use_storage_key(protection::open_keys(app.folder.path(), &passphrase)?.storage_key())?;
+    let keys = protection::open_keys(app.folder.path(), &passphrase)?;
+    app.use_storage_key(keys.storage_key())?;
     lock::open(app);
     {
         let mut stage = app.stage.write();
@@ -194,21 +195,21 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
             && workspace.is_locked()
         {
             workspace.close();
-            open_or_read_only(app, &mut stage, KeyLock::Passphrase(passphrase))?;
+            open_or_read_only(app, &mut stage, keys)?;
         }
     }
     notify_session_changed(app)
 }
 
 /// Opens our closed ledger with its keys. If that fails, it is opened read-only and the error is returned.
-pub(super) fn open_or_read_only(app: &App, stage: &mut Stage, lock: KeyLock) -> Result<Arc<Workspace>> {
+pub(super) fn open_or_read_only(app: &App, stage: &mut Stage, keys: Keystore) -> Result<Arc<Workspace>> {
     // Encrypting replaces the files, which must not be open.
     *stage = Stage::Locked;
-    let opened = startup::open(
+    let opened = startup::open_with(
         LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
         Arc::clone(&app.local_store),
         &app.listeners,
-        lock,
+        keys,
         &[ROOT_KEY_NAME],
         app.node_options,
     );
