@@ -11,10 +11,10 @@ pub(super) fn lines_starting_with(start: &str) -> impl Iterator<Item = &'static 
     let mut high = bytes.len();
     while low < high {
         let middle = low.midpoint(high);
-        let before = bytes[low..middle].iter().rposition(|byte| *byte == b'\n');
+        let before = memchr::memrchr(b'\n', &bytes[low..middle]);
         let line = before.map_or(low, |end| low + end + 1);
         if &bytes[line..] < start.as_bytes() {
-            let rest = bytes[middle..high].iter().position(|byte| *byte == b'\n');
+            let rest = memchr::memchr(b'\n', &bytes[middle..high]);
             low = rest.map_or(high, |end| middle + end + 1);
         } else {
             high = line;
