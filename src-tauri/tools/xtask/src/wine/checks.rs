@@ -130,7 +130,7 @@ fn import_and_export(on: &Machines) -> Result {
     )?;
     let orders = on.file(
         "订单.csv",
-        "Order,Customer,SKU,Qty,Price\r\nSO-7,Müller 贸易,P-1,3,2.5\r\n",
+        "Order,Customer,SKU,Qty,Price,Incoterm,Delivery date\r\nSO-7,Müller 贸易,P-1,3,2.5,EXW,2031-01-10\r\n",
     )?;
     windows.run("import {} --as orders --set currency=EUR", &[&orders])?;
     let order = newest_order(windows)?;
@@ -199,7 +199,6 @@ fn replace_open_ledgers(on: &Machines) -> Result {
     let data = on.ledger(&on.windows, "repaired while open")?;
     damage(&data)?;
     let server = on.windows.serve("serve", &data)?;
-    server.call(&json!({ "call": "home" }))?;
     let repaired = server.call(&json!({ "call": "repair" }))?;
     ensure(repaired["clean"] == true && repaired["found"] != 0, repaired)?;
     on.expect_products(&on.windows, &data, &["P-1"])?;
