@@ -62,6 +62,16 @@ fn has_local_store(folder: &DataFolder) -> bool {
     folder.path().join(LOCAL_STORE_FILE).exists()
 }
 
+/// An encrypted page is lost with any of its bytes, and SQLite then refuses the query. While a folder is opened, that is
+/// damage for which a repair is offered.
+pub(super) fn as_damage(error: UserError) -> UserError {
+    if error.code.as_str() != "node.database" {
+        return error;
+    }
+    let reason = error.values.get("reason").cloned().unwrap_or_default();
+    ErrorCode::NodeDamaged.with("file", "*.db").with("reason", reason)
+}
+
 /// Opening has made an empty store, in which no price or name would be missed.
 fn note_lost_store(store: &LocalStore, stage: &Stage) {
     if matches!(stage, Stage::Ready(workspace) if workspace.height() > 0 && !workspace.is_sample()) {
@@ -137,6 +147,7 @@ impl App {
             Some(error) => Err(error),
             None => startup::initial_stage(&folder, &local_store, &listeners, node_options),
         })
+        .map_err(as_damage)
         .or_else(on_error)?;
         if !had_local_store {
             note_lost_store(&local_store, &stage);
@@ -215,7 +226,7 @@ impl App {
 
     /// Opens the data folder anew, as at start.
     pub(super) fn stage_on_disk(&self) -> Result<Stage> {
-        startup::initial_stage(&self.folder, &self.local_store, &self.listeners, self.node_options)
+        startup::initial_stage(&self.folder, &self.local_store, &self.listeners, self.node_options).map_err(as_damage)
     }
 
     /// Takes the storage key, and opens an encrypted folder for reading unless it is open.
@@ -227,7 +238,8 @@ impl App {
         let mut stage = self.stage.write();
         if matches!(*stage, Stage::Locked) {
             let had_local_store = has_local_store(&self.folder);
-            let opened = self.local_store.use_storage_key(Some(key)).map_err(UserError::from);
+            let opened = self.local_store.use_storage_key(Some(key));
+            let opened = opened.map_err(|error| as_damage(error.into()));
             *stage = opened
                 .and_then(|()| self.stage_on_disk())
                 .unwrap_or_else(Stage::Damaged);

@@ -1,6 +1,6 @@
 //! Manages the session: first run, restoring, unlocking, the sample company, and the state shown in the status bar.
 
-use super::app::{App, Stage};
+use super::app::{App, Stage, as_damage};
 use super::startup::{self, NewLedger, SAMPLE_FOLDER};
 use super::storage_types::RestoredBackup;
 use super::types::Session;
@@ -217,7 +217,7 @@ pub(super) fn open_or_read_only(app: &App, stage: &mut Stage, keys: Keystore) ->
         Ok(workspace) => Stage::Ready(Arc::clone(workspace)),
         Err(_) => app.stage_on_disk().unwrap_or_else(Stage::Damaged),
     };
-    opened
+    opened.map_err(as_damage)
 }
 
 /// Closes the ledger, runs `work`, and reopens it with the unlocked keys even if `work` failed, so no passphrase is

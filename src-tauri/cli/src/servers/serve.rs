@@ -22,7 +22,11 @@ pub(crate) fn serve(context: &CliContext, port: u16) -> Result<u8> {
     let app = Arc::new(App::open_repairable(Options {
         data: Some(context.folder()?),
     })?);
-    crate::client::unlock_if_known(context, &app)?;
+    match crate::client::unlock_if_known(context, &app) {
+        // The window offers the repair.
+        Err(error) if error.code == app::ErrorCode::NodeDamaged => {}
+        unlocked => unlocked?,
+    }
     serve_app(app, port, None, |_, url, token| {
         Ok(json!({ "url": url, "token": token }))
     })

@@ -313,3 +313,17 @@ fn a_new_passphrase_opens_a_backup_at_once_and_the_former_opens_none_in_the_data
     let repaired = repair.env("SEALROAD_PASSPHRASE", "another horse").output().unwrap();
     assert!(repaired.status.success(), "{repaired:?}");
 }
+
+#[test]
+fn serve_offers_the_repair_of_a_bad_sector_that_keeps_the_ledger_from_opening() {
+    let computer = Computer::new();
+    computer.import(SHEETS[0]);
+    let ledger = computer.disk.join("data/ledger.db");
+    let mut bytes = std::fs::read(&ledger).unwrap();
+    bytes.iter_mut().rev().take(512).for_each(|byte| *byte = 0);
+    std::fs::write(&ledger, bytes).unwrap();
+    let server = computer.serve();
+    assert_eq!(call(&server, &json!({ "call": "home" }))["code"], "node.damaged");
+    assert_eq!(call_ok(&server, &json!({ "call": "repair" }))["clean"], true);
+    computer.import(SHEETS[2]);
+}
