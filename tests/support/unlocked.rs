@@ -1,5 +1,6 @@
-//! Looks into an encrypted folder, for tests of who holds a value. They include this file, since it needs `node`.
+//! Looks into an encrypted folder, for tests of who holds a value. They include this file, since it needs `app`.
 
+use app::internals::{KeyLock, Keystore, is_locked, open_connection};
 use std::path::Path;
 
 /// What somebody who has the passphrase finds in a file: its bytes or, in an encrypted database, all values.
@@ -12,10 +13,10 @@ pub fn content(file: &Path, passphrase: &str) -> Vec<u8> {
     }
     bytes.clear();
     let folder = file.parent().unwrap();
-    if node::is_locked(folder) {
-        node::Keystore::open_in(folder, &node::KeyLock::Passphrase(passphrase.to_owned())).unwrap();
+    if is_locked(folder) {
+        Keystore::open_in(folder, &KeyLock::Passphrase(passphrase.to_owned())).unwrap();
     }
-    let database = node::open_connection(file).unwrap();
+    let database = open_connection(file).unwrap();
     let sql = "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type != 'virtual'";
     let mut tables = database.prepare(sql).unwrap();
     for table in tables.query_map([], |row| row.get::<_, String>(0)).unwrap() {
