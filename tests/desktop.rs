@@ -35,6 +35,11 @@ impl Desktop {
         }
     }
 
+    /// Starts and unlocks the application on a folder that is set up.
+    pub fn open(folder: PathBuf) -> Self {
+        Self::set_up(folder, json!({ "call": "unlock" }))
+    }
+
     /// Starts and unlocks the application.
     pub fn start(&mut self) {
         let data = Some(self.folder.clone());

@@ -11,8 +11,13 @@ mod demo;
 mod forgeries;
 mod frozen_sets;
 mod migrated;
+#[cfg(unix)]
+mod partners;
 mod passport_page;
 mod trade;
+#[cfg(unix)]
+#[path = "../support/unlocked.rs"]
+mod unlocked;
 mod verify_page;
 mod website;
 

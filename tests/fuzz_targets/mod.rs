@@ -15,6 +15,7 @@ mod documents;
 mod epcis;
 mod files;
 pub mod fixture;
+mod letters;
 mod mailbox;
 mod messages;
 mod profiles;
@@ -94,6 +95,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "backup", description: "the header and a file of an encrypted backup", max_len: 4 * KIB, max_memory: 8 * MIB, run: backups::fuzz_backup },
     Target { name: "proxy", description: "Windows' proxy setting", max_len: KIB, max_memory: 8 * MIB, run: proxy::fuzz_proxy },
     Target { name: "website", description: "a storage's error document, a website's redirect", max_len: KIB, max_memory: 8 * MIB, run: websites::fuzz_website },
+    Target { name: "letters", description: "a partner's link, invitation and mailbag", max_len: 4 * KIB, max_memory: 8 * MIB, run: letters::fuzz_letters },
     Target { name: "label", description: "a scanned GS1 label", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_label },
     Target { name: "payment-terms", description: "payment terms in words", max_len: KIB, max_memory: 8 * MIB, run: files::fuzz_payment_terms },
     Target { name: "series", description: "the pattern of a number series, a number to learn one from", max_len: 256, max_memory: 32 * MIB, run: series::fuzz_series },

@@ -58,6 +58,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "backup" => super::backups::seeds(),
         "series" => super::series::seeds(),
         "proxy" => super::proxy::seeds(),
+        "letters" => super::letters::seeds(),
         "website" => super::websites::seeds(),
         "payment-terms" => [
             "30% deposit, balance sixty days after B/L",

@@ -1,6 +1,6 @@
 //! The fuzz target for what a website's host answers, and its seeds.
 
-use goods::passport::storage::s3_code;
+use goods::passport::storage::errors::s3_code;
 use node::transport::WebUrl;
 
 /// Reads bytes as an S3 error document and as a redirect. The code is shown to the user, so it must be one short word.

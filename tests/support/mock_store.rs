@@ -180,6 +180,11 @@ impl MockStore {
         self.bucket().files.insert(key.to_owned(), content.to_owned());
     }
 
+    /// Deletes a file by hand.
+    pub fn remove(&self, key: &str) {
+        self.bucket().files.remove(key);
+    }
+
     /// `PUT KEY` and `DELETE KEY` since the last call.
     pub fn take_writes(&self) -> Vec<String> {
         std::mem::take(&mut self.bucket().writes)

@@ -88,6 +88,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
         &membership::consent::Consents,
         &alliance::Alliance,
         &recall::cases::extension::LaterDeliveries,
+        &partner_files::connections::Connections,
         &crate::moving::root_key::KeptWhileMoving,
     ],
     corrections: &[
@@ -119,7 +120,8 @@ pub(crate) static SYSTEMS: Systems = Systems {
         &Customs,
         &credit::Credit,
         &parcels::page::derive::ParcelPages,
-        &crate::export::partner_file::Advices,
+        &partner_files::sending::Advices,
+        &partner_files::connections::Connections,
     ],
     questions: Questions {
         carton_number: supply_chain::lot_identity::carton_number,
@@ -141,7 +143,6 @@ pub(crate) static SYSTEMS: Systems = Systems {
 /// Every type of sealed details and publications, by capability.
 pub(crate) const DETAILS: &[&[Declaration]] = &[
     crate::concurrent_edits::DETAILS,
-    crate::export::DETAILS,
     customs::cases::DETAILS,
     customs::export_declaration::DETAILS,
     customs::worklist::DETAILS,

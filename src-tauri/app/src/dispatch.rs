@@ -118,6 +118,7 @@ route!(
     parcels::papers::calls,
     parcels::declare::calls,
     partner_files::calls,
+    partner_files::connections::calls,
     partner_files::members::calls,
     import::feeds::calls,
     import::files::calls,

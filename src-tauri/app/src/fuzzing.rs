@@ -17,6 +17,7 @@ use membership::sealed::statements::{Receipt, Request, Signed};
 pub use parcels::batch::number_sheet::read as parse_tracking_numbers;
 pub use parcels::booking::templates::propose as parse_booking_template;
 use parcels::page::served;
+pub use partner_files::connections::parse_untrusted as parse_letters;
 pub use partner_files::file::PartnerFile;
 use print::picture::Picture;
 use serde::Deserialize as _;

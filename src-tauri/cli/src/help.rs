@@ -9,7 +9,7 @@ use std::ffi::OsString;
 const GROUPS: [(&str, &str); 9] = [
     ("start", "demo set-up serve verify"),
     ("goods", "trace recall labels serials passport conformity"),
-    ("trade", "shipments show feeds parcels market contract credit"),
+    ("trade", "partners shipments show feeds parcels market contract credit"),
     ("customs", "customs ceb sanctions risk"),
     ("files", "import template imports export print send documents"),
     ("records", "moved void grants erase erasures"),

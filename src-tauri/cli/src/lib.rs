@@ -15,6 +15,7 @@ mod passphrase;
 mod records;
 mod removed_options;
 mod servers;
+mod storage_args;
 mod story;
 mod trade;
 
@@ -133,6 +134,8 @@ enum Command {
     Export(import_export::ExportArgs),
     /// Write an order, shipment or recall as a file that a partner on another ledger imports.
     Send(partner_files::SendArgs),
+    /// Connect with a partner by one link, so that orders, shipments, invoices and recalls go by themselves.
+    Partners(trade::partners::PartnersArgs),
     /// Write a trade or transport document as PDF or XLSX, or all of a shipment's as ZIP.
     Print(print::PrintArgs),
     /// Write labels for a product, a lot or its units, as PDF, ZPL or CSV.
@@ -431,6 +434,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Template(template) => import_export::write_template(context, &template),
         Command::Export(export) => import_export::export(context, &export),
         Command::Send(send) => partner_files::send(context, &send),
+        Command::Partners(args) => trade::partners::run(context, &args),
         Command::Print(args) => print::run(context, &args),
         Command::Shipments(args) => shipments::run(context, &args),
         Command::Trace(args) => trace::run(context, &args),

@@ -235,6 +235,12 @@ impl WebClient {
         }
         let failed = |error: reqwest::Error| classify_error(&error.without_url());
         let mut response = request.send().await.map_err(failed)?;
+        if response
+            .content_length()
+            .is_some_and(|length| length > self.max_bytes as u64)
+        {
+            return Err(RequestError::TooLarge);
+        }
         let mut body = Vec::new();
         while let Some(part) = response.chunk().await.map_err(failed)? {
             if body.len() + part.len() > self.max_bytes {

@@ -47,6 +47,8 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     import-answers import-answer-forget import-readings import-readings-confirm feed-confirmed-only feed-file \
     import-start import-progress import-cancel settings change-settings change-time-zone \
     backup fsck repair confirm-votes-lost keep-main-computer \
+    partner-connections partner-storage partner-invite partner-link-preview partner-accept partner-confirm \
+    partner-sync partner-disconnect partner-send partner-deliveries \
     partner-mail-answer review-goods-receipt review-goods-receipt-void goods-receipt-keep-stock \
     bulk-sign sign-again edit-conflict-seen edit-conflict-take firm-data-replaced-seen \
     confirm-clock record-again-today set-folder-access review-lot-correction review-stock-entry \

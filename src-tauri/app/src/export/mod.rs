@@ -7,7 +7,7 @@ pub(crate) mod disclosure;
 mod efti;
 mod epcis_xml;
 mod paper;
-pub(crate) mod partner_file;
+mod partner_file;
 mod pdf;
 pub(crate) mod report;
 mod transport;
@@ -32,12 +32,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::disclosures;
 use workspace::query::evidence::{build_named, verify_subject};
 use workspace::query::timeline::{self, DecodedRecord};
-use workspace::records::details::Declaration;
 use workspace::records::private;
 use workspace::records::subjects::display_subject;
-
-/// The types of sealed details that are declared here.
-pub(crate) const DETAILS: &[Declaration] = &[Declaration::of::<partner_file::SentAdvice>()];
 
 /// Exports a subject or record, and reports what the file discloses. A format that reaches beyond the one thing that is
 /// named is made for the suggested audience, unless `wanted` names another.

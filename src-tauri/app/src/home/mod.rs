@@ -113,6 +113,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         warnings::add_home_entries(workspace, home),
         mailbox::add_home_entry(workspace, home),
         feeds::add_home_entry(workspace, home),
+        partner_files::connections::home::add_entries(workspace, home),
         partner_files::members::add_home_entries(workspace, home),
         import::misread::add_home_entry(workspace, home),
         import::undo::add_home_entry(workspace, home),

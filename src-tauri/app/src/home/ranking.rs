@@ -30,6 +30,8 @@ const UNDATED_MILLIS: i64 = 7 * DAY_MILLIS;
 const CRITICAL: &[&str] = &[
     "parcels-recalled",
     "recall-received",
+    "partner-mail-recall",
+    "connection-recall",
     "recall-unfounded",
     "recall-late-holder",
     "recall-uncertain",
@@ -56,6 +58,7 @@ const URGENT: &[&str] = &[
     "key-ended",
     "key-waiting",
     "move-stopped",
+    "connection-stuck",
     "aside",
     "incomplete",
     "unreadable",

@@ -327,6 +327,11 @@ fn assemble_workspace(
             "start the website's uploads",
             started.map(|task| workspace.add_background(task)),
         );
+        let started = partner_files::connections::background::start(Arc::downgrade(&workspace));
+        warn_on_error(
+            "start carrying letters",
+            started.map(|task| workspace.add_background(task)),
+        );
         let started = health::start(Arc::downgrade(&workspace));
         warn_on_error(
             "watch disk and clock",

@@ -10,8 +10,17 @@ use serde_json::Value;
 use systems::KindId;
 use workspace::signing::review;
 
-/// The calls that make or admit keys without a review.
-const GUARDED_CALLS: [&str; 5] = ["colleague-invite", "colleague-save", "decide", "kit-make", "move-start"];
+/// The calls that make or admit keys, or open a connection, without a review.
+const GUARDED_CALLS: [&str; 8] = [
+    "colleague-invite",
+    "colleague-save",
+    "decide",
+    "kit-make",
+    "move-start",
+    "partner-accept",
+    "partner-confirm",
+    "partner-invite",
+];
 const GUARDED_KINDS: [KindId; 5] = [
     KindId::AccountStated,
     KindId::MandateGranted,

@@ -5,14 +5,14 @@
 use base::error::Result;
 use chrono::NaiveDate;
 use goods::supply_chain::receiving::suppliers::StatedRecall;
-use ledger::{Hash, Subject};
+use ledger::{Hash, PublicKey, Subject};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use shipping::tracking::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::ShipmentPlanned;
 use systems::marketplace::records::{Delivery, ReceivedLine};
-use systems::parties::records::Identifier;
+use systems::parties::records::{Identifier, Role};
 use systems::shared::goods::{EventTime, LocalText, Place, Quantity, Unit};
 use systems::supply_chain::records::Hazard;
 use trade::payables::bookings::Booking;
@@ -92,6 +92,24 @@ pub struct Head {
     /// What restores have taken from the sender's ledger. It may not know what its files of those times said.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lost: Vec<LostPeriod>,
+    /// Only in the file by which a firm begins a connection.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub introduction: Option<Introduction>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Introduction {
+    pub keys: ChannelKeys,
+    /// The sender's first role.
+    pub role: Option<Role>,
+}
+
+/// The public keys of one side of a connection.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct ChannelKeys {
+    pub signing: PublicKey,
+    /// X25519.
+    pub reading: Hash,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -170,6 +188,9 @@ pub struct Shipment {
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub order_threads: BTreeSet<Hash>,
     pub events: Vec<StatusEvent>,
+    /// Statuses that the sender has from the recipient, which may have taken them back since.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub repeated_events: Vec<StatusEvent>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub receipt: Option<Receipt>,
     /// For a forwarder, which gets no lots: the gravest recall of the cargo.

@@ -281,6 +281,7 @@ impl Reader<'_> {
             repeated: Vec::new(),
             receipt: None,
             order_threads: BTreeSet::new(),
+            repeated_events: Vec::new(),
             recalled: None,
             package_kind: None,
             reference: plan.as_ref().and_then(|plan| plan.reference.clone()),

@@ -1,7 +1,9 @@
 //! Writes the advice about one of our orders or shipments for one partner.
 
-use super::advice::{self, Advice, Counted, Firm, Ids, Lot, Order, Product, Receipt, Shipment, Side};
-use super::links::{Link, Links};
+use super::advice::{
+    self, Advice, ChannelKeys, Counted, Firm, Ids, Introduction, Lot, Order, Product, Receipt, Shipment, Side,
+};
+use super::links::{Link, Links, Standing};
 use super::plans::{self, Adopted};
 use super::senders::Pin;
 use super::{order_threads, orders, receipts};
@@ -21,6 +23,7 @@ use shipping::tracking::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Cargo, Package, ShipmentPlanned};
 use systems::marketplace::state::OrderStage;
+use systems::parties::records::Profile;
 use systems::shared::amendment::Amendment;
 use systems::shared::goods::{EventTime, PartyRef, Place};
 use systems::supply_chain::records::Hazard;
@@ -44,6 +47,7 @@ pub struct Outgoing<'a> {
     to: PartyRef,
     /// The partner under which the recipient's links are stored: itself, or a duplicate that was merged into it.
     key: Subject,
+    is_by_person: bool,
     pub advice: Advice,
     /// Our partners whose names it holds.
     pub named: BTreeSet<Subject>,
@@ -51,12 +55,16 @@ pub struct Outgoing<'a> {
     pub changes: Vec<Change>,
 }
 
-fn firm(workspace: &Workspace, who: &PartyRef) -> Result<Firm> {
+fn profile(workspace: &Workspace, who: &PartyRef) -> Result<Profile> {
     let subject = names::subject_of(who);
     let Some(View::Party(view) | View::Partner(view)) = PendingView::new(workspace).view_with_outbox(&subject)? else {
         return Err(ErrorCode::UnknownSubject.at("partner").with("value", subject));
     };
-    let profile = view.profile;
+    Ok(view.profile)
+}
+
+fn firm(workspace: &Workspace, who: &PartyRef) -> Result<Firm> {
+    let profile = profile(workspace, who)?;
     Ok(Firm {
         name: profile.name,
         country: profile.country,
@@ -99,7 +107,7 @@ pub(super) fn next_version(workspace: &Workspace, shipment: &Subject) -> Result<
 }
 
 /// The statuses of each container. Free text is left out: it was not written for the recipient.
-fn events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<StatusEvent>> {
+pub(super) fn events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<StatusEvent>> {
     let progress = shipping::containers::progress(pending, shipment)?.unwrap_or_default();
     let mut events = Vec::new();
     for container in &progress.containers {
@@ -150,11 +158,37 @@ impl<'a> Outgoing<'a> {
         Ok(Self {
             workspace,
             key: pin.map_or(subject.clone(), |pin| pin.partner),
+            is_by_person: false,
             to,
             advice,
             named: [subject].into(),
             changes: Vec::new(),
         })
+    }
+
+    /// Like [`Self::to`], where a person has chosen the recipient.
+    pub fn by_person(workspace: &'a Workspace, partner: &Subject) -> Result<Self> {
+        Ok(Self {
+            is_by_person: true,
+            ..Self::to(workspace, partner)?
+        })
+    }
+
+    /// Our partner that it is for.
+    pub fn recipient(&self) -> Subject {
+        names::subject_of(&self.to)
+    }
+
+    pub(super) fn introduce(&mut self, keys: ChannelKeys) -> Result<()> {
+        let roles = profile(self.workspace, &PartyRef::Party(self.workspace.party()))?.roles;
+        let role = roles.first().copied();
+        self.advice.head.introduction = Some(Introduction { keys, role });
+        Ok(())
+    }
+
+    /// What we know of the recipient's copy of a subject.
+    pub(super) fn link_of(&self, ours: &Subject) -> Result<Option<Link>> {
+        Ok(Links::read(self.workspace, ours)?.of(&self.key).cloned())
     }
 
     fn side(&mut self, who: &PartyRef) -> Result<Side> {
@@ -181,11 +215,15 @@ impl<'a> Outgoing<'a> {
     }
 
     /// Lets the partner answer about a subject, and notes what it was first told.
-    fn link(&mut self, ours: &Subject, values: Map<String, Value>) -> Result<()> {
+    fn link(&mut self, ours: &Subject, values: Map<String, Value>, sent_as: Option<Standing>) -> Result<()> {
         let mut links = Links::read(self.workspace, ours)?;
-        let mut link = Link::default();
-        if links.of(&self.key).is_none() {
+        let known = links.of(&self.key);
+        let mut link = known.cloned().unwrap_or_default();
+        if known.is_none() {
             super::aliases::restate(self.workspace, &mut link, values)?;
+        }
+        link.sent_as = sent_as.or(link.sent_as);
+        if known != Some(&link) {
             links.by.insert(self.key.to_string(), link);
             self.changes.push(details::change(self.workspace, ours, &links)?);
         }
@@ -243,7 +281,7 @@ impl<'a> Outgoing<'a> {
             invoice_ids: BTreeMap::new(),
             bookings: Vec::new(),
         };
-        self.link(subject, orders::values_of(&sheet)?)?;
+        self.link(subject, orders::values_of(&sheet)?, None)?;
         self.advice.products = self.products(sheet.lines.iter().map(|line| &line.product).collect())?;
         self.advice.head.terms = Some(OrderTerms {
             reference: sheet.terms.reference.clone(),
@@ -365,6 +403,7 @@ impl<'a> Outgoing<'a> {
             reference: None,
             orders: Vec::new(),
             order_threads: BTreeSet::new(),
+            repeated_events: Vec::new(),
             events: Vec::new(),
         };
         if let Some(version) = next_version(self.workspace, subject)?.filter(|_| !shipment.cancelled) {
@@ -408,7 +447,9 @@ impl<'a> Outgoing<'a> {
             }
             shipment.repeated = adopted.0.into_keys().collect();
         }
-        self.link(subject, shipment.plan.clone())?;
+        let names_third_firm = sides.iter().any(|side| matches!(side, Side::Other(_)));
+        let sent_as = (self.is_by_person && names_third_firm).then(|| Standing::among(&sides));
+        self.link(subject, shipment.plan.clone(), sent_as)?;
         (self.advice.shipment, self.advice.head.sides) = (Some(shipment), Some(sides));
         Ok(())
     }

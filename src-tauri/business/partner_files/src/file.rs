@@ -37,7 +37,10 @@ pub fn is_partner_file(bytes: &[u8]) -> bool {
 
 /// The code that two firms compare: 96 bits of the hash of a network and a party.
 pub fn sender_code(network: &Hash, party: &Party) -> String {
-    let hash = Hash::of(format!("{network} {party}").as_bytes());
+    comparison_code(&Hash::of(format!("{network} {party}").as_bytes()))
+}
+
+pub(super) fn comparison_code(hash: &Hash) -> String {
     Vec::from_iter(hash.as_bytes().chunks(2).take(6).map(hex::encode_upper)).join(" ")
 }
 
@@ -78,6 +81,7 @@ impl PartnerFile {
             && advice.lots.is_empty()
             && advice.recalls.is_empty()
             && advice.answer.is_none()
+            && advice.head.introduction.is_none()
         {
             return Err(ErrorCode::PartnerFileNone.into());
         }

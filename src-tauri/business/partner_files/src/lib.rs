@@ -14,11 +14,13 @@ mod answers;
 mod attested;
 mod bought_returns;
 pub mod calls;
+pub mod connections;
 pub mod contents;
 pub mod copies;
 mod customs_data;
 pub mod describe;
 mod documents;
+mod echo;
 pub mod file;
 mod intake;
 mod invoices;
@@ -39,6 +41,7 @@ mod receipts;
 pub mod renumbering;
 mod returns;
 mod senders;
+pub mod sending;
 pub mod serial_search;
 mod serials;
 mod shipments;
@@ -69,6 +72,7 @@ pub const DETAILS: &[Declaration] = &[
     Declaration::of::<lots::OwnLotNumbers>(),
     Declaration::of::<plans::Adopted>(),
     Declaration::of::<senders::Pin>(),
+    Declaration::of::<sending::SentAdvice>(),
 ];
 
 /// Held from planning to signing, so that the window and the watched folder do not both find a file new.
@@ -186,12 +190,18 @@ pub fn take_unattended(
 ) -> Result<Option<PartnerFileReport>> {
     let choices = PartnerFileChoices::default();
     let planned = preview(workspace, bytes.clone(), &choices)?;
-    let can_pass = planned
-        .warnings
-        .iter()
-        .all(|warning| !confirmed_only && is_repeated_later(warning));
-    let is_clear = planned.pinned && planned.conflict.is_none() && can_pass;
+    let is_clear = !needs_person(&planned) && (!confirmed_only || planned.warnings.is_empty());
     is_clear.then(|| take(workspace, name, bytes, &choices)).transpose()
+}
+
+/// Whether a file that nobody has chosen must wait for a person.
+fn needs_person(planned: &PartnerFileReport) -> bool {
+    !planned.pinned || planned.conflict.is_some() || !planned.warnings.iter().all(is_repeated_later)
+}
+
+/// A busy node, or a record that arrived meanwhile, is no question for a person.
+fn is_passing(error: &UserError) -> bool {
+    error.is_storage_failure() || error.retry || error.code.as_str() == "shared.hearers"
 }
 
 /// Whether Home or a page repeats a warning, so that it need not hold up a file.

@@ -1,6 +1,6 @@
 //! Sealed details that tie our orders, shipments, lots and products to those of partners on other ledgers.
 
-use super::advice::Lot;
+use super::advice::{Lot, Side};
 use super::customs_data::CustomsData;
 use super::late_lots::LateLots;
 use super::types::PartnerCopy;
@@ -39,6 +39,9 @@ pub(super) struct Link {
     /// The hashes of the names of a shipment's consignor and consignee, where these are third firms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub third_firms: Option<[Option<Hash>; 2]>,
+    /// What the partner was to the shipment when a person sent it a file that names a third firm.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sent_as: Option<Standing>,
     pub events: Vec<StatusEvent>,
     /// The partner's lots in a shipment.
     pub lots: Vec<Subject>,
@@ -93,6 +96,26 @@ pub(super) struct Link {
     /// What it has booked on those and as the deposit, and the invoices that it has withdrawn.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub bookings: Vec<Booking>,
+}
+
+/// What the recipient of a file is to a shipment.
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Standing {
+    /// Its consignor or consignee.
+    Side,
+    /// Neither, as a forwarder is.
+    Outsider,
+}
+
+impl Standing {
+    pub fn among(sides: &[Side; 2]) -> Self {
+        if sides.contains(&Side::Recipient) {
+            Self::Side
+        } else {
+            Self::Outsider
+        }
+    }
 }
 
 impl Link {

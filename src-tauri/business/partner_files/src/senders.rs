@@ -131,6 +131,9 @@ pub(super) fn known_partner(workspace: &Workspace, firm: &Firm) -> Result<Option
 }
 
 fn role_of(file: &PartnerFile) -> Role {
+    if let Some(role) = file.advice.head.introduction.as_ref().and_then(|stated| stated.role) {
+        return role;
+    }
     match (&file.advice.order, &file.advice.head.sides) {
         (Some(order), _) if !order.sender_sells => Role::Buyer,
         (_, Some([_, Side::Sender])) => Role::Buyer,

@@ -2,6 +2,7 @@
 
 use super::advice::{Lot, PLAN_FIELDS, Shipment, Side};
 use super::describe::next_version;
+use super::echo::is_among;
 use super::file::unreadable;
 use super::intake::{Intake, entry};
 use super::late_lots::Cause;
@@ -205,7 +206,7 @@ fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcom
 }
 
 /// Keeps the statuses for the pipeline, under our number and no other.
-fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) {
+fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<()> {
     let own = |event: &StatusEvent, withdrawn: bool| StatusEvent {
         number: Some(names::number_of(ours)),
         container: event.container.clone(),
@@ -216,12 +217,8 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
         withdrawn,
         ..StatusEvent::default()
     };
-    let has = |events: &[StatusEvent], event: &StatusEvent| {
-        events
-            .iter()
-            .any(|one| one.kind == event.kind && one.time == event.time)
-    };
-    let is_new = |event: &&StatusEvent| !has(&link.events, event);
+    let held = super::describe::events(&PendingView::new(intake.workspace), ours)?;
+    let is_new = |event: &&StatusEvent| !is_among(&link.events, event);
     intake.report.events = saturating_u32(shipment.events.iter().filter(is_new).count() as u64);
     // An estimate that is merely repeated must not replace a later one.
     let stated = shipment
@@ -239,7 +236,9 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
         .iter()
         .rev()
         .filter(is_movement)
-        .filter(|event| !has(&shipment.events, event));
+        .filter(|event| !is_among(&shipment.events, event) && !is_among(&shipment.repeated_events, event))
+        // Another partner may have taken it back first.
+        .filter(|event| held.iter().any(|one| one.kind == event.kind));
     // Plain evidence has no statuses of single containers.
     let dropped = dropped.filter(|event| !intake.file.is_plain || event.container.is_none());
     let correction = |old: &StatusEvent| {
@@ -258,7 +257,9 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
             .warnings
             .push(ErrorCode::PartnerFileChangesOurs.with("number", names::number_of(ours)));
     }
-    link.events.clone_from(&shipment.events);
+    link.events.retain(|event| is_among(&shipment.repeated_events, event));
+    link.events.extend_from_slice(&shipment.events);
+    Ok(())
 }
 
 fn is_cancelled(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
@@ -377,7 +378,7 @@ fn follow(
     // A delivery that we have typed has a route of its own, which the sender's statuses would only contradict.
     let is_typed = !link.is_source && link.events.is_empty() && (received.is_some() || returned.is_counted);
     if !shipment.cancelled && !is_typed {
-        note_events(intake, &ours, shipment, &mut link);
+        note_events(intake, &ours, shipment, &mut link)?;
     }
     let mut has_news = receipts::take(intake, &ours, shipment, &mut link)?;
     if !shipment.cancelled {

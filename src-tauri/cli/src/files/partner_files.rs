@@ -20,9 +20,9 @@ pub(crate) struct SendArgs {
     /// The partner, by subject, number or name.
     #[arg(long, value_name = "PARTNER")]
     to: String,
-    /// File to write: the document if it ends in .pdf, otherwise the data alone.
+    /// File to write: the document if it ends in .pdf, otherwise the data alone. Without it, the order, invoice or shipment goes to a connected partner.
     #[arg(long, value_name = "FILE")]
-    out: PathBuf,
+    out: Option<PathBuf>,
 }
 
 /// The subject of the only partner with this subject, number or name.
@@ -42,18 +42,20 @@ pub(crate) fn partner(client: &Client, text: &str) -> Result<String> {
 
 pub(crate) fn send(context: &CliContext, send: &SendArgs) -> Result<u8> {
     let client = Client::open_unlocked(context)?;
-    let is_pdf = send
-        .out
-        .extension()
-        .is_some_and(|ending| ending.eq_ignore_ascii_case("pdf"));
     let to = partner(&client, &send.to)?;
+    let Some(out) = &send.out else {
+        client.call(json!({ "call": "partner-send", "about": send.about, "partner": to }))?;
+        context.print("terminal.partners.sent", &[]);
+        return Ok(0);
+    };
+    let is_pdf = out.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("pdf"));
     let file = client.call(json!({ "call": "partner-file", "about": send.about, "partner": to, "bare": !is_pdf }))?;
     // Not everything has a document.
     let name = PathBuf::from(text_field(&file, "name"));
     let out = name
         .extension()
         .filter(|_| is_pdf)
-        .map_or_else(|| send.out.clone(), |ending| send.out.with_extension(ending));
+        .map_or_else(|| out.clone(), |ending| out.with_extension(ending));
     context.save(&out, &decode_base64(&text_field(&file, "content"), "content")?)?;
     let code = client.request("sender-code")?;
     context.print("partner-file.our-code", &[("code", code.as_str().unwrap_or_default())]);
@@ -66,7 +68,9 @@ pub(crate) fn print_report(context: &CliContext, report: &PartnerFileReport, as_
     }
     let language = context.language;
     let sender = in_language(&report.sender, context.language);
-    context.print("partner-file.from", &[("name", sender), ("time", &report.as_of)]);
+    if !report.as_of.is_empty() {
+        context.print("partner-file.from", &[("name", sender), ("time", &report.as_of)]);
+    }
     for entry in &report.entries {
         let outcome = format!(
             "partner-file.outcome.{}",

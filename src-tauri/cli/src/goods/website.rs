@@ -2,19 +2,17 @@
 
 use crate::client::Client;
 use crate::output::{errln, outln};
+use crate::storage_args::StorageArgs;
 use crate::{CliContext, print_output};
-use app::{ErrorCode, Result};
+use app::Result;
 use base::convert::in_language;
 use clap::{Args, Subcommand};
 use goods::passport::online::types::{PageState, WebsitePage, WebsiteStatus};
 use goods::passport::storage::types::StorageTest;
 use goods::passport::types::LostRecall;
 use serde_json::json;
-use std::io::IsTerminal as _;
-use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-const SECRET_ENV: &str = "SEALROAD_STORAGE_SECRET";
 const RETRY_INTERVAL: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Subcommand)]
@@ -44,27 +42,8 @@ pub(crate) enum WebsiteCommand {
 
 #[derive(Debug, Args)]
 pub(crate) struct ConnectArgs {
-    /// Aliyun OSS, Cloudflare R2, Amazon S3 or, by default, another service. None was contacted to test its preset.
-    #[arg(long, value_parser = ["oss", "r2", "aws", "other"])]
-    provider: Option<String>,
-    /// The bucket's region, such as eu-central-1; needed for oss and aws.
-    #[arg(long, value_name = "ID")]
-    region: Option<String>,
-    /// The address of the S3 API, for other; for r2 that or the account id.
-    #[arg(long, value_name = "URL")]
-    endpoint: Option<String>,
-    /// The bucket's name.
-    #[arg(long, value_name = "NAME")]
-    bucket: Option<String>,
-    /// A folder in the bucket.
-    #[arg(long, value_name = "PATH")]
-    folder: Option<String>,
-    /// The access key's id.
-    #[arg(long, value_name = "ID")]
-    access_key: Option<String>,
-    /// File with its secret; defaults to `SEALROAD_STORAGE_SECRET`, the saved secret, or a prompt.
-    #[arg(long, value_name = "FILE")]
-    secret_file: Option<PathBuf>,
+    #[command(flatten)]
+    storage: StorageArgs,
     /// The public address of the bucket or folder; defaults to that of the labels, and replaces it.
     #[arg(long, value_name = "URL")]
     base_url: Option<String>,
@@ -115,38 +94,9 @@ pub(crate) fn run(context: &CliContext, command: &WebsiteCommand) -> Result<u8> 
 
 fn connect(context: &CliContext, client: &Client, args: &ConnectArgs) -> Result<u8> {
     let saved = client.request("storage")?;
-    let mut setting = saved["setting"].as_object().cloned().unwrap_or_default();
-    for (name, given) in [
-        ("provider", &args.provider),
-        ("region", &args.region),
-        ("endpoint", &args.endpoint),
-        ("bucket", &args.bucket),
-        ("folder", &args.folder),
-        ("access_key", &args.access_key),
-        ("base_url", &args.base_url),
-    ] {
-        if let Some(value) = given {
-            setting.insert(name.to_owned(), json!(value));
-        }
-    }
-    // Never an argument, which other users of the computer can see.
-    let secret = match &args.secret_file {
-        Some(path) => Some(base::files::read_text(path)?),
-        None => std::env::var(SECRET_ENV).ok(),
-    };
     let name = if args.test { "storage-test" } else { "storage-connect" };
-    let call = |secret: Option<String>| {
-        client.call_as::<StorageTest>(json!({ "call": name, "setting": setting, "secret": secret }))
-    };
-    let passed = match call(secret) {
-        Err(error) if error.code == ErrorCode::StorageNoSecret && std::io::stdin().is_terminal() => {
-            errln!("{}", error.message(context.language));
-            call(Some(
-                rpassword::read_password().map_err(|cause| crate::file_error("stdin", cause))?,
-            ))?
-        }
-        result => result?,
-    };
+    let setting = args.storage.setting(&saved["setting"], args.base_url.as_deref());
+    let passed: StorageTest = args.storage.call(context, client, name, &setting)?;
     if let Some(printed) = saved["base_url"].as_str().filter(|printed| *printed != passed.url) {
         context.eprint("parcel-page.address-changed", &[("url", printed)]);
     }

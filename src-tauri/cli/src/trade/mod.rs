@@ -4,5 +4,6 @@ pub(super) mod contract;
 pub(super) mod credit;
 pub(super) mod credit_proof;
 pub(super) mod market;
+pub(super) mod partners;
 pub(super) mod shipments;
 pub(super) mod show;

@@ -23,6 +23,7 @@ mod network;
 mod oversized;
 mod pacer;
 mod parcels;
+mod partners;
 mod recall;
 mod served_chain;
 mod soak;
@@ -40,7 +41,7 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// catch-up, credit-proof, flood, board, firm, move, recall, exports, parcels, website, soak,
+    /// catch-up, credit-proof, flood, board, firm, move, recall, exports, parcels, website, partners, soak,
     /// travel, oversized.
     pub what: String,
     /// How many records.
@@ -94,6 +95,9 @@ pub struct BenchArgs {
     /// website: how many parcel pages are online.
     #[arg(long, default_value_t = 30_000)]
     pub pages: usize,
+    /// partners: how many firms are connected.
+    #[arg(long, default_value_t = 200)]
+    pub partners: usize,
     /// board, firm, market: a folder of its own in which the ledger is kept; if it holds one already, that is measured again.
     /// soak, parcels, move: a new folder in which the data folders and logs are kept.
     #[arg(long)]
@@ -151,6 +155,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "oversized" => oversized::run(),
         "parcels" => parcels::run(bench),
         "website" => website::run(bench),
+        "partners" => partners::run(bench),
         "soak" => soak::run(bench),
         "recall" => recall::run(bench),
         other => Err(UserError::new(ErrorCode::BenchUnknown).with("value", other)),

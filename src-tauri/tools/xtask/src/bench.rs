@@ -184,6 +184,11 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/recall/seconds", 10.0),
         at_most("/idle/uploads", 0.0),
     ]),
+    ("partners", Release("partners"), &[
+        at_most("/slowest_change_seconds", 60.0),
+        at_most("/idle/cpu_percent", 1.0),
+        at_most("/idle/daily_requests_each", 300.0),
+    ]),
     ("recall", Release("recall --tiers 7 --units 100000"), &[
         at_least("/items/units", 100_000.0),
         at_least("/items/exact", 1.0),

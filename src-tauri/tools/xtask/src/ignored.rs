@@ -56,6 +56,9 @@ fn can_run(reason: &str, long: bool) -> Option<bool> {
         "needs Unix" => cfg!(unix),
         "needs SeaweedFS" => seaweedfs::is_installed(),
         "needs mount namespaces" => succeeds("unshare --user --map-root-user --mount mount -t tmpfs probe /tmp"),
+        "needs SeaweedFS and network namespaces" => {
+            can_run("needs SeaweedFS", long)? && can_run("needs network namespaces", long)?
+        }
         "needs network namespaces" => succeeds("unshare --net ip link add type veth"),
         condition => {
             let variable = condition.strip_prefix("needs SEALROAD_")?;

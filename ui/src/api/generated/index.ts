@@ -5531,6 +5531,80 @@ shipment: string,
  */
 returned: boolean, }
 | { "call": "sender-code", }
+| { "call": "partner-connections", }
+| { "call": "partner-storage", 
+/**
+ * Its settings. `base_url` is needed only if the bucket's own address is not public.
+ */
+setting: StorageSetting, 
+/**
+ * The access key's secret; by default the one saved for that key.
+ */
+secret?: string, }
+| { "call": "partner-invite", 
+/**
+ * The partner's subject.
+ */
+partner: string, }
+| { "call": "partner-link-preview", 
+/**
+ * The link, alone or within a message.
+ */
+link: string, 
+/**
+ * Our partner that the inviter is; none: the one of its name, or a new one.
+ */
+partner?: string, }
+| { "call": "partner-accept", 
+/**
+ * The link, alone or within a message.
+ */
+link: string, 
+/**
+ * As in `partner-link-preview`.
+ */
+partner?: string, 
+/**
+ * Go on despite the preview's `conflict`.
+ */
+replace?: boolean, }
+| { "call": "partner-confirm", 
+/**
+ * The partner's subject.
+ */
+partner: string, 
+/**
+ * The code that the partner sees. It must then be ours.
+ */
+code?: string, 
+/**
+ * Go on despite the connection's `conflict`.
+ */
+replace?: boolean, }
+| { "call": "partner-sync", 
+/**
+ * Only with this partner.
+ */
+partner?: string, }
+| { "call": "partner-disconnect", 
+/**
+ * The partner's subject.
+ */
+partner: string, }
+| { "call": "partner-send", 
+/**
+ * An order, an invoice or a shipment.
+ */
+about: string, 
+/**
+ * The partner's subject.
+ */
+partner: string, }
+| { "call": "partner-deliveries", 
+/**
+ * An order, an invoice, a shipment, or the id of a recall.
+ */
+about: string, }
 | { "call": "partner-mail-answer", 
 /**
  * The entry's value `id`.
@@ -5543,7 +5617,15 @@ accept: boolean,
 /**
  * As in the choices of `partner-file-import`.
  */
-shipment?: string, }
+shipment?: string, 
+/**
+ * Likewise.
+ */
+returned?: boolean, 
+/**
+ * If the entry has `orders`: the number of the one that the partner's order is, or `new`.
+ */
+order?: string, }
 | { "call": "feeds", }
 | { "call": "feeds-check", }
 | { "call": "feed-file", 
@@ -7202,6 +7284,8 @@ addresses: Array<string>,
  * `reached`, `proxy-login`, `proxy-refused`, `intercepted` or `unreachable`.
  */
 outcome: string, };
+
+export type ConnectionStage = "invited" | "expired" | "to-confirm" | "accepted" | "connected" | "ended";
 
 export type ConsentAnswered = { 
 /**
@@ -9227,6 +9311,8 @@ place: Place,
  * Deadline for arrival at that place.
  */
 by: string, };
+
+export type DeliveryState = "under-way" | "waiting" | "entered" | "ignored";
 
 export type Departed = { 
 /**
@@ -14458,6 +14544,24 @@ days_late: number,
  */
 alerts: Array<LendingAlert>, };
 
+export type LetterDelivery = { 
+/**
+ * Our partner's subject.
+ */
+partner: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * What has become of it.
+ */
+state: DeliveryState, 
+/**
+ * When it was written.
+ */
+written: string, };
+
 export type LetterheadSettings = { 
 /**
  * The logo: a PNG or JPEG of at most 200 KiB and 1,200 pixels a side, base64.
@@ -14562,6 +14666,24 @@ columns?: Array<LineColumn>,
  * It is a price list, whose lines need no quantity.
  */
 price_list?: boolean, };
+
+export type LinkPreview = { 
+/**
+ * The name that the inviter gives itself.
+ */
+inviter: LocalText, 
+/**
+ * Its name for the firm that it has invited.
+ */
+invited: LocalText | null, 
+/**
+ * Our partner for the inviter; null if one is added.
+ */
+partner: string | null, 
+/**
+ * What contradicts the files that we have taken before.
+ */
+conflict: UserError | null, };
 
 export type ListFilter = { 
 /**
@@ -19045,6 +19167,82 @@ export type ParcelsMarked = { changed: number,
  */
 refused: Array<UserError>, };
 
+export type PartnerConnection = { 
+/**
+ * Our partner's subject.
+ */
+partner: string, 
+/**
+ * Our name for it.
+ */
+name: LocalText, 
+/**
+ * How far it is.
+ */
+stage: ConnectionStage, 
+/**
+ * While `invited`, on the main computer: the link to send.
+ */
+link: string | null, 
+/**
+ * While `invited`: when the link expires.
+ */
+until: string | null, 
+/**
+ * Once the link is accepted: the code that both firms see, and compare.
+ */
+code: string | null, 
+/**
+ * While `to-confirm`: the name that the accepting firm gives itself.
+ */
+accepted_by: LocalText | null, 
+/**
+ * While `to-confirm`: what contradicts the files that we have taken before.
+ */
+conflict: UserError | null, 
+/**
+ * When the partner's program last wrote to us.
+ */
+heard: string | null, 
+/**
+ * How many of our letters have not arrived.
+ */
+waiting: number, 
+/**
+ * When the oldest of them was written.
+ */
+waiting_since: string | null, 
+/**
+ * Likewise, of those with a recall.
+ */
+recall_since: string | null, 
+/**
+ * Why letters do not flow.
+ */
+problem: UserError | null, 
+/**
+ * Since when that is so.
+ */
+problem_since: string | null, };
+
+export type PartnerConnections = { 
+/**
+ * By partner.
+ */
+connections: Array<PartnerConnection>, 
+/**
+ * Only the firm's main computer connects, and carries letters.
+ */
+is_main: boolean, 
+/**
+ * Whether it has storage for inviting: `storage`, or else that of the website.
+ */
+has_storage: boolean, 
+/**
+ * The storage that was connected for letters, without its secret.
+ */
+storage: StorageSetting | null, };
+
 export type PartnerCopy = { 
 /**
  * Our partner's subject.
@@ -22522,6 +22720,16 @@ export type Replies = {
 "partner-file-import": PartnerFileReport,
 "review-bought-return": Review,
 "sender-code": string,
+"partner-connections": PartnerConnections,
+"partner-storage": PartnerConnections,
+"partner-invite": PartnerConnection,
+"partner-link-preview": LinkPreview,
+"partner-accept": PartnerConnection,
+"partner-confirm": PartnerConnection,
+"partner-sync": PartnerConnections,
+"partner-disconnect": PartnerConnections,
+"partner-send": Array<LetterDelivery>,
+"partner-deliveries": Array<LetterDelivery>,
 "partner-mail-answer": null,
 "feeds": FeedsPage,
 "feeds-check": FeedsPage,
@@ -25930,7 +26138,7 @@ instead_of?: Place,
  */
 via?: Place, };
 
-export type StorageProvider = "oss" | "r2" | "aws" | "other";
+export type StorageProvider = "oss" | "cos" | "r2" | "aws" | "other";
 
 export type StorageSetting = { 
 /**
@@ -25938,7 +26146,7 @@ export type StorageSetting = {
  */
 provider: StorageProvider, 
 /**
- * The region's id, such as `eu-central-1`: needed for `oss` and `aws`, optional for `other`.
+ * The region's id, such as `eu-central-1`: needed for `oss`, `cos` and `aws`, optional for `other`.
  */
 region: string, 
 /**

@@ -60,7 +60,7 @@ fn acknowledge(buyer: &Machine, count: usize, seller: &Machine, id: &Value) -> V
     reported(&page)["in_stock"][0]["value"].take()
 }
 
-fn invoice(seller: &Machine, order: &Value, to: &Value) {
+pub(super) fn invoice(seller: &Machine, order: &Value, to: &Value) {
     let now = seller.app().workspace().unwrap().clock.now();
     let body = json!({ "number": "I", "buyer": { "partner": to }, "order": order, "due": now.plus_millis(1 << 32) });
     seller.sign(
@@ -253,7 +253,7 @@ fn a_partner_outside_goes_on_taking_files() {
     assert_eq!(outcomes(&report), "shipment changed, lot same");
 }
 
-fn move_with_new_root(network: &TestNetwork, firm: &mut Machine) {
+pub(super) fn move_with_new_root(network: &TestNetwork, firm: &mut Machine) {
     let key = firm.call(json!({ "call": "next-root" }))["key"].take();
     firm.sign(
         "parties.root-replaced.1",

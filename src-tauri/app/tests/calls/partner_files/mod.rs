@@ -1,6 +1,7 @@
 //! Firms on solo ledgers that trade by file.
 
 mod cartons;
+mod connections;
 mod entered_invoices;
 mod goods_receipts;
 mod invoice_match;

@@ -1,13 +1,15 @@
 //! The calls of `members`.
 
 use super::{Progress, inbox, meeting};
+use crate::connections::inbox::{self as letters, Decision};
+use crate::types::PartnerFileChoices;
 use base::error::{ErrorCode, Result};
 use parking_lot::Mutex;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
 calls!(
-    /// Decide on an entry `partner-mail-link` or `partner-mail-change` of Home; signs at once.
+    /// Decide on an entry `partner-mail-…` of Home; signs at once.
     fn partner_mail_answer(
         workspace: &Workspace,
         /// The entry's value `id`.
@@ -17,9 +19,28 @@ calls!(
         /// As in the choices of `partner-file-import`.
         #[ts(optional)]
         shipment: Option<String>,
+        /// Likewise.
+        #[ts(optional)]
+        returned: Option<bool>,
+        /// If the entry has `orders`: the number of the one that the partner's order is, or `new`.
+        #[ts(optional)]
+        order: Option<String>,
     ) -> Result<()> {
         if workspace.is_locked() {
             return Err(ErrorCode::Locked.into());
+        }
+        let choices = PartnerFileChoices {
+            shipment: shipment.clone(),
+            returned,
+            ..PartnerFileChoices::default()
+        };
+        let decision = Decision {
+            is_accepted: accept,
+            choices,
+            order,
+        };
+        if letters::answer(workspace, &id, decision)? {
+            return Ok(());
         }
         let progress = workspace.extension::<Mutex<Progress>>();
         let _between_rounds = progress.lock();

@@ -113,6 +113,9 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
                 .map(PartyRef::Partner),
         );
     }
+    if row.r#type != "invoice" && !firms.iter().any(|firm| parties::is_shop(&names::subject_of(firm))) {
+        crate::connections::derive(derivation, &firms)?;
+    }
     for firm in firms
         .iter()
         .filter(|firm| workspace.is_alliance() && matches!(firm, PartyRef::Partner(_)))
@@ -138,7 +141,7 @@ impl DerivationHooks for Twins {
         match derivation.subject.type_name() {
             _ if !derivation.is_ours() => Ok(()),
             "product" => crate::customs_data::derive(derivation),
-            "shipment" => derive_business(derivation),
+            "order" | "shipment" => derive_business(derivation),
             _ if !derivation.workspace.is_alliance() => Ok(()),
             "partner" => derive_partner(derivation),
             _ => derive_business(derivation),

@@ -130,8 +130,7 @@ pub(super) fn receive(workspace: &Workspace) -> Result<()> {
         let open = match take_if_clear(workspace, &about, &mail) {
             Ok(open) => open,
             Err(error) if error.is_storage_failure() => return Err(error),
-            // A busy node, or a record that arrived meanwhile, is no question for a person.
-            Err(error) if error.retry || error.code.as_str() == "shared.hearers" => continue,
+            Err(error) if crate::is_passing(&error) => continue,
             Err(error) if error.code == ErrorCode::PartnerFileOlder => None,
             Err(error) => Some(PartnerFileReport {
                 warnings: vec![error],

@@ -2,7 +2,7 @@
 
 use super::derive::MAILED_TO;
 use super::{AMOUNTS_TOPIC, AdviceMail, ORDER_TOPIC, SHIPMENT_TOPIC};
-use crate::advice::{Advice, Side};
+use crate::advice::Side;
 use crate::describe::Outgoing;
 use crate::links::{Link, Links};
 use base::error::{ErrorCode, Result};
@@ -86,23 +86,6 @@ fn follows_order(workspace: &Workspace, shipment: &Subject, partner: &Subject) -
     Ok(false)
 }
 
-/// Takes out what we have from the recipient, which may have changed it since. A customer plans nothing.
-fn remove_echo(advice: &mut Advice, link: &Link) {
-    let Some(shipment) = &mut advice.shipment else { return };
-    let is_customer = link.is_source && advice.head.sides.iter().flatten().any(|side| *side == Side::Sender);
-    shipment.events.retain(|event| {
-        let is_theirs = link
-            .events
-            .iter()
-            .any(|one| one.kind == event.kind && one.time == event.time);
-        !(event.kind.is_forecast() && (is_customer || is_theirs))
-    });
-    if is_customer {
-        shipment.plan.clear();
-        shipment.repeated.clear();
-    }
-}
-
 fn send_advice(
     workspace: &Workspace,
     network: &Network,
@@ -125,7 +108,7 @@ fn send_advice(
     };
     let mut advice = outgoing.advice;
     let is_known = link.theirs.is_some();
-    remove_echo(&mut advice, &link);
+    crate::echo::remove(&mut advice, &link);
     // An erasure does not reach this mail, so it names no third firm, and can then only update a copy.
     if advice
         .head

@@ -1,17 +1,18 @@
 //! Recall notices from and to firms on other ledgers, which travel as files.
 
-use super::mail::Notice;
-use super::page;
+use super::mail::{self, Notice};
 use super::types::RecallHoldings;
+use super::{file_answers, page};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::sort::IndirectSort;
 use goods::supply_chain::lot_identity::{LotNumber, Matches, all_numbers, carton_number};
-use goods::supply_chain::recalls::recall_cases::Case;
+use goods::supply_chain::recalls::recall_cases::{self, Case};
 use goods::supply_chain::recalls::recall_types::RecallTerms;
 use goods::supply_chain::recalls::supplier_recalls;
 use goods::supply_chain::receiving::suppliers::{RecalledCarton, RecalledItems, StatedRecall, SupplierNotice};
-use ledger::Subject;
+use ledger::{Hash, Subject, Time};
+use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
@@ -161,4 +162,47 @@ pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Resu
         items,
         cartons,
     }))
+}
+
+/// One of our recalls, and a firm that must hear of it: a customer, or the supplier whose notice it passes on.
+pub struct AddressedRecall {
+    pub id: String,
+    /// The subject of a partner, or the id of a member.
+    pub firm: String,
+    pub ended: Option<Time>,
+    /// Changes whenever the firm may have something new to hear.
+    pub marker: Hash,
+}
+
+/// All recalls with their addressees. An unchanged recall is not traced again for this.
+pub fn addressed(workspace: &Workspace) -> Result<Vec<AddressedRecall>> {
+    let cases = recall_cases::all(workspace)?;
+    if cases.is_empty() {
+        return Ok(Vec::new());
+    }
+    let notices = mail::notices(workspace)?;
+    let mut all = Vec::new();
+    for case in &cases {
+        let details = &case.details;
+        let customers = match details.closing {
+            None => page::present_customers(workspace, case, &notices)?,
+            Some(_) => details.customers.iter().map(|id| (id.clone(), 0)).collect(),
+        };
+        let mut news = Vec::from_iter(customers.iter().map(|(id, deliveries)| (id.clone(), json!(deliveries))));
+        if let Some(notice) = page::notice_of(case, &notices)
+            && let Some(supplier) = file_answers::addressee(workspace, notice)?
+        {
+            let progress = json!([customers, case.progress, case.filed]);
+            news.retain(|(id, _)| id != supplier.as_str());
+            news.push((supplier.to_string(), progress));
+        }
+        let recall = Hash::of(json!(details).to_string().as_bytes());
+        all.extend(news.into_iter().map(|(firm, news)| AddressedRecall {
+            id: details.id.clone(),
+            firm,
+            ended: details.closing.as_ref().and_then(|closing| closing.at.parse().ok()),
+            marker: Hash::of(json!([recall, news]).to_string().as_bytes()),
+        }));
+    }
+    Ok(all)
 }

@@ -7,6 +7,7 @@ use axum::body::Bytes;
 use axum::extract::{DefaultBodyLimit, State};
 use axum::http::{HeaderMap, Method, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -26,6 +27,7 @@ struct Upstream {
     url: String,
     client: reqwest::Client,
     writes: Mutex<Writes>,
+    requests: AtomicUsize,
 }
 
 /// The endpoint and the public address of a bucket.
@@ -45,6 +47,7 @@ impl Gateway {
             url: format!("http://127.0.0.1:{s3_port}"),
             client: client.timeout(Duration::from_secs(60)).build().map_err(bench_error)?,
             writes: Mutex::default(),
+            requests: AtomicUsize::new(0),
         });
         let runtime = tokio::runtime::Runtime::new().map_err(bench_error)?;
         let listener = runtime
@@ -68,6 +71,11 @@ impl Gateway {
     /// The keys that were uploaded or deleted since the last call.
     pub fn take_writes(&self) -> Vec<String> {
         std::mem::take(&mut self.upstream.writes().keys)
+    }
+
+    /// How many requests have come since the last call.
+    pub fn take_requests(&self) -> usize {
+        self.upstream.requests.swap(0, Ordering::Relaxed)
     }
 
     /// Lets only so many more writes pass, or all. The others are never answered.
@@ -141,6 +149,7 @@ async fn answer(
     headers: HeaderMap,
     body: Bytes,
 ) -> Response {
+    upstream.requests.fetch_add(1, Ordering::Relaxed);
     let response = match uri.path().trim_start_matches('/').strip_prefix(BUCKET) {
         Some(key) => {
             if !method.is_safe() && !upstream.admit_write(key) {

@@ -60,6 +60,14 @@ impl StorageHost {
         }})
     }
 
+    /// The call that keeps a firm's letters here, without a website.
+    pub fn letters_call(&self) -> Value {
+        let mut call = self.connect_call();
+        call["call"] = json!("partner-storage");
+        call["setting"]["base_url"] = json!("");
+        call
+    }
+
     /// Kills the server. Its files stay.
     pub fn stop(&mut self) {
         if let Some(mut server) = self.server.take() {

@@ -53,7 +53,7 @@ fn region(setting: &StorageSetting) -> Result<&str> {
         // Aliyun's console writes it both ways.
         StorageProvider::Oss => setting.region.trim_start_matches("oss-"),
         StorageProvider::Other if setting.region.is_empty() => DEFAULT_REGION,
-        StorageProvider::Aws | StorageProvider::Other => setting.region.as_str(),
+        StorageProvider::Cos | StorageProvider::Aws | StorageProvider::Other => setting.region.as_str(),
     };
     is_name(region, "-_")
         .then_some(region)
@@ -77,6 +77,7 @@ fn typed_endpoint(setting: &StorageSetting) -> (String, UrlStyle) {
 fn endpoint(setting: &StorageSetting, region: &str) -> (String, UrlStyle) {
     match setting.provider {
         StorageProvider::Oss => (format!("https://s3.oss-{region}.aliyuncs.com"), UrlStyle::VirtualHost),
+        StorageProvider::Cos => (format!("https://cos.{region}.myqcloud.com"), UrlStyle::VirtualHost),
         StorageProvider::Aws => {
             let country = if region.starts_with("cn-") { ".cn" } else { "" };
             // Amazon's certificate does not cover a bucket name with dots.
@@ -112,7 +113,7 @@ pub(super) fn locate(setting: &StorageSetting) -> Result<Bucket> {
 
 #[cfg(test)]
 mod tests {
-    use super::StorageProvider::{Aws, Oss, Other, R2};
+    use super::StorageProvider::{Aws, Cos, Oss, Other, R2};
     use super::{StorageProvider, StorageSetting, locate};
 
     /// The bucket's address, or the field that is wrong. `place` is the region or the endpoint.
@@ -123,7 +124,7 @@ mod tests {
             ..StorageSetting::default()
         };
         match provider {
-            Aws | Oss => setting.region = place.to_owned(),
+            Aws | Cos | Oss => setting.region = place.to_owned(),
             Other | R2 => setting.endpoint = place.to_owned(),
         }
         locate(&setting).map_or_else(|error| error.field.unwrap(), |found| found.base_url().to_string())
@@ -133,6 +134,7 @@ mod tests {
     fn presets_give_the_address_or_name_the_wrong_field() {
         for (provider, place, expected) in [
             (Oss, "oss-cn-hongkong", "https://web.s3.oss-cn-hongkong.aliyuncs.com/"),
+            (Cos, "ap-hongkong", "https://web.cos.ap-hongkong.myqcloud.com/"),
             (Aws, "eu-central-1", "https://web.s3.eu-central-1.amazonaws.com/"),
             (Aws, "cn-north-1", "https://web.s3.cn-north-1.amazonaws.com.cn/"),
             (R2, "0a1b", "https://0a1b.r2.cloudflarestorage.com/web/"),

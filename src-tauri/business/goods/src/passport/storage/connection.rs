@@ -15,7 +15,7 @@ use workspace::open_ledger::Workspace;
 use workspace::reads::preference;
 use workspace::signing::review::sign_changes;
 
-const NAMESPACE: &str = "website-storage";
+pub(super) const NAMESPACE: &str = "website-storage";
 /// Tells whichever computer connects later to keep up the copies of [`Lookup::ExactKey`]. A stale one would hide a recall.
 const COPIES_FILE: &str = "sealroad-copies.txt";
 const COPIES_NOTE: &str = "Each index.html is also stored under the name of its directory. Keep this file.\n";
@@ -25,7 +25,7 @@ const COPIES_NOTE: &str = "Each index.html is also stored under the name of its 
 pub(super) struct Connection {
     pub(super) setting: StorageSetting,
     pub(super) lookup: Lookup,
-    sealed_secret: String,
+    pub(super) sealed_secret: String,
 }
 
 impl Connection {
@@ -37,9 +37,13 @@ impl Connection {
 }
 
 pub(super) fn saved(workspace: &Workspace) -> Result<Option<Connection>> {
+    saved_in(workspace, NAMESPACE)
+}
+
+pub(super) fn saved_in(workspace: &Workspace, namespace: &str) -> Result<Option<Connection>> {
     match workspace
         .local_store
-        .get_as::<Connection>(NAMESPACE, &workspace.party().to_string())
+        .get_as::<Connection>(namespace, &workspace.party().to_string())
     {
         Err(NodeError::Damaged { .. }) => Err(ErrorCode::StorageUnreadable.into()),
         read => Ok(read?),
@@ -64,9 +68,14 @@ pub(super) fn status(workspace: &Workspace) -> Result<StorageStatus> {
 }
 
 /// The typed secret, or else the saved one of the same access key.
-fn choose_secret(workspace: &Workspace, access_key: &str, typed: Option<&str>) -> Result<String> {
+pub(super) fn choose_secret(
+    workspace: &Workspace,
+    namespace: &str,
+    access_key: &str,
+    typed: Option<&str>,
+) -> Result<String> {
     match typed.unwrap_or_default().trim() {
-        "" => saved(workspace)?
+        "" => saved_in(workspace, namespace)?
             .filter(|connection| connection.setting.access_key == access_key)
             .ok_or_else(|| ErrorCode::StorageNoSecret.at("secret"))?
             .secret(workspace),
@@ -75,7 +84,7 @@ fn choose_secret(workspace: &Workspace, access_key: &str, typed: Option<&str>) -
     }
 }
 
-fn seal(workspace: &Workspace, secret: &str) -> Result<String> {
+pub(super) fn seal(workspace: &Workspace, secret: &str) -> Result<String> {
     secrets::seal(workspace.keys().as_ref().ok_or(ErrorCode::Locked)?, secret)
 }
 
@@ -83,7 +92,7 @@ fn seal(workspace: &Workspace, secret: &str) -> Result<String> {
 fn prepare(workspace: &Workspace, typed: &StorageSetting, secret: Option<&str>) -> Result<(Connection, Storage)> {
     let typed_url = Some(typed.base_url.trim()).filter(|url| !url.is_empty());
     let setting = bucket::normalise(typed, address::require_base_url(workspace, typed_url)?)?;
-    let secret = choose_secret(workspace, &setting.access_key, secret)?;
+    let secret = choose_secret(workspace, NAMESPACE, &setting.access_key, secret)?;
     let sealed_secret = seal(workspace, &secret)?;
     let storage = Storage::new(workspace, &setting, &secret, Lookup::IndexDocument)?;
     let connection = Connection {

@@ -13,7 +13,7 @@ fn retryable(error: UserError) -> UserError {
 }
 
 /// A request to `url` got no answer.
-pub(super) fn unanswered(url: &str, error: &RequestError) -> UserError {
+pub fn unanswered(url: &str, error: &RequestError) -> UserError {
     match error {
         RequestError::WrongKey => ErrorCode::StorageCertificate.with("url", url),
         other => retryable(ErrorCode::StorageUnreachable.with("url", url).with("what", other)),
@@ -21,7 +21,7 @@ pub(super) fn unanswered(url: &str, error: &RequestError) -> UserError {
 }
 
 /// The error of a status that says "try again later".
-pub(super) fn busy(url: &str, status: u16) -> Option<UserError> {
+pub fn busy(url: &str, status: u16) -> Option<UserError> {
     matches!(status, 408 | 429 | 500 | 502..=599)
         .then(|| retryable(ErrorCode::StorageBusy.with("url", url).with("status", status)))
 }

@@ -1,16 +1,16 @@
-//! The S3-compatible storage that holds the firm's website, and the public address at which it is read.
+//! The S3-compatible storage that holds the firm's website and its letters, and the public address at which it is read.
 
+pub mod access;
 mod bucket;
 pub mod calls;
 pub mod client;
 pub mod connection;
-mod errors;
+pub mod errors;
 mod keys;
+pub mod letters;
 mod probe;
 pub mod public_site;
 pub mod types;
-
-pub use errors::s3_code;
 
 use std::time::Duration;
 

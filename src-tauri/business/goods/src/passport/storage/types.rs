@@ -9,6 +9,8 @@ use ts_rs::TS;
 pub enum StorageProvider {
     /// Aliyun OSS.
     Oss,
+    /// Tencent COS.
+    Cos,
     /// Cloudflare R2.
     R2,
     /// Amazon S3.
@@ -24,7 +26,7 @@ pub enum StorageProvider {
 pub struct StorageSetting {
     /// The preset.
     pub provider: StorageProvider,
-    /// The region's id, such as `eu-central-1`: needed for `oss` and `aws`, optional for `other`.
+    /// The region's id, such as `eu-central-1`: needed for `oss`, `cos` and `aws`, optional for `other`.
     pub region: String,
     /// For `other` the address of the S3 API; for `r2` that or the account id.
     pub endpoint: String,

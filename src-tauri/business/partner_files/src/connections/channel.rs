@@ -1,0 +1,196 @@
+//! What the main computer keeps of each connection. It is in the local store, and so in every backup.
+
+use super::envelope::KeyPair;
+use super::link::InvitationLink;
+use super::mailbag::Upload;
+use super::status;
+use crate::advice::ChannelKeys;
+use crate::file::comparison_code;
+use base::error::{Result, UserError};
+use ledger::{Hash, Subject, Time};
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Instant;
+use systems::shared::goods::{LocalText, PartyRef};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+
+/// Local store namespace of the channels, by partner.
+const NAMESPACE: &str = "connection-channels";
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct Channel {
+    /// It stays when that partner is merged into another.
+    pub partner: Subject,
+    /// Of our keys.
+    pub seed: Hash,
+    pub link: InvitationLink,
+    /// If we have invited: the location of our storage then.
+    pub own_storage: Option<String>,
+    /// Known once the link is accepted.
+    pub peer: Option<ChannelKeys>,
+    pub stage: Stage,
+    /// When the stage began.
+    pub since: Time,
+    /// When there was last more to do than to look.
+    pub active: Time,
+    pub problem: Option<(UserError, Time)>,
+    pub incoming: Incoming,
+    pub outgoing: Outgoing,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Stage {
+    Invited {
+        /// Our introduction.
+        card: String,
+        /// How many restores the firm had been through.
+        restores: usize,
+    },
+    Expired,
+    ToConfirm {
+        /// The partner's introduction.
+        card: String,
+        name: LocalText,
+        conflict: Option<UserError>,
+        restores: usize,
+    },
+    Accepted {
+        /// Our sealed acceptance, until it is uploaded.
+        unsent: Option<(Upload, String)>,
+    },
+    Connected,
+    /// We have disconnected, and have yet to say so.
+    Leaving,
+    Ended,
+}
+
+/// What we know of the partner's mailbag.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Incoming {
+    /// The storage's tag of the file that was last read, and the file's hash.
+    pub etag: Option<String>,
+    pub hash: Option<Hash>,
+    pub serial: u64,
+    pub written: Option<Time>,
+    /// Since when there is no usable one.
+    pub missing_since: Option<Time>,
+    pub misses_ours: bool,
+    pub uploads: Vec<Upload>,
+}
+
+/// What we have to put into ours.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Outgoing {
+    pub serial: u64,
+    /// The edition that is in the storage; none once its content has changed.
+    pub posted: Option<Hash>,
+    /// The documents that were derived up to this time are in `due`, or dealt with.
+    pub checked_until: i64,
+    /// By id, the marker of each recall that is in `due`, or dealt with.
+    pub checked_recalls: BTreeMap<String, Hash>,
+    /// The topics that may need a letter.
+    pub due: BTreeSet<String>,
+    /// Those for which none could be written.
+    pub failed: BTreeMap<String, UserError>,
+    /// How many letters have no receipt, and when the oldest, and the oldest with a recall, were written.
+    pub waiting: u32,
+    pub waiting_since: Option<Time>,
+    pub recall_since: Option<Time>,
+}
+
+/// By partner, when its storage is next looked at. Whoever works on a channel holds its lock.
+#[derive(Default)]
+struct Turns(Mutex<BTreeMap<String, Arc<Mutex<Option<Instant>>>>>);
+
+pub(super) fn turn_of(workspace: &Workspace, partner: &str) -> Arc<Mutex<Option<Instant>>> {
+    let turns = workspace.extension::<Turns>();
+    let mut turns = turns.0.lock();
+    Arc::clone(turns.entry(partner.to_owned()).or_default())
+}
+
+/// The partners that have a channel.
+pub(super) fn partners(workspace: &Workspace) -> Result<Vec<String>> {
+    Ok(workspace.local_store.newest_keys(NAMESPACE, u32::MAX)?)
+}
+
+/// The partner under which a channel with this one is stored: itself, or a duplicate that was merged into it.
+pub(super) fn holder_for(workspace: &Workspace, partner: &Subject) -> Result<Subject> {
+    let survivor = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
+    let aliases = workspace::query::parties::with_duplicates(workspace, vec![names::subject_of(&survivor)])?;
+    let stored = partners(workspace)?;
+    let holder = aliases.into_iter().find(|alias| stored.contains(&alias.to_string()));
+    Ok(holder.unwrap_or_else(|| names::subject_of(&survivor)))
+}
+
+impl Channel {
+    pub fn new(workspace: &Workspace, partner: &Subject, link: InvitationLink, stage: Stage) -> Result<Self> {
+        let now = workspace.clock.now();
+        Ok(Self {
+            partner: partner.clone(),
+            seed: Hash(node::random()?),
+            link,
+            own_storage: None,
+            peer: None,
+            stage,
+            since: now,
+            active: now,
+            problem: None,
+            incoming: Incoming::default(),
+            outgoing: Outgoing::default(),
+        })
+    }
+
+    pub fn load(workspace: &Workspace, partner: &str) -> Result<Option<Self>> {
+        Ok(workspace.local_store.get_as(NAMESPACE, partner)?)
+    }
+
+    /// Writes nothing unless it has changed, since an idle connection is looked at hundreds of times a day.
+    pub fn save(&self, workspace: &Workspace) -> Result<()> {
+        let value = json!(self);
+        if workspace.local_store.get(NAMESPACE, self.partner.as_str())?.as_ref() != Some(&value) {
+            workspace.local_store.put(NAMESPACE, self.partner.as_str(), &value)?;
+        }
+        status::publish(workspace, self)
+    }
+
+    pub fn remove(workspace: &Workspace, partner: &Subject) -> Result<()> {
+        status::withdraw(workspace, partner)?;
+        Ok(workspace.local_store.delete(NAMESPACE, partner.as_str())?)
+    }
+
+    pub fn enter(&mut self, workspace: &Workspace, stage: Stage) {
+        self.stage = stage;
+        self.since = workspace.clock.now();
+        self.active = self.since;
+        self.outgoing.posted = None;
+    }
+
+    pub fn keys(&self) -> Result<KeyPair> {
+        KeyPair::from_seed(&self.seed)
+    }
+
+    /// A hash of both sides' keys. Who has only the link cannot work it out.
+    fn fingerprint(&self, purpose: &[u8]) -> Result<Hash> {
+        let peer = self
+            .peer
+            .ok_or_else(|| UserError::bad_reply("a channel without a peer"))?;
+        let mut both = [self.keys()?.public(), peer].map(|keys| json!(keys).to_string());
+        both.sort();
+        Ok(Hash::of_parts(&[purpose, both.concat().as_bytes()]))
+    }
+
+    /// The name of the two mailbags in the storage.
+    pub fn name(&self) -> Result<Hash> {
+        self.fingerprint(b"mailbags")
+    }
+
+    /// What the two firms compare.
+    pub fn code(&self) -> Result<String> {
+        Ok(comparison_code(&self.fingerprint(b"code")?))
+    }
+}

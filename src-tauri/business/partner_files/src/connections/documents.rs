@@ -1,0 +1,254 @@
+//! Decides which orders, shipments and recalls go to a connected partner, and what their letters say.
+
+use super::channel::Channel;
+use super::mailbag::RECALL_PREFIX;
+use super::status;
+use crate::advice::{Advice, Side};
+use crate::describe::Outgoing;
+use crate::links::{Link, Links, Standing};
+use crate::{echo, sending};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Subject, Time};
+use recall::cases::by_file::AddressedRecall;
+use serde_json::json;
+use systems::State;
+use systems::shared::goods::{PartyRef, Quantity};
+use workspace::open_ledger::Workspace;
+use workspace::query::view_types::View;
+use workspace::query::{days, names, twins};
+use workspace::read_model::{Derivation, Role};
+
+pub(super) const TYPES: &[&str] = &["order", "shipment"];
+/// Our documents by each connected partner that they concern, the last derived first. The data is the status.
+const CONCERNS: Role = Role::new("concerns-connected", TYPES);
+/// Our open orders with connected partners, by [`likeness`].
+const OPEN_ORDERS: Role = Role::new("open-with-connected", &["order"]);
+const PAGE_SIZE: u32 = 256;
+
+/// Whether the goods of an order or shipment with this status have arrived, or never will.
+pub(super) fn is_finished(status: &str) -> bool {
+    matches!(status, "delivered" | "received" | "cancelled")
+}
+
+/// What two firms' entries of one order share, even if their numbers and articles differ.
+fn likeness<'a>(partner: &Subject, we_sell: bool, quantities: impl Iterator<Item = &'a Quantity>) -> String {
+    let mut amounts = Vec::from_iter(quantities.map(Quantity::millionths));
+    amounts.sort_unstable();
+    format!(
+        "{partner} {}",
+        Hash::of(json!([we_sell, amounts]).to_string().as_bytes())
+    )
+}
+
+/// Lists an order or shipment under those of `firms` that are connected. The rank is the time of this derivation, so
+/// whatever any system has read for the document brings it to the top.
+pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<()> {
+    let workspace = derivation.workspace;
+    let status = &derivation.row.status;
+    for firm in firms.iter().filter(|firm| matches!(firm, PartyRef::Partner(_))) {
+        let Some(partner) = status::connected_as(workspace, firm)? else {
+            continue;
+        };
+        let rank = -workspace.clock.now().millis();
+        derivation.relate_ranked(CONCERNS, partner.as_str(), rank, Some(status.clone()));
+        if let Some(View::Order(order)) = derivation.view()?
+            && !is_finished(status)
+        {
+            let we_sell = order.seller == PartyRef::Party(workspace.party());
+            let quantities = order.lines.iter().map(|line| &line.ordered);
+            derivation.relate(OPEN_ORDERS, &likeness(&partner, we_sell, quantities));
+        }
+        // A shipment's letter has the goods receipts, which are records of its orders.
+        if let Some(State::Shipment(shipment)) = workspace.pending_state(derivation.subject)?.as_deref() {
+            for order in shipment.tells.iter().filter(|link| link.type_name() == "order") {
+                workspace.pending_state(order)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The numbers of our orders that may be the partner's, since both firms can enter one before they hear of each other's.
+pub(super) fn orders_like(workspace: &Workspace, partner: &Subject, advice: &Advice) -> Result<Vec<String>> {
+    let Some(order) = &advice.order else {
+        return Ok(Vec::new());
+    };
+    let quantities = order.pricing.lines.iter().map(|line| &line.quantity);
+    let mut numbers = Vec::new();
+    for ours in OPEN_ORDERS.subjects(workspace, &likeness(partner, !order.sender_sells, quantities))? {
+        let links = Links::read(workspace, &ours)?;
+        if links.by.values().all(|link| link.theirs.is_none()) {
+            numbers.push(names::number_of(&ours));
+        }
+    }
+    Ok(numbers)
+}
+
+/// Adds the recalls and documents that may have changed to the channel's `due`.
+pub(super) fn find_due(
+    workspace: &Workspace,
+    channel: &mut Channel,
+    recalls: &[AddressedRecall],
+    is_thorough: bool,
+) -> Result<()> {
+    let partner = PartyRef::Partner(channel.partner.clone());
+    let resolved = names::resolve(workspace, &partner)?;
+    // Between members of one alliance, its mailbox carries all this.
+    if let PartyRef::Party(member) = &resolved
+        && twins::partner_of(workspace, member)?.is_some()
+    {
+        channel.outgoing.due.clear();
+        return Ok(());
+    }
+    let ids = [names::survivor(workspace, &partner)?, resolved].map(|who| names::id_of(&who));
+    let outgoing = &mut channel.outgoing;
+    for recall in recalls.iter().filter(|recall| ids.contains(&recall.firm)) {
+        let is_history = recall.ended.is_some_and(|ended| ended < channel.since);
+        if !is_history && outgoing.checked_recalls.insert(recall.id.clone(), recall.marker) != Some(recall.marker) {
+            outgoing.due.insert(format!("{RECALL_PREFIX}{}", recall.id));
+        }
+    }
+    if is_thorough {
+        outgoing.due.extend(outgoing.failed.keys().cloned());
+    }
+    // After the clock was set back, newer derivations have earlier times.
+    let checked_until = Some(outgoing.checked_until).filter(|until| *until <= workspace.clock.now().millis());
+    let page_size = if is_thorough || checked_until == Some(0) {
+        u32::MAX
+    } else {
+        PAGE_SIZE
+    };
+    let mut page = CONCERNS.page(workspace, channel.partner.as_str(), 0, page_size)?;
+    let is_new = |rank: i64| checked_until.is_none_or(|until| -rank > until);
+    if page.total > page_size && page.rows.last().is_some_and(|last| is_new(last.rank)) {
+        page = CONCERNS.page(workspace, channel.partner.as_str(), 0, u32::MAX)?;
+    }
+    if let Some(newest) = page.rows.first() {
+        outgoing.checked_until = -newest.rank;
+    }
+    for related in page.rows {
+        let is_open = !is_finished(related.data.as_deref().unwrap_or_default());
+        if is_new(related.rank) || (is_thorough && is_open) {
+            outgoing.due.insert(related.subject.to_string());
+        }
+    }
+    Ok(())
+}
+
+/// What a partner should know of a topic now.
+pub(super) enum News<'a> {
+    Nothing,
+    /// The document is not, or no longer, for this partner.
+    NotAddressed,
+    Advice(Box<Outgoing<'a>>),
+}
+
+/// A shipment goes by itself only between the two firms. Anything else could tell a customer its supplier's supplier, so
+/// a third firm is named only to a partner to which a person has sent the shipment, in the standing that it has now.
+fn address_shipment(advice: &mut Advice, link: Option<&Link>) -> bool {
+    let Some(sides) = &advice.head.sides else { return false };
+    let standing = Standing::among(sides);
+    if link.is_some_and(|link| link.sent_as == Some(standing)) {
+        return true;
+    }
+    if !sides.iter().any(|side| matches!(side, Side::Other(_))) {
+        return standing == Standing::Side;
+    }
+    // Without its sides, an advice can only update a copy.
+    advice.head.sides = None;
+    link.is_some_and(|link| link.is_source || standing == Standing::Side)
+}
+
+/// The last day on which an advice has the order placed or invoiced, or the goods moved.
+fn last_business_day(advice: &Advice) -> Option<chrono::NaiveDate> {
+    let ordered = advice.head.terms.as_ref().and_then(|terms| terms.ordered);
+    let invoices = advice.order.iter().flat_map(|order| order.invoices.iter().flatten());
+    let events = advice.shipment.iter().flat_map(|shipment| &shipment.events);
+    let times = events
+        .filter(|event| !event.kind.is_forecast())
+        .map(|event| &event.time);
+    let stated = invoices.map(|invoice| &invoice.day).chain(times);
+    let stated = stated.filter_map(|text| text.get(..10)?.parse().ok());
+    stated.chain(ordered.map(day_of)).max()
+}
+
+fn day_of(time: Time) -> chrono::NaiveDate {
+    days::day_of_text(&time.to_string())
+}
+
+fn news_of_document<'a>(
+    workspace: &'a Workspace,
+    channel: &Channel,
+    subject: &Subject,
+    was_sent: bool,
+) -> Result<News<'a>> {
+    let row = names::row(workspace, subject)?;
+    let is_unsent_history = is_finished(&row.status) && !was_sent;
+    if is_unsent_history && row.at.parse().is_ok_and(|changed: Time| changed < channel.since) {
+        return Ok(News::Nothing);
+    }
+    let mut outgoing = Outgoing::to(workspace, &channel.partner)?;
+    let link = outgoing.link_of(subject)?;
+    match sending::describe(workspace, &mut outgoing, subject) {
+        Err(error) if error.code == ErrorCode::PartnerFileNoOrder || row.vacant == Some(true) => {
+            return Ok(News::NotAddressed);
+        }
+        described => described?,
+    }
+    let advice = &mut outgoing.advice;
+    // Old business that is imported later has changed since we connected, but the partner has entered it long ago.
+    let is_old = last_business_day(advice).is_none_or(|day| day < day_of(channel.since));
+    if is_unsent_history && link.is_none() && (is_old || row.status == "cancelled") {
+        return Ok(News::Nothing);
+    }
+    if let Some(link) = &link {
+        echo::remove(advice, link);
+        echo::mark_statuses(advice, link);
+    }
+    if advice.shipment.is_some() && !address_shipment(advice, link.as_ref()) {
+        return Ok(News::NotAddressed);
+    }
+    Ok(News::Advice(Box::new(outgoing)))
+}
+
+pub(super) fn news_of<'a>(
+    workspace: &'a Workspace,
+    channel: &Channel,
+    topic: &str,
+    was_sent: bool,
+) -> Result<News<'a>> {
+    let Some(recall) = topic.strip_prefix(RECALL_PREFIX) else {
+        return news_of_document(workspace, channel, &parse_subject(topic)?, was_sent);
+    };
+    let mut outgoing = Outgoing::to(workspace, &channel.partner)?;
+    match sending::describe_recall(workspace, &mut outgoing, recall) {
+        Ok(_) => Ok(News::Advice(Box::new(outgoing))),
+        // It may hold the goods, or a restore has lost the recall.
+        Err(error) if error.code == ErrorCode::RecallHolder || error.code == ErrorCode::RecallUnknown => {
+            Ok(News::Nothing)
+        }
+        Err(error) => Err(error),
+    }
+}
+
+/// The topic under which a subject travels: an invoice with its order, a part of a shipment with the whole.
+pub(super) fn topic_of(workspace: &Workspace, partner: &Subject, subject: &Subject) -> Result<Subject> {
+    match subject.type_name() {
+        "invoice" => sending::order_of(workspace, subject),
+        "shipment" => Links::whole_shipment(workspace, subject, partner),
+        _ => Ok(subject.clone()),
+    }
+}
+
+/// Changes with what an advice says of its document. A firm's new address is no reason to send everything again.
+pub(super) fn version(advice: &Advice) -> Hash {
+    let mut content = json!(advice);
+    for member in ["sender", "recipient", "yours", "lost"] {
+        content[crate::advice::HEAD_FIELD][member] = json!(null);
+    }
+    if let Some(shipment) = content.get_mut("advice_shipment") {
+        shipment["repeated_events"] = json!(null);
+    }
+    Hash::of(content.to_string().as_bytes())
+}

@@ -1,0 +1,75 @@
+//! Signs and seals what lies in the storage. Sealing alone names no sender.
+
+use crate::advice::ChannelKeys;
+use base::error::{Result, UserError};
+use ledger::sealing::{self, RecipientSecret};
+use ledger::{Hash, PublicKey, SecretKey, verify_zip215};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+const SIGNATURE_CONTEXT: &[u8] = b"sealroad-letters.1";
+
+/// One side's keys of one channel.
+pub(super) struct KeyPair {
+    signing: SecretKey,
+    pub reading: RecipientSecret,
+}
+
+impl KeyPair {
+    pub fn from_seed(seed: &Hash) -> Result<Self> {
+        let derive = |purpose: &[u8]| Hash::of_parts(&[purpose, seed.as_bytes()]);
+        Ok(Self {
+            signing: SecretKey::from_seed(derive(b"signing").as_bytes()),
+            reading: RecipientSecret::from_bytes(derive(b"reading").as_bytes()).map_err(UserError::bad_reply)?,
+        })
+    }
+
+    pub fn public(&self) -> ChannelKeys {
+        ChannelKeys {
+            signing: self.signing.public(),
+            reading: Hash(self.reading.public()),
+        }
+    }
+}
+
+/// The reader is signed too, so that it cannot pass the content on as if it were written to somebody else.
+fn signed_bytes(reader: &[u8; 32], content: &[u8]) -> Vec<u8> {
+    [SIGNATURE_CONTEXT, reader, content].concat()
+}
+
+pub(super) fn seal(value: &impl Serialize, author: &KeyPair, reader: &Hash) -> Result<String> {
+    let content = serde_json::to_vec(value).map_err(UserError::bad_reply)?;
+    let signature = author.signing.sign(&signed_bytes(reader.as_bytes(), &content));
+    let sealed = node::seal(&[&signature, content.as_slice()].concat(), &[reader.0])?;
+    String::from_utf8(sealed.map_err(UserError::bad_reply)?).map_err(UserError::bad_reply)
+}
+
+/// The content, if it is sealed to `reader` and signed by the key that `author` gives for it.
+pub(super) fn open<T: DeserializeOwned>(
+    sealed: &[u8],
+    reader: &RecipientSecret,
+    author: impl FnOnce(&T) -> Option<PublicKey>,
+) -> Option<T> {
+    let opened = sealing::open(sealed, reader).ok()?;
+    let (signature, content) = opened.split_first_chunk()?;
+    let value = serde_json::from_slice(content).ok()?;
+    verify_zip215(&author(&value)?, &signed_bytes(&reader.public(), content), signature).then_some(value)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_reader_opens_and_only_the_author_is_believed() {
+        let [author, reader, stranger] = [1, 2, 3].map(|seed| KeyPair::from_seed(&Hash([seed; 32])).unwrap());
+        let read = |sealed: &str, by: &KeyPair| {
+            open::<String>(sealed.as_bytes(), &by.reading, |_| Some(author.public().signing))
+        };
+        let genuine = seal(&"order", &author, &reader.public().reading).unwrap();
+        assert_eq!(read(&genuine, &reader).as_deref(), Some("order"));
+        assert_eq!(read(&genuine, &stranger), None);
+        let forged = seal(&"order", &stranger, &reader.public().reading).unwrap();
+        assert_eq!(read(&forged, &reader), None);
+    }
+}

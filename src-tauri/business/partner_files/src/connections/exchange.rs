@@ -1,0 +1,315 @@
+//! One round with one partner: reads its mailbag, takes its letters, writes ours, and posts our mailbag if need be.
+
+use super::channel::{self, Channel, Stage};
+use super::mailbag::{Mailbag, Upload};
+use super::post::{Fetched, PUT_BINARY, Post};
+use super::storage::{self, Own, Writer};
+use super::{HOUR_MILLIS, documents, envelope, inbox, invitations, outbox};
+use crate::sending::CONFIRMATION_TIMEOUT;
+use base::error::{ErrorCode, Result};
+use goods::passport::storage::access::Action;
+use ledger::{DAY_MILLIS, Hash, Subject};
+use membership::parties::mandates::require_root;
+use recall::cases::by_file::{self, AddressedRecall};
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+use workspace::open_ledger::Workspace;
+use workspace::records::submit::POLL_INTERVAL;
+
+/// The pauses between two looks at the storage: while people wait for a link to be accepted or confirmed, while letters
+/// pass, and at most.
+const HANDSHAKE_PAUSE: Duration = Duration::from_secs(5);
+const ACTIVE_PAUSE: Duration = Duration::from_secs(20);
+const IDLE_PAUSE: Duration = Duration::from_secs(5 * 60);
+/// The pause is this fraction of the time for which nothing has happened.
+const QUIET_TIME_DIVISOR: u32 = 100;
+/// How long we try to tell a partner that we have disconnected.
+const LEAVING_MILLIS: i64 = 30 * DAY_MILLIS;
+
+/// What the rounds of one occasion have in common.
+pub(super) struct Round<'a> {
+    pub post: Post<'a>,
+    pub recalls: &'a [AddressedRecall],
+    /// Whether to describe all open documents, not only those that the read model has derived again.
+    pub is_thorough: bool,
+    /// A person has asked for it, and waits.
+    pub is_asked: bool,
+}
+
+/// Changes when a file with the same letters must be posted again: daily, which tells the partner that we are there;
+/// hourly while a file is missing; and with the addresses in it.
+pub(super) fn edition(workspace: &Workspace, is_urgent: bool, uploads: &[Upload]) -> Hash {
+    let period = workspace.clock.now().millis() / if is_urgent { HOUR_MILLIS } else { DAY_MILLIS };
+    Hash::of(json!([period, uploads]).to_string().as_bytes())
+}
+
+/// Reads the partner's mailbag, unless it is the one that we have read last.
+fn collect(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<()> {
+    let workspace = post.workspace;
+    let address = match own {
+        Some(own) => own.address(Action::Get, Writer::Invited, &channel.name()?)?,
+        None => storage::public(&channel.link, &channel.name()?)?,
+    };
+    let (bytes, etag) = match post.fetch(&address, channel.incoming.etag.as_deref())? {
+        Fetched::Unchanged => return Ok(()),
+        Fetched::Missing => (Vec::new(), None),
+        Fetched::File { bytes, etag } => (bytes, etag),
+    };
+    let hash = Some(Hash::of(&bytes));
+    if channel.incoming.hash != hash {
+        let author = channel.peer.map(|peer| peer.signing);
+        let bag = envelope::open::<Mailbag>(&bytes, &channel.keys()?.reading, |_| author);
+        // Even an outdated one counts here, or two firms that have both been restored could each outdate the other.
+        channel.outgoing.serial = channel.outgoing.serial.max(bag.as_ref().map_or(0, |bag| bag.serial));
+        let bag = bag.filter(|bag| bag.is_within_limits() && bag.serial >= channel.incoming.serial);
+        if bag.is_some() == channel.incoming.missing_since.is_some() {
+            channel.outgoing.posted = None;
+        }
+        match bag {
+            Some(bag) => take_in(workspace, channel, bag)?,
+            None => {
+                channel.incoming.missing_since.get_or_insert(workspace.clock.now());
+            }
+        }
+    }
+    (channel.incoming.hash, channel.incoming.etag) = (hash, etag);
+    Ok(())
+}
+
+fn take_in(workspace: &Workspace, channel: &mut Channel, bag: Mailbag) -> Result<()> {
+    if matches!(channel.stage, Stage::Accepted { .. }) {
+        channel.enter(workspace, Stage::Connected);
+        // The read model must know our open orders with this partner before its first letter is tried.
+        channel.save(workspace)?;
+    }
+    if bag.is_last {
+        outbox::discard_unsent(workspace, &channel.partner)?;
+        channel.enter(workspace, Stage::Ended);
+    } else if matches!(channel.stage, Stage::Connected) {
+        inbox::store(workspace, channel, bag.letters)?;
+        outbox::note_receipts(workspace, channel, &bag.receipts)?;
+    }
+    if bag.is_yours_missing {
+        channel.outgoing.posted = None;
+    }
+    let incoming = &mut channel.incoming;
+    incoming.serial = bag.serial;
+    incoming.written = Some(bag.written.min(workspace.clock.now()));
+    incoming.missing_since = None;
+    incoming.misses_ours = bag.is_yours_missing;
+    incoming.uploads = bag.uploads;
+    Ok(())
+}
+
+fn next_mailbag(workspace: &Workspace, channel: &mut Channel) -> Mailbag {
+    channel.outgoing.serial = channel.outgoing.serial.saturating_add(1);
+    Mailbag {
+        serial: channel.outgoing.serial,
+        written: workspace.clock.now(),
+        letters: Vec::new(),
+        receipts: BTreeMap::new(),
+        is_yours_missing: channel.incoming.missing_since.is_some(),
+        uploads: Vec::new(),
+        is_last: false,
+    }
+}
+
+fn upload(post: &Post<'_>, own: Option<&Own>, channel: &Channel, bag: &Mailbag) -> Result<()> {
+    let address = match own {
+        Some(own) => own.address(PUT_BINARY, Writer::Inviter, &channel.name()?)?,
+        None => {
+            let upload = storage::current_upload(&channel.incoming.uploads, post.workspace.clock.now())?;
+            storage::foreign(&channel.link, &upload.url)?
+        }
+    };
+    let reader = channel.peer.ok_or(ErrorCode::ConnectionsLinkGone)?.reading;
+    post.write(&address, &envelope::seal(bag, &channel.keys()?, &reader)?)
+}
+
+/// Posts our mailbag, unless the storage has its present edition.
+fn deliver(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<()> {
+    let workspace = post.workspace;
+    let name = channel.name()?;
+    let uploads = own.map_or(Ok(Vec::new()), |own| own.uploads(&name, workspace.clock.now()))?;
+    let is_missing = channel.incoming.missing_since.is_some() || channel.incoming.misses_ours;
+    let edition = edition(workspace, is_missing, &uploads);
+    if channel.outgoing.posted == Some(edition) {
+        return Ok(());
+    }
+    let bag = Mailbag {
+        letters: outbox::unsent(workspace, &channel.partner)?,
+        receipts: inbox::receipts(workspace, &channel.partner)?,
+        uploads,
+        ..next_mailbag(workspace, channel)
+    };
+    channel.save(workspace)?;
+    upload(post, own, channel, &bag)?;
+    if let Some(own) = own.filter(|_| channel.incoming.misses_ours)
+        && post.read(&storage::public(&channel.link, &name)?)?.is_none()
+    {
+        return Err(own.not_public());
+    }
+    channel.outgoing.posted = Some(edition);
+    Ok(())
+}
+
+/// Replaces our mailbag by one which says that we have disconnected.
+pub(super) fn post_last(post: &Post<'_>, channel: &mut Channel) -> Result<()> {
+    let own = Own::of(post.workspace, channel)?;
+    let last = Mailbag {
+        is_last: true,
+        serial: u64::MAX,
+        ..next_mailbag(post.workspace, channel)
+    };
+    upload(post, own.as_ref(), channel, &last)?;
+    own.map_or(Ok(()), |own| {
+        post.delete(&own.address(Action::Delete, Writer::Invited, &channel.name()?)?)
+    })
+}
+
+impl Round<'_> {
+    /// Writes the letters that are due. The storage is not needed for that.
+    pub fn write_letters(&self, channel: &mut Channel) -> Result<()> {
+        let workspace = self.post.workspace;
+        if !matches!(channel.stage, Stage::Connected) {
+            return Ok(());
+        }
+        documents::find_due(workspace, channel, self.recalls, self.is_thorough)?;
+        // A letter is evidence, so it tells only of confirmed records.
+        let started = Instant::now();
+        while !channel.outgoing.due.is_empty() && !workspace.node.outbox()?.is_empty() {
+            if !self.is_asked || started.elapsed() > CONFIRMATION_TIMEOUT {
+                return Ok(());
+            }
+            std::thread::sleep(POLL_INTERVAL);
+        }
+        outbox::write_due(workspace, channel, self.post.is_stopped)
+    }
+
+    fn exchange(&self, channel: &mut Channel) -> Result<()> {
+        let post = &self.post;
+        let workspace = post.workspace;
+        invitations::post_acceptance(post, channel)?;
+        let own = Own::of(workspace, channel);
+        let collected = own
+            .as_ref()
+            .map_err(Clone::clone)
+            .and_then(|own| collect(post, own.as_ref(), channel));
+        // A failure of one step must not keep a recall from going, or from showing as held up.
+        let taken = inbox::take_waiting(workspace, channel, post.is_stopped);
+        let written = self.write_letters(channel);
+        collected?;
+        let own = own?;
+        match (&channel.stage, &own) {
+            (Stage::Connected, _) => {
+                if self.is_asked && (channel.incoming.missing_since.is_some() || channel.incoming.misses_ours) {
+                    channel.outgoing.posted = None;
+                }
+                deliver(post, own.as_ref(), channel)?;
+            }
+            (Stage::Ended, Some(own)) => own.delete_both(post, &channel.name()?)?,
+            _ => {}
+        }
+        let long_ago = workspace.clock.now().plus_millis(-DAY_MILLIS);
+        let is_unreadable = channel.incoming.missing_since.is_some_and(|since| since < long_ago);
+        if is_unreadable && own.is_none() && matches!(channel.stage, Stage::Connected) {
+            return Err(ErrorCode::ConnectionsNothingThere.into());
+        }
+        taken.and(written)
+    }
+
+    /// Returns whether the channel is done with.
+    fn go_on_leaving(&self, channel: &mut Channel) -> bool {
+        let post = &self.post;
+        let is_writable = |channel: &Channel| channel.own_storage.is_some() || !channel.incoming.uploads.is_empty();
+        let is_told = (is_writable(channel) || collect(post, None, channel).is_ok() && is_writable(channel))
+            && post_last(post, channel).is_ok();
+        let is_over = post.workspace.clock.now() > channel.since.plus_millis(LEAVING_MILLIS);
+        is_told || is_over || matches!(channel.stage, Stage::Ended)
+    }
+
+    /// Runs a round and saves the channel, whose turn the caller holds. Returns when the next one is due.
+    pub fn run(&self, channel: &mut Channel) -> Result<Instant> {
+        let workspace = self.post.workspace;
+        if matches!(channel.stage, Stage::Leaving) && self.go_on_leaving(channel) {
+            Channel::remove(workspace, &channel.partner)?;
+            return Ok(Instant::now());
+        }
+        let outcome = match channel.stage {
+            Stage::Invited { .. } | Stage::ToConfirm { .. } => {
+                channel.outgoing.posted.take_if(|_| self.is_asked);
+                invitations::watch(&self.post, channel)
+            }
+            Stage::Accepted { .. } | Stage::Connected => self.exchange(channel),
+            Stage::Leaving | Stage::Expired | Stage::Ended => Ok(()),
+        };
+        if !(self.post.is_stopped)() {
+            let since = channel
+                .problem
+                .as_ref()
+                .map_or(workspace.clock.now(), |(_, since)| *since);
+            channel.problem = outcome.err().map(|error| (error, since));
+        }
+        channel.save(workspace)?;
+        Ok(Instant::now() + pause(workspace, channel))
+    }
+}
+
+/// Whether letters remain to be written, and nothing stands against it.
+fn has_more_to_write(channel: &Channel) -> bool {
+    matches!(channel.stage, Stage::Connected) && channel.problem.is_none() && !channel.outgoing.due.is_empty()
+}
+
+fn pause(workspace: &Workspace, channel: &Channel) -> Duration {
+    let quiet = Duration::from_millis(workspace.clock.now().millis().abs_diff(channel.active.millis()));
+    let shortest = match channel.stage {
+        Stage::Connected if !has_more_to_write(channel) => ACTIVE_PAUSE,
+        _ => HANDSHAKE_PAUSE,
+    };
+    (quiet / QUIET_TIME_DIVISOR).clamp(shortest, IDLE_PAUSE)
+}
+
+/// Runs one round for a person. Returns whether it has left letters to write, and written some.
+fn sync_one(workspace: &Workspace, partner: &str, recalls: &[AddressedRecall], is_first: bool) -> Result<bool> {
+    let turn = channel::turn_of(workspace, partner);
+    let mut next_poll = turn.lock();
+    let Some(mut channel) = Channel::load(workspace, partner)? else {
+        return Ok(false);
+    };
+    let round = Round {
+        post: Post::for_call(workspace),
+        recalls,
+        is_thorough: is_first,
+        is_asked: true,
+    };
+    *next_poll = Some(round.run(&mut channel)?);
+    Ok(has_more_to_write(&channel) && workspace.node.outbox()?.is_empty())
+}
+
+/// One round with a partner. What is left to write then goes in the background.
+pub(super) fn sync_briefly(workspace: &Workspace, partner: &Subject) -> Result<()> {
+    sync_one(workspace, partner.as_str(), &by_file::addressed(workspace)?, false).map(drop)
+}
+
+/// Rounds with one partner or all, until every letter is written.
+pub(super) fn sync_now(workspace: &Workspace, partner: Option<&Subject>) -> Result<()> {
+    require_root(workspace)?;
+    let partners = match partner {
+        Some(partner) => vec![channel::holder_for(workspace, partner)?.to_string()],
+        None => channel::partners(workspace)?,
+    };
+    // What one partner has told us may be news for one whose turn is over.
+    for is_first_pass in [true, false] {
+        let height = workspace.height();
+        let recalls = by_file::addressed(workspace)?;
+        for partner in &partners {
+            let mut is_first = is_first_pass;
+            while sync_one(workspace, partner, &recalls, std::mem::take(&mut is_first))? {}
+        }
+        if workspace.height() == height {
+            break;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,118 @@
+//! The entries of Home about connections, and about letters that wait for a person.
+
+use super::channel::{self, Channel};
+use super::inbox::{self, QuestionKind};
+use super::types::{ConnectionStage, PartnerConnection};
+use super::{HOUR_MILLIS, status};
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::{DAY_MILLIS, Subject, Time};
+use serde_json::json;
+use systems::shared::goods::PartyRef;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::{Home, HomeEntry};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+
+/// A storage that does not answer, or a recall that has not arrived, is a task after this long.
+const PATIENCE_MILLIS: i64 = HOUR_MILLIS;
+/// Other letters may wait for a long weekend.
+const SILENCE_MILLIS: i64 = 4 * DAY_MILLIS;
+
+/// An entry about a subject that names a partner.
+fn entry(
+    workspace: &Workspace,
+    (code, time): (&str, Option<String>),
+    (about, partner): (Option<&Subject>, &Subject),
+    values: &[(&str, String)],
+) -> Result<HomeEntry> {
+    let firm = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
+    let row = names::row(workspace, about.unwrap_or(&names::subject_of(&firm)))?;
+    let mut entry = home_entry(code, Some(row), time, values);
+    entry
+        .names
+        .insert("party".to_owned(), names::display_name(workspace, &firm)?);
+    Ok(entry)
+}
+
+fn add_connection(workspace: &Workspace, home: &mut Home, connection: PartnerConnection) -> Result<()> {
+    let partner = parse_subject(&connection.partner)?;
+    let entry = |code, time, values: &[(&str, String)]| entry(workspace, (code, time), (None, &partner), values);
+    let has_lasted = |since: &Option<String>, millis: i64| {
+        let since = since.as_ref().and_then(|since| since.parse::<Time>().ok());
+        since.is_some_and(|since| since.plus_millis(millis) <= workspace.clock.now())
+    };
+    let has_problem = connection.problem.is_some();
+    if let Some(error) = connection.problem
+        && (!error.retry || has_lasted(&connection.problem_since, PATIENCE_MILLIS))
+    {
+        let values = [("error", json!(error).to_string())];
+        home.now
+            .push(entry("connection-stuck", connection.problem_since, &values)?);
+    }
+    match connection.stage {
+        ConnectionStage::Invited | ConnectionStage::Accepted => {
+            home.waiting.push(entry("connection-awaited", None, &[])?)
+        }
+        ConnectionStage::ToConfirm => {
+            let values = [("code", connection.code.unwrap_or_default())];
+            home.now.push(entry("connection-confirm", None, &values)?);
+        }
+        ConnectionStage::Expired => home.now.push(entry("connection-expired", None, &[])?),
+        ConnectionStage::Ended => home.now.push(entry("connection-ended", connection.heard, &[])?),
+        ConnectionStage::Connected => {
+            if has_lasted(&connection.recall_since, if has_problem { 0 } else { PATIENCE_MILLIS }) {
+                home.now.push(entry("connection-recall", connection.recall_since, &[])?);
+            }
+            if !has_problem && has_lasted(&connection.waiting_since, SILENCE_MILLIS) {
+                let values = [("count", connection.waiting.to_string())];
+                home.now
+                    .push(entry("connection-silent", connection.waiting_since, &values)?);
+            }
+        }
+    }
+    Ok(())
+}
+
+fn add_unwritten(workspace: &Workspace, home: &mut Home, channel: &Channel) -> Result<()> {
+    for (topic, error) in &channel.outgoing.failed {
+        let document = topic
+            .parse::<Subject>()
+            .ok()
+            .filter(|_| !super::mailbag::is_recall(topic));
+        let code = document.as_ref().map_or("connection-recall", |_| "letter-unsent");
+        let values = [("error", json!(error).to_string())];
+        home.now.push(entry(
+            workspace,
+            (code, None),
+            (document.as_ref(), &channel.partner),
+            &values,
+        )?);
+    }
+    Ok(())
+}
+
+pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    for connection in status::all(workspace)? {
+        add_connection(workspace, home, connection)?;
+    }
+    for partner in channel::partners(workspace)? {
+        if let Some(channel) = Channel::load(workspace, &partner)? {
+            add_unwritten(workspace, home, &channel)?;
+        }
+    }
+    for (question, since) in inbox::questions(workspace)? {
+        let code = match (question.kind, &question.ours) {
+            (QuestionKind::Recall, _) => "partner-mail-recall",
+            (QuestionKind::Withdrawn, _) => "partner-mail-withdrawn",
+            (QuestionKind::Change, Some(_)) => "partner-mail-change",
+            (QuestionKind::Change, None) => "partner-mail-letter",
+        };
+        let mut values = vec![("id", question.id), ("report", question.report.to_string())];
+        values.extend((!question.orders.is_empty()).then(|| ("orders", json!(question.orders).to_string())));
+        let about = (question.ours.as_ref(), &question.partner);
+        home.now
+            .push(entry(workspace, (code, Some(since.to_string())), about, &values)?);
+    }
+    Ok(())
+}

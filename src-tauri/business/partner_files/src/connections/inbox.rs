@@ -1,0 +1,314 @@
+//! Takes a partner's letters as the watched folder takes files: what is in doubt waits on Home.
+
+use super::channel::{self, Channel};
+use super::mailbag::{self, Letter};
+use super::types::DeliveryState;
+use super::{documents, entries_of, key_of};
+use crate::file::PartnerFile;
+use crate::links::Target;
+use crate::types::{PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
+use crate::{preview_file, take_file};
+use base::convert::{any_language, decode_base64};
+use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
+use goods::supply_chain::receiving::suppliers::foreign_key;
+use ledger::{Subject, Time};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::BTreeMap;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::records::details;
+
+/// Local store namespace of the [`Receipt`] for the newest letter of each topic.
+const RECEIPTS_NAMESPACE: &str = "letters-received";
+/// That of the letters that are neither entered nor ignored.
+const WAITING_NAMESPACE: &str = "letters-waiting";
+/// That of the [`Question`] about each of those that was tried.
+const QUESTIONS_NAMESPACE: &str = "letters-questions";
+/// The answer that a partner's order is none of ours.
+const NEW_ORDER: &str = "new";
+
+#[derive(Serialize, Deserialize)]
+struct Receipt {
+    id: String,
+    state: DeliveryState,
+}
+
+/// A letter on which a person must decide.
+#[derive(PartialEq, Serialize, Deserialize)]
+pub(super) struct Question {
+    pub id: String,
+    pub partner: Subject,
+    pub topic: String,
+    pub kind: QuestionKind,
+    /// Our copy of the document, if we have one.
+    pub ours: Option<Subject>,
+    /// A [`PartnerFileReport`].
+    pub report: serde_json::Value,
+    /// The numbers of our orders that the letter's may be.
+    pub orders: Vec<String>,
+}
+
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum QuestionKind {
+    Change,
+    Recall,
+    Withdrawn,
+}
+
+/// What a person has decided about a letter.
+pub(crate) struct Decision {
+    pub is_accepted: bool,
+    pub choices: PartnerFileChoices,
+    /// The number of our order that the letter's is, or `new`.
+    pub order: Option<String>,
+}
+
+pub(super) fn questions(workspace: &Workspace) -> Result<Vec<(Question, Time)>> {
+    let all = workspace.local_store.list_as::<Question>(QUESTIONS_NAMESPACE)?;
+    Ok(all.into_iter().map(|(_, question, at)| (question, at)).collect())
+}
+
+pub(super) fn receipts(workspace: &Workspace, partner: &Subject) -> Result<BTreeMap<String, DeliveryState>> {
+    let all = entries_of::<Receipt>(workspace, RECEIPTS_NAMESPACE, partner)?;
+    Ok(all
+        .into_iter()
+        .map(|(_, receipt)| (receipt.id, receipt.state))
+        .collect())
+}
+
+/// Notes that our mailbag must change, before it does.
+fn expect_receipt(workspace: &Workspace, channel: &mut Channel) -> Result<()> {
+    channel.active = workspace.clock.now();
+    match channel.outgoing.posted.take() {
+        Some(_) => channel.save(workspace),
+        None => Ok(()),
+    }
+}
+
+/// Keeps the letters that are new. Each replaces the earlier one of its topic.
+pub(super) fn store(workspace: &Workspace, channel: &mut Channel, letters: Vec<Letter>) -> Result<()> {
+    let store = &workspace.local_store;
+    let mut new = Vec::new();
+    for letter in letters {
+        let key = key_of(&channel.partner, &letter.topic);
+        if store
+            .get_as::<Receipt>(RECEIPTS_NAMESPACE, &key)?
+            .is_none_or(|known| known.id != letter.id())
+        {
+            new.push((key, letter));
+        }
+    }
+    if new.is_empty() {
+        return Ok(());
+    }
+    expect_receipt(workspace, channel)?;
+    store.put_all(
+        WAITING_NAMESPACE,
+        new.iter().map(|(key, letter)| (key.clone(), json!(letter))),
+    )?;
+    store.delete_all(QUESTIONS_NAMESPACE, new.iter().map(|(key, _)| key.clone()))?;
+    let receipt = |letter: &Letter| Receipt {
+        id: letter.id(),
+        state: DeliveryState::Waiting,
+    };
+    let receipts = new.iter().map(|(key, letter)| (key.clone(), json!(receipt(letter))));
+    Ok(store.put_all(RECEIPTS_NAMESPACE, receipts)?)
+}
+
+fn settle(workspace: &Workspace, partner: &Subject, letter: &Letter, state: DeliveryState) -> Result<()> {
+    let store = &workspace.local_store;
+    let key = key_of(partner, &letter.topic);
+    store.put(RECEIPTS_NAMESPACE, &key, &json!(Receipt { id: letter.id(), state }))?;
+    store.delete(QUESTIONS_NAMESPACE, &key)?;
+    store.delete(WAITING_NAMESPACE, &key)?;
+    workspace.listeners.emit_session_changed();
+    Ok(())
+}
+
+/// Whatever firm a file names, it counts only as that of the connection's partner.
+fn choices_for(partner: &Subject, choices: PartnerFileChoices) -> PartnerFileChoices {
+    PartnerFileChoices {
+        partner: Some(partner.clone()),
+        ..choices
+    }
+}
+
+fn read(workspace: &Workspace, file: &str) -> Result<PartnerFile> {
+    crate::read(workspace, decode_base64(file, "file")?, &PartnerFileChoices::default())
+}
+
+/// The name in the history of imports.
+fn title(file: &PartnerFile, topic: &str) -> String {
+    let number = topic.parse().ok().as_ref().map(names::number_of);
+    let number = number.or_else(|| file.advice.recalls.first()?.number.clone());
+    format!(
+        "{} {}",
+        any_language(&file.advice.head.sender.name),
+        number.unwrap_or_default()
+    )
+}
+
+/// Enters a file if nothing about it is in doubt. Returns whether it did; if not, `question` has the doubts.
+fn enter_if_clear(workspace: &Workspace, file: &str, question: &mut Question) -> Result<bool> {
+    let file = read(workspace, file)?;
+    if !file.advice.recalls.is_empty() {
+        question.kind = QuestionKind::Recall;
+    }
+    let choices = choices_for(&question.partner, PartnerFileChoices::default());
+    let mut report = preview_file(workspace, &file, &choices)?;
+    // Our own changes are on their way to the sender, where a person decides on them.
+    report
+        .warnings
+        .retain(|warning| warning.code != ErrorCode::PartnerFileDiffers);
+    let mut entries = report.entries.iter();
+    if entries.any(|entry| matches!(&*entry.kind, "sale" | "purchase") && entry.outcome == PartnerFileOutcome::New) {
+        question.orders = documents::orders_like(workspace, &question.partner, &file.advice)?;
+    }
+    if crate::needs_person(&report) || !question.orders.is_empty() {
+        question.report = json!(report);
+        return Ok(false);
+    }
+    take_file(workspace, &title(&file, &question.topic), &file, &choices, false).map(|_| true)
+}
+
+/// Returns the question if the letter cannot be entered without a person.
+fn try_letter(workspace: &Workspace, partner: &Subject, letter: &Letter) -> Result<Option<Question>> {
+    let target = details::read::<Target>(workspace, &foreign_key(workspace, &key_of(partner, &letter.topic))?)?;
+    let mut question = Question {
+        id: letter.id(),
+        partner: partner.clone(),
+        topic: letter.topic.clone(),
+        kind: QuestionKind::Change,
+        ours: target.map(|target| target.0),
+        report: json!(PartnerFileReport::default()),
+        orders: Vec::new(),
+    };
+    let Some(file) = &letter.file else {
+        question.kind = QuestionKind::Withdrawn;
+        return Ok(question.ours.is_some().then_some(question));
+    };
+    match enter_if_clear(workspace, file, &mut question) {
+        Ok(is_entered) => Ok((!is_entered).then_some(question)),
+        Err(error) if error.code == ErrorCode::PartnerFileOlder => Ok(None),
+        Err(error) if crate::is_passing(&error) => Err(error),
+        Err(error) => {
+            question.report["warnings"] = json!([error]);
+            Ok(Some(question))
+        }
+    }
+}
+
+/// Tries the letters that are new or, with `tries_all`, those that wait for a person too. Returns whether it has entered
+/// any.
+fn try_letters(
+    workspace: &Workspace,
+    partner: &Subject,
+    tries_all: bool,
+    is_stopped: &dyn Fn() -> bool,
+) -> Result<bool> {
+    let store = &workspace.local_store;
+    let prefix = key_of(partner, "");
+    let mut keys = store.newest_keys(WAITING_NAMESPACE, u32::MAX)?;
+    keys.retain(|key| key.starts_with(&prefix));
+    keys.order_by_key(|key| mailbag::priority(&key[prefix.len()..]));
+    let mut has_entered = false;
+    let mut outcome = Ok(());
+    for key in keys.iter().take_while(|_| !is_stopped()) {
+        let asked = store.get_as::<Question>(QUESTIONS_NAMESPACE, key)?;
+        if asked.is_some() && !tries_all {
+            continue;
+        }
+        let Some(letter) = store.get_as::<Letter>(WAITING_NAMESPACE, key)? else {
+            continue;
+        };
+        match try_letter(workspace, partner, &letter) {
+            Ok(None) => {
+                settle(workspace, partner, &letter, DeliveryState::Entered)?;
+                has_entered = true;
+            }
+            Ok(question) if question == asked => {}
+            Ok(question) => {
+                store.put(QUESTIONS_NAMESPACE, key, &json!(question))?;
+                workspace.listeners.emit_session_changed();
+            }
+            Err(error) => outcome = outcome.and(Err(error)),
+        }
+    }
+    outcome.map(|()| has_entered)
+}
+
+/// Tries the questions again until none is cleared: an order may be what its shipment has waited for.
+fn clear_questions(workspace: &Workspace, partner: &Subject, is_stopped: &dyn Fn() -> bool) -> Result<()> {
+    while try_letters(workspace, partner, true, is_stopped)? {}
+    Ok(())
+}
+
+/// Enters the letters that were not tried yet.
+pub(super) fn take_waiting(workspace: &Workspace, channel: &mut Channel, is_stopped: &dyn Fn() -> bool) -> Result<()> {
+    let entered = try_letters(workspace, &channel.partner, false, is_stopped);
+    if entered != Ok(false) {
+        expect_receipt(workspace, channel)?;
+    }
+    match entered? {
+        true => clear_questions(workspace, &channel.partner, is_stopped),
+        false => Ok(()),
+    }
+}
+
+fn enter_as_decided(workspace: &Workspace, question: &Question, file: &str, decision: Decision) -> Result<()> {
+    let mut file = read(workspace, file)?;
+    let is_offered = |number: &&String| *number == NEW_ORDER || question.orders.contains(number);
+    match decision.order.as_ref().filter(is_offered) {
+        None if !question.orders.is_empty() => {
+            let numbers = question.orders.join(", ");
+            return Err(ErrorCode::ConnectionsWhichOrder.at("order").with("expected", numbers));
+        }
+        // An order is found by its reference.
+        Some(number) if number != NEW_ORDER => {
+            file.advice.head.terms.get_or_insert_default().reference = Some(number.clone());
+        }
+        _ => {}
+    }
+    let choices = PartnerFileChoices {
+        code: Some(crate::file::sender_code(&file.network, &file.party)),
+        // Only a conflict that was shown is overridden.
+        replace: Some(!question.report["conflict"].is_null()),
+        ..choices_for(&question.partner, decision.choices)
+    };
+    match take_file(workspace, &title(&file, &question.topic), &file, &choices, true) {
+        Err(error) if error.code == ErrorCode::PartnerFileOlder => Ok(()),
+        taken => taken.map(drop),
+    }
+}
+
+/// Returns whether `id` is that of a letter that waits.
+pub(crate) fn answer(workspace: &Workspace, id: &str, decision: Decision) -> Result<bool> {
+    let Some((question, _)) = questions(workspace)?
+        .into_iter()
+        .find(|(question, _)| question.id == id)
+    else {
+        return Ok(false);
+    };
+    let partner = &question.partner;
+    let turn = channel::turn_of(workspace, partner.as_str());
+    let mut next_poll = turn.lock();
+    let letter = workspace
+        .local_store
+        .get_as::<Letter>(WAITING_NAMESPACE, &key_of(partner, &question.topic))?;
+    let Some(letter) = letter.filter(|letter| letter.id() == id) else {
+        return Ok(false);
+    };
+    if let Some(mut channel) = Channel::load(workspace, partner.as_str())? {
+        expect_receipt(workspace, &mut channel)?;
+    }
+    let state = match letter.file.as_ref().filter(|_| decision.is_accepted) {
+        Some(file) => enter_as_decided(workspace, &question, file, decision).map(|()| DeliveryState::Entered)?,
+        None => DeliveryState::Ignored,
+    };
+    settle(workspace, partner, &letter, state)?;
+    *next_poll = None;
+    clear_questions(workspace, partner, &|| false).map(|()| true)
+}

@@ -1,0 +1,226 @@
+//! Writes our letters, and keeps each until the partner's receipt for it has come.
+
+use super::channel::{self, Channel, Stage};
+use super::documents::{self, News};
+use super::mailbag::{self, FULL_BYTES, Letter, MAX_LETTER_BYTES, MAX_LETTERS};
+use super::types::DeliveryState;
+use super::{entries_of, key_of, status};
+use crate::describe::Outgoing;
+use crate::sending;
+use base::convert::{any_language, encode_base64, saturating_u32};
+use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
+use ledger::{Hash, Subject, Time};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::signing::review::sign_changes;
+
+/// Local store namespace of the newest [`Sent`] of each topic. It outlasts a connection, so that the next one knows what
+/// the partner has.
+pub(super) const SENT_NAMESPACE: &str = "letters-sent";
+/// That of the letters without a receipt.
+const UNSENT_NAMESPACE: &str = "letters-unsent";
+/// After this long, what is written goes out, and other partners get their turn.
+const WRITING_TIME: Duration = Duration::from_secs(5);
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct Sent {
+    id: String,
+    /// None once the letter is lost.
+    version: Option<Hash>,
+    pub state: DeliveryState,
+    pub written: Time,
+}
+
+pub(super) fn sent(workspace: &Workspace, partner: &Subject, topic: &str) -> Result<Option<Sent>> {
+    Ok(workspace.local_store.get_as(SENT_NAMESPACE, &key_of(partner, topic))?)
+}
+
+/// Writes a letter, unless the last one says the same.
+fn write(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()> {
+    let topic = match topic.parse::<Subject>() {
+        Ok(subject) => documents::topic_of(workspace, &channel.partner, &subject)?.to_string(),
+        Err(_) => topic.to_owned(),
+    };
+    let last = sent(workspace, &channel.partner, &topic)?;
+    let (version, outgoing) = match documents::news_of(workspace, channel, &topic, last.is_some())? {
+        News::Advice(outgoing) => (documents::version(&outgoing.advice), Some(outgoing)),
+        News::NotAddressed if last.is_some() => (Hash::of(b"withdrawn"), None),
+        News::NotAddressed | News::Nothing => return Ok(()),
+    };
+    if last.is_some_and(|last| last.version == Some(version)) {
+        return Ok(());
+    }
+    let file = outgoing
+        .map(|outgoing| sending::sign(workspace, *outgoing))
+        .transpose()?;
+    let letter = Letter {
+        topic,
+        file: file.as_deref().map(encode_base64),
+    };
+    if letter.size() > MAX_LETTER_BYTES {
+        return Err(ErrorCode::ConnectionsTooLarge.with("expected", MAX_LETTER_BYTES >> 20));
+    }
+    let now = workspace.clock.now();
+    let noted = Sent {
+        id: letter.id(),
+        version: Some(version),
+        state: DeliveryState::UnderWay,
+        written: now,
+    };
+    channel.active = now;
+    if channel.outgoing.posted.take().is_some() {
+        channel.save(workspace)?;
+    }
+    let key = key_of(&channel.partner, &letter.topic);
+    workspace.local_store.put(UNSENT_NAMESPACE, &key, &json!(letter))?;
+    Ok(workspace.local_store.put(SENT_NAMESPACE, &key, &json!(noted))?)
+}
+
+/// Works off the channel's `due` for a while. A topic that cannot be written holds up no other.
+pub(super) fn write_due(workspace: &Workspace, channel: &mut Channel, is_stopped: &dyn Fn() -> bool) -> Result<()> {
+    let started = Instant::now();
+    let last_active = channel.active;
+    let mut due = Vec::from_iter(channel.outgoing.due.iter().cloned());
+    due.order_by_key(|topic| mailbag::priority(topic));
+    let mut outcome = Ok(());
+    for topic in due {
+        if started.elapsed() > WRITING_TIME || is_stopped() {
+            break;
+        }
+        match write(workspace, channel, &topic) {
+            Err(error) if error.is_storage_failure() || error.retry || error.code == ErrorCode::ExportUnreachable => {
+                outcome = Err(error);
+                break;
+            }
+            Err(error) => channel.outgoing.failed.insert(topic.clone(), error),
+            Ok(()) => channel.outgoing.failed.remove(&topic),
+        };
+        channel.outgoing.due.remove(&topic);
+    }
+    if channel.active != last_active {
+        count_waiting(channel, &entries_of(workspace, SENT_NAMESPACE, &channel.partner)?);
+        workspace.listeners.emit_session_changed();
+    }
+    outcome
+}
+
+fn count_waiting(channel: &mut Channel, all: &[(String, Sent)]) {
+    let waiting = all
+        .iter()
+        .filter(|(_, sent)| sent.state == DeliveryState::UnderWay && sent.version.is_some());
+    let recalls = waiting.clone().filter(|(topic, _)| mailbag::is_recall(topic));
+    channel.outgoing.recall_since = recalls.map(|(_, sent)| sent.written).min();
+    channel.outgoing.waiting_since = waiting.clone().map(|(_, sent)| sent.written).min();
+    channel.outgoing.waiting = saturating_u32(waiting.count() as u64);
+}
+
+/// Drops the letters that have arrived. One that had arrived and has no receipt now was lost in a restore, and is due
+/// again.
+pub(super) fn note_receipts(
+    workspace: &Workspace,
+    channel: &mut Channel,
+    receipts: &BTreeMap<String, DeliveryState>,
+) -> Result<()> {
+    let mut all = entries_of::<Sent>(workspace, SENT_NAMESPACE, &channel.partner)?;
+    let mut changed = Vec::new();
+    for (topic, sent) in &mut all {
+        let state = receipts.get(&sent.id).copied().unwrap_or(DeliveryState::UnderWay);
+        if state == DeliveryState::UnderWay && (sent.state != state || sent.version.is_none()) {
+            sent.version = None;
+            channel.outgoing.due.insert(topic.clone());
+        }
+        let before = std::mem::replace(&mut sent.state, state);
+        if before != state {
+            changed.push((key_of(&channel.partner, topic), json!(sent)));
+            channel.outgoing.posted.take_if(|_| before == DeliveryState::UnderWay);
+        }
+    }
+    count_waiting(channel, &all);
+    if !changed.is_empty() {
+        channel.active = workspace.clock.now();
+        let keys = Vec::from_iter(changed.iter().map(|(key, _)| key.clone()));
+        workspace.local_store.put_all(SENT_NAMESPACE, changed.into_iter())?;
+        workspace.local_store.delete_all(UNSENT_NAMESPACE, keys.into_iter())?;
+        workspace.listeners.emit_session_changed();
+    }
+    Ok(())
+}
+
+fn under_way(workspace: &Workspace, partner: &Subject) -> Result<Vec<(String, Sent)>> {
+    let mut all = entries_of::<Sent>(workspace, SENT_NAMESPACE, partner)?;
+    all.retain(|(_, sent)| sent.state == DeliveryState::UnderWay);
+    Ok(all)
+}
+
+/// The letters without a receipt, as far as one mailbag holds them.
+pub(super) fn unsent(workspace: &Workspace, partner: &Subject) -> Result<Vec<Letter>> {
+    let mut waiting = under_way(workspace, partner)?;
+    waiting.order_by_key(|(topic, _)| mailbag::priority(topic));
+    let mut letters = Vec::new();
+    let mut size = 0;
+    for (topic, _) in waiting {
+        if size >= FULL_BYTES || letters.len() == MAX_LETTERS {
+            break;
+        }
+        if let Some(letter) = workspace
+            .local_store
+            .get_as::<Letter>(UNSENT_NAMESPACE, &key_of(partner, &topic))?
+        {
+            size += letter.size();
+            letters.push(letter);
+        }
+    }
+    Ok(letters)
+}
+
+/// Deletes the letters without a receipt. A later connection writes them anew.
+pub(super) fn discard_unsent(workspace: &Workspace, partner: &Subject) -> Result<()> {
+    let waiting = under_way(workspace, partner)?;
+    let keys = Vec::from_iter(waiting.iter().map(|(topic, _)| key_of(partner, topic)));
+    let lost = waiting
+        .into_iter()
+        .map(|(_, sent)| json!(Sent { version: None, ..sent }));
+    let store = &workspace.local_store;
+    store.put_all(SENT_NAMESPACE, keys.iter().cloned().zip(lost))?;
+    Ok(store.delete_all(UNSENT_NAMESPACE, keys.into_iter())?)
+}
+
+/// Addresses a document to a connected partner, as saving its file would. Any of the firm's computers can do that.
+pub(super) fn share(workspace: &Workspace, about: &Subject, partner: &Subject) -> Result<()> {
+    let firm = PartyRef::Partner(partner.clone());
+    let Some(partner) = status::connected_as(workspace, &firm)? else {
+        let name = names::display_name(workspace, &firm)?;
+        return Err(ErrorCode::ConnectionsNone.with("name", any_language(&name)));
+    };
+    let mut outgoing = Outgoing::by_person(workspace, &partner)?;
+    sending::describe(workspace, &mut outgoing, about)?;
+    if !outgoing.changes.is_empty() {
+        sign_changes(workspace, outgoing.changes)?;
+    }
+    // Noted as lost, it is due even if its business is finished.
+    let topic = documents::topic_of(workspace, &partner, about)?.to_string();
+    let lost = Sent {
+        id: String::new(),
+        version: None,
+        state: DeliveryState::UnderWay,
+        written: workspace.clock.now(),
+    };
+    let turn = channel::turn_of(workspace, partner.as_str());
+    let mut next_poll = turn.lock();
+    let key = key_of(&partner, &topic);
+    workspace.local_store.put(SENT_NAMESPACE, &key, &json!(lost))?;
+    if let Some(mut channel) = Channel::load(workspace, partner.as_str())?
+        && matches!(channel.stage, Stage::Connected)
+    {
+        channel.outgoing.due.insert(topic);
+        channel.save(workspace)?;
+        *next_poll = None;
+    }
+    Ok(())
+}

@@ -1,0 +1,98 @@
+//! Says in a review which connected partners will receive what is signed.
+
+use super::{Connections, documents, outbox, status};
+use crate::links::Links;
+use base::convert::parse_subject;
+use base::error::Result;
+use base::logging::warn_on_error;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::marketplace::state::OrderStage;
+use systems::shared::goods::PartyRef;
+use systems::view::Row;
+use systems::{Payload, State};
+use workspace::hooks::effects::{effect_message, party_effect};
+use workspace::hooks::traits::ReviewHooks;
+use workspace::open_ledger::Workspace;
+use workspace::reads::if_here;
+use workspace::signing::types::{ReviewRecord, SigningEffect};
+
+/// The other one of two sides, if we are one.
+fn other_side(workspace: &Workspace, sides: [&PartyRef; 2]) -> Option<PartyRef> {
+    let us = PartyRef::Party(workspace.party());
+    let other = sides.into_iter().find(|side| **side != us);
+    other.filter(|_| sides.contains(&&us)).cloned()
+}
+
+/// The firms that follow an existing order or shipment.
+fn followers(workspace: &Workspace, row: &Row, is_invoiced: bool) -> Result<Vec<PartyRef>> {
+    let subject = parse_subject(&row.subject)?;
+    let side = match workspace.pending_state(&subject)?.as_deref() {
+        Some(State::Order(order)) if order.stage == OrderStage::Agreed => {
+            other_side(workspace, [&order.buyer, &order.seller])
+        }
+        Some(State::Shipment(shipment)) => other_side(workspace, [&shipment.consignor, &shipment.consignee]),
+        _ => None,
+    };
+    let mut firms = Vec::from_iter(side.filter(|_| is_invoiced || !documents::is_finished(&row.status)));
+    for partner in if_here(Links::read(workspace, &subject))?.unwrap_or_default().by.keys() {
+        let partner = parse_subject(partner)?;
+        if outbox::sent(workspace, &partner, subject.as_str())?.is_some() {
+            firms.push(PartyRef::Partner(partner));
+        }
+    }
+    Ok(firms)
+}
+
+fn recipients(workspace: &Workspace, records: &[ReviewRecord]) -> Result<BTreeSet<Subject>> {
+    let mut firms = Vec::new();
+    let mut seen = BTreeSet::new();
+    for record in records {
+        firms.extend(match &record.payload {
+            Payload::OrderEntered(order) => other_side(workspace, [&order.buyer, &order.seller]),
+            Payload::ShipmentPlanned(plan) => other_side(workspace, [&plan.consignor, &plan.consignee]),
+            Payload::ShipmentAmended(next) => other_side(workspace, [&next.details.consignor, &next.details.consignee]),
+            _ => None,
+        });
+        let is_invoiced = matches!(record.payload, Payload::Invoiced(_));
+        for row in &record.subjects {
+            if documents::TYPES.contains(&row.r#type.as_str()) && seen.insert((&row.subject, is_invoiced)) {
+                firms.extend(followers(workspace, row, is_invoiced)?);
+            }
+        }
+    }
+    let connected = firms.iter().map(|firm| status::connected_as(workspace, firm));
+    connected.filter_map(Result::transpose).collect()
+}
+
+fn effects(workspace: &Workspace, records: &[ReviewRecord]) -> Result<Vec<SigningEffect>> {
+    if !status::has_connected(workspace)? {
+        return Ok(Vec::new());
+    }
+    let mut effects = Vec::new();
+    for partner in recipients(workspace, records)? {
+        effects.push(party_effect(
+            workspace,
+            "consequence.goes-to-connected",
+            &PartyRef::Partner(partner),
+        )?);
+    }
+    if records
+        .iter()
+        .any(|record| matches!(record.payload, Payload::Recalled(_)))
+    {
+        effects.push(effect_message("consequence.recall-to-connected", []));
+    }
+    Ok(effects)
+}
+
+impl ReviewHooks for Connections {
+    fn review_warnings(&self, workspace: &Workspace, records: &[ReviewRecord]) -> Vec<SigningEffect> {
+        let mut found = Vec::new();
+        warn_on_error(
+            "name the recipients",
+            effects(workspace, records).map(|effects| found = effects),
+        );
+        found
+    }
+}

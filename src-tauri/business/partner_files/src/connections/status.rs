@@ -1,0 +1,188 @@
+//! How each connection stands, for all of the firm's computers.
+
+use super::channel::{Channel, Stage};
+use super::mailbag::RECALL_PREFIX;
+use super::storage::VALIDITY_MILLIS;
+use super::types::{ConnectionStage, LetterDelivery, PartnerConnection, PartnerConnections};
+use super::{documents, outbox};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::passport::storage::letters::LetterStorage;
+use ledger::{Subject, Time};
+use membership::parties::mandates::require_root;
+use serde_json::json;
+use systems::shared::goods::{LocalText, PartyRef};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+
+/// Local store namespace of each channel's [`PartnerConnection`], without name and link.
+pub(super) const NAMESPACE: &str = "connections";
+/// That of the channel's partner for each connected partner, which is another after a merge. The read model depends on
+/// it, so it holds nothing that changes often.
+pub(super) const CONNECTED_NAMESPACE: &str = "connected-partners";
+
+/// The partner of the channel, if a firm is connected.
+pub(super) fn connected_as(workspace: &Workspace, firm: &PartyRef) -> Result<Option<Subject>> {
+    let survivor = names::id_of(&names::survivor(workspace, firm)?);
+    Ok(workspace.local_store.get_as(CONNECTED_NAMESPACE, &survivor)?)
+}
+
+pub(super) fn has_connected(workspace: &Workspace) -> Result<bool> {
+    Ok(workspace.local_store.count(CONNECTED_NAMESPACE)? > 0)
+}
+
+/// `None` once we have disconnected.
+fn describe(channel: &Channel) -> Result<Option<PartnerConnection>> {
+    let text = |time: Option<Time>| time.map(|time| time.to_string());
+    let (stage, acceptance) = match &channel.stage {
+        Stage::Invited { .. } => (ConnectionStage::Invited, None),
+        Stage::Expired => (ConnectionStage::Expired, None),
+        Stage::ToConfirm { name, conflict, .. } => (ConnectionStage::ToConfirm, Some((name, conflict))),
+        Stage::Accepted { .. } => (ConnectionStage::Accepted, None),
+        Stage::Connected => (ConnectionStage::Connected, None),
+        Stage::Ended => (ConnectionStage::Ended, None),
+        Stage::Leaving => return Ok(None),
+    };
+    Ok(Some(PartnerConnection {
+        partner: channel.partner.to_string(),
+        name: LocalText::default(),
+        stage,
+        link: None,
+        until: text((stage == ConnectionStage::Invited).then(|| channel.since.plus_millis(VALIDITY_MILLIS))),
+        code: channel.peer.map(|_| channel.code()).transpose()?,
+        accepted_by: acceptance.map(|(name, _)| name.clone()),
+        conflict: acceptance.and_then(|(_, conflict)| conflict.clone()),
+        heard: text(channel.incoming.written),
+        waiting: channel.outgoing.waiting,
+        waiting_since: text(channel.outgoing.waiting_since),
+        recall_since: text(channel.outgoing.recall_since),
+        problem: channel.problem.as_ref().map(|(error, _)| error.clone()),
+        problem_since: text(channel.problem.as_ref().map(|(_, since)| *since)),
+    }))
+}
+
+fn forget_connected(workspace: &Workspace, partner: &Subject) -> Result<()> {
+    let all = workspace
+        .local_store
+        .list_as::<Subject>(CONNECTED_NAMESPACE)?
+        .into_iter();
+    let keys = all.filter(|(_, holder, _)| holder == partner).map(|(key, ..)| key);
+    Ok(workspace.local_store.delete_all(CONNECTED_NAMESPACE, keys)?)
+}
+
+pub(super) fn publish(workspace: &Workspace, channel: &Channel) -> Result<()> {
+    let store = &workspace.local_store;
+    let partner = &channel.partner;
+    let Some(connection) = describe(channel)? else {
+        return withdraw(workspace, partner);
+    };
+    let firm = PartyRef::Partner(partner.clone());
+    let is_noted = connected_as(workspace, &firm)?;
+    match connection.stage {
+        ConnectionStage::Connected if is_noted.is_none() => {
+            let survivor = names::id_of(&names::survivor(workspace, &firm)?);
+            store.put(CONNECTED_NAMESPACE, &survivor, &json!(partner))?;
+        }
+        ConnectionStage::Connected => {}
+        _ if is_noted.is_some() => forget_connected(workspace, partner)?,
+        _ => {}
+    }
+    if store.get_as(NAMESPACE, partner.as_str())?.as_ref() != Some(&connection) {
+        store.put(NAMESPACE, partner.as_str(), &json!(connection))?;
+        workspace.listeners.emit_session_changed();
+    }
+    Ok(())
+}
+
+pub(super) fn withdraw(workspace: &Workspace, partner: &Subject) -> Result<()> {
+    if workspace.local_store.get(NAMESPACE, partner.as_str())?.is_some() {
+        forget_connected(workspace, partner)?;
+        workspace.local_store.delete(NAMESPACE, partner.as_str())?;
+        workspace.listeners.emit_session_changed();
+    }
+    Ok(())
+}
+
+/// Like [`withdraw`], for a connection whose channel was on a former main computer.
+pub(super) fn withdraw_lost(workspace: &Workspace, partner: &Subject, name: &str) -> Result<()> {
+    let holder = connected_as(workspace, &PartyRef::Partner(partner.clone()))?.unwrap_or_else(|| partner.clone());
+    match workspace.local_store.get(NAMESPACE, holder.as_str())? {
+        Some(_) => withdraw(workspace, &holder),
+        None => Err(ErrorCode::ConnectionsNone.with("name", name)),
+    }
+}
+
+/// Adds what is not stored: our present name for the partner, and what only the main computer knows.
+fn complete(workspace: &Workspace, mut connection: PartnerConnection, is_main: bool) -> Result<PartnerConnection> {
+    if is_main {
+        match Channel::load(workspace, &connection.partner)? {
+            Some(channel) if connection.stage == ConnectionStage::Invited => {
+                connection.link = Some(channel.link.to_string())
+            }
+            Some(_) => {}
+            None => connection.problem = Some(ErrorCode::ConnectionsLost.into()),
+        }
+    }
+    let firm = names::survivor(workspace, &PartyRef::Partner(parse_subject(&connection.partner)?))?;
+    connection.name = names::display_name(workspace, &firm)?;
+    connection.partner = names::id_of(&firm);
+    Ok(connection)
+}
+
+pub(super) fn one(workspace: &Workspace, partner: &Subject) -> Result<PartnerConnection> {
+    let stored = workspace.local_store.get_as(NAMESPACE, partner.as_str())?;
+    complete(
+        workspace,
+        stored.ok_or_else(|| ErrorCode::ConnectionsNone.with("name", partner))?,
+        true,
+    )
+}
+
+pub(super) fn all(workspace: &Workspace) -> Result<Vec<PartnerConnection>> {
+    let stored = workspace
+        .local_store
+        .page_as::<PartnerConnection>(NAMESPACE, "", u32::MAX)?;
+    let is_main = !stored.is_empty() && require_root(workspace).is_ok();
+    stored
+        .into_iter()
+        .map(|(_, one)| complete(workspace, one, is_main))
+        .collect()
+}
+
+pub(super) fn list(workspace: &Workspace) -> Result<PartnerConnections> {
+    Ok(PartnerConnections {
+        connections: all(workspace)?,
+        is_main: require_root(workspace).is_ok(),
+        has_storage: LetterStorage::exists(workspace)?,
+        storage: LetterStorage::own_setting(workspace)?,
+    })
+}
+
+pub(super) fn deliveries(workspace: &Workspace, about: &str) -> Result<Vec<LetterDelivery>> {
+    let mut deliveries = Vec::new();
+    for (survivor, partner) in workspace
+        .local_store
+        .page_as::<Subject>(CONNECTED_NAMESPACE, "", u32::MAX)?
+    {
+        let topic = match about.parse::<Subject>() {
+            Ok(subject) => match documents::topic_of(workspace, &partner, &subject) {
+                Err(error) if error.code == ErrorCode::PartnerFileNoOrder => break,
+                topic => topic?.to_string(),
+            },
+            Err(_) => format!("{RECALL_PREFIX}{about}"),
+        };
+        let Some(sent) = outbox::sent(workspace, &partner, &topic)? else {
+            continue;
+        };
+        let firm = names::survivor(workspace, &PartyRef::Partner(partner))?;
+        if names::id_of(&firm) == survivor {
+            deliveries.push(LetterDelivery {
+                partner: survivor,
+                name: names::display_name(workspace, &firm)?,
+                state: sent.state,
+                written: sent.written.to_string(),
+            });
+        }
+    }
+    Ok(deliveries)
+}
