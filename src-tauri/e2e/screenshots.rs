@@ -96,7 +96,7 @@ impl ScreenshotTour<'_> {
         self.desktop.click_on("[data-testid=records] a").await?;
         self.desktop.find("[data-testid^=proof-step-]").await?;
         self.screenshot("record").await?;
-        self.open("settings", "[data-testid=backup]").await?;
+        self.open("settings", "[data-testid=tab-safety]").await?;
         self.screenshot("settings").await
     }
 

@@ -334,6 +334,7 @@ async fn command_imports_a_status_sheet_beside_the_open_window() -> TestResult {
     assert!(code == Some(2) && message.contains("Settings"), "{message}");
 
     user.click("nav-settings").await?;
+    user.click("tab-computer").await?;
     user.desktop
         .click_on("label:has([data-testid=scripts-allowed])")
         .await?;

@@ -269,6 +269,8 @@ impl Company {
     async fn assert_network_page(&self) -> TestResult {
         let desktop = &self.desktop;
         desktop.open_page("network").await?;
+        desktop.wait_for("connected-to").await?;
+        desktop.click_action("operators-open").await?;
         desktop.wait_for_count("tr[data-testid^='validator-']", 4).await?;
         let agree = desktop
             .count("tr[data-testid^='validator-'] [data-testid=state-agrees]")

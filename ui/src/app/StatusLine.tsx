@@ -56,7 +56,7 @@ function StampingStatus() {
   const { stamping } = useSession();
   if (!stamping) return null;
   return (
-    <a href={routeUrl(["network"])} data-testid="status-stamping">
+    <a href={routeUrl(["network", "operators"])} data-testid="status-stamping">
       {t("open.stamping", { records: f.number(stamping.records), span: duration.long(stamping.seconds) })}
     </a>
   );
@@ -73,7 +73,7 @@ function UpdateStatus() {
   const isUpdated = data?.backup && Date.now() - Date.parse(data.backup.time) < UPDATE_NOTICE_MS;
   if (!ready && !isUpdated) return null;
   return (
-    <a href={routeUrl(["settings"], { show: "updates" })} data-testid="status-update">
+    <a href={routeUrl(["settings", "computer"])} data-testid="status-update">
       {ready ? t("updates.notice", { version: ready }) : t("updates.backed-up")}
     </a>
   );
@@ -174,7 +174,7 @@ export function StatusLine() {
   const waitingPages = website.data?.waiting ?? 0;
   return (
     <footer className="sr-status">
-      <a href={routeUrl(["settings"])} data-testid="status-key">
+      <a href={routeUrl(["settings", "safety"])} data-testid="status-key">
         <SignerIcon size={14} aria-hidden="true" />
         {worksAlone ? name : t("status.key", { name })}
         {session.key_label && ` · ${session.key_label}`}

@@ -241,7 +241,7 @@ describe("accessibility (axe)", () => {
     ["verify", "#/verify", "verify-drop"],
     ["ledger", "#/ledger", "records"],
     ["a record", `#/record/${"ab".repeat(32)}`, "proof"],
-    ["settings", "#/settings", "settings-language"],
+    ["settings", "#/settings/computer", "settings-language"],
     ["import", "#/import", "import-drop"],
     ["scan", "#/scan", "scan-field"],
   ];

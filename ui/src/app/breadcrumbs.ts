@@ -65,8 +65,9 @@ const PARENTS: Record<string, string> = {
   ledger: "settings",
   network: "settings",
   "network/bring": "network",
-  "network/desks": "network",
+  "network/desks": "network/operators",
   "network/move": "network",
+  "network/operators": "network",
   "network/rejected": "network",
   "orders/goods-issue": "orders",
   "orders/return": "orders",
@@ -94,6 +95,7 @@ const LABEL_KEYS: Record<string, string> = {
   "credit/inquiries": "credit.tabs.inquiries",
   import: "import.title",
   keys: "keyring.title",
+  "network/operators": "network.operators",
   sharing: "grants.title",
 };
 
@@ -112,7 +114,7 @@ function lineage(page: string): string[] {
 function crumbOf(page: string, next: string | undefined): Crumb {
   const parts = page.split("/");
   const labelKey = LABEL_KEYS[page] ?? (parts[1] ? `tables.${parts[1]}` : `nav.${page}`);
-  if (next?.startsWith(`${page}/`)) return { labelKey };
+  if (next?.startsWith(`${page}/`) && !hasParent(next)) return { labelKey };
   return { labelKey, href: routeUrl(entryNamed(page)?.path ?? parts) };
 }
 

@@ -17,7 +17,7 @@ const CLOSED = {
 
 it("hides a half-filled form, and gives it back with the calls that waited", async () => {
   const user = userEvent.setup();
-  const transport = renderApp(OPEN, "#/settings");
+  const transport = renderApp(OPEN, "#/settings/safety");
   transport.overrides.lock = () => Object.assign(transport, { session: CLOSED }).session;
   transport.overrides.unlock = () => Object.assign(transport, { session: OPEN }).session;
   transport.overrides["window-activity"] = () => transport.session.locked;
@@ -48,7 +48,7 @@ it("changes its language until it is unlocked, and no setting", async () => {
 });
 
 it("covers the window when the core finds it idle", async () => {
-  const transport = renderApp(OPEN, "#/settings");
+  const transport = renderApp(OPEN, "#/settings/safety");
   transport.overrides["window-activity"] = () => Object.assign(transport, { session: CLOSED }).session.locked;
   expect(await screen.findByTestId("lock-screen")).toBeVisible();
 });

@@ -84,7 +84,7 @@ const SCREENS: Record<string, Screens> = {
     forms: ["parties.mandate", "parties.recovery", "parties.root"],
   },
   "reference/network": {
-    routes: ["network/move", "network/bring", "network/desks", "network/rejected", "sharing"],
+    routes: ["network/operators", "network/move", "network/bring", "network/desks", "network/rejected", "sharing"],
     subjects: ["grant"],
     forms: ["alliance.", "grants."],
   },

@@ -76,7 +76,7 @@ it("says what a backup lacks before restoring it", async () => {
 
 it("explains the findings of a check in the user's language", async () => {
   const fault = { file: "ledger.db", height: 7, record: null, what: "the block is missing" };
-  renderPage(READY_SESSION, "#/settings", {
+  renderPage(READY_SESSION, "#/settings/safety", {
     fsck: () => ({ clean: false, height: 9, root: "", faults: [fault] }),
   });
   await userEvent.click(await screen.findByTestId("fsck"));

@@ -15,7 +15,7 @@ const savedAs = (name: string) => ({ path: `/downloads/${name}`, can_open: name.
 async function exportAnchor(save: Transport["save"]) {
   Object.assign(URL, { createObjectURL: () => "blob:x", revokeObjectURL: () => undefined });
   const download = vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(() => undefined);
-  const transport = Object.assign(renderPage(READY_SESSION, "#/settings", { export: () => FILE }), { save });
+  const transport = Object.assign(renderPage(READY_SESSION, "#/settings/safety", { export: () => FILE }), { save });
   await userEvent.click(await screen.findByTestId("save-anchor"));
   return { transport, download };
 }

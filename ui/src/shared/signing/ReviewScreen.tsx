@@ -290,10 +290,10 @@ function Fingerprint({ review }: { review: Review }) {
   const { t } = useLocale();
   return (
     <InNetwork>
-      <div className="sr-fingerprint">
-        <Soft>{t("review.fingerprint")}</Soft>
+      <details className="sr-fingerprint">
+        <summary className="sr-soft">{t("review.fingerprint")}</summary>
         <strong data-testid="fingerprint">{review.fingerprint}</strong>
-      </div>
+      </details>
     </InNetwork>
   );
 }

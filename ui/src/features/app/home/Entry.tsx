@@ -27,12 +27,12 @@ const ENTRY_LINKS: Record<string, string> = {
   "etas-slipped": routeUrl(["shipments"], { chip: "eta-slipped" }),
   "parcels-to-ship": routeUrl(["parcels"]),
   unsent: routeUrl(["ledger"]),
-  "entries-damaged": routeUrl(["settings"]),
-  "erasures-damaged": routeUrl(["settings"]),
-  "mail-damaged": routeUrl(["settings"]),
+  "entries-damaged": routeUrl(["settings", "safety"]),
+  "erasures-damaged": routeUrl(["settings", "safety"]),
+  "mail-damaged": routeUrl(["settings", "safety"]),
   "move-stopped": routeUrl(["network", "move"]),
   "move-waits": routeUrl(["network", "move"]),
-  incomplete: routeUrl(["settings"]),
+  incomplete: routeUrl(["settings", "safety"]),
   "lot-unknown": routeUrl(["parcels", "lots"]),
   "parcels-unprinted": routeUrl(["parcels"], { status: "unprinted" }),
   "parcels-recalled": routeUrl(["parcels"], { status: "recalled" }),
@@ -53,8 +53,8 @@ const ENTRY_LINKS: Record<string, string> = {
   "parcels-held": routeUrl(["parcels"], { undeclared: "held" }),
   "parcel-pages-recall": routeUrl(["parcels"], { pages: "1" }),
   "parcel-pages-outdated": routeUrl(["parcels"], { pages: "1" }),
-  "mailbox-full": routeUrl(["network"]),
-  "rules-outdated": routeUrl(["network"]),
+  "mailbox-full": routeUrl(["network", "operators"]),
+  "rules-outdated": routeUrl(["network", "operators"]),
   "import-undoing": routeUrl(["import"]),
   "import-misread": routeUrl(["import", "readings"]),
   "feeds-readings": routeUrl(["import", "readings"], { new: "1" }),
@@ -95,7 +95,7 @@ function entryUrl(entry: HomeEntry): string | null {
   const { conveyance, run } = entry.values;
   if (conveyance) return routeUrl(["shipments"], { conveyance, run: run || "none" });
   if (/^(key-|kit-|decide-device)/.test(entry.code)) return routeUrl(["keys"]);
-  if (entry.code.startsWith("decide-")) return routeUrl(["network"]);
+  if (entry.code.startsWith("decide-")) return routeUrl(["network", "operators"]);
   if (entry.code.startsWith("website-")) return routeUrl(["website"]);
   return ENTRY_LINKS[entry.code] ?? null;
 }

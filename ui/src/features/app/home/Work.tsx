@@ -183,7 +183,7 @@ export function BackupNotice() {
   const { sample } = session;
   const { data } = useCall({ call: "daily-backup" }, { enabled: !sample });
   if (sample || !data) return null;
-  const link = <Link href={routeUrl(["settings"])}>{t("backups.set-up")}</Link>;
+  const link = <Link href={routeUrl(["settings", "safety"])}>{t("backups.set-up")}</Link>;
   if (data.replaced) return <ReplacedComputerNotice />;
   if (data.failed) {
     return (

@@ -1,4 +1,4 @@
-// The settings of the connection to the validators: the company's proxy, and a test that names what is in the way.
+// The company's proxy, and a test of the connection to the validators that names what is in the way.
 
 import { PasswordInput, Stack, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
@@ -8,9 +8,11 @@ import { useCall, useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Facts, Hint, SecondaryButton, Section } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
+import { useSession } from "../../../shared/session/session";
 
 function ProxyForm({ saved }: { saved: ProxySetting }) {
   const { t } = useLocale();
+  const { shared } = useSession();
   const client = useQueryClient();
   const [address, setAddress] = useState(saved.address);
   const [user, setUser] = useState(saved.user);
@@ -19,7 +21,7 @@ function ProxyForm({ saved }: { saved: ProxySetting }) {
   const test = useCallMutation<"test-connection">();
   const save = useCallMutation<"set-proxy">(() => {
     void client.invalidateQueries({ queryKey: ["proxy"] });
-    test.mutate({ call: "test-connection" });
+    if (shared) test.mutate({ call: "test-connection" });
   });
   return (
     <form
@@ -59,11 +61,12 @@ function ProxyForm({ saved }: { saved: ProxySetting }) {
             loading={save.isPending || test.isPending}
             data-testid="test-connection"
           >
-            {t("connection.test")}
+            {t(shared ? "connection.test" : "connection.save")}
           </SecondaryButton>
         </ButtonRow>
         <ErrorBanner error={save.error ?? test.error} />
         <div role="status">
+          {!shared && save.isSuccess && t("connection.saved")}
           {test.data?.length === 0 && t("connection.no-others")}
           {test.data && (
             <Facts

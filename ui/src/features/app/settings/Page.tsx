@@ -1,4 +1,4 @@
-// The settings page: signing key, language and colour scheme, backup and integrity check, and details for support.
+// The settings page, with one tab for each topic.
 
 import { Button, SegmentedControl, Switch } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
@@ -29,7 +29,8 @@ import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { ExportResult } from "../../../shared/files/ExportDialog";
 import { useExport } from "../../../shared/files/useExport";
 import { useLocale } from "../../../shared/format/format";
-import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
+import { PageTabs } from "../../../shared/navigation/PageTabs";
+import { navigate, routeUrl, subjectUrl } from "../../../shared/navigation/route";
 import { SsccForm } from "../../../shared/packing/SsccSettings";
 import { useSession } from "../../../shared/session/session";
 import { currentTime } from "../../../shared/time/clock";
@@ -269,9 +270,61 @@ function AboutSection() {
   );
 }
 
-export function SettingsPage(props: SettingsProps) {
+const TOPICS = ["company", "connections", "safety", "computer"] as const;
+
+function TopicSections({ topic, ...props }: SettingsProps & { topic: (typeof TOPICS)[number] }) {
   const { t } = useLocale();
-  const { shared, sample } = useSession();
+  const { sample } = useSession();
+  switch (topic) {
+    case "company":
+      return (
+        <>
+          <BankAccountsSection />
+          <NumberSeriesSection />
+          <LetterheadSection />
+          <TimeZoneSection />
+          <Section title={t("sscc.title")} id="sscc">
+            <SsccForm />
+          </Section>
+        </>
+      );
+    case "connections":
+      return (
+        <>
+          <Section title={t("website.ui.title")} id="website">
+            <WebsitePanel />
+          </Section>
+          <FeedsSection />
+          <ConnectionSection />
+        </>
+      );
+    case "safety":
+      return (
+        <>
+          {!sample && <DailyBackupSection />}
+          <MaintenanceSection />
+          {!sample && <ProtectionSection />}
+          <KeysSection />
+          <AnchorSection />
+        </>
+      );
+    case "computer":
+      return (
+        <>
+          <AppearanceSection {...props} />
+          {!sample && <ScriptsSection />}
+          <UpdatesSection />
+          <AboutSection />
+        </>
+      );
+  }
+}
+
+export function SettingsPage({ tab, ...props }: SettingsProps & { tab: string }) {
+  const { t } = useLocale();
+  const { sample } = useSession();
+  const topics = TOPICS.filter((topic) => !sample || topic !== "connections");
+  const topic = topics.find((one) => one === tab) ?? "company";
   return (
     <PageFrame layout="narrow">
       <PageHead title={t("settings.title")}>
@@ -281,29 +334,8 @@ export function SettingsPage(props: SettingsProps) {
           </Action>
         ))}
       </PageHead>
-      <AppearanceSection {...props} />
-      {!sample && <ProtectionSection />}
-      <BankAccountsSection />
-      <NumberSeriesSection />
-      <TimeZoneSection />
-      <LetterheadSection />
-      <Section title={t("sscc.title")} id="sscc">
-        <SsccForm />
-      </Section>
-      {!sample && (
-        <Section title={t("website.ui.title")} id="website">
-          <WebsitePanel />
-        </Section>
-      )}
-      <KeysSection />
-      {shared && <ConnectionSection />}
-      {!sample && <FeedsSection />}
-      {!sample && <ScriptsSection />}
-      {!sample && <DailyBackupSection />}
-      <MaintenanceSection />
-      <AnchorSection />
-      <UpdatesSection />
-      <AboutSection />
+      <PageTabs tabs={topics} tab={topic} labelPrefix="settings.topic" open={(next) => navigate(["settings", next])} />
+      <TopicSections topic={topic} {...props} />
     </PageFrame>
   );
 }

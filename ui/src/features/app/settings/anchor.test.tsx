@@ -33,7 +33,7 @@ it("exports the anchor without a subject and evidence with one", async () => {
 });
 
 it("exports the anchor from Settings", async () => {
-  const transport = renderPage(READY_SESSION, "#/settings", overrides);
+  const transport = renderPage(READY_SESSION, "#/settings/safety", overrides);
   await userEvent.click(await screen.findByTestId("save-anchor"));
   expect(await screen.findByTestId("exported")).toHaveTextContent("anchor.json");
   expect(requestsOf(transport, "export")).toEqual([EXPORT_ANCHOR_CALL]);

@@ -8,7 +8,7 @@ import { renderPage, requestsOf } from "../../../test/render";
 
 it("saves the proxy, keeps its password and names what is in the way", async () => {
   const saved = { address: "proxy.example:8080", user: "clerk" };
-  const transport = renderPage({ ...READY_SESSION, shared: true }, "#/settings", {
+  const transport = renderPage({ ...READY_SESSION, shared: true }, "#/settings/connections", {
     proxy: () => saved,
     "set-proxy": () => saved,
     "test-connection": () => [{ name: "Rail", addresses: ["rail.example:4747"], outcome: "proxy-refused" }],

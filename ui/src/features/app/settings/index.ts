@@ -9,7 +9,8 @@ const WebsitePage = lazyComponent(async () => (await import("./website/Website")
 
 export const settings = {
   pages: {
-    settings: ({ settings, onSettings }) => createElement(SettingsPage, { settings, onChange: onSettings }),
+    settings: ({ id, settings, onSettings }) =>
+      createElement(SettingsPage, { tab: id, settings, onChange: onSettings }),
     website: () => createElement(WebsitePage),
   },
   nav: { name: "settings", path: ["settings"], icon: IconSettings },

@@ -11,7 +11,7 @@ const OWN_FIRM = { ...READY_SESSION, sample: false };
 
 it("shows the address once scripts are allowed", async () => {
   let access: ScriptAccess = { allowed: false, url: null, failed: null };
-  const transport = renderApp(OWN_FIRM, "#/settings", {
+  const transport = renderApp(OWN_FIRM, "#/settings/computer", {
     "script-access": () => access,
     "set-script-access": () => {
       access = { allowed: true, url: "http://127.0.0.1:4711", failed: null };
@@ -27,7 +27,7 @@ it("shows the address once scripts are allowed", async () => {
 
 it("says why the endpoint has not started", async () => {
   const failed = { code: "no-port", field: null, values: { port: "0", what: "denied" }, retry: false };
-  renderApp(OWN_FIRM, "#/settings", { "script-access": () => ({ allowed: true, url: null, failed }) });
+  renderApp(OWN_FIRM, "#/settings/computer", { "script-access": () => ({ allowed: true, url: null, failed }) });
   expect(await screen.findByText(/cannot be used: denied/)).toBeVisible();
   expect(screen.queryByTestId("scripts-address")).toBeNull();
 });

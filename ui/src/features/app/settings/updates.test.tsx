@@ -8,7 +8,7 @@ import { NO_UPDATES, READY_SESSION } from "../../../test/mock-core";
 import { renderApp, renderPage, requestsOf } from "../../../test/render";
 
 it("says that a build has no update source", async () => {
-  renderPage(READY_SESSION, "#/settings");
+  renderPage(READY_SESSION, "#/settings/computer");
   expect(await screen.findByText(/has no update source/)).toBeVisible();
   expect(screen.queryByTestId("update-check")).toBeNull();
 });
@@ -19,7 +19,7 @@ it("asks only on request, and offers the installer once it is verified", async (
     state = { ...state, offer: { version: "0.2.0", notes: { en: "Faster." }, size: 9, file } };
     return state;
   };
-  const transport = renderApp(READY_SESSION, "#/settings", {
+  const transport = renderApp(READY_SESSION, "#/settings/computer", {
     updates: () => state,
     "check-update": () => offer(null),
     "download-update": () => offer("/data/setup.exe"),

@@ -1,165 +1,22 @@
-// The network page: validators and their health, sync status, unsent records, members and peers.
+// The network page: whom this computer is connected to, and the ways to work with more companies.
 
-import { IconArrowsExchange, IconMailForward } from "@tabler/icons-react";
+import { IconMailForward } from "@tabler/icons-react";
 import type { NetworkPage as NetworkReply } from "../../../api/generated";
-import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
-import { Banner, Facts, Link, PageFrame, PageHead } from "../../../components/Blocks";
+import { Banner, Facts, Hint, PageFrame, PageHead, Section } from "../../../components/Blocks";
 import { useShortcuts } from "../../../components/shortcuts";
-import { OpenFormButton } from "../../../shared/actions/CreateButton";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
-import { openForm } from "../../../shared/form/open";
-import { joinParts, shortId, useLocale } from "../../../shared/format/format";
+import { joinParts, useLocale } from "../../../shared/format/format";
 import { PendingDecisions, useApplications } from "../../../shared/membership/Applications";
-import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
-import { membershipStatus, quorumMargin } from "../../../shared/membership/network";
 import { navigate, replaceRoute, routeUrl, useRoute } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { useDurationFormat } from "../../../shared/time/duration";
-import { MailboxSection } from "../mailbox/Mailbox";
 import { InviteDialog } from "./Invite";
-import { MembersSection } from "./Members";
-import { PeersSection } from "./Peers";
-import { EndedProposalsSection, ProposalsSection } from "./Proposals";
-import { RunValidatorSection, SoloLedgerSection } from "./RunValidator";
-import { StampsSection } from "./Stamps";
-import { RestoreTrustBanner } from "./Trust";
-import { RulesUpgradeBanner } from "./Upgrade";
-import { ValidatorsSection } from "./Validators";
+import { hasOthers, NetworkNotices, useNetwork } from "./Notices";
+import { SoloLedgerSection } from "./RunValidator";
 
-/** Polling interval in milliseconds. */
-const POLL_INTERVAL_MS = 3_000;
-const DIRECT_EXCHANGE_PATH = ["network", "desks"];
-const PROPOSE_KIND = "alliance.validators-proposed";
-
-/**
- * Shows how many more validators may fail. The latest block's signers cannot answer this, because no block follows once
- * quorum is lost.
- */
-function FaultMargin({ page }: { page: NetworkReply }) {
-  const { t, f } = useLocale();
-  const duration = useDurationFormat();
-  const margin = quorumMargin(page);
-  const values = { agree: f.number(margin.agree), all: f.number(margin.all), needed: f.number(margin.needed) };
-  const measure = margin.weighed ? "weighed" : "counted";
-  if (page.height === 0) return <Banner tone="signed" title={t("network.margin.no-block")} id="margin" />;
-  const { status } = page.readiness;
-  // A halt has its own banner.
-  if (status === "halted") return null;
-  if (status === "offline") return <Banner tone="signed" title={t("network.margin.locked")} id="margin" />;
-  if (status === "not-voting") return <Banner tone="refused" title={t("readiness.not-voting")} id="margin" />;
-  const missing = page.validators.filter((one) => !one.reached).map((one) => f.local(one.name) || shortId(one.party));
-  if (status === "no-quorum")
-    return (
-      <Banner tone="refused" title={t(`network.margin.lost-${measure}`, values)} id="margin">
-        {t("network.margin.missing", { names: f.list(missing) })} {t("network.margin.lost-why")}
-      </Banner>
-    );
-  const isStale = status === "stale";
-  const marginText = () =>
-    margin.spare <= 0
-      ? t(`network.margin.none-${measure}`, values)
-      : t(`network.margin.spare-${measure}`, { ...values, count: margin.spare });
-  const message = page.validators.length === 1 ? t("network.margin.alone") : marginText();
-  return (
-    <>
-      {isStale && (
-        <Banner tone="late" title={t("network.old", { span: duration.long(page.age ?? 0) })} id="old">
-          {t("network.old-why")}
-        </Banner>
-      )}
-      {!isStale && (
-        <p className={`sr-net-well${margin.spare > 0 ? "" : " sr-late-text"}`} role="status" data-testid="margin">
-          {message}
-        </p>
-      )}
-    </>
-  );
-}
-
-function SyncFacts({ page }: { page: NetworkReply }) {
-  const { t, f } = useLocale();
-  const duration = useDurationFormat();
-  const expiry = useSession().follows_main ? undefined : page.following?.good_until;
-  return (
-    <Facts
-      items={[
-        [
-          t("network.newest-block"),
-          page.height > 0 && (
-            <Link href={routeUrl(["ledger"], { block: String(page.height) })}>{f.number(page.height)}</Link>
-          ),
-        ],
-        [t("network.made"), page.time && <time title={page.time}>{f.stamp(page.time)}</time>],
-        [t("network.age"), page.age !== null && duration.ago(page.age)],
-        [
-          t("network.unsent"),
-          page.unsent > 0 ? (
-            <a key="unsent" className="sr-link" href={routeUrl(["ledger"])} data-testid="network-unsent">
-              {t("status.unsent", { count: page.unsent })}
-            </a>
-          ) : (
-            t("status.all-sent")
-          ),
-        ],
-        [
-          t("network.catching-up"),
-          page.catching_up !== undefined && page.catching_up > page.height && (
-            <span key="catching-up" data-testid="network-catching-up">
-              {t("network.catching-up-at", { at: f.number(page.height), of: f.number(page.catching_up) })}
-            </span>
-          ),
-        ],
-        [
-          t("network.kept"),
-          page.following ? (
-            <span key="kept" data-testid="network-kept">
-              {t("network.kept-some", { count: page.following.subjects })}
-              {page.following.waiting > 0 && `, ${t("network.kept-waiting", { count: page.following.waiting })}`}
-            </span>
-          ) : (
-            t("network.kept-all")
-          ),
-        ],
-        [t("network.good-until"), expiry && <time title={expiry}>{f.day(expiry)}</time>],
-        [
-          t("network.id"),
-          <span key="id" className="sr-mono" title={page.network}>
-            {page.network.slice(0, 16)}…
-          </span>,
-        ],
-        [
-          t("network.own-party"),
-          <span key="party" className="sr-mono sr-net-party">
-            {page.party}
-          </span>,
-        ],
-      ]}
-    />
-  );
-}
-
-/** Link to the direct exchange page, with the number of items that need the user's attention. */
-function DirectExchangeLink() {
-  const { t } = useLocale();
-  const exchange = useCall({ call: "desks", pages: FIRST_PAGES }).data;
-  const count = exchange
-    ? exchange.waiting.filter((line) => line.to_answer).length +
-      exchange.choices.length +
-      (exchange.totals?.aside ?? exchange.aside.length)
-    : 0;
-  return (
-    <Action
-      isPinned
-      href={routeUrl(DIRECT_EXCHANGE_PATH)}
-      leftSection={<IconArrowsExchange size={16} />}
-      data-testid="desks-open"
-    >
-      {t("desks.title")}
-      {count > 0 && <span className="sr-net-count">{t("desks.to-do", { count })}</span>}
-    </Action>
-  );
-}
+/** The states in which nothing that we sign gets recorded, or we cannot know that it does. */
+const STALLED = ["no-quorum", "not-voting", "stale"];
 
 /** Offered while no other company validates this ledger, and after a move while business is archived. */
 function MoveLink({ page }: { page: NetworkReply }) {
@@ -174,18 +31,28 @@ function MoveLink({ page }: { page: NetworkReply }) {
   );
 }
 
+/** The computers that keep the ledger, which are the only peers with a name. */
+function ConnectedTo({ page }: { page: NetworkReply }) {
+  const { t, f } = useLocale();
+  const duration = useDurationFormat();
+  const contacts = page.peers.flatMap(({ name, seen }): Array<[string, string]> => {
+    const last = seen === null ? t("network.never") : duration.ago(seen);
+    return name ? [[name, f.pair(t("network.last-contact"), last)]] : [];
+  });
+  return (
+    <Section title={t("network.connected-to")} id="connected-to">
+      <Facts items={contacts} />
+      {contacts.length === 0 && <Hint>{t(page.seated ? "network.kept-here" : "network.no-contact")}</Hint>}
+    </Section>
+  );
+}
+
 function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): void }) {
   const { t } = useLocale();
   const { locked, sample } = useSession();
-  const isAlliance = page.profile !== "solo" || page.validators.length > 1;
-  const operator = page.operator && isAlliance && !locked;
-  const applications = useApplications(isAlliance);
-  const pending = applications?.pending ?? [];
-  useShortcuts({
-    i: () => isAlliance && onInvite(),
-    d: () => isAlliance && navigate(DIRECT_EXCHANGE_PATH),
-    p: () => operator && openForm(PROPOSE_KIND),
-  });
+  const isAlliance = hasOthers(page);
+  const pending = useApplications(isAlliance)?.pending.filter((entry) => entry.kind !== "proposal") ?? [];
+  useShortcuts({ i: () => isAlliance && onInvite() });
   return (
     <>
       <PageHead
@@ -203,44 +70,30 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
           </Action>
         )}
         <MoveLink page={page} />
-        {isAlliance && <DirectExchangeLink />}
         {isAlliance && !locked && (
           <Action href={routeUrl(["network", "bring"])} data-testid="bring-open">
             {t("bring.open")}
           </Action>
         )}
-        {operator && <OpenFormButton kind={PROPOSE_KIND} isPinned data-testid="propose" />}
+        <Action place="more" href={routeUrl(["network", "operators"])} data-testid="operators-open">
+          {t("network.operators")}
+        </Action>
       </PageHead>
-      {(page.fork !== null || page.halted === "halt.trust-expired") && <RestoreTrustBanner fork={page.fork} />}
-      {membershipStatus(page) === "suspended" && (
-        <Banner tone="refused" title={t("network.suspended")} id="suspended">
-          {t("network.suspended-why")}
+      <NetworkNotices page={page} />
+      {isAlliance && STALLED.includes(page.readiness.status) && (
+        <Banner tone="late" title={t("network.stalled")} id="stalled">
+          {t("network.margin.lost-why")}
         </Banner>
       )}
-      {isAlliance && <FaultMargin page={page} />}
-      <RulesUpgradeBanner page={page} />
-      <PendingDecisions
-        entries={pending.filter((entry) => entry.kind !== "proposal")}
-        proposals={pending.filter((entry) => entry.kind === "proposal")}
-        offersVouching
-      />
-      {isAlliance && <ProposalsSection page={page} pending={pending} />}
-      <SyncFacts page={page} />
-      {!isAlliance && <SoloLedgerSection />}
-      {isAlliance && page.stamps && <StampsSection stamps={page.stamps} mayVote={operator} />}
-      <ValidatorsSection page={page} showActions={isAlliance} />
-      {isAlliance && <EndedProposalsSection page={page} />}
-      {isAlliance && <RunValidatorSection page={page} own={applications?.own ?? null} />}
-      {isAlliance && !locked && <MailboxSection />}
-      {isAlliance && <MembersSection page={page} />}
-      {isAlliance && <PeersSection page={page} />}
+      <PendingDecisions entries={pending} proposals={[]} offersVouching />
+      {isAlliance ? <ConnectedTo page={page} /> : <SoloLedgerSection />}
     </>
   );
 }
 
 export function NetworkPage() {
   const { query } = useRoute();
-  const page = useCall({ call: "network" }, { pollMs: POLL_INTERVAL_MS });
+  const page = useNetwork();
   const inviting = query.get("invite") !== null;
   return (
     <PageFrame layout="wide" data-testid="network-page">

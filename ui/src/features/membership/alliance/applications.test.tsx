@@ -136,7 +136,7 @@ describe("deciding", () => {
   it("votes on an applicant's admission and on the proposal of its validator together", async () => {
     const member = applicant(1, "Wien", "member");
     const proposal = { ...applicant(2, "+ Wien", "proposal"), offers: [member.id] };
-    const transport = renderPage(READY_SESSION, "#/network", {
+    const transport = renderPage(READY_SESSION, "#/network/operators", {
       applications: () => ({ own: null, pending: [member, proposal] }),
       decide: () => ({ records: [] }),
     });
@@ -148,7 +148,7 @@ describe("deciding", () => {
 
   it("vouches at admission only if asked to, and only once", async () => {
     const user = userEvent.setup();
-    const transport = renderPage(READY_SESSION, "#/network", {
+    const transport = renderPage(READY_SESSION, "#/network/operators", {
       network: () => page,
       applications: () => ({ own: null, pending }),
       decide: () => ({ records: [] }),
@@ -164,7 +164,7 @@ describe("deciding", () => {
   it("changes our word from the list of members, starting from what it is", async () => {
     const user = userEvent.setup();
     const members = page.members.map((member) => ({ ...member, vouchers: { trader: [], inspector: [page.party] } }));
-    const transport = renderPage(READY_SESSION, "#/network", { network: () => ({ ...page, members }) });
+    const transport = renderPage(READY_SESSION, "#/network/operators", { network: () => ({ ...page, members }) });
     expect(await screen.findByTestId(`member-${NEWCOMER}`)).toHaveTextContent(/as an inspector.*only while/);
     await user.click(screen.getByTestId(`vouch-${NEWCOMER}`));
     await user.click(await screen.findByTestId("field-trader"));
@@ -177,7 +177,7 @@ describe("deciding", () => {
 
   it("answers one applicant with a click, several together, and a computer by its form", async () => {
     const user = userEvent.setup();
-    const transport = renderPage(READY_SESSION, "#/network", {
+    const transport = renderPage(READY_SESSION, "#/network/operators", {
       applications: () => ({ own: null, pending }),
       decide: () => ({ records: [] }),
     });

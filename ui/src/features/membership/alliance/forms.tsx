@@ -81,7 +81,7 @@ export const forms: Form[] = [
   {
     kind: "alliance.member-voted",
     standalone: "operators",
-    home: ["network"],
+    home: ["network", "operators"],
     fields: [
       { path: "party", type: "text", wide: true },
       { path: "standing", type: "select", options: ["admitted", "suspended", "authority"] },
@@ -92,7 +92,7 @@ export const forms: Form[] = [
   },
   {
     kind: "alliance.member-vouched",
-    home: ["network"],
+    home: ["network", "operators"],
     fields: [
       { path: "party", type: "text", wide: true },
       {
@@ -108,14 +108,18 @@ export const forms: Form[] = [
   {
     kind: "alliance.validators-proposed",
     standalone: "operators",
-    home: ["network"],
+    home: ["network", "operators"],
     fields: [customField("changes", changesField), REASON],
     start: () => ({ changes: [{ what: "add", weight: "1" }] }),
   },
   {
     kind: "alliance.validators-voted",
-    home: ["network"],
+    home: ["network", "operators"],
     fields: [customField("proposal", proposalField), customField("approve", approveField)],
   },
-  { kind: "alliance.difficulty-voted", home: ["network"], fields: [{ path: "difficulty", type: "count" }] },
+  {
+    kind: "alliance.difficulty-voted",
+    home: ["network", "operators"],
+    fields: [{ path: "difficulty", type: "count" }],
+  },
 ];

@@ -7,6 +7,7 @@ import { routeUrl } from "../../../shared/navigation/route";
 import { forms } from "./forms";
 
 const NetworkPage = lazyComponent(async () => (await import("./Page")).NetworkPage);
+const OperatorsPage = lazyComponent(async () => (await import("./Operators")).OperatorsPage);
 const DirectExchangeScreen = lazyComponent(
   async () => (await import("../direct-exchange/DirectExchange")).DirectExchangeScreen,
 );
@@ -17,6 +18,7 @@ const MigratePage = lazyComponent(async () => (await import("./Migrate")).Migrat
 export const network = {
   pages: {
     network: () => createElement(NetworkPage),
+    "network/operators": () => createElement(OperatorsPage),
     "network/bring": () => createElement(MigratePage),
     "network/move": () => createElement(MovePage),
     "network/rejected": () => createElement(RejectedScreen),

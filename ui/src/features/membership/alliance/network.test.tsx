@@ -10,6 +10,7 @@ import { axeViolations, renderApp, renderPage, requestsOf } from "../../../test/
 import { ALLIANCE_PAGE, INVITATION, NEWCOMER, OFFENCE, OPERATORS, PROPOSAL, SOLO_PAGE, VOTE_KEYS } from "./fixtures";
 
 const PAGE_URL = "#/network";
+const OPERATORS_URL = "#/network/operators";
 const freshSession = { ...READY_SESSION, time: new Date().toISOString() };
 /** Three validators signed the latest block; `reached` of them are reachable now. */
 const withReachable = (reached: number) => ({
@@ -23,7 +24,7 @@ const refuseAsUnreachable = () => {
 
 describe("network page", () => {
   it("lists validators, their agreement and recorded double votes", async () => {
-    renderPage(freshSession, PAGE_URL);
+    renderPage(freshSession, OPERATORS_URL);
     const first = await screen.findByTestId(`validator-${VOTE_KEYS[0]}`);
     expect(first).toHaveTextContent("Jilin Textiles (us)");
     expect(within(first).getByTestId("state-agrees")).toHaveTextContent("Agrees");
@@ -38,7 +39,7 @@ describe("network page", () => {
     [3, "3 of 4 validators can be reached, and all of these are needed."],
     [2, "No quorum, so nothing is recorded: 2 of 4 validators can be reached, 3 needed."],
   ])("shows the fault tolerance margin with %i reachable validators", async (reached, message) => {
-    renderPage(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, ...withReachable(reached) }) });
+    renderPage(freshSession, OPERATORS_URL, { network: () => ({ ...ALLIANCE_PAGE, ...withReachable(reached) }) });
     expect(await screen.findByTestId("margin")).toHaveTextContent(message);
     expect(screen.queryAllByTestId("state-unreached")).toHaveLength(4 - reached);
     expect(screen.getByTestId("margin").textContent?.includes("Rhein Customs Brokers")).toBe(reached === 2);
@@ -47,7 +48,7 @@ describe("network page", () => {
   it("still shows the double votes of a removed validator", async () => {
     const [offender] = ALLIANCE_PAGE.validators.slice(-1);
     const removed = offender ? [{ ...offender, weight: 0, agreed: false, reached: false }] : [];
-    renderPage(freshSession, PAGE_URL, {
+    renderPage(freshSession, OPERATORS_URL, {
       network: () => ({ ...ALLIANCE_PAGE, validators: ALLIANCE_PAGE.validators.slice(0, -1), removed }),
     });
     const row = await screen.findByTestId(`validator-${VOTE_KEYS[3]}`);
@@ -57,14 +58,14 @@ describe("network page", () => {
   });
 
   it("shows the age of a stale latest block", async () => {
-    renderPage(freshSession, PAGE_URL, {
+    renderPage(freshSession, OPERATORS_URL, {
       network: () => ({ ...ALLIANCE_PAGE, readiness: { ...ALLIANCE_PAGE.readiness, status: "stale" }, age: 420 }),
     });
     expect(await screen.findByTestId("old")).toHaveTextContent("The newest block known here is 7 minutes old.");
   });
 
   it("lists refusals by peer and shows unknown codes verbatim", async () => {
-    renderPage(freshSession, PAGE_URL);
+    renderPage(freshSession, OPERATORS_URL);
     const lines = within(await screen.findByTestId("refusals")).getAllByRole("listitem");
     expect(lines.map((line) => line.textContent)).toEqual([
       "We refused Rhein Customs Brokers once: sent a forged certificate of a block",
@@ -77,7 +78,7 @@ describe("network page", () => {
 
   it("shows followed subjects and sync progress", async () => {
     const following = { subjects: 12, waiting: 3, good_until: "2026-12-20T08:00:00.000Z" };
-    renderPage(freshSession, PAGE_URL, {
+    renderPage(freshSession, OPERATORS_URL, {
       network: () => ({ ...ALLIANCE_PAGE, following, catching_up: ALLIANCE_PAGE.height + 5 }),
     });
     expect(await screen.findByTestId("network-kept")).toHaveTextContent("12 objects with all their records");
@@ -90,7 +91,7 @@ describe("network page", () => {
     ["fork", { halted: "halt.fork", fork: "block 7" }],
   ])("accepts a new invitation when halted: %s", async (id, stopped) => {
     const taken: string[] = [];
-    renderPage(freshSession, PAGE_URL, {
+    renderPage(freshSession, OPERATORS_URL, {
       network: () => ({ ...ALLIANCE_PAGE, ...stopped }),
       trust: (call: { invitation: string }) => {
         taken.push(atob(call.invitation));
@@ -105,17 +106,23 @@ describe("network page", () => {
   });
 
   it("warns of a fork", async () => {
-    renderPage(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, fork: "block 7" }) });
+    renderPage(freshSession, OPERATORS_URL, { network: () => ({ ...ALLIANCE_PAGE, fork: "block 7" }) });
     expect(await screen.findByTestId("fork")).toHaveTextContent("block 7");
     expect(screen.queryByTestId("suspended")).toBeNull();
   });
 
   it("hides governance actions from non-operators", async () => {
-    renderPage(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, operator: false }) });
+    renderPage(freshSession, OPERATORS_URL, { network: () => ({ ...ALLIANCE_PAGE, operator: false }) });
     await screen.findByTestId("members");
     for (const id of ["propose", "member-new", `admit-${NEWCOMER}`, `approve-${PROPOSAL}`])
       expect(screen.queryByTestId(id)).toBeNull();
+  });
+
+  it("tells a member whom it is connected to, without the operators' words", async () => {
+    renderPage(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, operator: false }) });
+    expect(await screen.findByTestId("connected-to")).toHaveTextContent(/Last contact: .* ago/);
     expect(screen.getByTestId("invite-open")).toBeVisible();
+    expect(screen.getByTestId("network-page")).not.toHaveTextContent(/validator|weight|block|exchange|did:key/i);
   });
 
   it("explains a solo ledger", async () => {
@@ -131,7 +138,7 @@ describe("operator forms", () => {
 
   it("admit a waiting firm with a reason", async () => {
     const user = userEvent.setup();
-    const transport = renderPage(freshSession, PAGE_URL);
+    const transport = renderPage(freshSession, OPERATORS_URL);
     await user.click(await screen.findByTestId(`admit-${NEWCOMER}`));
     expect(await screen.findByTestId("field-party")).toHaveValue(NEWCOMER);
     expect(screen.getByTestId("member-whom")).toHaveTextContent("more than a third of the weight admits");
@@ -162,7 +169,7 @@ describe("operator forms", () => {
       },
       outstanding,
     };
-    const transport = renderPage(freshSession, PAGE_URL, {
+    const transport = renderPage(freshSession, OPERATORS_URL, {
       network: () => ({ ...ALLIANCE_PAGE, proposal_results: [lapsed] }),
       "proposal-dismiss": () => null,
     });
@@ -177,7 +184,7 @@ describe("operator forms", () => {
 
   it("vote on a proposal with one click, or by form if its candidate is out of reach", async () => {
     const user = userEvent.setup();
-    const transport = renderPage(freshSession, PAGE_URL, { decide: refuseAsUnreachable });
+    const transport = renderPage(freshSession, OPERATORS_URL, { decide: refuseAsUnreachable });
     await user.click(await screen.findByTestId(`reject-${PROPOSAL}`));
     expect(requestsOf(transport, "decide")).toEqual([{ call: "decide", ids: [PROPOSAL], answer: "no" }]);
     await user.click(await screen.findByTestId("vote-anyway"));
@@ -195,7 +202,7 @@ describe("operator forms", () => {
 
   it("propose from a validator's row and show errors per line", async () => {
     const user = userEvent.setup();
-    const transport = renderPage(freshSession, PAGE_URL);
+    const transport = renderPage(freshSession, OPERATORS_URL);
     transport.overrides.check = () => ({
       problems: [{ code: "alliance.validator-party", field: "changes.1.key", values: {}, retry: false }],
     });
@@ -381,7 +388,7 @@ describe("mandate expiry", () => {
       mandate("ever", null),
     ];
     const view = READY_SESSION.party_view;
-    renderPage({ ...freshSession, party_view: view && { ...view, mandates } }, "#/settings");
+    renderPage({ ...freshSession, party_view: view && { ...view, mandates } }, "#/settings/safety");
     const warnings = await screen.findAllByTestId("key-ends");
     expect(warnings.map((w) => w.textContent)).toEqual([expect.stringContaining("“soon” may sign until")]);
     expect(warnings[0]).toHaveTextContent("in 12 days");
@@ -391,7 +398,8 @@ describe("mandate expiry", () => {
 
 describe("accessibility of the network (axe)", () => {
   const pages: Array<[string, string, string]> = [
-    ["the page", PAGE_URL, "members"],
+    ["the page", PAGE_URL, "connected-to"],
+    ["the operators' page", OPERATORS_URL, "members"],
     ["a vote on a member", "#/form/alliance.member-voted", "field-party"],
     ["a proposal", "#/form/alliance.validators-proposed", "field-changes.0.key"],
     ["an invitation", `${PAGE_URL}?invite=1`, "qr"],
@@ -404,7 +412,7 @@ describe("accessibility of the network (axe)", () => {
 
   it("the proposal vote form has no violations", async () => {
     const user = userEvent.setup();
-    renderPage(freshSession, PAGE_URL, { decide: refuseAsUnreachable });
+    renderPage(freshSession, OPERATORS_URL, { decide: refuseAsUnreachable });
     await user.click(await screen.findByTestId(`approve-${PROPOSAL}`));
     await user.click(await screen.findByTestId("vote-anyway"));
     await screen.findByTestId("approve-yes");
@@ -416,27 +424,27 @@ describe("a newer rule set", () => {
   const rules = { current: 1, newest: 2, approved: false, can_approve: true, approving_weight: 1 };
 
   it("shows approval progress and lets an operator approve", async () => {
-    const transport = renderPage(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, rules }) });
+    const transport = renderPage(freshSession, OPERATORS_URL, { network: () => ({ ...ALLIANCE_PAGE, rules }) });
     expect(await screen.findByTestId("upgrade")).toHaveTextContent("Approved so far: weight 1, of 3 needed.");
     await userEvent.click(screen.getByRole("button", { name: "Back up and approve rule set 2" }));
     await waitFor(() => expect(requestsOf(transport, "approve-rules")).toHaveLength(1));
   });
 
   it("says what set 5 brings", async () => {
-    renderPage(freshSession, PAGE_URL, {
+    renderPage(freshSession, OPERATORS_URL, {
       network: () => ({ ...ALLIANCE_PAGE, rules: { ...rules, current: 4, newest: 5 } }),
     });
     expect(await screen.findByTestId("upgrade")).toHaveTextContent("Rule set 5 changes how credit scores are");
   });
 
   it("cannot be approved by members and is hidden once active", async () => {
-    renderPage(freshSession, PAGE_URL, {
+    renderPage(freshSession, OPERATORS_URL, {
       network: () => ({ ...ALLIANCE_PAGE, rules: { ...rules, can_approve: false } }),
     });
     await screen.findByTestId("upgrade");
     expect(screen.queryByTestId("approve-rules")).toBeNull();
     cleanup();
-    renderPage(freshSession, PAGE_URL);
+    renderPage(freshSession, OPERATORS_URL);
     await screen.findByTestId("margin");
     expect(screen.queryByTestId("upgrade")).toBeNull();
   });

@@ -28,7 +28,7 @@ describe("open network", () => {
   it("shows a newcomer the progress of stamping, and no wait for admission", async () => {
     const stamping = { records: 1, seconds: 3 };
     const session = { ...READY_SESSION, shared: true, party: NEWCOMER, party_view: null, stamping };
-    renderApp(session, "#/network", { network: () => ({ ...OPEN_PAGE, party: NEWCOMER, operator: false }) });
+    renderApp(session, "#/network/operators", { network: () => ({ ...OPEN_PAGE, party: NEWCOMER, operator: false }) });
     expect(await screen.findByTestId("registering")).toBeVisible();
     expect(screen.getByTestId("status-stamping")).toHaveTextContent("1 left, about 3 seconds");
     expect(await screen.findByTestId("difficulty-votes")).toHaveTextContent("Wien votes for 20.");
@@ -37,7 +37,7 @@ describe("open network", () => {
   });
 
   it("offers an operator the value that another has voted for", async () => {
-    renderPage(READY_SESSION, "#/network", { network: () => OPEN_PAGE });
+    renderPage(READY_SESSION, "#/network/operators", { network: () => OPEN_PAGE });
     await userEvent.click(await screen.findByTestId("difficulty-vote"));
     expect(await screen.findByTestId("field-difficulty")).toHaveValue("20");
   });

@@ -8,6 +8,7 @@ import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 import { ALLIANCE_PAGE, SOLO_PAGE } from "./fixtures";
 
 const PAGE_URL = "#/network";
+const OPERATORS_URL = "#/network/operators";
 const freshSession = { ...READY_SESSION, time: new Date().toISOString() };
 const MEMBER_PAGE = { ...ALLIANCE_PAGE, operator: false, seated: false, listen: null };
 const soloSession = { ...freshSession, validators: [1, 1] as [number, number], shared: false };
@@ -34,7 +35,7 @@ describe("solo ledger", () => {
     };
     await user.clear(screen.getByTestId("field-address"));
     await user.type(screen.getByTestId("field-address"), "ledger.example:4747{Enter}");
-    expect(await screen.findByTestId("invite-open")).toBeVisible();
+    expect(await screen.findByTestId("members")).toBeVisible();
     expect(screen.queryByTestId("alone")).toBeNull();
     expect(requestsOf(transport, "open-to-others").map((call) => call.address)).toEqual([
       "here",
@@ -62,7 +63,7 @@ describe("running a validator", () => {
     const saved: string[] = [];
     URL.createObjectURL = () => "blob:seat";
     URL.revokeObjectURL = (address) => void saved.push(address);
-    const transport = renderPage(freshSession, PAGE_URL, { network: () => MEMBER_PAGE });
+    const transport = renderPage(freshSession, OPERATORS_URL, { network: () => MEMBER_PAGE });
     await user.click(await screen.findByTestId("keep-open"));
     await user.click(screen.getByTestId("keep-by-file"));
     expect(screen.getByTestId("field-name")).toHaveValue("Jilin Textiles");
@@ -78,7 +79,7 @@ describe("running a validator", () => {
 
   it("lets an unreachable validator enter another address", async () => {
     const user = userEvent.setup();
-    const transport = renderPage(freshSession, PAGE_URL, { network: () => ({ ...ALLIANCE_PAGE, listen: null }) });
+    const transport = renderPage(freshSession, OPERATORS_URL, { network: () => ({ ...ALLIANCE_PAGE, listen: null }) });
     expect(await screen.findByTestId("unreached")).toHaveTextContent("another program");
     expect(screen.queryByTestId("keep")).toBeNull();
     await user.click(screen.getByTestId("keep-open"));
@@ -91,8 +92,8 @@ describe("running a validator", () => {
     ["a desktop that was stopped", { ...MEMBER_PAGE, halted: "halt.fork" }],
     ["the desktop of a firm that validates elsewhere", { ...ALLIANCE_PAGE, seated: false, listen: null }],
   ])("is not offered to %s", async (_, page) => {
-    renderPage(freshSession, PAGE_URL, { network: () => page });
-    expect(await screen.findByTestId("invite-open")).toBeVisible();
+    renderPage(freshSession, OPERATORS_URL, { network: () => page });
+    expect(await screen.findByTestId("members")).toBeVisible();
     expect(screen.queryByTestId("keep-open")).toBeNull();
     expect(screen.queryByTestId("unreached")).toBeNull();
   });

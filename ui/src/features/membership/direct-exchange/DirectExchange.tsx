@@ -95,8 +95,8 @@ export function DirectExchangeScreen(props: { section: string | null }) {
   const containerRef = useScrollToSection(props.section, page.data !== undefined);
   return (
     <PageFrame layout="wide" data-testid="desks-page">
-      <a className="sr-link sr-exchange-up" href={routeUrl(["network"])} data-testid="desks-up">
-        {t("network.title")}
+      <a className="sr-link sr-exchange-up" href={routeUrl(["network", "operators"])} data-testid="desks-up">
+        {t("network.operators")}
       </a>
       <PageHead title={t("desks.title")} subtitle={t("desks.lead")} />
       <QueryStatus query={page} />

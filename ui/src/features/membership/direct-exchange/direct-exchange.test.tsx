@@ -474,9 +474,9 @@ describe("links to the page", () => {
     expect(screen.queryByText("All sent")).toBeNull();
   });
 
-  it("lead from the network page, with a shortcut and a count", async () => {
+  it("lead from the operators' page, with a shortcut and a count", async () => {
     const user = userEvent.setup();
-    renderApp(freshSession, "#/network", { network: () => ALLIANCE_PAGE });
+    renderApp(freshSession, "#/network/operators", { network: () => ALLIANCE_PAGE });
     await waitFor(() => expect(screen.getByTestId("desks-open")).toHaveTextContent("3 open tasks"));
     await user.keyboard("d");
     expect(await screen.findByTestId("desks-page")).toBeVisible();
@@ -484,8 +484,10 @@ describe("links to the page", () => {
   });
 
   it("are hidden on a solo ledger", async () => {
-    renderPage({ ...freshSession, validators: [1, 1], shared: false }, "#/network", { network: () => SOLO_PAGE });
-    await screen.findByTestId("alone");
+    renderPage({ ...freshSession, validators: [1, 1], shared: false }, "#/network/operators", {
+      network: () => SOLO_PAGE,
+    });
+    await screen.findByTestId("validators");
     expect(screen.queryByTestId("desks-open")).toBeNull();
     cleanup();
     renderPage({ ...freshSession, validators: [1, 1], shared: false }, PAGE_URL, withPage({ card: null }));

@@ -1,7 +1,7 @@
 // The parties page: lists companies and trading partners and shows their details.
 
 import { Action } from "../../../components/ActionBar";
-import { DetailPage, DetailTop, Facts, Mono, Note, PageFrame, PageHead, Section } from "../../../components/Blocks";
+import { DetailPage, DetailTop, Facts, Mono, Note, PageFrame, PageHead } from "../../../components/Blocks";
 import { Actions } from "../../../shared/actions/Actions";
 import { CreateButton } from "../../../shared/actions/CreateButton";
 import { SanctionsHits } from "../../../shared/customs/SanctionsHits";
@@ -88,7 +88,6 @@ export function PartyDetail({ detail }: DetailProps) {
             ],
             ...profile.identifiers.map((id): [string, string] => [t(`values.scheme.${id.scheme}`), id.value]),
             [t("fields.visibility"), inNetwork && profile.visibility && t(`values.visibility.${profile.visibility}`)],
-            [t("fields.key"), inNetwork && !listed && view.party && <Mono>{view.party}</Mono>],
           ]}
         />
         {view.undisclosed && <Note>{t("parties.undisclosed")}</Note>}
@@ -105,10 +104,12 @@ export function PartyDetail({ detail }: DetailProps) {
       />
       <Persons detail={detail} view={view} />
       {view.party && <PartyActivity party={view.party} />}
-      {inNetwork && view.mandates.length > 0 && (
-        <Section title={t("parties.mandates")}>
-          <MandateList mandates={view.mandates} />
-        </Section>
+      {inNetwork && view.party && (
+        <details className="sr-above">
+          <summary className="sr-soft">{t("parties.mandates")}</summary>
+          <Facts items={[[t("fields.key"), !listed && <Mono>{view.party}</Mono>]]} />
+          {view.mandates.length > 0 && <MandateList mandates={view.mandates} />}
+        </details>
       )}
       <TimelineSection detail={detail} />
     </DetailPage>
