@@ -128,6 +128,8 @@ const LEDGER_CALLS = [
   "goods-receipts",
   "supplier-returnable",
   "order-sheet",
+  "partner-connections",
+  "partner-deliveries",
   "shipped",
   "badges",
   "credit-entries",
@@ -321,6 +323,8 @@ const SESSION_CALLS = [
   "sanctions-screen",
   "goods-receipts",
   "order-sheet",
+  "partner-connections",
+  "partner-deliveries",
 ];
 
 /** Invalidates the queries that an event affects. */

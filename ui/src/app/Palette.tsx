@@ -7,6 +7,7 @@ import type { Row } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { Soft } from "../components/Blocks";
 import { GROUP_SEPARATOR, isSeparator } from "../components/scannerInput";
+import { connectUrl, hasPartnerLink } from "../shared/connections/link";
 import { useMatchingCases } from "../shared/customs/authority";
 import { ErrorBanner, LoadingSkeleton } from "../shared/errors/CallStatus";
 import { ErrorBoundary } from "../shared/errors/ErrorBoundary";
@@ -127,6 +128,16 @@ function useHits(text: string, commands: Command[]) {
   };
 }
 
+/** The only entry for a text that has a partner's link. */
+function useLinkHits(text: string): SearchHit[] | null {
+  const { t } = useLocale();
+  if (!hasPartnerLink(text)) return null;
+  const run = () => {
+    window.location.hash = connectUrl(text);
+  };
+  return [{ ...HIT_DEFAULTS, key: "connect", kind: t("search.command"), title: t("connections.connect"), run }];
+}
+
 /** Confirmation entries for deleting the sample; the safe choice comes first. */
 function useLeaveConfirmation(leave: () => void, stay: () => void): SearchHit[] {
   const { t } = useLocale();
@@ -236,9 +247,10 @@ export function Palette(props: PaletteProps) {
     setLeaving(true);
   };
   const commands = useCommands({ ...props, onLeave: confirmLeave });
-  const search = useHits(props.open ? text : "", commands.all);
+  const linkHits = useLinkHits(text);
+  const search = useHits(props.open && !linkHits ? text : "", commands.all);
   const confirmationHits = useLeaveConfirmation(commands.leave, () => reset(""));
-  const hits = leaving ? confirmationHits : search.hits;
+  const hits = leaving ? confirmationHits : (linkHits ?? search.hits);
   const { found, debouncedText } = search;
   const highlightedAt = hits.findIndex((hit) => hit.key === highlighted);
   const at = Math.max(0, highlightedAt);

@@ -79,6 +79,7 @@ const PARENTS: Record<string, string> = {
   "orders/void-receipt": "orders",
   "parcels/lots": "parcels",
   "parcels/shops": "parcels",
+  "parties/connect": "parties",
   "parties/erasures": "parties",
   "parties/sanctions": "parties",
   recall: "goods/recalls",

@@ -297,6 +297,8 @@ function cannedSharingReply(request: Call): unknown {
   switch (request.call) {
     case "readers":
       return { anybody: false, firms: [] };
+    case "partner-connections":
+      return { connections: [], is_main: true, has_storage: false, storage: null };
     case "grants":
       return { available: true, given: [], received: [] };
     default:

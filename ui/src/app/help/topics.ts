@@ -40,6 +40,7 @@ const SCREENS: Record<string, Screens> = {
     forms: ["supply-chain.adjusted", "supply-chain.corrected", "supply-chain.recall"],
   },
   colleagues: { routes: ["keys/colleague"] },
+  partners: { routes: ["parties/connect", "settings/connections"] },
   alliance: { routes: ["network", "market"], subjects: ["listing"], forms: ["marketplace.list"] },
   "reference/goods": {
     routes: ["goods/stock", "goods/conformity", "goods/service", "market/certificates", "epc"],

@@ -6,6 +6,7 @@ import type { RecallHolding, RecallPage, RecallPaper, Review } from "../../api/g
 import { useCall, useCallMutation } from "../../api/hooks";
 import { Action, ActionBar } from "../../components/ActionBar";
 import { Banner, Hint, PageFrame, PageHead, Paragraph, SecondaryButton, Section } from "../../components/Blocks";
+import { Deliveries } from "../../shared/connections/Deliveries";
 import { ErrorBanner, QueryStatus } from "../../shared/errors/CallStatus";
 import { isPartner, SendToPartner } from "../../shared/files/SendToPartner";
 import { saveFile } from "../../shared/files/saving";
@@ -105,6 +106,7 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions,
       </ActionBar>
       <div className="sr-recall-status">
         {status}
+        <Deliveries about={summary.id} />
         {supplier?.as_of && <Hint>{t("partner-file.from", { name, time: f.time(supplier.as_of) })}</Hint>}
         {supplier?.unlocated && (
           <Banner tone="late" title={t("partner-file.unlocated")}>

@@ -1,11 +1,13 @@
-// Makes the file for a partner on another ledger, and says how old our knowledge of its copy is.
+// Sends a document to a partner on another ledger, by its connection or as a file, and says what we know of its copy.
 
 import { Button, Checkbox, Stack } from "@mantine/core";
 import { Fragment, useState } from "react";
 import type { Detail, ShipmentView } from "../../api/generated";
-import { useCall, useCallMutation } from "../../api/hooks";
+import { useCall, useCallMutation, useRefreshingMutation } from "../../api/hooks";
 import { Action } from "../../components/ActionBar";
 import { Banner, ButtonRow, Hint, Paragraph, Warning } from "../../components/Blocks";
+import { Deliveries } from "../connections/Deliveries";
+import { useIsConnected } from "../connections/useConnections";
 import { ErrorBanner } from "../errors/CallStatus";
 import { usePartyChoice } from "../form/PartyField";
 import { idOf, useLocale } from "../format/format";
@@ -55,10 +57,15 @@ function SendForm({ kind, about, onSaved, ...props }: SendProps & { onSaved(): v
     saveFile(file.name, file.content);
     if (!file.lots_without_serials) onSaved();
   });
+  const sent = useRefreshingMutation<"partner-send">(onSaved);
+  const isConnected = useIsConnected()(partner);
+  // Recalls and their answers go by themselves.
+  const canSend = isConnected && kind !== "recall" && kind !== "answer";
+  const send = () => !revealUnpicked() && partner && sent.mutate({ call: "partner-send", about, partner });
   const save = () => !revealUnpicked() && partner && made.mutate({ call: "partner-file", about, partner, bare });
   return (
     <Stack gap="sm">
-      <HelpTopic page="reference/company" />
+      <HelpTopic page={isConnected ? "partners" : "reference/company"} />
       <PartnerSelect
         label={t("partner-file.to")}
         value={partner}
@@ -66,20 +73,31 @@ function SendForm({ kind, about, onSaved, ...props }: SendProps & { onSaved(): v
         disabled={kind !== "shipment"}
         addsForwarder
       />
-      <Paragraph>{t(`partner-file.holds.${kind}`)}</Paragraph>
+      <Paragraph>{t(isConnected ? `connections.holds.${kind}` : `partner-file.holds.${kind}`)}</Paragraph>
       {props.supplierNumbers && (
         <Warning>{t("partner-file.supplier-numbers", { value: props.supplierNumbers.join(", ") })}</Warning>
       )}
       {kind !== "answer" && <Checkbox label={t("partner-file.bare")} checked={bare} onChange={() => setBare(!bare)} />}
-      {code && <Hint>{t("partner-file.our-code", { code })}</Hint>}
+      {code && !isConnected && <Hint>{t("partner-file.our-code", { code })}</Hint>}
       {made.data?.lots_without_serials && (
         <Warning role="alert">
           {t("partner-file.serials-not-sent", { lots: made.data.lots_without_serials.join(", ") })}
         </Warning>
       )}
-      <ErrorBanner error={made.error} />
+      <ErrorBanner error={sent.error ?? made.error} />
       <ButtonRow>
-        <Button onClick={save} disabled={!partner} loading={made.isPending} data-testid="partner-file-save">
+        {canSend && (
+          <Button onClick={send} loading={sent.isPending} data-testid="partner-send">
+            {t("connections.send")}
+          </Button>
+        )}
+        <Button
+          variant={canSend ? "default" : "filled"}
+          onClick={save}
+          disabled={!partner}
+          loading={made.isPending}
+          data-testid="partner-file-save"
+        >
           {t("partner-file.save")}
         </Button>
       </ButtonRow>
@@ -145,28 +163,39 @@ export function SendSubject({ detail }: { detail: Detail }) {
 
 export function PartnerCopies({ detail: { copies, view, row } }: { detail: Detail }) {
   const { t, f } = useLocale();
+  const isConnected = useIsConnected();
   const carriesRecalled = (partner: string) =>
     view.type === "shipment" &&
     row.recalled &&
     view.stage !== "delivered" &&
     ![view.consignor, view.consignee].map(idOf).includes(partner);
-  return copies?.map(({ partner, name, number, as_of, is_member, recalled }) => (
+  const lines = copies?.map(({ partner, name, number, as_of, is_member, recalled }) => (
     <Fragment key={partner}>
       {recalled && (
         <Banner tone="refused" id="cargo-recalled" title={t(`values.hazard.${recalled}`)}>
           {t("partner-file.recalled", { name: f.local(name) })}
         </Banner>
       )}
-      <Hint data-testid="partner-copy">
-        {t(as_of ? (is_member ? "partner-mail.copy" : "partner-file.copy") : "partner-file.copy-awaited", {
-          name: f.local(name),
-          number,
-          time: f.time(as_of),
-        })}
-        {!is_member && carriesRecalled(partner) && ` ${t("partner-file.recalled-send")}`}
-      </Hint>
+      {!isConnected(partner) && (
+        <Hint data-testid="partner-copy">
+          {t(as_of ? (is_member ? "partner-mail.copy" : "partner-file.copy") : "partner-file.copy-awaited", {
+            name: f.local(name),
+            number,
+            time: f.time(as_of),
+          })}
+          {!is_member && carriesRecalled(partner) && ` ${t("partner-file.recalled-send")}`}
+        </Hint>
+      )}
     </Fragment>
   ));
+  return (
+    <>
+      {lines}
+      {["order", "invoice", "shipment"].includes(view.type) && (
+        <Deliveries about={row.subject} copies={copies?.filter(({ partner }) => isConnected(partner))} />
+      )}
+    </>
+  );
 }
 
 function SendShipment(props: { detail: Detail; view: ShipmentView }) {

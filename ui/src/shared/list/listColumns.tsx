@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import { errorMessage } from "../../api/errors";
 import type { LocalText, NamesakeMarks, Row, Table as TableName, TradeFacts } from "../../api/generated";
 import type { Column } from "../../components/Table";
+import { ConnectionChip } from "../connections/ConnectionChip";
 import { displayNumber, type Formats, joinParts, useLocale } from "../format/format";
 import { ExpiryDate } from "../goods/ExpiryDate";
 import { BackedClaims, ListPrice, PicturedName, RatingAndFlags } from "../market/ListingCells";
@@ -158,6 +159,13 @@ function Name({ row }: { row: ListRow }) {
   const { f } = useLocale();
   const { transport } = row;
   if (row.type === "listing") return <PicturedName row={row} />;
+  if (row.type === "partner") {
+    return (
+      <>
+        <MarkedName name={row.name} mark={row.marks?.name} /> <ConnectionChip partner={row.subject} />
+      </>
+    );
+  }
   if (!transport) return <MarkedName name={row.name} mark={row.marks?.name} />;
   return (
     <span className="sr-cell-route" title={f.local(row.name)}>

@@ -40,7 +40,7 @@ function PartyInput(props: { party: string; error: string | null; set(party: str
 
 export function JoinExisting({ invitation, onBack }: { invitation: Invitation; onBack(): void }) {
   const { t } = useTranslation();
-  const enter = useEnterLedger(invitation.computer ? "#/" : "#/keys");
+  const enter = useEnterLedger(() => (invitation.computer ? "#/" : "#/keys"));
   const [party, setParty] = useState(invitation.firm?.party ?? "");
   const [label, setLabel] = useInputState(invitation.computer ?? "");
   const [secret, setSecret] = useInputState("");

@@ -1,13 +1,15 @@
 // The first-run screen: what Sealroad is, and the ways to begin.
 
 import { Loader } from "@mantine/core";
-import { IconAffiliate, IconBuildingFactory2, IconCompass, IconShieldCheck } from "@tabler/icons-react";
+import { useWindowEvent } from "@mantine/hooks";
+import { IconAffiliate, IconBuildingFactory2, IconCompass, IconLink, IconShieldCheck } from "@tabler/icons-react";
 import { type ReactNode, Suspense, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { useCallMutation } from "../../../api/hooks";
 import { Lead, UnfoldButton } from "../../../components/Blocks";
 import { FileDrop } from "../../../components/FileDrop";
 import { useStepFocus } from "../../../components/focus";
+import { hasPartnerLink } from "../../../shared/connections/link";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { LanguageChoice } from "../../../shared/inputs/LanguageChoice";
 import { HelpButton, HelpTopic } from "../../../shared/navigation/help";
@@ -19,7 +21,7 @@ import { JoinFlow } from "./Join";
 import { RestoreForm } from "./Restore";
 import { SetUpForm, useEnterLedger } from "./SetUp";
 
-type Step = "choice" | "set-up" | "verify" | "join" | "found" | "restore";
+type Step = "choice" | "set-up" | "connect" | "verify" | "join" | "found" | "restore";
 
 function Introduction() {
   const { t } = useTranslation();
@@ -83,6 +85,13 @@ function StartOptions(props: { onStep(step: Step): void; onJoin(): void; onFile(
       choose: () => props.onStep("set-up"),
     },
     {
+      id: "connect",
+      Icon: IconLink,
+      title: t("connections.connect"),
+      text: t("connections.first-why"),
+      choose: () => props.onStep("connect"),
+    },
+    {
       id: "verify",
       Icon: IconShieldCheck,
       title: t("search.verify"),
@@ -99,7 +108,6 @@ function StartOptions(props: { onStep(step: Step): void; onJoin(): void; onFile(
   ];
   return (
     <>
-      <Introduction />
       <ErrorBanner error={sample.error} />
       <div className="sr-choices">
         {choices.map((choice) => (
@@ -136,7 +144,14 @@ export function FirstRun(props: {
   const [step, setStep] = useState<Step>(query.get("start") === "set-up" ? "set-up" : "choice");
   const [invitation, setInvitation] = useState<Invitation | null>(null);
   const [dropped, setDropped] = useState<File>();
+  const [link, setLink] = useState("");
   const box = useStepFocus(step);
+  useWindowEvent("paste", ({ clipboardData }) => {
+    const text = clipboardData?.getData("text") ?? "";
+    if (step !== "choice" || !hasPartnerLink(text)) return;
+    setLink(text);
+    setStep("connect");
+  });
   const join = (given: Invitation | null) => {
     setInvitation(given);
     setStep("join");
@@ -158,9 +173,10 @@ export function FirstRun(props: {
         <span className="sr-grow" />
         <LanguageChoice onChange={props.onLanguage} />
         <HelpButton />
-        <HelpTopic page="setup" />
+        <HelpTopic page={step === "connect" ? "partners" : "setup"} />
       </div>
       <div className="sr-first-box" data-step={step} ref={box}>
+        {step === "choice" && <Introduction />}
         {step === "choice" && <StartOptions onStep={setStep} onJoin={() => join(null)} onFile={read} />}
         {step === "verify" && (
           <>
@@ -171,6 +187,7 @@ export function FirstRun(props: {
           </>
         )}
         {step === "set-up" && <SetUpForm mode="solo" onBack={back} />}
+        {step === "connect" && <SetUpForm mode="connect" link={link} onBack={back} />}
         {step === "found" && <SetUpForm mode="found" onBack={back} />}
         {step === "join" && <JoinFlow invitation={invitation} onBack={back} />}
         {step === "restore" && <RestoreForm onBack={back} />}

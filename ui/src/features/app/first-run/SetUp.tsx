@@ -15,6 +15,8 @@ import { VISIBILITY } from "../../../shared/form/commonFields";
 import { Fields } from "../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../shared/form/spec";
 import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../shared/inputs/controls";
+import { holdText } from "../../../shared/navigation/heldText";
+import { routeUrl } from "../../../shared/navigation/route";
 import type { Invitation } from "./invitation";
 
 const TRADE_ROLES = ["manufacturer", "exporter", "buyer", "carrier", "forwarder", "warehouse", "inspector", "lender"];
@@ -27,38 +29,45 @@ const profileFields = (roles: string[]): Field[] => [
 ];
 
 /** Returns a callback that switches to a newly opened ledger and navigates to `page`. */
-export function useEnterLedger(page = "#/") {
+export function useEnterLedger(page = () => "#/") {
   const client = useQueryClient();
   return (session: Session) => {
     client.setQueryData(["session", { call: "session" }], session);
     client.invalidateQueries();
-    window.location.hash = page;
+    window.location.hash = page();
   };
 }
 
-/** What the form sets up: a solo ledger, a new network, or an application to an existing one. */
-type SetUpMode = "solo" | "found" | { join: Invitation };
+/** What the form sets up: a solo ledger, perhaps for a partner's link, a new network, or an application to an existing one. */
+type SetUpMode = "solo" | "connect" | "found" | { join: Invitation };
 
 /** The inputs beside the profile, each by the field that the core's errors name. */
 const EXTRA_INPUTS = {
   solo: [],
+  connect: ["link"],
   found: ["network", "address"],
   join: ["contact", "validator"],
   open: ["validator"],
 } as const;
 const HEADINGS = {
   solo: ["first.set-up", "first.set-up-lead", "first.found"],
+  connect: ["connections.connect", "connections.set-up-lead", "first.found"],
   found: ["joining.found", "joining.found-lead", "joining.found-do"],
   join: ["first.join-as", "first.join-lead", "first.join-do"],
   open: ["first.join-as", "open.join-lead", "open.join-do"],
 } as const;
-/** An applicant can name a recovery kit only once it is admitted; Home then asks for one. */
-const FIRST_PAGES = { solo: "#/keys/safeguards", found: "#/keys/safeguards?then=invite", join: "#/", open: "#/" };
 type Extras = Record<string, string | undefined>;
+
+function firstPage(mode: SetUpMode, { link }: Extras): string {
+  // An applicant can name a recovery kit only once it is admitted; Home then asks for one.
+  if (typeof mode !== "string") return routeUrl([]);
+  const next = { solo: null, connect: "connect", found: "invite" }[mode];
+  return routeUrl(["keys", "safeguards"], { next, held: link && holdText(link) });
+}
 
 function buildRequest(mode: SetUpMode, profile: Profile, passphrase: string, extras: Extras) {
   const given = (name: string) => extras[name]?.trim() || undefined;
-  if (mode === "solo") return { call: "set-up", profile, passphrase } as const;
+  if (mode === "solo" || mode === "connect") return { call: "set-up", profile, passphrase } as const;
   if (mode === "found") {
     const name = given("network") ?? null;
     const address = given("address") ?? "";
@@ -117,13 +126,13 @@ function systemCountry(): string | undefined {
 }
 
 /** Collects the firm's profile and passphrase. */
-export function SetUpForm({ mode, onBack }: { mode: SetUpMode; onBack(): void }) {
+export function SetUpForm({ mode, link, onBack }: { mode: SetUpMode; link?: string; onBack(): void }) {
   const { t } = useTranslation();
   const joins = typeof mode !== "string";
   const kind = joins ? (mode.join.open ? "open" : "join") : mode;
-  const enter = useEnterLedger(FIRST_PAGES[kind]);
   const [entered, setEntered] = useState<FormValues>({ country: systemCountry() });
-  const [extras, setExtras] = useState<Extras>({});
+  const [extras, setExtras] = useState<Extras>({ link });
+  const enter = useEnterLedger(() => firstPage(mode, extras));
   const [secret, setSecret] = useInputState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"set-up" | "found-network">(enter);

@@ -1,6 +1,7 @@
 // One task of Home: its sentence, where it leads, and the further matters of its subject.
 
 import { Button } from "@mantine/core";
+import { errorMessage } from "../../../api/errors";
 import type { HomeEntry, LocalText } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { PlainList } from "../../../components/Blocks";
@@ -76,6 +77,9 @@ const EXCEPTION_STATES = ["shortage", "damage", "held"];
 /** The entries about a delay that counts in our credit score. */
 const DELAYS = ["credit-paid-late", "credit-delivered-late"];
 
+/** The entries whose value `error` is a `UserError` as JSON. */
+const LETTER_FAULTS = ["connection-stuck", "letter-unsent"];
+
 const ORDER_KIND = "marketplace.ordered";
 
 /** Whether the entry is a quotation on which we can order. */
@@ -115,6 +119,7 @@ function useEntryText(): (entry: HomeEntry) => string {
     const code = (isQuotation(entry) && "quotation-received") || (hasArrived && "undelivered") || entry.code;
     return t([`home.entries.${code}`, "home.entries.other"], {
       number: entry.row?.number ?? "",
+      code: entry.code,
       ...values,
       ...(values.note && { note: noteText(t, values.note) }),
       // Plural selection needs the count as a number, not as text.
@@ -124,7 +129,6 @@ function useEntryText(): (entry: HomeEntry) => string {
       name,
       what,
       action: kind ? t([`turn.${kind}.${entry.row?.status}`, `turn.${kind}`, `actions.${kind}`], kind) : "",
-      code: entry.code,
     });
   };
 }
@@ -197,7 +201,9 @@ function EntryControls({ entry }: { entry: HomeEntry }) {
   return (
     <>
       {entry.code === "edit-conflict" && <EditConflict values={entry.values} />}
-      {entry.code.startsWith("partner-mail-") && <PartnerMail values={entry.values} />}
+      {entry.code.startsWith("partner-mail-") && (
+        <PartnerMail key={entry.values.id} code={entry.code} values={entry.values} />
+      )}
       {entry.code.startsWith("count-") && <CountSettlement entry={entry} />}
       {entry.code === "bought-return" && entry.subject && <BoughtReturn shipment={entry.subject} />}
       {DELAYS.includes(entry.code) && entry.subject && <DismissDelay order={entry.subject} />}
@@ -273,6 +279,7 @@ export function EntryItem({ entry, within }: { entry: HomeEntry; within?: HomeEn
         {entry.code === "eta-slipped" && (
           <span>{`${f.date(entry.values.first)} → ${f.date(entry.values.current)}`}</span>
         )}
+        {LETTER_FAULTS.includes(entry.code) && <span>{errorMessage(t, JSON.parse(entry.values.error ?? "null"))}</span>}
         {entry.values.last_day && <FreeUntil values={entry.values} />}
         {entry.time && !entry.values.last_day && (
           <time dateTime={entry.time} title={entry.time}>

@@ -1,26 +1,21 @@
-// The answer on Home to a member's claim to be one of our partners, or to its change of common business.
+// The answer on Home to a partner's letter or change of common business, or to a member's claim to be a partner.
 
-import { Button, Group } from "@mantine/core";
+import { Button, Group, Radio } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { HomeEntry, PartnerFileReport } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Hint, QuietButton, Warning } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { ReturnQuestion } from "../../../shared/files/ReturnQuestion";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { ShipmentMatchSelect } from "../../../shared/shipping/ShipmentMatchSelect";
 
-export function PartnerMail({ values }: Pick<HomeEntry, "values">) {
+function Contents({ report }: { report: PartnerFileReport }) {
   const { t, f } = useLocale();
-  const report: PartnerFileReport | null = JSON.parse(values.report ?? "null");
-  const answered = useRefreshingMutation<"partner-mail-answer">();
-  const [shipment, setShipment] = useState<string>();
-  const answer = (accept: boolean) =>
-    answered.mutate({ call: "partner-mail-answer", id: values.id ?? "", accept, shipment });
   return (
-    <div>
-      {!report && <Hint>{t("partner-mail.compare", { code: values.fingerprint })}</Hint>}
-      {report?.entries.map(({ id, kind, number, outcome, goods, total }) => (
+    <>
+      {report.entries.map(({ id, kind, number, outcome, goods, total }) => (
         <Hint key={`${id} ${outcome}`}>
           {joinParts(
             `${t(`partner-file.kind.${kind}`)} ${number}`,
@@ -30,21 +25,71 @@ export function PartnerMail({ values }: Pick<HomeEntry, "values">) {
           )}
         </Hint>
       ))}
-      {report?.warnings.map((warning, at) => (
+      {report.warnings.map((warning, at) => (
         <Warning key={at}>{errorMessage(t, warning)}</Warning>
       ))}
-      {report?.shipment && <ShipmentMatchSelect match={report.shipment} value={shipment} onChange={setShipment} />}
+      {report.conflict && <Warning>{errorMessage(t, report.conflict)}</Warning>}
+    </>
+  );
+}
+
+/** Asks whether a partner's new order is one that we have entered ourselves. */
+function OrderQuestion(props: { numbers: string[]; value: string | undefined; onChange(order: string): void }) {
+  const { t } = useLocale();
+  return (
+    <Radio.Group label={t("connections.order")} withAsterisk value={props.value ?? null} onChange={props.onChange}>
+      {props.numbers.map((number) => (
+        <Radio key={number} mt={6} value={number} label={t("connections.order-ours", { number })} />
+      ))}
+      <Radio mt={6} value="new" label={t("connections.order-new")} />
+    </Radio.Group>
+  );
+}
+
+export function PartnerMail({ code, values }: Pick<HomeEntry, "code" | "values">) {
+  const { t } = useLocale();
+  const report: PartnerFileReport | null = JSON.parse(values.report ?? "null");
+  const orders: string[] | null = JSON.parse(values.orders ?? "null");
+  const answered = useRefreshingMutation<"partner-mail-answer">();
+  const [choices, setChoices] = useState<{ shipment?: string; returned?: boolean; order?: string }>({});
+  const choose = (more: typeof choices) => setChoices({ ...choices, ...more });
+  const answer = (accept: boolean) =>
+    answered.mutate({ call: "partner-mail-answer", id: values.id ?? "", accept, ...choices });
+  const isNotice = code === "partner-mail-withdrawn" || (report?.entries.length === 0 && !report.conflict);
+  const isUndecided = (!!report?.may_be_returned && choices.returned === undefined) || (!!orders && !choices.order);
+  return (
+    <div>
+      {report && <Contents report={report} />}
+      {!report && !isNotice && <Hint>{t("partner-mail.compare", { code: values.fingerprint })}</Hint>}
+      {report && !isNotice && (
+        <>
+          {report.shipment && (
+            <ShipmentMatchSelect
+              match={report.shipment}
+              value={choices.shipment}
+              onChange={(shipment) => choose({ shipment })}
+            />
+          )}
+          <ReturnQuestion report={report} value={choices.returned} onChange={(returned) => choose({ returned })} />
+          {orders && <OrderQuestion numbers={orders} value={choices.order} onChange={(order) => choose({ order })} />}
+        </>
+      )}
       <ErrorBanner error={answered.error} />
-      <Group gap="xs">
-        <Button
-          size="compact-sm"
-          loading={answered.isPending}
-          onClick={() => answer(true)}
-          data-testid="partner-mail-accept"
-        >
-          {t(report ? "partner-mail.accept" : "partner-mail.link")}
-        </Button>
-        <QuietButton onClick={() => answer(false)}>{t("partner-mail.ignore")}</QuietButton>
+      <Group gap="xs" mt={6}>
+        {!isNotice && (
+          <Button
+            size="compact-sm"
+            disabled={isUndecided}
+            loading={answered.isPending}
+            onClick={() => answer(true)}
+            data-testid="partner-mail-accept"
+          >
+            {t(report ? "partner-mail.accept" : "partner-mail.link")}
+          </Button>
+        )}
+        <QuietButton onClick={() => answer(false)}>
+          {t(isNotice ? "connections.end.ended" : "partner-mail.ignore")}
+        </QuietButton>
       </Group>
     </div>
   );

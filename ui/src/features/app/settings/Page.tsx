@@ -37,6 +37,7 @@ import { currentTime } from "../../../shared/time/clock";
 import { DAY_MS } from "../../../shared/time/day";
 import { ConnectionSection } from "./Connection";
 import { LetterheadSection } from "./Letterhead";
+import { PartnersSection } from "./Partners";
 import { ProtectionSection } from "./Protection";
 import { ScriptsSection } from "./Scripts";
 import { TimeZoneSection } from "./TimeZone";
@@ -291,6 +292,7 @@ function TopicSections({ topic, ...props }: SettingsProps & { topic: (typeof TOP
     case "connections":
       return (
         <>
+          <PartnersSection />
           <Section title={t("website.ui.title")} id="website">
             <WebsitePanel />
           </Section>

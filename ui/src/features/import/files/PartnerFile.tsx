@@ -1,6 +1,6 @@
 // The preview and import of a file from a partner on another ledger.
 
-import { Button, Checkbox, Radio, Stack, TextInput } from "@mantine/core";
+import { Button, Checkbox, Stack, TextInput } from "@mantine/core";
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { PartnerFileChoices, PartnerFileEntry, PartnerFileReport } from "../../../api/generated";
@@ -9,6 +9,7 @@ import { Banner, ButtonRow, Hint, Link, PlainList, Section, Subline, Warning } f
 import { InvoiceDifferences } from "../../../shared/billing/InvoiceMatch";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { useImportState } from "../../../shared/files/importStore";
+import { ReturnQuestion } from "../../../shared/files/ReturnQuestion";
 import { PartnerSelect } from "../../../shared/files/SendToPartner";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { revealUnpicked } from "../../../shared/inputs/SearchSelect";
@@ -67,24 +68,6 @@ interface ChoicesProps {
   onChange(choices: PartnerFileChoices): void;
 }
 
-/** Asks whether lots that bear numbers of ours are our own goods coming back. */
-function ReturnQuestion({ report, choices, onChange }: ChoicesProps) {
-  const { t } = useLocale();
-  if (!report.may_be_returned) return null;
-  return (
-    <Radio.Group
-      label={t("partner-file.returned", { lots: report.may_be_returned.join(", ") })}
-      withAsterisk
-      value={choices.returned?.toString() ?? null}
-      onChange={(answer) => onChange({ ...choices, returned: answer === "true" })}
-    >
-      {["true", "false"].map((answer) => (
-        <Radio key={answer} mt={6} value={answer} label={t(`partner-file.returned-${answer}`)} />
-      ))}
-    </Radio.Group>
-  );
-}
-
 function Choices({ report, choices, onChange }: ChoicesProps) {
   const { t, f } = useLocale();
   const match = (theirs: string, ours: string) =>
@@ -122,7 +105,11 @@ function Choices({ report, choices, onChange }: ChoicesProps) {
           onChange={(shipment) => onChange({ ...choices, shipment })}
         />
       )}
-      <ReturnQuestion {...{ report, choices, onChange }} />
+      <ReturnQuestion
+        report={report}
+        value={choices.returned}
+        onChange={(returned) => onChange({ ...choices, returned })}
+      />
       {(hasNewLots(report) || report.shipment?.chosen) && (
         <Checkbox
           label={t("partner-file.own-lots")}

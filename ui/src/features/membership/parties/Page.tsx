@@ -4,6 +4,8 @@ import { Action } from "../../../components/ActionBar";
 import { DetailPage, DetailTop, Facts, Mono, Note, PageFrame, PageHead } from "../../../components/Blocks";
 import { Actions } from "../../../shared/actions/Actions";
 import { CreateButton } from "../../../shared/actions/CreateButton";
+import { ConnectionChip } from "../../../shared/connections/ConnectionChip";
+import { connectUrl } from "../../../shared/connections/link";
 import { SanctionsHits } from "../../../shared/customs/SanctionsHits";
 import { ImportButton } from "../../../shared/files/ImportButton";
 import { useLocale } from "../../../shared/format/format";
@@ -18,6 +20,8 @@ import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
 import { Persons } from "../sealed/Persons";
 import { CustomerAccountSection, SupplierAccountSection } from "./CustomerAccount";
+import { ConnectionSection } from "./connections/Connection";
+import { InviteAction } from "./connections/Invite";
 import { Duplicates } from "./Duplicates";
 import { AccountFigures } from "./Figures";
 import { CreditHeadline, PartyActivity } from "./PartyActivity";
@@ -28,7 +32,7 @@ const ADD_PARTNER_KIND = "parties.partner-named";
 
 export function PartiesPage() {
   const { t } = useLocale();
-  const { shared } = useSession();
+  const { shared, sample } = useSession();
   const worksAlone = useWorksAlone();
   return (
     <PageFrame layout="list">
@@ -45,6 +49,11 @@ export function PartiesPage() {
           {t("erasure.title")}
         </Action>
         <WhenUnlocked>
+          {!sample && (
+            <Action href={connectUrl()} data-testid="open-connect">
+              {t("connections.connect")}
+            </Action>
+          )}
           <ImportButton as="partners" />
           <CreateButton kind={ADD_PARTNER_KIND} />
         </WhenUnlocked>
@@ -64,19 +73,28 @@ export function PartiesPage() {
 export function PartyDetail({ detail }: DetailProps) {
   const { t, f } = useLocale();
   const inNetwork = !useWorksAlone();
-  const { view } = detail;
+  const { sample, locked } = useSession();
+  const { view, row } = detail;
   if (view.type !== "party" && view.type !== "partner") return null;
   const { profile } = view;
   const listed = view.mandates.some((mandate) => mandate.key === view.party);
+  const isConnectable = view.type === "partner" && !sample;
+  // A member is reached through the ledger.
+  const canInvite = isConnectable && !locked && !view.party && row.status !== "archived";
   return (
-    <DetailPage subject={detail.row.subject}>
+    <DetailPage subject={row.subject}>
       <PageHead
         title={f.local(profile.name)}
         subtitle={t(`types.${view.type}`)}
-        status={(detail.row.pending || detail.row.status === "archived") && <RowStates row={detail.row} />}
+        status={
+          <>
+            {(row.pending || row.status === "archived") && <RowStates row={row} />}
+            {isConnectable && <ConnectionChip partner={row.subject} />}
+          </>
+        }
       />
-      <Actions detail={detail} later={RARE_KINDS} />
-      <AccountFigures subject={detail.row.subject} />
+      <Actions detail={detail} later={RARE_KINDS} after={canInvite && <InviteAction partner={row.subject} />} />
+      <AccountFigures subject={row.subject} />
       <DetailTop>
         <Facts
           items={[
@@ -94,10 +112,11 @@ export function PartyDetail({ detail }: DetailProps) {
         {inNetwork && !view.party && <Note>{t("parties.no-key")}</Note>}
         <Duplicates detail={detail} view={view} />
       </DetailTop>
-      <SanctionsHits subject={detail.row.subject} />
+      {isConnectable && <ConnectionSection partner={row.subject} />}
+      <SanctionsHits subject={row.subject} />
       {view.party && <CreditHeadline party={view.party} />}
-      <CustomerAccountSection key={`account ${detail.row.subject}`} subject={detail.row.subject} />
-      <SupplierAccountSection key={`supplier ${detail.row.subject}`} subject={detail.row.subject} />
+      <CustomerAccountSection key={`account ${row.subject}`} subject={row.subject} />
+      <SupplierAccountSection key={`supplier ${row.subject}`} subject={row.subject} />
       <CustomerTermsSection
         customer={view.party ? { party: view.party } : { partner: view.subject }}
         subject={view.subject}

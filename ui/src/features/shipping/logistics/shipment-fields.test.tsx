@@ -164,3 +164,27 @@ it("adds a forwarder while the shipment is sent to it", async () => {
   ]);
   await expect.poll(() => requestsOf(transport, "partner-file")).toMatchObject([{ partner }]);
 });
+
+it("sends a shipment by a partner's connection, and says that it is under way", async () => {
+  const partner = `partner:${ME}:F`;
+  const name = { en: "Silk" };
+  const detail = shipmentDetail();
+  const letters: object[] = [];
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: () => ({
+      ...detail,
+      view: { ...detail.view, consignee: { partner } },
+      copies: [{ partner, name, number: null, as_of: null, is_member: false }],
+    }),
+    "sender-code": () => "AB12",
+    "partner-connections": () => ({ connections: [{ partner, name, stage: "connected", problem: null }] }),
+    "partner-deliveries": () => [...letters],
+    "partner-send": () => letters.push({ partner, name, state: "under-way", written: "2027-01-05T10:00:00.000Z" }),
+  });
+  await userEvent.click(await screen.findByTestId("export"));
+  await userEvent.click(await screen.findByTestId("send-to-partner"));
+  expect(screen.getByTestId("partner-file-save")).toBeEnabled();
+  await userEvent.click(await screen.findByTestId("partner-send"));
+  expect(await screen.findByTestId("partner-delivery")).toHaveTextContent("On its way to Silk.");
+  expect(screen.queryByTestId("partner-copy")).toBeNull();
+});

@@ -2,9 +2,9 @@
 
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
+import { NO_BUCKET, parseBucketAddress } from "../../../../shared/storage/bucketAddress";
 import { READY_SESSION } from "../../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../../test/render";
-import { NO_BUCKET, parseBucketAddress } from "./bucketAddress";
 
 const R2 = `https://${"0f".repeat(16)}.eu.r2.cloudflarestorage.com`;
 
@@ -13,6 +13,7 @@ it.each([
   ["https://s3.oss-eu-central-1-internal.aliyuncs.com/lamps", { provider: "oss", region: "eu-central-1" }],
   [" https://lamps.s3.eu-central-1.amazonaws.com/a/b/ ", { provider: "aws", region: "eu-central-1", folder: "a/b" }],
   ["http://lamps.s3-website-us-east-1.amazonaws.com", { provider: "aws", region: "us-east-1" }],
+  ["https://lamps-125.cos.ap-hongkong.myqcloud.com", { provider: "cos", region: "ap-hongkong", bucket: "lamps-125" }],
   ["s3://lamps/p/", { provider: "aws", folder: "p" }],
   [`${R2}/lamps`, { provider: "r2", endpoint: R2 }],
   ["http://127.0.0.1:8333/lamps/p", { endpoint: "http://127.0.0.1:8333", folder: "p" }],

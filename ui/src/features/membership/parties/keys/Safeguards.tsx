@@ -13,7 +13,11 @@ export function SafeguardsPage() {
   const { t } = useTranslation();
   const keys = useCall({ call: "keys" });
   const backup = useCall({ call: "daily-backup" }).data;
-  const invitesNext = useRoute().query.get("then") === "invite";
+  const { query } = useRoute();
+  const nextPages: Record<string, string> = {
+    invite: routeUrl(["network"], { invite: "1" }),
+    connect: routeUrl(["parties", "connect"], { held: query.get("held") }),
+  };
   if (!keys.data) return <QueryStatus query={keys} />;
   const isDone = keys.data.kit !== null && backup !== undefined && hasSecondPlace(backup);
   return (
@@ -25,7 +29,7 @@ export function SafeguardsPage() {
       <FormFoot>
         <Button
           component="a"
-          href={invitesNext ? routeUrl(["network"], { invite: "1" }) : routeUrl([])}
+          href={nextPages[query.get("next") ?? ""] ?? routeUrl([])}
           variant={isDone ? "filled" : "default"}
           data-testid="safeguards-leave"
         >
