@@ -237,16 +237,12 @@ export function Palette(props: PaletteProps) {
   // The highlighted entry is tracked by key, so that Enter still selects it if late results move it.
   const [highlighted, setHighlighted] = useState<string | null>(null);
   const [leaving, setLeaving] = useState(false);
-  const reset = (nextText: string) => {
+  const reset = (nextText: string, asksToLeave = false) => {
     setText(nextText);
     setHighlighted(null);
-    setLeaving(false);
+    setLeaving(asksToLeave);
   };
-  const confirmLeave = () => {
-    reset("");
-    setLeaving(true);
-  };
-  const commands = useCommands({ ...props, onLeave: confirmLeave });
+  const commands = useCommands({ ...props, onLeave: () => reset("", true) });
   const linkHits = useLinkHits(text);
   const search = useHits(props.open && !linkHits ? text : "", commands.all);
   const confirmationHits = useLeaveConfirmation(commands.leave, () => reset(""));

@@ -98,13 +98,7 @@ function StartOptions(props: { onStep(step: Step): void; onJoin(): void; onFile(
       text: t("first.verify-why"),
       choose: () => props.onStep("verify"),
     },
-    {
-      id: "join",
-      Icon: IconAffiliate,
-      title: t("first.join"),
-      text: t("first.join-why"),
-      choose: props.onJoin,
-    },
+    { id: "join", Icon: IconAffiliate, title: t("first.join"), text: t("first.join-why"), choose: props.onJoin },
   ];
   return (
     <>

@@ -5,7 +5,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ProxySetting } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
-import { ButtonRow, Facts, Hint, SecondaryButton, Section } from "../../../components/Blocks";
+import { ButtonRow, Facts, Hint, SecondaryButton, Section, SubmitForm } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { useSession } from "../../../shared/session/session";
@@ -23,14 +23,12 @@ function ProxyForm({ saved }: { saved: ProxySetting }) {
     void client.invalidateQueries({ queryKey: ["proxy"] });
     if (shared) test.mutate({ call: "test-connection" });
   });
+  const submit = () => {
+    test.reset();
+    save.mutate({ call: "set-proxy", address, user, password });
+  };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        test.reset();
-        save.mutate({ call: "set-proxy", address, user, password });
-      }}
-    >
+    <SubmitForm onSubmit={submit}>
       <Stack gap="sm">
         <Hint>{t("connection.why")}</Hint>
         <TextInput
@@ -78,7 +76,7 @@ function ProxyForm({ saved }: { saved: ProxySetting }) {
           )}
         </div>
       </Stack>
-    </form>
+    </SubmitForm>
   );
 }
 

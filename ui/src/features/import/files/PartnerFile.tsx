@@ -70,8 +70,8 @@ interface ChoicesProps {
 
 function Choices({ report, choices, onChange }: ChoicesProps) {
   const { t, f } = useLocale();
-  const match = (theirs: string, ours: string) =>
-    onChange({ ...choices, products: { ...choices.products, [theirs]: ours } });
+  const choose = (more: PartnerFileChoices) => onChange({ ...choices, ...more });
+  const match = (theirs: string, ours: string) => choose({ products: { ...choices.products, [theirs]: ours } });
   return (
     <>
       {report.conflict && (
@@ -83,7 +83,7 @@ function Choices({ report, choices, onChange }: ChoicesProps) {
                 : "partner-file.accept",
             )}
             checked={choices.replace === true}
-            onChange={() => onChange({ ...choices, replace: !choices.replace })}
+            onChange={() => choose({ replace: !choices.replace })}
           />
         </Banner>
       )}
@@ -102,19 +102,15 @@ function Choices({ report, choices, onChange }: ChoicesProps) {
         <ShipmentMatchSelect
           match={report.shipment}
           value={choices.shipment}
-          onChange={(shipment) => onChange({ ...choices, shipment })}
+          onChange={(shipment) => choose({ shipment })}
         />
       )}
-      <ReturnQuestion
-        report={report}
-        value={choices.returned}
-        onChange={(returned) => onChange({ ...choices, returned })}
-      />
+      <ReturnQuestion report={report} value={choices.returned} onChange={(returned) => choose({ returned })} />
       {(hasNewLots(report) || report.shipment?.chosen) && (
         <Checkbox
           label={t("partner-file.own-lots")}
           checked={choices.own_lot_numbers ?? report.own_lot_numbers ?? false}
-          onChange={({ currentTarget }) => onChange({ ...choices, own_lot_numbers: currentTarget.checked })}
+          onChange={({ currentTarget }) => choose({ own_lot_numbers: currentTarget.checked })}
         />
       )}
       {report.products.length > 0 && (

@@ -35,7 +35,7 @@ describe("solo ledger", () => {
     };
     await user.clear(screen.getByTestId("field-address"));
     await user.type(screen.getByTestId("field-address"), "ledger.example:4747{Enter}");
-    expect(await screen.findByTestId("members")).toBeVisible();
+    expect(await screen.findByTestId("invite-open")).toBeVisible();
     expect(screen.queryByTestId("alone")).toBeNull();
     expect(requestsOf(transport, "open-to-others").map((call) => call.address)).toEqual([
       "here",
