@@ -38,7 +38,7 @@ function Status({ connection }: { connection: PartnerConnection }) {
   };
   return (
     <>
-      <Paragraph role="status">{t(`connections.stage.${stage}`, values)}</Paragraph>
+      <Paragraph role="status">{t(`connections.status.${stage}`, values)}</Paragraph>
       {link && (
         <code className="sr-partner-link" data-testid="connection-link">
           {link}
