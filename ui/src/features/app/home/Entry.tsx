@@ -78,7 +78,7 @@ const EXCEPTION_STATES = ["shortage", "damage", "held"];
 const DELAYS = ["credit-paid-late", "credit-delivered-late"];
 
 /** The entries whose value `error` is a `UserError` as JSON. */
-const LETTER_FAULTS = ["connection-stuck", "letter-unsent"];
+const LETTER_FAULTS = ["connection-stuck", "connection-recall", "letter-unsent"];
 
 const ORDER_KIND = "marketplace.ordered";
 
@@ -279,7 +279,9 @@ export function EntryItem({ entry, within }: { entry: HomeEntry; within?: HomeEn
         {entry.code === "eta-slipped" && (
           <span>{`${f.date(entry.values.first)} → ${f.date(entry.values.current)}`}</span>
         )}
-        {LETTER_FAULTS.includes(entry.code) && <span>{errorMessage(t, JSON.parse(entry.values.error ?? "null"))}</span>}
+        {LETTER_FAULTS.includes(entry.code) && entry.values.error && (
+          <span>{errorMessage(t, JSON.parse(entry.values.error))}</span>
+        )}
         {entry.values.last_day && <FreeUntil values={entry.values} />}
         {entry.time && !entry.values.last_day && (
           <time dateTime={entry.time} title={entry.time}>

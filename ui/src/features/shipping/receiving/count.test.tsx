@@ -38,7 +38,7 @@ function renderCount(hash: string) {
     attached: null,
   });
   const scan = (request: Call): ScanAnswer => {
-    const mark = "code" in request ? request.code : "";
+    const mark = request.call === "count-scan" ? request.code : "";
     if (MARKS.includes(mark)) scanned.push(mark);
     const result = MARKS.includes(mark) ? "counted" : "foreign";
     return { result, mark, belongs_to: null, is_recalled: false, progress: progress(scanned) };

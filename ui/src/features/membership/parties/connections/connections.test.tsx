@@ -131,3 +131,12 @@ it("asks on Home which order a letter is, without a default", async () => {
   const answer = { id: "m1", accept: true, order: "SO-3" };
   await waitFor(() => expect(requestsOf(core, "partner-mail-answer")).toMatchObject([answer]));
 });
+
+it("shows on Home the code to compare, and why a connection is stuck", async () => {
+  const entry = (code: string, values: object) => ({ code, subject: PARTNER, values, names: { party: NAME } });
+  const error = JSON.stringify({ code: "storage.secret", values: {} });
+  const now = [entry("connection-confirm", { code: CODE }), entry("connection-stuck", { error })];
+  renderPage(OWN, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null }) });
+  expect(await screen.findByTestId("home-connection-confirm")).toHaveTextContent(CODE);
+  expect(screen.getByTestId("home-connection-stuck")).toHaveTextContent("The secret does not belong");
+});
