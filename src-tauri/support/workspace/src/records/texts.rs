@@ -43,9 +43,13 @@ pub(super) fn remember(workspace: &Workspace, sealed: SealedText) {
 
 /// The text behind a token, if it was opened to us.
 pub fn find(workspace: &Workspace, token: &str) -> Result<Option<SealedText>> {
-    let stored = workspace.local_store.get_as(TEXTS_NAMESPACE, token)?;
+    // A token has only one text. Memory comes first, since an import's threads would queue for the local store.
     let unstored = workspace.extension::<Mutex<Unstored>>();
-    Ok(stored.or_else(|| unstored.lock().by_token.get(token).cloned()))
+    let remembered = unstored.lock().by_token.get(token).cloned();
+    match remembered {
+        Some(sealed) => Ok(Some(sealed)),
+        None => Ok(workspace.local_store.get_as(TEXTS_NAMESPACE, token)?),
+    }
 }
 
 /// The token that a text already has.
