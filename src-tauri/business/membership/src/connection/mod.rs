@@ -1,4 +1,4 @@
-//! Changes the proxy of the running network, and tests the connection to each validator.
+//! Changes the proxy, and tests the connection to each validator.
 
 pub mod calls;
 mod types;
@@ -20,13 +20,14 @@ pub(crate) fn running_network(workspace: &Workspace) -> Result<&Network> {
     workspace.network().ok_or_else(|| UserError::new(reason))
 }
 
-/// Saves and applies a proxy.
+/// Saves a proxy. Clients of a storage read it with each request; a running network is told.
 pub(crate) fn set_proxy(workspace: &Workspace, setting: &ProxySetting, password: Option<&str>) -> Result<ProxySetting> {
-    let network = running_network(workspace)?;
     let keys = workspace.keys();
     let keys = keys.as_ref().ok_or(ErrorCode::Locked)?;
     proxy::save(&workspace.local_store, keys, setting, password)?;
-    network.set_proxy(proxy::load(&workspace.local_store, keys)?);
+    if let Some(network) = workspace.network() {
+        network.set_proxy(proxy::load(&workspace.local_store, keys)?);
+    }
     proxy::setting(&workspace.local_store)
 }
 
