@@ -169,6 +169,9 @@ function PrivateFieldsReview(props: { review: ReviewPrivateFields; payload: Payl
   );
 }
 
+/** Such an effect is about the whole review, and must not be folded away with the record that carries it. */
+const namesRecipients = ({ code }: SigningEffect) => code.endsWith("-to-connected");
+
 function RecordToSign(props: { record: ReviewRecord; names: SubjectNames; previous?: Payload | null }) {
   const { t } = useLocale();
   const { record } = props;
@@ -180,7 +183,7 @@ function RecordToSign(props: { record: ReviewRecord; names: SubjectNames; previo
   const shown = Object.keys({ ...adopted?.fields });
   const isCorrectable = CORRECTABLE_FIELDS.some((name) => record.private?.fields[name] !== undefined);
   const consequences = record.consequences
-    .filter(({ code }) => isShown(code))
+    .filter((effect) => isShown(effect.code) && !namesRecipients(effect))
     .filter(({ code }) => !isCorrectable || code !== "consequence.final");
   const repeated = membersShownPrivately(record.payload, record.private?.fields);
   return (
@@ -260,8 +263,10 @@ function ReviewedRecords({ review, names: known, previous, summary }: ReviewProp
   const titles = supporting.map((record) =>
     t(titleKey(record.payload, undefined, record.private?.fields), record.payload.kind),
   );
+  const recipients = all.flatMap((record) => record.consequences).filter(namesRecipients);
   return (
     <>
+      {recipients.length > 0 && <SigningEffects effects={recipients} />}
       <CorrectionSummary review={review} />
       {summary}
       {cards(main)}
