@@ -38,6 +38,7 @@ pub(super) fn take(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
         goods: Vec::new(),
         advised: Vec::new(),
         total: None,
+        versions: None,
     });
     Ok(())
 }

@@ -53,6 +53,7 @@ pub(super) fn entry(kind: &str, ours: &Subject, outcome: PartnerFileOutcome) -> 
         goods: Vec::new(),
         advised: Vec::new(),
         total: None,
+        versions: None,
     }
 }
 

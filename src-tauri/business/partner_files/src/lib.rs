@@ -199,9 +199,10 @@ fn needs_person(planned: &PartnerFileReport) -> bool {
     !planned.pinned || planned.conflict.is_some() || !planned.warnings.iter().all(is_repeated_later)
 }
 
-/// A busy node, or a record that arrived meanwhile, is no question for a person.
+/// A computer that cannot sign for now, or a record that arrived meanwhile, is no question about the file.
 fn is_passing(error: &UserError) -> bool {
-    error.is_storage_failure() || error.retry || error.code.as_str() == "shared.hearers"
+    let codes = ["node.clock-jump", "node.halted", "node.stopped", "shared.hearers"];
+    error.is_storage_failure() || error.retry || codes.contains(&error.code.as_str())
 }
 
 /// Whether Home or a page repeats a warning, so that it need not hold up a file.

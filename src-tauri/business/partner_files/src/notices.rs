@@ -93,6 +93,7 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
             goods: Vec::new(),
             advised: Vec::new(),
             total: None,
+            versions: None,
         };
         intake.report.entries.insert(0, entry);
     }

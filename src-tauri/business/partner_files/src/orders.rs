@@ -4,7 +4,7 @@ use super::advice::{Order, shared_terms};
 use super::describe::pricing_of;
 use super::intake::{Intake, entry};
 use super::links::{Link, Links};
-use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
+use super::types::{OrderVersion, PartnerFileEntry, PartnerFileOutcome as Outcome};
 use super::{invoices, numbers, order_threads};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::receiving::suppliers::own_subject;
@@ -221,6 +221,14 @@ fn stated_pricing(intake: &Intake<'_>, order: &Order) -> Pricing {
     order.pricing.clone().with_details(details)
 }
 
+fn version_of(sheet: OrderSheet) -> OrderVersion {
+    OrderVersion {
+        goods: Vec::from_iter(sheet.lines.into_iter().map(|line| (line.number, line.quantity))),
+        total: sheet.total,
+        delivery: sheet.view.delivery,
+    }
+}
+
 pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
     let workspace = intake.workspace;
     let mut pricing = stated_pricing(intake, order);
@@ -245,7 +253,8 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
             Outcome::New,
         ),
     };
-    let own = values_of(&order_sheet(workspace, &ours)?)?;
+    let before = order_sheet(workspace, &ours)?;
+    let own = values_of(&before)?;
     let number = names::number_of(&ours);
     let differs =
         |name: &String, value: &Value| own.get(name) != Some(value) && (outcome != Outcome::New || name == "cancelled");
@@ -275,14 +284,11 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
     } else if different == 0 && !link.is_source && link.theirs.is_none() {
         outcome = Outcome::Accepted;
     }
-    let sheet = order_sheet(workspace, &ours)?;
+    let after = version_of(order_sheet(workspace, &ours)?);
     intake.report.entries.push(PartnerFileEntry {
-        goods: sheet
-            .lines
-            .into_iter()
-            .map(|line| (line.number, line.quantity))
-            .collect(),
-        total: sheet.total,
+        goods: after.goods.clone(),
+        total: after.total.clone(),
+        versions: (outcome == Outcome::Changed).then(|| [version_of(before), after]),
         ..entry(if order.sender_sells { "purchase" } else { "sale" }, &ours, outcome)
     });
     invoices::take(intake, &ours, order, &mut link)?;

@@ -126,6 +126,21 @@ pub struct PartnerFileEntry {
     pub advised: Vec<(String, Quantity)>,
     /// The total of an order or invoice.
     pub total: Option<Money>,
+    /// Of an order that is changed: ours as it is, and as it would be.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub versions: Option<[OrderVersion; 2]>,
+}
+
+/// The main terms of an order, to compare.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct OrderVersion {
+    /// Its goods by article number.
+    pub goods: Vec<(String, Quantity)>,
+    /// Its total.
+    pub total: Option<Money>,
+    /// Its terms of delivery.
+    pub delivery: Option<systems::marketplace::records::Delivery>,
 }
 
 /// What a file does to a subject.

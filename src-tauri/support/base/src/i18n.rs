@@ -161,6 +161,7 @@ const CATALOG_SOURCES: &[[Source; 3]] = &areas![
     "parcels/papers",
     "parcels/tracking",
     "parcels/unknown-lots",
+    "partner_files/connections",
     "partner_files/exchange",
     "print/pdf",
     "recall/cases",

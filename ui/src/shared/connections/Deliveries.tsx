@@ -2,7 +2,7 @@
 
 import type { PartnerCopy } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Hint } from "../../components/Blocks";
+import { Hint, Warning } from "../../components/Blocks";
 import { ErrorBanner } from "../errors/CallStatus";
 import { useLocale } from "../format/format";
 
@@ -15,6 +15,13 @@ export function Deliveries({ about, copies = [] }: { about: string; copies?: Par
   const lines = [...partners].map(([partner, name]) => {
     const letter = data.find((one) => one.partner === partner);
     const number = copies.find((one) => one.partner === partner)?.number;
+    if (letter?.differs) {
+      return (
+        <Warning key={partner} data-testid="partner-delivery">
+          {t("connections.delivery.differs", { name })}
+        </Warning>
+      );
+    }
     const text = f.text([
       letter ? t(`connections.delivery.${letter.state}`, { name }) : "",
       number ? t(letter ? "connections.their-number" : "connections.copy", { name, number }) : "",

@@ -3,9 +3,7 @@
 import { holdText } from "../navigation/heldText";
 import { routeUrl } from "../navigation/route";
 
-/** The QR codes of our documents and some URNs have the same prefix. */
-export const hasPartnerLink = (text: string): boolean =>
-  /sealroad:(?!\S*\?network=)\S{16}/.test(text.replaceAll("urn:sealroad:", ""));
+export const hasPartnerLink = (text: string): boolean => text.includes("sealroad-partner:");
 
 /** A link holds a secret, so it stays out of the URL. */
 export const connectUrl = (link?: string): string => routeUrl(["parties", "connect"], { held: link && holdText(link) });

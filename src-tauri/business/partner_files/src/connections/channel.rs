@@ -97,6 +97,8 @@ pub(super) struct Outgoing {
     pub due: BTreeSet<String>,
     /// Those for which none could be written.
     pub failed: BTreeMap<String, UserError>,
+    /// Those whose newest letter a person at the partner has ignored.
+    pub ignored: BTreeSet<String>,
     /// How many letters have no receipt, and when the oldest, and the oldest with a recall, were written.
     pub waiting: u32,
     pub waiting_since: Option<Time>,

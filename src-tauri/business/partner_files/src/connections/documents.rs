@@ -59,6 +59,8 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
             let quantities = order.lines.iter().map(|line| &line.ordered);
             derivation.relate(OPEN_ORDERS, &likeness(&partner, we_sell, quantities));
         }
+        // Read, so that a new one brings the document to the top.
+        super::notes::shared_on(workspace, derivation.subject)?;
         // A shipment's letter has the goods receipts, which are records of its orders.
         if let Some(State::Shipment(shipment)) = workspace.pending_state(derivation.subject)?.as_deref() {
             for order in shipment.tells.iter().filter(|link| link.type_name() == "order") {
@@ -134,6 +136,13 @@ pub(super) fn find_due(
         }
     }
     Ok(())
+}
+
+/// Whether a topic has changed lately, and no round has looked at it since.
+pub(super) fn may_have_changed(workspace: &Workspace, channel: &Channel, topic: &str) -> Result<bool> {
+    let latest = CONCERNS.page(workspace, channel.partner.as_str(), 0, PAGE_SIZE)?.rows;
+    let mut unseen = latest.iter().filter(|row| -row.rank > channel.outgoing.checked_until);
+    Ok(channel.outgoing.due.contains(topic) || unseen.any(|row| row.subject.as_str() == topic))
 }
 
 /// What a partner should know of a topic now.

@@ -138,7 +138,7 @@ fn deliver(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
         return Ok(());
     }
     let bag = Mailbag {
-        letters: outbox::unsent(workspace, &channel.partner)?,
+        letters: outbox::unsent(workspace, channel)?,
         receipts: inbox::receipts(workspace, &channel.partner)?,
         uploads,
         ..next_mailbag(workspace, channel)
@@ -150,7 +150,8 @@ fn deliver(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<
     {
         return Err(own.not_public());
     }
-    channel.outgoing.posted = Some(edition);
+    // The mailbag after a failure has no notes, and is replaced at the next look.
+    channel.outgoing.posted = Some(edition).filter(|_| channel.problem.is_none() || channel.outgoing.waiting == 0);
     Ok(())
 }
 

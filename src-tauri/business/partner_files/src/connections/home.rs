@@ -3,7 +3,7 @@
 use super::channel::{self, Channel};
 use super::inbox::{self, QuestionKind};
 use super::types::{ConnectionStage, PartnerConnection};
-use super::{HOUR_MILLIS, status};
+use super::{HOUR_MILLIS, documents, mailbag, notes, status};
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Subject, Time};
@@ -76,10 +76,8 @@ fn add_connection(workspace: &Workspace, home: &mut Home, connection: PartnerCon
 
 fn add_unwritten(workspace: &Workspace, home: &mut Home, channel: &Channel) -> Result<()> {
     for (topic, error) in &channel.outgoing.failed {
-        let document = topic
-            .parse::<Subject>()
-            .ok()
-            .filter(|_| !super::mailbag::is_recall(topic));
+        let document = notes::named_by(topic).map_or(topic.as_str(), |(_, document)| document);
+        let document = document.parse::<Subject>().ok().filter(|_| !mailbag::is_recall(topic));
         let code = document.as_ref().map_or("connection-recall", |_| "letter-unsent");
         let values = [("error", json!(error).to_string())];
         home.now.push(entry(
@@ -92,6 +90,22 @@ fn add_unwritten(workspace: &Workspace, home: &mut Home, channel: &Channel) -> R
     Ok(())
 }
 
+fn is_open(workspace: &Workspace, document: &Subject) -> Result<bool> {
+    Ok(!documents::is_finished(&names::row(workspace, document)?.status))
+}
+
+/// While a partner ignores our version of open business, we may be working to terms that it does not share.
+fn add_ignored(workspace: &Workspace, home: &mut Home, channel: &Channel) -> Result<()> {
+    let topics = channel.outgoing.ignored.iter().filter_map(|topic| topic.parse().ok());
+    for document in topics.filter(|topic: &Subject| documents::TYPES.contains(&topic.type_name())) {
+        if is_open(workspace, &document)? {
+            let about = (Some(&document), &channel.partner);
+            home.now.push(entry(workspace, ("letter-ignored", None), about, &[])?);
+        }
+    }
+    Ok(())
+}
+
 pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     for connection in status::all(workspace)? {
         add_connection(workspace, home, connection)?;
@@ -99,10 +113,14 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     for partner in channel::partners(workspace)? {
         if let Some(channel) = Channel::load(workspace, &partner)? {
             add_unwritten(workspace, home, &channel)?;
+            add_ignored(workspace, home, &channel)?;
         }
     }
     for (question, since) in inbox::questions(workspace)? {
         let code = match (question.kind, &question.ours) {
+            (QuestionKind::EarlyNote, _) => continue,
+            (_, Some(ours)) if question.is_ignored && !is_open(workspace, ours)? => continue,
+            _ if question.is_ignored => "partner-mail-ignored",
             (QuestionKind::Recall, _) => "partner-mail-recall",
             (QuestionKind::Withdrawn, _) => "partner-mail-withdrawn",
             (QuestionKind::Change, Some(_)) => "partner-mail-change",
@@ -111,8 +129,12 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         let mut values = vec![("id", question.id), ("report", question.report.to_string())];
         values.extend((!question.orders.is_empty()).then(|| ("orders", json!(question.orders).to_string())));
         let about = (question.ours.as_ref(), &question.partner);
-        home.now
-            .push(entry(workspace, (code, Some(since.to_string())), about, &values)?);
+        let list = if question.is_ignored {
+            &mut home.waiting
+        } else {
+            &mut home.now
+        };
+        list.push(entry(workspace, (code, Some(since.to_string())), about, &values)?);
     }
     Ok(())
 }

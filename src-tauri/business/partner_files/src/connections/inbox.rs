@@ -3,7 +3,7 @@
 use super::channel::{self, Channel};
 use super::mailbag::{self, Letter};
 use super::types::DeliveryState;
-use super::{documents, entries_of, key_of};
+use super::{documents, entries_of, key_of, notes};
 use crate::file::PartnerFile;
 use crate::links::Target;
 use crate::types::{PartnerFileChoices, PartnerFileOutcome, PartnerFileReport};
@@ -11,7 +11,7 @@ use crate::{preview_file, take_file};
 use base::convert::{any_language, decode_base64};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
-use goods::supply_chain::receiving::suppliers::foreign_key;
+use goods::supply_chain::receiving::suppliers::{foreign_key, own_subject};
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -48,6 +48,10 @@ pub(super) struct Question {
     pub report: serde_json::Value,
     /// The numbers of our orders that the letter's may be.
     pub orders: Vec<String>,
+    /// The one of them that a person has named. Whose terms hold is the next question.
+    pub same_as: Option<String>,
+    /// A person has ignored the letter. It is kept, since the two firms' books differ until that is settled.
+    pub is_ignored: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
@@ -56,6 +60,8 @@ pub(super) enum QuestionKind {
     Change,
     Recall,
     Withdrawn,
+    /// A note on a document that we have not entered. It follows that by itself.
+    EarlyNote,
 }
 
 /// What a person has decided about a letter.
@@ -69,6 +75,14 @@ pub(crate) struct Decision {
 pub(super) fn questions(workspace: &Workspace) -> Result<Vec<(Question, Time)>> {
     let all = workspace.local_store.list_as::<Question>(QUESTIONS_NAMESPACE)?;
     Ok(all.into_iter().map(|(_, question, at)| (question, at)).collect())
+}
+
+/// Whether a partner's version of our document waits for a person, or was ignored.
+pub(super) fn has_other_version(workspace: &Workspace, partner: &Subject, ours: &str) -> Result<bool> {
+    let asked = entries_of::<Question>(workspace, QUESTIONS_NAMESPACE, partner)?;
+    Ok(asked.iter().any(|(_, question)| {
+        question.kind == QuestionKind::Change && question.ours.as_ref().map(Subject::as_str) == Some(ours)
+    }))
 }
 
 pub(super) fn receipts(workspace: &Workspace, partner: &Subject) -> Result<BTreeMap<String, DeliveryState>> {
@@ -136,8 +150,13 @@ fn choices_for(partner: &Subject, choices: PartnerFileChoices) -> PartnerFileCho
     }
 }
 
-fn read(workspace: &Workspace, file: &str) -> Result<PartnerFile> {
-    crate::read(workspace, decode_base64(file, "file")?, &PartnerFileChoices::default())
+fn read(workspace: &Workspace, file: &str, question: &Question) -> Result<PartnerFile> {
+    let mut file = crate::read(workspace, decode_base64(file, "file")?, &PartnerFileChoices::default())?;
+    // An order is found by its reference.
+    if let Some(number) = &question.same_as {
+        file.advice.head.terms.get_or_insert_default().reference = Some(number.clone());
+    }
+    Ok(file)
 }
 
 /// The name in the history of imports.
@@ -153,7 +172,7 @@ fn title(file: &PartnerFile, topic: &str) -> String {
 
 /// Enters a file if nothing about it is in doubt. Returns whether it did; if not, `question` has the doubts.
 fn enter_if_clear(workspace: &Workspace, file: &str, question: &mut Question) -> Result<bool> {
-    let file = read(workspace, file)?;
+    let file = read(workspace, file, question)?;
     if !file.advice.recalls.is_empty() {
         question.kind = QuestionKind::Recall;
     }
@@ -175,22 +194,40 @@ fn enter_if_clear(workspace: &Workspace, file: &str, question: &mut Question) ->
 }
 
 /// Returns the question if the letter cannot be entered without a person.
-fn try_letter(workspace: &Workspace, partner: &Subject, letter: &Letter) -> Result<Option<Question>> {
-    let target = details::read::<Target>(workspace, &foreign_key(workspace, &key_of(partner, &letter.topic))?)?;
+fn try_letter(
+    workspace: &Workspace,
+    partner: &Subject,
+    letter: &Letter,
+    asked: Option<&Question>,
+) -> Result<Option<Question>> {
+    let document = notes::named_by(&letter.topic).map_or(letter.topic.as_str(), |(_, document)| document);
+    let target = details::read::<Target>(workspace, &foreign_key(workspace, &key_of(partner, document))?)?;
+    let same_as = asked.and_then(|asked| asked.same_as.clone());
+    let named = same_as.as_ref().map(|number| own_subject(workspace, "order", number));
     let mut question = Question {
         id: letter.id(),
         partner: partner.clone(),
         topic: letter.topic.clone(),
         kind: QuestionKind::Change,
-        ours: target.map(|target| target.0),
+        ours: target.map(|target| target.0).or(named.transpose()?),
         report: json!(PartnerFileReport::default()),
         orders: Vec::new(),
+        same_as,
+        is_ignored: asked.is_some_and(|asked| asked.is_ignored),
     };
-    let Some(file) = &letter.file else {
-        question.kind = QuestionKind::Withdrawn;
-        return Ok(question.ours.is_some().then_some(question));
+    let entered = match (&letter.file, &letter.note, question.ours.clone()) {
+        (Some(file), ..) => enter_if_clear(workspace, file, &mut question),
+        (None, Some(note), Some(ours)) => notes::enter(workspace, partner, &ours, note).map(|()| true),
+        (None, Some(_), None) => {
+            question.kind = QuestionKind::EarlyNote;
+            Ok(false)
+        }
+        (None, None, ours) => {
+            question.kind = QuestionKind::Withdrawn;
+            Ok(ours.is_none())
+        }
     };
-    match enter_if_clear(workspace, file, &mut question) {
+    match entered {
         Ok(is_entered) => Ok((!is_entered).then_some(question)),
         Err(error) if error.code == ErrorCode::PartnerFileOlder => Ok(None),
         Err(error) if crate::is_passing(&error) => Err(error),
@@ -224,7 +261,7 @@ fn try_letters(
         let Some(letter) = store.get_as::<Letter>(WAITING_NAMESPACE, key)? else {
             continue;
         };
-        match try_letter(workspace, partner, &letter) {
+        match try_letter(workspace, partner, &letter, asked.as_ref()) {
             Ok(None) => {
                 settle(workspace, partner, &letter, DeliveryState::Entered)?;
                 has_entered = true;
@@ -258,20 +295,21 @@ pub(super) fn take_waiting(workspace: &Workspace, channel: &mut Channel, is_stop
     }
 }
 
-fn enter_as_decided(workspace: &Workspace, question: &Question, file: &str, decision: Decision) -> Result<()> {
-    let mut file = read(workspace, file)?;
-    let is_offered = |number: &&String| *number == NEW_ORDER || question.orders.contains(number);
-    match decision.order.as_ref().filter(is_offered) {
-        None if !question.orders.is_empty() => {
+/// The order of ours that a person has named as the letter's, if that was the question.
+fn chosen_order(question: &Question, decision: &Decision) -> Result<Option<String>> {
+    match decision.order.as_deref() {
+        _ if question.orders.is_empty() || !decision.is_accepted => Ok(None),
+        Some(NEW_ORDER) => Ok(None),
+        Some(number) if question.orders.iter().any(|offered| offered == number) => Ok(Some(number.to_owned())),
+        _ => {
             let numbers = question.orders.join(", ");
-            return Err(ErrorCode::ConnectionsWhichOrder.at("order").with("expected", numbers));
+            Err(ErrorCode::ConnectionsWhichOrder.at("order").with("expected", numbers))
         }
-        // An order is found by its reference.
-        Some(number) if number != NEW_ORDER => {
-            file.advice.head.terms.get_or_insert_default().reference = Some(number.clone());
-        }
-        _ => {}
     }
+}
+
+fn enter_as_decided(workspace: &Workspace, question: &Question, file: &str, decision: Decision) -> Result<()> {
+    let file = read(workspace, file, question)?;
     let choices = PartnerFileChoices {
         code: Some(crate::file::sender_code(&file.network, &file.party)),
         // Only a conflict that was shown is overridden.
@@ -284,6 +322,32 @@ fn enter_as_decided(workspace: &Workspace, question: &Question, file: &str, deci
     }
 }
 
+fn decide(workspace: &Workspace, mut question: Question, letter: &Letter, decision: Decision) -> Result<()> {
+    let partner = question.partner.clone();
+    let key = key_of(&partner, &letter.topic);
+    let store = &workspace.local_store;
+    if let Some(number) = chosen_order(&question, &decision)? {
+        question.same_as = Some(number);
+        return Ok(store.put(QUESTIONS_NAMESPACE, &key, &json!(question))?);
+    }
+    match &letter.file {
+        Some(file) if decision.is_accepted => enter_as_decided(workspace, &question, file, decision)?,
+        Some(_) if question.kind == QuestionKind::Change && question.ours.is_some() => {
+            question.is_ignored = true;
+            let receipt = Receipt {
+                id: letter.id(),
+                state: DeliveryState::Ignored,
+            };
+            store.put(RECEIPTS_NAMESPACE, &key, &json!(receipt))?;
+            return Ok(store.put(QUESTIONS_NAMESPACE, &key, &json!(question))?);
+        }
+        Some(_) => return settle(workspace, &partner, letter, DeliveryState::Ignored),
+        // That a document is withdrawn can only be noted.
+        None => {}
+    }
+    settle(workspace, &partner, letter, DeliveryState::Entered)
+}
+
 /// Returns whether `id` is that of a letter that waits.
 pub(crate) fn answer(workspace: &Workspace, id: &str, decision: Decision) -> Result<bool> {
     let Some((question, _)) = questions(workspace)?
@@ -292,7 +356,7 @@ pub(crate) fn answer(workspace: &Workspace, id: &str, decision: Decision) -> Res
     else {
         return Ok(false);
     };
-    let partner = &question.partner;
+    let partner = &question.partner.clone();
     let turn = channel::turn_of(workspace, partner.as_str());
     let mut next_poll = turn.lock();
     let letter = workspace
@@ -304,11 +368,7 @@ pub(crate) fn answer(workspace: &Workspace, id: &str, decision: Decision) -> Res
     if let Some(mut channel) = Channel::load(workspace, partner.as_str())? {
         expect_receipt(workspace, &mut channel)?;
     }
-    let state = match letter.file.as_ref().filter(|_| decision.is_accepted) {
-        Some(file) => enter_as_decided(workspace, &question, file, decision).map(|()| DeliveryState::Entered)?,
-        None => DeliveryState::Ignored,
-    };
-    settle(workspace, partner, &letter, state)?;
+    decide(workspace, question, &letter, decision)?;
     *next_poll = None;
     clear_questions(workspace, partner, &|| false).map(|()| true)
 }

@@ -8,7 +8,7 @@ use node::transport::WebUrl;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-const PREFIX: &str = "sealroad:";
+const PREFIX: &str = "sealroad-partner:";
 const SECRET_DIGITS: usize = 64;
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -19,9 +19,9 @@ pub(super) struct InvitationLink {
 }
 
 impl InvitationLink {
-    /// Finds the link in a message, whose lines a mail program may have broken.
+    /// Finds the link in a message, whose lines a mail program may have broken and quoted.
     pub fn parse(message: &str) -> Result<Self> {
-        let text: String = message.split_whitespace().collect();
+        let text: String = message.split(|one: char| one.is_whitespace() || one == '>').collect();
         let mut candidates = text.split(PREFIX).skip(1);
         let link = candidates.find_map(|rest| {
             let (address, rest) = rest.split_once('.')?;
@@ -58,8 +58,9 @@ mod tests {
         let (first_line, second_line) = text.split_at(76);
         for message in [
             text.clone(),
-            format!("请粘贴到 sealroad: 里面。{text}谢谢"),
+            format!("链接以 {PREFIX} 开头。{text}谢谢"),
             format!("Hello,\r\n{first_line}\r\n{second_line} accept it."),
+            format!("> {first_line}\n> {second_line}"),
         ] {
             assert!(InvitationLink::parse(&message).is_ok_and(|found| found == link));
         }

@@ -9,6 +9,8 @@ use std::collections::BTreeMap;
 
 /// What the topic of a recall begins with, before its id.
 pub(super) const RECALL_PREFIX: &str = "recall:";
+/// Likewise that of a note, before its id, a colon and its document.
+pub(super) const NOTE_PREFIX: &str = "note:";
 /// No letter is added to a mailbag of this size, so that a slow line uploads it within the time limit of a request.
 pub(super) const FULL_BYTES: usize = 2 << 20;
 pub(super) const MAX_LETTER_BYTES: usize = 8 << 20;
@@ -48,13 +50,30 @@ impl Mailbag {
 /// The present state of one document or recall.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Letter {
-    /// The writer's order or shipment, or [`RECALL_PREFIX`] with an id.
+    /// The writer's order or shipment, or what begins with [`RECALL_PREFIX`] or [`NOTE_PREFIX`].
     pub topic: String,
-    /// The partner file, base64. None says that the document is no longer for the reader.
+    /// The partner file, base64. Without it and a note, the document is no longer for the reader.
     pub file: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub note: Option<SharedNote>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SharedNote {
+    pub text: String,
+    pub files: Vec<NoteFile>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct NoteFile {
+    pub name: String,
+    pub media_type: String,
+    /// Base64.
+    pub content: String,
 }
 
 impl Letter {
+    /// A note never changes, so its topic identifies it.
     pub fn id(&self) -> String {
         let file = self.file.as_deref().unwrap_or_default();
         let mut id = Hash::of_parts(&[self.topic.as_bytes(), file.as_bytes()]).to_string();
@@ -63,7 +82,12 @@ impl Letter {
     }
 
     pub fn size(&self) -> usize {
-        self.file.as_ref().map_or(0, String::len)
+        let attached = self.note.iter().flat_map(|note| &note.files);
+        self.file
+            .iter()
+            .chain(attached.map(|file| &file.content))
+            .map(String::len)
+            .sum()
     }
 }
 
@@ -78,7 +102,7 @@ pub(super) fn is_recall(topic: &str) -> bool {
     topic.starts_with(RECALL_PREFIX)
 }
 
-/// Sorts recalls first, and then orders before the shipments that refer to them.
-pub(super) fn priority(topic: &str) -> (bool, String) {
-    (!is_recall(topic), topic.to_owned())
+/// Sorts recalls first and notes last, and orders before the shipments that refer to them.
+pub(super) fn priority(topic: &str) -> (bool, bool, String) {
+    (!is_recall(topic), topic.starts_with(NOTE_PREFIX), topic.to_owned())
 }

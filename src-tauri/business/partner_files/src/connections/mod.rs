@@ -11,6 +11,7 @@ pub(crate) mod inbox;
 mod invitations;
 mod link;
 mod mailbag;
+mod notes;
 mod outbox;
 mod post;
 mod review;

@@ -4,7 +4,7 @@ use super::channel::{self, Channel, Stage};
 use super::documents::{self, News};
 use super::mailbag::{self, FULL_BYTES, Letter, MAX_LETTER_BYTES, MAX_LETTERS};
 use super::types::DeliveryState;
-use super::{entries_of, key_of, status};
+use super::{entries_of, key_of, notes, status};
 use crate::describe::Outgoing;
 use crate::sending;
 use base::convert::{any_language, encode_base64, saturating_u32};
@@ -41,20 +41,40 @@ pub(super) fn sent(workspace: &Workspace, partner: &Subject, topic: &str) -> Res
     Ok(workspace.local_store.get_as(SENT_NAMESPACE, &key_of(partner, topic))?)
 }
 
-/// Writes a letter, unless the last one says the same.
-fn write(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()> {
-    let topic = match topic.parse::<Subject>() {
-        Ok(subject) => documents::topic_of(workspace, &channel.partner, &subject)?.to_string(),
-        Err(_) => topic.to_owned(),
+/// The version and letter of a note that the partner lacks.
+fn note_letter(workspace: &Workspace, partner: &Subject, topic: &str) -> Result<Option<(Hash, Letter)>> {
+    if sent(workspace, partner, topic)?.is_some_and(|last| last.version.is_some()) {
+        return Ok(None);
+    }
+    let letter = |note| Letter {
+        topic: topic.to_owned(),
+        file: None,
+        note: Some(note),
     };
+    Ok(notes::read(workspace, topic, partner)?.map(|note| (Hash::of(topic.as_bytes()), letter(note))))
+}
+
+/// The version and letter of a document or recall, unless the last one says the same.
+fn file_letter(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<Option<(Hash, Letter)>> {
+    let document = topic.parse::<Subject>().ok().filter(|_| !mailbag::is_recall(topic));
+    let document = document
+        .map(|subject| documents::topic_of(workspace, &channel.partner, &subject))
+        .transpose()?;
+    let topic = document.as_ref().map_or(topic, Subject::as_str).to_owned();
     let last = sent(workspace, &channel.partner, &topic)?;
     let (version, outgoing) = match documents::news_of(workspace, channel, &topic, last.is_some())? {
         News::Advice(outgoing) => (documents::version(&outgoing.advice), Some(outgoing)),
         News::NotAddressed if last.is_some() => (Hash::of(b"withdrawn"), None),
-        News::NotAddressed | News::Nothing => return Ok(()),
+        News::NotAddressed | News::Nothing => return Ok(None),
     };
+    if let Some(document) = document.filter(|_| outgoing.is_some()) {
+        channel
+            .outgoing
+            .due
+            .extend(notes::topics(workspace, &document, &channel.partner)?);
+    }
     if last.is_some_and(|last| last.version == Some(version)) {
-        return Ok(());
+        return Ok(None);
     }
     let file = outgoing
         .map(|outgoing| sending::sign(workspace, *outgoing))
@@ -62,9 +82,21 @@ fn write(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()
     let letter = Letter {
         topic,
         file: file.as_deref().map(encode_base64),
+        note: None,
+    };
+    Ok(Some((version, letter)))
+}
+
+fn write(workspace: &Workspace, channel: &mut Channel, topic: &str) -> Result<()> {
+    let written = match notes::named_by(topic) {
+        Some(_) => note_letter(workspace, &channel.partner, topic)?,
+        None => file_letter(workspace, channel, topic)?,
+    };
+    let Some((version, letter)) = written else {
+        return Ok(());
     };
     if letter.size() > MAX_LETTER_BYTES {
-        return Err(ErrorCode::ConnectionsTooLarge.with("expected", MAX_LETTER_BYTES >> 20));
+        return Err(ErrorCode::ConnectionsTooLarge.with("expected", MAX_LETTER_BYTES / 4 * 3 / (1 << 20)));
     }
     let now = workspace.clock.now();
     let noted = Sent {
@@ -88,6 +120,7 @@ pub(super) fn write_due(workspace: &Workspace, channel: &mut Channel, is_stopped
     let last_active = channel.active;
     let mut due = Vec::from_iter(channel.outgoing.due.iter().cloned());
     due.order_by_key(|topic| mailbag::priority(topic));
+    let has_due = !due.is_empty();
     let mut outcome = Ok(());
     for topic in due {
         if started.elapsed() > WRITING_TIME || is_stopped() {
@@ -105,6 +138,9 @@ pub(super) fn write_due(workspace: &Workspace, channel: &mut Channel, is_stopped
     }
     if channel.active != last_active {
         count_waiting(channel, &entries_of(workspace, SENT_NAMESPACE, &channel.partner)?);
+    }
+    if has_due {
+        channel.save(workspace)?;
         workspace.listeners.emit_session_changed();
     }
     outcome
@@ -114,6 +150,8 @@ fn count_waiting(channel: &mut Channel, all: &[(String, Sent)]) {
     let waiting = all
         .iter()
         .filter(|(_, sent)| sent.state == DeliveryState::UnderWay && sent.version.is_some());
+    let ignored = all.iter().filter(|(_, sent)| sent.state == DeliveryState::Ignored);
+    channel.outgoing.ignored = ignored.map(|(topic, _)| topic.clone()).collect();
     let recalls = waiting.clone().filter(|(topic, _)| mailbag::is_recall(topic));
     channel.outgoing.recall_since = recalls.map(|(_, sent)| sent.written).min();
     channel.outgoing.waiting_since = waiting.clone().map(|(_, sent)| sent.written).min();
@@ -158,9 +196,14 @@ fn under_way(workspace: &Workspace, partner: &Subject) -> Result<Vec<(String, Se
     Ok(all)
 }
 
-/// The letters without a receipt, as far as one mailbag holds them.
-pub(super) fn unsent(workspace: &Workspace, partner: &Subject) -> Result<Vec<Letter>> {
+/// The letters without a receipt, as far as one mailbag holds them. A large file may be what a slow line has failed on,
+/// so notes neither go beside a recall nor right after a failure.
+pub(super) fn unsent(workspace: &Workspace, channel: &Channel) -> Result<Vec<Letter>> {
+    let partner = &channel.partner;
     let mut waiting = under_way(workspace, partner)?;
+    if channel.problem.is_some() || channel.outgoing.recall_since.is_some() {
+        waiting.retain(|(topic, _)| notes::named_by(topic).is_none());
+    }
     waiting.order_by_key(|(topic, _)| mailbag::priority(topic));
     let mut letters = Vec::new();
     let mut size = 0;

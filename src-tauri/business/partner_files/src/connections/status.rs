@@ -3,8 +3,8 @@
 use super::channel::{Channel, Stage};
 use super::mailbag::RECALL_PREFIX;
 use super::storage::VALIDITY_MILLIS;
-use super::types::{ConnectionStage, LetterDelivery, PartnerConnection, PartnerConnections};
-use super::{documents, outbox};
+use super::types::{ConnectionStage, DeliveryState, LetterDelivery, PartnerConnection, PartnerConnections};
+use super::{documents, inbox, outbox};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::passport::storage::letters::LetterStorage;
@@ -174,12 +174,21 @@ pub(super) fn deliveries(workspace: &Workspace, about: &str) -> Result<Vec<Lette
         let Some(sent) = outbox::sent(workspace, &partner, &topic)? else {
             continue;
         };
-        let firm = names::survivor(workspace, &PartyRef::Partner(partner))?;
+        let firm = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
         if names::id_of(&firm) == survivor {
+            let is_outdated = match Channel::load(workspace, partner.as_str())? {
+                Some(channel) => documents::may_have_changed(workspace, &channel, &topic)?,
+                None => false,
+            };
             deliveries.push(LetterDelivery {
                 partner: survivor,
                 name: names::display_name(workspace, &firm)?,
-                state: sent.state,
+                state: if is_outdated {
+                    DeliveryState::UnderWay
+                } else {
+                    sent.state
+                },
+                differs: inbox::has_other_version(workspace, &partner, &topic)?,
                 written: sent.written.to_string(),
             });
         }

@@ -108,4 +108,6 @@ pub struct LetterDelivery {
     pub state: DeliveryState,
     /// When it was written.
     pub written: String,
+    /// Whether the partner has sent another version, which we have not entered.
+    pub differs: bool,
 }

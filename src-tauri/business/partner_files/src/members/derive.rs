@@ -72,7 +72,6 @@ fn is_with_others(workspace: &Workspace, theirs: &Subject) -> Result<bool> {
 fn derive_partner(derivation: &Derivation<'_>) -> Result<()> {
     let workspace = derivation.workspace;
     if let PartyRef::Party(member) = names::resolve(workspace, &PartyRef::Partner(derivation.subject.clone()))?
-        && twins::partner_of(workspace, &member)?.is_some()
         && names::party_name(workspace, &member)? != neutral_name(&Subject::party(&member))
     {
         derivation.relate(twins::HIDDEN, "");

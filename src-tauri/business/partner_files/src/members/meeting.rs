@@ -5,17 +5,15 @@ use crate::file::sender_code;
 use crate::senders::{Pin, is_our_partner};
 use base::error::Result;
 use ledger::Subject;
+use membership::alliance::tickets::link_partner;
 use node::{Mail, Network};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use systems::Payload;
-use systems::parties::records::PartnerLinked;
 use systems::shared::goods::PartyRef;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
-use workspace::records::compose::PrivateValues;
 use workspace::signing::review::sign_changes;
 
 const TOPIC: &str = "partner-link";
@@ -56,28 +54,6 @@ fn is_linked(workspace: &Workspace, pin: &Pin) -> Result<bool> {
     Ok(names::resolve(workspace, &PartyRef::Partner(pin.partner.clone()))? == PartyRef::Party(pin.party))
 }
 
-fn link(workspace: &Workspace, pin: &Pin) -> Result<()> {
-    let registration = Subject::party(&pin.party);
-    if workspace.confirmed_state(&registration)?.is_none() {
-        if workspace.node.synced_height(&registration)?.is_none() {
-            workspace.request_subjects(vec![registration])?;
-        }
-        return Ok(());
-    }
-    let partner = names::subject_of(&names::survivor(workspace, &PartyRef::Partner(pin.partner.clone()))?);
-    if workspace
-        .pending_state(&partner)?
-        .is_some_and(|state| state.linked_party().is_none())
-    {
-        let linked = Payload::PartnerLinked(PartnerLinked {
-            partner,
-            party: pin.party,
-        });
-        sign_changes(workspace, vec![(linked, PrivateValues::new())])?;
-    }
-    Ok(())
-}
-
 pub(super) fn advance(workspace: &Workspace, network: &Network, is_main: bool) -> Result<()> {
     for (_, pin) in claims(workspace)? {
         // A link made by hand is the confirmation.
@@ -91,7 +67,7 @@ pub(super) fn advance(workspace: &Workspace, network: &Network, is_main: bool) -
             continue;
         }
         if is_main {
-            result = result.and(link(workspace, &pin));
+            result = result.and(link_partner(workspace, &pin.partner, pin.party).map(drop));
         }
         if !is_linked(workspace, &pin)? {
             continue;

@@ -29,7 +29,7 @@ const TEXT_FIELD: &str = "text";
 /// The private field with the id of a note that its author takes back.
 const REMOVES_FIELD: &str = "removes";
 /// Maximum code points of a note.
-const MAX_TEXT_CHARS: usize = 4_000;
+pub const MAX_TEXT_CHARS: usize = 4_000;
 
 /// An annotation in the system of its subject, so that the clerks who work on the subject read it.
 fn annotate(workspace: &Workspace, about: &Subject, is_shared: bool, fields: PrivateValues) -> Result<Change> {

@@ -3,13 +3,24 @@
 import { Button, Group, Radio } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
-import type { HomeEntry, PartnerFileReport } from "../../../api/generated";
+import type { HomeEntry, OrderVersion, PartnerFileReport } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Hint, QuietButton, Warning } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { ReturnQuestion } from "../../../shared/files/ReturnQuestion";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { ShipmentMatchSelect } from "../../../shared/shipping/ShipmentMatchSelect";
+
+function Version({ label, version: { goods, total, delivery } }: { label: string; version: OrderVersion }) {
+  const { f } = useLocale();
+  const terms = joinParts(
+    ...goods.map(([article, quantity]) => f.pair(article, f.quantity(quantity))),
+    total && f.money(total),
+    delivery && `${delivery.incoterm} ${delivery.place.name}`,
+    delivery && f.date(delivery.by),
+  );
+  return <Hint>{f.pair(label, terms)}</Hint>;
+}
 
 function Contents({ report }: { report: PartnerFileReport }) {
   const { t, f } = useLocale();
@@ -18,13 +29,25 @@ function Contents({ report }: { report: PartnerFileReport }) {
       {report.entries.map(({ id, kind, number, outcome, goods, total }) => (
         <Hint key={`${id} ${outcome}`}>
           {joinParts(
-            `${t(`partner-file.kind.${kind}`)} ${number}`,
+            // A new order's number is one that we would give it, and neither firm knows.
+            outcome === "new" && (kind === "sale" || kind === "purchase")
+              ? t(`partner-file.kind.${kind}`)
+              : `${t(`partner-file.kind.${kind}`)} ${number}`,
             t(`partner-file.outcome.${outcome}`),
             ...goods.map(([article, quantity]) => f.pair(article, f.quantity(quantity))),
             total && f.money(total),
           )}
         </Hint>
       ))}
+      {report.entries
+        .flatMap(({ versions }) => versions ?? [])
+        .map((version, at) => (
+          <Version
+            key={at}
+            label={t(at % 2 ? "connections.version.theirs" : "connections.version.ours")}
+            version={version}
+          />
+        ))}
       {report.warnings.map((warning, at) => (
         <Warning key={at}>{errorMessage(t, warning)}</Warning>
       ))}
@@ -87,9 +110,11 @@ export function PartnerMail({ code, values }: Pick<HomeEntry, "code" | "values">
             {t(report ? "partner-mail.accept" : "partner-mail.link")}
           </Button>
         )}
-        <QuietButton onClick={() => answer(false)}>
-          {t(isNotice ? "connections.end.ended" : "partner-mail.ignore")}
-        </QuietButton>
+        {code !== "partner-mail-ignored" && (
+          <QuietButton onClick={() => answer(false)}>
+            {t(isNotice ? "connections.end.ended" : "partner-mail.ignore")}
+          </QuietButton>
+        )}
       </Group>
     </div>
   );

@@ -185,6 +185,6 @@ it("sends a shipment by a partner's connection, and says that it is under way", 
   await userEvent.click(await screen.findByTestId("send-to-partner"));
   expect(screen.getByTestId("partner-file-save")).toBeEnabled();
   await userEvent.click(await screen.findByTestId("partner-send"));
-  expect(await screen.findByTestId("partner-delivery")).toHaveTextContent("On its way to Silk.");
+  expect(await screen.findByTestId("partner-delivery")).toHaveTextContent("Our latest version is on its way to Silk.");
   expect(screen.queryByTestId("partner-copy")).toBeNull();
 });

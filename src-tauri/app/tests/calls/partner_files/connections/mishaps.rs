@@ -3,6 +3,8 @@
 use super::super::meeting::{move_into, move_with_new_root};
 use super::*;
 use crate::testing::network::TestNetwork;
+use crate::testing::proxy;
+use std::io::Read as _;
 use test_support::mock_store::SECRET;
 
 #[test]
@@ -77,6 +79,8 @@ fn the_invited_firm_writes_for_weeks_while_the_inviter_is_away() {
     pair.buyer.start_on_day(70);
     assert_eq!(sync(&pair.buyer)["problem"]["code"], "connections.inviter-away");
     pair.seller.start_on_day(70);
+    sync(&pair.seller);
+    pair.seller.call(json!({ "call": "confirm-clock" }));
     pair.settle();
     assert_eq!(tasks(&pair.seller), Vec::<Value>::new());
     assert_eq!(
@@ -125,4 +129,26 @@ fn a_connection_outlasts_each_firms_move_into_an_alliance() {
     carrier_arrives(&pair, "COSCO");
     move_with_new_root(&networks[1], &mut pair.buyer);
     carrier_arrives(&pair, "Maersk");
+}
+
+#[test]
+fn letters_go_through_the_firms_proxy() {
+    let pair = Pair::apart();
+    let storage = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = proxy::start(storage.local_addr().unwrap()).to_string();
+    let login = json!({ "call": "set-proxy", "address": address, "user": proxy::USER, "password": proxy::PASSWORD });
+    pair.seller.call(login);
+    let (sender, first_byte) = std::sync::mpsc::channel();
+    std::thread::spawn(move || {
+        let mut byte = [0];
+        storage.accept().unwrap().0.read_exact(&mut byte).unwrap();
+        sender.send(byte[0]).unwrap();
+    });
+    let mut call = pair.store.connect_call();
+    (call["call"], call["setting"]["base_url"]) = (json!("partner-storage"), json!(""));
+    call["setting"]["endpoint"] = json!(format!("https://{}", proxy::DESTINATION));
+    // No test has a certificate for that name, so the round trip ends where TLS begins.
+    assert_eq!(pair.seller.app().call(call).unwrap_err()["code"], "storage.unreachable");
+    let tls_handshake = 22;
+    assert_eq!(first_byte.recv(), Ok(tls_handshake));
 }

@@ -157,6 +157,41 @@ fn a_third_firm_is_named_only_after_a_person_has_sent_the_shipment() {
 }
 
 #[test]
+fn only_shared_notes_go_and_a_file_that_is_too_large_holds_up_nothing() {
+    let pair = Pair::connected();
+    let Pair {
+        seller,
+        buyer,
+        to_buyer,
+        ..
+    } = &pair;
+    let sale = sell(seller, "SO-1", to_buyer, 100);
+    let note = |text: &str, size: usize, shared: bool| {
+        let file = base::convert::encode_base64(&vec![7; size]);
+        let attach =
+            json!({ "call": "document-attach", "name": format!("{text}.pdf"), "media_type": "", "file": file });
+        let attached = [seller.call(attach)["id"].take()];
+        seller
+            .call(json!({ "call": "note-add", "subject": sale, "text": text, "attached": attached, "shared": shared }))
+    };
+    note("Margin", 10, false);
+    let video = note("Video", 7 << 20, true);
+    note("Report", 1_000, true);
+    pair.settle();
+    let notes = buyer.call(json!({ "call": "notes", "subject": rows(buyer, "orders")[0]["subject"] }))["notes"].take();
+    let seen = notes
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| json!([one["text"], one["shared"], one["documents"][0]["size"]]));
+    assert_eq!(Vec::from_iter(seen), [json!(["Ningbo Lamps:\nReport", false, 1_000])]);
+    assert_eq!(task_codes(seller), json!(["letter-unsent"]));
+    seller.call(json!({ "call": "note-remove", "subject": sale, "note": video["records"][0][0] }));
+    pair.settle();
+    assert_eq!(task_codes(seller), json!([]));
+}
+
+#[test]
 fn a_status_that_was_taken_back_does_not_return_with_the_partners_answer() {
     let pair = Pair::connected();
     let Pair {
@@ -234,4 +269,41 @@ fn an_order_that_both_have_typed_is_asked_about_and_stays_one() {
         assert_eq!((rows(firm, "orders").len(), task_codes(firm)), (1, json!([])));
     }
     assert_eq!(open(buyer, &purchase)["view"]["shipments"].as_array().unwrap().len(), 1);
+}
+
+#[test]
+fn naming_an_order_as_the_same_changes_no_terms_and_an_ignored_version_stays_in_sight() {
+    let pair = Pair::apart();
+    let (seller, buyer) = (&pair.seller, &pair.buyer);
+    product(buyer, "LAMP", "Lamp");
+    let purchase = order(buyer, "purchase", &partner(buyer, "S", "Ningbo Lamps", "CN"), "LAMP");
+    let mut input = order_input(seller, "sale", "LAMP", 100);
+    (input["number"], input["party"]) = (json!("SO-1"), json!({ "partner": pair.to_buyer }));
+    input["currency"] = json!("EUR");
+    sign(seller, &seller.call(json!({ "call": "order-review", "input": input })));
+    pair.connect();
+    pair.settle();
+    let currency = || buyer.call(json!({ "call": "order-sheet", "order": purchase }))["currency"].take();
+    answer(buyer, &tasks(buyer)[0], Some("O-1")).unwrap();
+    assert_eq!(
+        (currency(), task_codes(buyer)),
+        (json!("USD"), json!(["partner-mail-change"]))
+    );
+    let question = tasks(buyer).remove(0);
+    let report: Value = serde_json::from_str(question["values"]["report"].as_str().unwrap()).unwrap();
+    let versions = &report["entries"][0]["versions"];
+    assert_eq!([0, 1].map(|at| &versions[at]["total"]["currency"]), ["USD", "EUR"]);
+
+    buyer.call(json!({ "call": "partner-mail-answer", "id": question["values"]["id"], "accept": false }));
+    pair.settle();
+    assert!(task_codes(seller).to_string().contains("letter-ignored"));
+    let differs = || buyer.call(json!({ "call": "partner-deliveries", "about": purchase }))[0]["differs"].take();
+    assert_eq!((task_codes(buyer), differs()), (json!([]), json!(true)));
+    let home = buyer.call(json!({ "call": "home" }));
+    assert!(home["waiting"].to_string().contains("partner-mail-ignored"));
+
+    answer(buyer, &question, None).unwrap();
+    pair.settle();
+    assert_eq!((currency(), differs()), (json!("EUR"), json!(false)));
+    assert_eq!((task_codes(seller), rows(seller, "orders").len()), (json!([]), 1));
 }
