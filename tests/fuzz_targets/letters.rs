@@ -14,7 +14,7 @@ pub fn seeds() -> Vec<Vec<u8>> {
     let mailbag = json!({ "serial": 1, "written": upload["from"], "letters": [{ "topic": "recall:1", "file": "e30=" }],
         "receipts": { "0a": "entered" }, "is_yours_missing": false, "uploads": [upload], "is_last": false });
     let seeds = [
-        format!("Please paste sealroad:aHR0cHM6Ly9zMy5leGFtcGxl.{secret}"),
+        format!("Please paste sealroad-partner:aHR0cHM6Ly9zMy5leGFtcGxl.{secret}"),
         mailbag.to_string(),
         json!({ "card": "e30=", "upload": upload, "answer": upload["url"] }).to_string(),
         json!({ "card": "e30=", "secret": secret }).to_string(),

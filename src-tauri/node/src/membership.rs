@@ -1,6 +1,8 @@
 //! The membership files with which firms found and join a network: validator descriptors and invitations.
 
 use crate::error::{NodeError, Result};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::{Anchor, Checkpoint, Genesis, Party, PublicKey, Trusted};
 use serde::{Deserialize, Serialize};
 use std::path::Path;
@@ -79,6 +81,9 @@ pub struct Invitation {
     pub rules: Option<u32>,
     /// The validators' descriptors.
     pub seats: Vec<ValidatorDescriptor>,
+    /// In an operator's link for one partner: the secret by which that operator recognises the application.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ticket: Option<ledger::Hash>,
 }
 
 /// The firm that an invitation for another device names.
@@ -156,7 +161,30 @@ const MAX_VALIDATORS: usize = ledger::limits::VALIDATORS;
 /// Maximum size of an invitation, in bytes.
 const MAX_INVITATION_BYTES: u64 = 256 * 1024;
 
+/// The file that a link holds, if a message has one. A mail program may have broken and quoted its lines.
+fn content_of_link(message: &[u8]) -> Option<Result<Vec<u8>, BadInvitation>> {
+    let (_, rest) = std::str::from_utf8(message).ok()?.split_once(Invitation::LINK_PREFIX)?;
+    let encoded: String = rest
+        .split('.')
+        .next()?
+        .split(|one: char| one.is_whitespace() || one == '>')
+        .collect();
+    let decoded = URL_SAFE_NO_PAD.decode(encoded);
+    Some(decoded.map_err(|error| BadInvitation::Unreadable(error.to_string())))
+}
+
 impl Invitation {
+    /// What the invitation begins with as a link.
+    pub const LINK_PREFIX: &str = "sealroad-alliance:";
+
+    /// The invitation as a text to paste, which [`Self::parse`] reads too.
+    #[must_use]
+    pub fn to_link(&self) -> String {
+        // Serialising keys, names and addresses cannot fail.
+        let content = serde_json::to_vec(self).unwrap_or_default();
+        format!("{}{}.end", Self::LINK_PREFIX, URL_SAFE_NO_PAD.encode(content))
+    }
+
     /// Creates an invitation without a checkpoint.
     #[must_use]
     pub const fn new(genesis: Genesis, validators: Vec<ValidatorDescriptor>) -> Self {
@@ -168,6 +196,7 @@ impl Invitation {
             open: false,
             rules: None,
             seats: validators,
+            ticket: None,
         }
     }
 
@@ -208,8 +237,9 @@ impl Invitation {
     /// # Errors
     /// [`BadInvitation`] with the reason.
     pub fn parse(bytes: &[u8]) -> Result<Self> {
-        let invitation: Self =
-            serde_json::from_slice(bytes).map_err(|error| BadInvitation::Unreadable(error.to_string()))?;
+        let linked = content_of_link(bytes).transpose()?;
+        let invitation: Self = serde_json::from_slice(linked.as_deref().unwrap_or(bytes))
+            .map_err(|error| BadInvitation::Unreadable(error.to_string()))?;
         if invitation.seats.len() > MAX_VALIDATORS {
             return Err(BadInvitation::TooMany(invitation.seats.len()).into());
         }
@@ -257,6 +287,7 @@ impl Invitation {
         let stored = Self {
             firm: None,
             rules: None,
+            ticket: None,
             ..self.clone()
         };
         crate::folder::write_atomic(&folder.join(INVITATION_FILE), stored.to_text().as_bytes())

@@ -86,7 +86,13 @@ pub struct Reader {
 /// Whether anybody may read all subjects of this type: profiles, governance, listings, their reviews, and tenders.
 #[must_use]
 pub fn is_public(subject: &Subject) -> bool {
-    matches!(type_of(subject), "party" | "alliance" | "listing" | "review" | "tender")
+    is_public_type(type_of(subject))
+}
+
+/// [`is_public`] by the name of a type.
+#[must_use]
+pub fn is_public_type(name: &str) -> bool {
+    matches!(name, "party" | "alliance" | "listing" | "review" | "tender")
 }
 
 /// Whether a subject describes goods or a partner. It has no subscribers that a stranger must notify, and a record may

@@ -40,7 +40,8 @@ impl Address {
 
     /// Whether it is this machine or one on its local network, which a company's proxy does not reach. A system's own
     /// exceptions cannot be relied on: those of macOS are not read.
-    pub(crate) fn is_local(&self) -> bool {
+    #[must_use]
+    pub fn is_local(&self) -> bool {
         let is_nearby = match &self.host {
             Host::Name(name) => name.rsplit('.').next() == Some("local"),
             Host::Ip(address) => match address.to_canonical() {

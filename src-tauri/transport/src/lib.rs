@@ -30,7 +30,7 @@ pub use client::RequestError;
 pub use download::download;
 pub use frames::{FrameError, decode as decode_frames, encode as encode_frames};
 pub use links::{Link, LinkCounts};
-pub use peers::{BanStatus, PeerBook, PeerBookFull, PeerSource, PeerView, Presence};
+pub use peers::{BanStatus, MAX_ADDRESSES, PeerBook, PeerBookFull, PeerSource, PeerView, Presence};
 pub use proxy::Proxy;
 pub use rate::{Overflow, Quota, RateLimiter, subnet};
 pub use reply::{PeerRequest, PeerService, Reply, ReplyBody, Screening};

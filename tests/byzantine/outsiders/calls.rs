@@ -48,7 +48,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     import-start import-progress import-cancel settings change-settings change-time-zone \
     backup fsck repair confirm-votes-lost keep-main-computer \
     partner-connections partner-storage partner-invite partner-link-preview partner-accept partner-confirm \
-    partner-sync partner-disconnect partner-send partner-deliveries \
+    partner-sync partner-disconnect partner-send partner-deliveries network-addresses address-reach \
     partner-mail-answer review-goods-receipt review-goods-receipt-void goods-receipt-keep-stock \
     bulk-sign sign-again edit-conflict-seen edit-conflict-take firm-data-replaced-seen \
     confirm-clock record-again-today set-folder-access review-lot-correction review-stock-entry \

@@ -248,6 +248,8 @@ function cannedLedgerReply(request: Call): unknown {
     case "open-to-others":
     case "trust":
       return ALLIANCE_PAGE;
+    case "address-reach":
+      return "local-network";
     case "seat-make":
       return { name: "seat.json", content: btoa(JSON.stringify(INVITATION.seats[0])), path: null, size: 400 };
     case "bring-look":
@@ -257,7 +259,7 @@ function cannedLedgerReply(request: Call): unknown {
     case "invite": {
       const content = btoa(String.fromCharCode(...new TextEncoder().encode(JSON.stringify(INVITATION, null, 2))));
       const file = { name: "invitation.json", content, path: null, size: content.length };
-      return { file, qr: "█", qr_until: "2026-10-31T08:00:00.000Z" };
+      return { file, link: `sealroad-alliance:${content.replaceAll("=", "")}.end` };
     }
     case "desks":
     case "desk-listen":

@@ -12,7 +12,7 @@ use ledger::{DoubleVote, Subject};
 use membership::alliance::connect::NodeOptions;
 use membership::alliance::local_state::{NAMESPACE, PROFILE_KEY};
 use membership::alliance::readiness::ReadinessLog;
-use membership::alliance::{application, validator_watch, validators};
+use membership::alliance::{application, tickets, validator_watch, validators};
 use membership::colleagues::invitations;
 use membership::sealed;
 use recall::cases::mail;
@@ -75,6 +75,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
             let refreshed = validator_watch::refresh_validators(&workspace, node_options);
             let refreshed = refreshed.and(application::advance(&workspace, node_options));
             let refreshed = refreshed.and(invitations::admit(&workspace));
+            let refreshed = refreshed.and(tickets::link_confirmed(&workspace));
             let refreshed = refreshed.and(readiness_log.update(&workspace));
             // A lasting failure is logged once.
             if !std::mem::replace(&mut refresh_failed, refreshed.is_err()) {

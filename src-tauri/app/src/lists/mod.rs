@@ -6,6 +6,7 @@ pub(crate) mod consumer_orders;
 mod edit;
 mod facts;
 mod figures;
+mod own_business;
 mod payables;
 mod ranking;
 mod ratings;
@@ -94,6 +95,16 @@ fn invoices(workspace: &Workspace, mut query: RowQuery, all_chips: bool) -> Resu
     read_model::rows(workspace, &query)
 }
 
+/// A member stands for our partner entry, which a search finds only if it fits nothing else, as its number does.
+fn parties(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
+    let page = read_model::rows(workspace, &query)?;
+    if page.total > 0 || query.text.is_empty() || query.documents.unrelated.take().is_none() {
+        return Ok(page);
+    }
+    query.by = workspace.party().to_string();
+    read_model::rows(workspace, &query)
+}
+
 /// A page of lots for a picker, with one row for the deliveries of each.
 pub(crate) fn whole_lots(workspace: &Workspace, list: &ListQuery, offset: u32, limit: u32) -> Result<Rows> {
     let mut found = page(workspace, list, offset, limit, false)?;
@@ -133,6 +144,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
     }
     include_linked_partners(workspace, &mut query)?;
     twins::hide(workspace, &mut query)?;
+    own_business::restrict(workspace, &mut query)?;
     ranking::apply(workspace, list.table, &mut query)?;
     ratings::apply(workspace, &mut query)?;
     let days = list.period.as_ref().map(days::of_period).transpose()?;
@@ -171,6 +183,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
         Table::Products | Table::Items => {
             recalled_rows::page(workspace, query, |query| read_model::rows(workspace, &query))
         }
+        Table::Parties => parties(workspace, query),
         _ => read_model::rows(workspace, &query),
     }
 }

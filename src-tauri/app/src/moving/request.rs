@@ -7,6 +7,7 @@ use base::convert::{decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Party;
 use membership::alliance::application::{self, Offer};
+use membership::alliance::tickets;
 use node::{Applicant, Application, Invitation, Purpose};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -75,11 +76,13 @@ pub(crate) fn start(workspace: &Workspace, invitation: String, contact: Option<S
         validator: None,
     };
     let contact = offer.checked_contact()?.unwrap_or_default();
-    let obstacles = plan::obstacles(workspace, &parse_invitation(&invitation)?)?;
+    let parsed = parse_invitation(&invitation)?;
+    let obstacles = plan::obstacles(workspace, &parsed)?;
     if let Some(obstacle) = obstacles.into_iter().next() {
         return Err(obstacle.why);
     }
     let party = new_party(workspace)?;
+    let contact = tickets::proof(&parsed, party.root_key()).unwrap_or(contact);
     let is_same =
         |known: Request| known.party == party && known.invitation == invitation && known.application.contact == contact;
     if load(workspace)?.is_some_and(is_same) {

@@ -229,6 +229,10 @@ fn print_entries(context: &CliContext, page: &Value, network: &Value) {
         if entry["unrecorded"] == true {
             parts.push(context.translate("tally.unrecorded", &[]));
         }
+        if let Ok(name) = base::json::from_value::<systems::shared::goods::LocalText>(entry["invited_as"].clone()) {
+            let name = base::convert::in_language(&name, context.language);
+            parts.push(context.translate("joining.invited-as", &[("name", name)]));
+        }
         if entry["namesake"] == true {
             parts.push(context.translate("joining.namesake", &[]));
         }

@@ -3,6 +3,7 @@
 pub(super) mod applications;
 pub(super) mod governance;
 pub(super) mod grants;
+mod links;
 pub(super) mod mailbox;
 pub(super) mod migrate;
 pub(super) mod moving;

@@ -1,6 +1,7 @@
 //! `sealroad network`: creates an alliance, joins one, and invites or admits others.
 
 use super::applications::{self, AdmitArgs, EntryArgs, OfferArgs};
+use super::links;
 use super::{governance, migrate, moving, sign_again, status, validator};
 use crate::admin::maintenance;
 use crate::client::Client;
@@ -70,12 +71,12 @@ pub(crate) enum NetworkCommand {
     /// Save the address of a validator that was added or has moved; it takes effect within seconds, also in your
     /// invitations.
     Know {
-        /// Its validator file.
+        /// Its validator file, or a new link to the network.
         seat: PathBuf,
     },
     /// Show the validators and which of them are reachable.
     Status(JsonFlag),
-    /// Write the invitation that others join with, and show it as a QR code.
+    /// Write the invitation that others join with, and print it as a link.
     Invite {
         /// File to write.
         #[arg(long, value_name = "FILE", default_value = "invitation.json")]
@@ -83,6 +84,9 @@ pub(crate) enum NetworkCommand {
         /// For another computer of your own firm, which joins with `keys join`.
         #[arg(long)]
         device: bool,
+        /// Make the link for this partner: admitting its holder then links the partner to the new member.
+        #[arg(long, value_name = "PARTNER", conflicts_with = "device")]
+        to: Option<String>,
         /// Print JSON.
         #[arg(long)]
         json: bool,
@@ -207,7 +211,7 @@ pub(crate) struct ValidatorFileArgs {
 /// Arguments of `network join`.
 #[derive(Debug, Args)]
 pub(crate) struct JoinArgs {
-    /// The invitation.
+    /// The invitation's file, or its link.
     file: PathBuf,
     /// The firm's name.
     #[arg(long, required_unless_present = "keep_data")]
@@ -271,7 +275,7 @@ pub(crate) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8> {
         NetworkCommand::Bring(args) => migrate::run(context, &args),
         NetworkCommand::Know { seat: path } => save_validator_address(context, &path),
         NetworkCommand::Status(JsonFlag { json }) => status::show(context, json),
-        NetworkCommand::Invite { out, device, json } => invite(context, &out, device, json),
+        NetworkCommand::Invite { out, device, to, json } => invite(context, &out, device, to.as_deref(), json),
         NetworkCommand::Trust { file } => trust_invitation(context, &file),
         NetworkCommand::SignAgain(args) => sign_again::run(context, &args),
         NetworkCommand::Found(args) => found_network(context, &args),
@@ -381,6 +385,9 @@ pub(crate) fn allocate_ports(first: u16, count: u16) -> Result<Vec<u16>> {
 }
 
 fn open_to_others(context: &CliContext, address: &str) -> Result<u8> {
+    if !links::is_address_wanted(context, address)? {
+        return Ok(1);
+    }
     let client = Client::open_unlocked(context)?;
     client.call(json!({ "call": "open-to-others", "address": address }))?;
     context.print("terminal.opened", &[("address", address)]);
@@ -413,6 +420,9 @@ fn write_validator_file(context: &CliContext, args: &ValidatorFileArgs) -> Resul
 }
 
 fn save_validator_address(context: &CliContext, path: &Path) -> Result<u8> {
+    if let Some(link) = links::given(path) {
+        return links::adopt_addresses(context, link);
+    }
     let descriptor = parse_validator_file(&read_file(path)?)?;
     let name = descriptor.name.clone();
     save_validator(&context.folder()?, descriptor)?;
@@ -423,9 +433,9 @@ fn save_validator_address(context: &CliContext, path: &Path) -> Result<u8> {
 fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8> {
     let (Some(name), Some(country), false) = (&join.name, &join.country, join.moving.keep_data) else {
         let contact = join.offer.contact.as_deref();
-        return moving::run(context, &join.moving, &read_file(&join.file)?, contact, join.json);
+        return moving::run(context, &join.moving, &links::read(&join.file)?, contact, join.json);
     };
-    let invitation = Invitation::parse(&read_file(&join.file)?)?;
+    let invitation = Invitation::parse(&links::read(&join.file)?)?;
     let profile = Profile {
         visibility: join.unlisted.then_some(Visibility::Unlisted),
         ..setup::minimal_profile(name, country, join.role.into())
@@ -494,6 +504,9 @@ fn run_validator_if(context: &CliContext, run: bool) -> Result<u8> {
 }
 
 fn found_network(context: &CliContext, args: &FoundArgs) -> Result<u8> {
+    if !links::is_address_wanted(context, &args.address)? {
+        return Ok(1);
+    }
     let client = Client::open(context)?;
     let passphrase = passphrase::obtain_new(context)?;
     let profile = setup::minimal_profile(&args.name, &args.country, args.role.into());
@@ -501,7 +514,7 @@ fn found_network(context: &CliContext, args: &FoundArgs) -> Result<u8> {
         json!({ "call": "found-network", "name": args.network, "profile": profile,
         "passphrase": passphrase, "address": args.address, "open": args.open, "difficulty": args.difficulty }),
     )?;
-    write_invitation(&client, &args.out, false)?;
+    write_invitation(&client, &args.out, json!({ "call": "invite" }))?;
     drop(client);
     let network = governance::text_field(&session["network"], "network");
     if args.json {
@@ -515,39 +528,40 @@ fn found_network(context: &CliContext, args: &FoundArgs) -> Result<u8> {
 
 fn trust_invitation(context: &CliContext, file: &Path) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
-    let invitation = encode_base64(&read_file(file)?);
+    let invitation = encode_base64(&links::read(file)?);
     let page = client.call(json!({ "call": "trust", "invitation": invitation }))?;
     let height = page.get("height").map(Value::to_string).unwrap_or_default();
     context.print("terminal.trusted", &[("height", &height)]);
     Ok(0)
 }
 
-fn write_invitation(client: &Client, out: &Path, for_device: bool) -> Result<Value> {
-    let invited = if for_device {
-        client.call(json!({ "call": "invite", "device": true }))?
-    } else {
-        client.request("invite")?
-    };
+/// Returns the link.
+fn write_invitation(client: &Client, out: &Path, request: Value) -> Result<String> {
+    let invited = client.call(request)?;
     let content = invited.pointer("/file/content").and_then(Value::as_str);
     let content = content.ok_or(ErrorCode::BadReply)?;
     write_file(out, &decode_base64(content, "invitation")?)?;
-    Ok(invited)
+    Ok(governance::text_field(&invited, "link"))
 }
 
-fn invite(context: &CliContext, out: &Path, for_device: bool, json: bool) -> Result<u8> {
-    let (client, _copy) = maintenance::open_existing(context)?;
-    let invited = write_invitation(&client, out, for_device)?;
-    let qr = invited["qr"].as_str();
+fn invite(context: &CliContext, out: &Path, for_device: bool, to: Option<&str>, json: bool) -> Result<u8> {
+    // A partner's ticket is stored, which a copy of the folder could not do.
+    let (client, _copy) = match to {
+        Some(_) => (Client::open_unlocked(context)?, None),
+        None => maintenance::open_existing(context)?,
+    };
+    let partner = to
+        .map(|text| crate::files::partner_files::partner(&client, text))
+        .transpose()?;
+    let link = write_invitation(
+        &client,
+        out,
+        json!({ "call": "invite", "device": for_device, "partner": partner }),
+    )?;
     if json {
-        return print_json(&json!({ "path": out, "qr": qr })).map(|()| 0);
+        return print_json(&json!({ "path": out, "link": link })).map(|()| 0);
     }
-    match qr {
-        Some(qr) => {
-            let until = invited["qr_until"].as_str().unwrap_or_default();
-            outln!("{qr}\n{}", context.translate("terminal.qr-until", &[("until", until)]));
-        }
-        None => context.print("terminal.no-qr", &[]),
-    }
+    outln!("{link}");
     context.print("terminal.written", &[("path", &out.display().to_string())]);
     Ok(0)
 }

@@ -208,7 +208,10 @@ fn print_letter(context: &CliContext, entry: &Value) -> Result<()> {
     let number = entry["row"]["number"].as_str().unwrap_or_default();
     let code = entry["code"].as_str().unwrap_or_default();
     let party = in_language(&name, context.language);
-    if matches!(code, "letter-unsent" | "partner-mail-withdrawn" | "connection-recall") {
+    if matches!(
+        code,
+        "letter-unsent" | "letter-ignored" | "partner-mail-withdrawn" | "connection-recall"
+    ) {
         context.print(&format!("home.entries.{code}"), &[("party", party), ("number", number)]);
         if let Some(error) = text("error").and_then(|error| serde_json::from_str::<UserError>(error).ok()) {
             outln!("  {}", error.message(context.language));

@@ -102,18 +102,8 @@ fn founds_network_from_validator_files_and_stops_cleanly() {
         let data = folder.path_of(name);
         let out = folder.path_of(&format!("{name}.json"));
         // No peer connects to this address: only one of the two validators is started, on another port.
-        let output = sealroad(&[
-            "network",
-            "seat",
-            "--name",
-            name,
-            "--address",
-            "127.0.0.1:4747",
-            "--data",
-            &data,
-            "--out",
-            &out,
-        ]);
+        let seat = format!("network seat --name {name} --address 127.0.0.1:4747 --data {data} --out {out}");
+        let output = sealroad(&split_args(&seat));
         assert!(output.status.success(), "{output:?}");
         validator_files.push(out);
     }
@@ -164,7 +154,16 @@ fn founds_network_from_validator_files_and_stops_cleanly() {
     assert!(!stderr.contains("panicked"), "{stderr}");
     let out = folder.path_of("invited.json");
     let invited = run_json(&["network", "invite", "--data", &data, "--out", &out, "--json"]);
-    assert!(invited["qr"].as_str().unwrap().lines().count() > 40, "{invited}");
+    let id = |invitation: &str| {
+        node::Invitation::parse(invitation.as_bytes())
+            .unwrap()
+            .genesis
+            .network()
+    };
+    assert_eq!(
+        id(invited["link"].as_str().unwrap()),
+        id(&std::fs::read_to_string(&out).unwrap())
+    );
     assert_eq!(std::fs::read(&out).unwrap(), std::fs::read(&file).unwrap());
 }
 

@@ -231,6 +231,18 @@ impl<'a> Gate<'a> {
         Ok(gained)
     }
 
+    /// Other firms' subjects in which the reader's stake has changed above a height, with what it may read of them now.
+    pub fn others_changed_above(&self, height: u64) -> Result<Vec<(Subject, Reading)>> {
+        let Some(party) = self.party() else {
+            return Ok(Vec::new());
+        };
+        let changed = self.stakes.gained_above(&party, height)?.into_iter();
+        let others = changed.filter(|subject| subject.owner() != Some(party));
+        others
+            .map(|subject| self.reading(&subject).map(|reading| (subject, reading)))
+            .collect()
+    }
+
     fn is_told_of_end(&self, subject: &Subject) -> Result<bool> {
         let stakes = self.stakes.of(subject, self.party().as_ref())?;
         Ok(stakes.iter().any(|stake| stake.is_end_announced(subject)))

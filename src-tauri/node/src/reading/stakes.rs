@@ -64,6 +64,11 @@ impl<'a> Stakes<'a> {
         self.gained(&Holder::of(party), (height, height), "", usize::MAX)
     }
 
+    /// Like [`Self::gained_at`], for all blocks above a height.
+    pub fn gained_above(&self, party: &Party, height: u64) -> Result<Vec<Subject>> {
+        self.gained(&Holder::of(party), (height + 1, u64::MAX), "", usize::MAX)
+    }
+
     /// The heights above `from`, up to `to`, for which [`Self::gained_at`] has subjects.
     pub fn heights_of_gains(&self, party: &Party, from: u64, to: u64) -> Result<Vec<u64>> {
         let sql = "SELECT DISTINCT height FROM gains WHERE holder = ?1 AND height > ?2 AND height <= ?3";

@@ -87,6 +87,14 @@ impl Node {
         Ok(self.entry(subject)?.map_or(Reading::None, |_| reading))
     }
 
+    /// Other firms' subjects in which a party has gained or lost a stake above a height, with what it may read of them.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn stakes_changed_above(&self, reader: &Party, height: u64) -> Result<Vec<(Subject, Reading)>> {
+        self.with_gate(Some(*reader), |gate| gate.others_changed_above(height))
+    }
+
     /// Hides exactly those rows whose subjects pass a test from all tables, searches and the read model. It waits for
     /// the indexer, so neither a commit listener nor a query may call it.
     ///

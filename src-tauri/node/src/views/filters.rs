@@ -11,6 +11,7 @@ use crate::store::Sql;
 use ledger::{DAY_MILLIS, Party, Subject, Time};
 use rusqlite::types::Value;
 use rusqlite::{Connection, params, params_from_iter};
+use systems::access;
 use systems::marketplace::view::OfferFilter;
 
 /// Matches rows that are finished or lapsed but could be reopened by a return, claim or appeal. They leave the open
@@ -79,20 +80,7 @@ pub fn apply(views: &Connection, query: &RowQuery) -> Result<(Option<IdSet>, Vec
         selection.keep_where("keys", "key = ?", vec![Value::from(key)])?;
     }
     if let Some(party) = &filter.party {
-        let firms = query.party_aliases.iter().chain([party]);
-        let keys = Vec::from_iter(firms.map(|firm| Value::from(shipments::party_key(firm))));
-        let sql = format!(
-            "SELECT id FROM keys WHERE key IN ({})",
-            vec!["?"; keys.len()].join(", ")
-        );
-        let mut ids = IdSet::query(views, &sql, rusqlite::params_from_iter(keys))?;
-        // A job's customer is a sealed name.
-        if let Some((index, firm)) = query.documents.sealed.zip(super::query::row_by_subject(views, party)?) {
-            for name in firm.name.texts() {
-                ids.insert_all(&index.numbered(views, name)?);
-            }
-        }
-        selection.keep(ids);
+        selection.keep(ids_with_party(views, query, party)?);
     }
     for ids in query.documents.matches(views, &query.type_filter)? {
         selection.keep(ids);
@@ -121,9 +109,30 @@ pub fn apply(views: &Connection, query: &RowQuery) -> Result<(Option<IdSet>, Vec
         selection.keep_where("rows", "type = 'shipment' AND day BETWEEN ? AND ?", values)?;
     }
     selection.keep_offers(&query.offers, &query.now)?;
+    if let Some(kept) = &query.of_others {
+        selection.hide_others(query, kept)?;
+    }
     selection.hide_partners(query.hidden_partners)?;
     selection.leave_out(&hidden::ids(views)?)?;
     Ok((selection.ids, not_found))
+}
+
+/// The rows that name a firm, or one of its aliases.
+fn ids_with_party(views: &Connection, query: &RowQuery, party: &str) -> Result<IdSet> {
+    let firms = query.party_aliases.iter().map(String::as_str).chain([party]);
+    let keys = Vec::from_iter(firms.map(|firm| Value::from(shipments::party_key(firm))));
+    let sql = format!(
+        "SELECT id FROM keys WHERE key IN ({})",
+        vec!["?"; keys.len()].join(", ")
+    );
+    let mut ids = IdSet::query(views, &sql, rusqlite::params_from_iter(keys))?;
+    // A job's customer is a sealed name.
+    if let Some((index, firm)) = query.documents.sealed.zip(super::query::row_by_subject(views, party)?) {
+        for name in firm.name.texts() {
+            ids.insert_all(&index.numbered(views, name)?);
+        }
+    }
+    Ok(ids)
 }
 
 impl Selection<'_> {
@@ -138,6 +147,19 @@ impl Selection<'_> {
                 [shipments::party_key(&partner)],
             )?;
             self.leave_out(&hidden)?;
+        }
+        Ok(())
+    }
+
+    /// A subject starts with its type and creator, so those of others are the two ranges around the reader's.
+    fn hide_others(&mut self, query: &RowQuery, kept: &[String]) -> Result<()> {
+        let sql = "SELECT rows.id FROM json_each(?) CROSS JOIN rows ON subject = value";
+        let kept = IdSet::query(self.views, sql, [serde_json::json!(kept).to_string()])?;
+        for of in query.type_filter.iter().filter(|of| !access::is_public_type(of)) {
+            let sql = "SELECT id FROM rows WHERE subject > ?1 || ':' AND subject < ?2 || ':'
+                       UNION ALL SELECT id FROM rows WHERE subject > ?2 || ';' AND subject < ?1 || ';'";
+            let others = IdSet::query(self.views, sql, [of.clone(), format!("{of}:{}", query.reader_did())])?;
+            self.leave_out(&others.without(&kept))?;
         }
         Ok(())
     }

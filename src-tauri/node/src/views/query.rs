@@ -31,6 +31,8 @@ pub struct RowQuery {
     pub one_per_run: bool,
     /// Only these subjects.
     pub among: Option<Vec<String>>,
+    /// Of the subjects that other firms than the reader have created and that are not public, only these.
+    pub of_others: Option<Vec<String>>,
     /// Filters by conveyance, party, number and subject.
     pub filter: RowFilter,
     /// Partners that count as the party of the filter.

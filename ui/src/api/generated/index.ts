@@ -76,6 +76,8 @@ kind: string,
  */
 refused: string | null, };
 
+export type AddressReach = "nobody" | "this-computer" | "local-network" | "internet";
+
 export type AdjustmentReason = "count" | "scrap";
 
 export type AdverseEntry = { 
@@ -3125,7 +3127,21 @@ party: string, }
 /**
  * For another device of our own firm, which the invitation then names.
  */
-device?: boolean, }
+device?: boolean, 
+/**
+ * Our partner that `link` is for. For seven days an application with it is shown to us as that partner's.
+ */
+partner?: string, }
+| { "call": "network-addresses", 
+/**
+ * The link, or the text of the file.
+ */
+link: string, }
+| { "call": "address-reach", 
+/**
+ * `host:port`.
+ */
+address: string, }
 | { "call": "applications", 
 /**
  * Wait for the validators' answers, instead of showing their last ones.
@@ -13473,14 +13489,9 @@ export type InvitationReply = {
  */
 file: GeneratedFile, 
 /**
- * The invitation as a QR code in half-block characters, for dark text on a light background; null if it is too
- * large or has expired.
+ * The invitation as a text to paste. Whatever takes the file takes this too.
  */
-qr: string | null, 
-/**
- * When the QR code expires; it holds no checkpoint newer than the genesis.
- */
-qr_until: string, };
+link: string, };
 
 export type InvoiceAnswered = { 
 /**
@@ -14560,7 +14571,11 @@ state: DeliveryState,
 /**
  * When it was written.
  */
-written: string, };
+written: string, 
+/**
+ * Whether the partner has sent another version, which we have not entered.
+ */
+differs: boolean, };
 
 export type LetterheadSettings = { 
 /**
@@ -17227,6 +17242,20 @@ rate: Bps,
  */
 included: boolean, };
 
+export type OrderVersion = { 
+/**
+ * Its goods by article number.
+ */
+goods: Array<[string, Quantity]>, 
+/**
+ * Its total.
+ */
+total: Money | null, 
+/**
+ * Its terms of delivery.
+ */
+delivery: Delivery | null, };
+
 export type OrderView = { 
 /**
  * Subject.
@@ -19340,7 +19369,11 @@ advised?: Array<[string, Quantity]>,
 /**
  * The total of an order or invoice.
  */
-total: Money | null, };
+total: Money | null, 
+/**
+ * Of an order that is changed: ours as it is, and as it would be.
+ */
+versions?: [OrderVersion, OrderVersion], };
 
 export type PartnerFileOutcome = "new" | "changed" | "cancelled" | "accepted" | "same";
 
@@ -20284,7 +20317,11 @@ namesake?: boolean,
 /**
  * True if `votes` includes a vote of ours that is signed but not confirmed.
  */
-unrecorded?: boolean, };
+unrecorded?: boolean, 
+/**
+ * The name of our partner whose link an applicant has used. A yes links that partner to it.
+ */
+invited_as?: LocalText, };
 
 export type PendingKey = { 
 /**
@@ -22438,6 +22475,8 @@ export type Replies = {
 "approve-rules": NetworkPage,
 "vouchers": PartyVouching,
 "invite": InvitationReply,
+"network-addresses": NetworkPage,
+"address-reach": AddressReach,
 "applications": ApplicationsPage,
 "decide": SignResult,
 "vote-results": VoteResults,

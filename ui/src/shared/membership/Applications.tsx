@@ -100,6 +100,7 @@ function EntryCard(props: EntryProps & { selected: boolean | null; select(select
           [t("network.votes"), entry.needed > 0 && t("network.of-weight", { needed: entry.votes, all: entry.needed })],
         ]}
       />
+      {entry.invited_as && <Hint>{t("joining.invited-as", { name: f.local(entry.invited_as) })}</Hint>}
       {entry.namesake && <Banner tone="late" title={t("joining.namesake")} id="namesake" />}
       <EntryButtons {...props} />
     </article>

@@ -2,8 +2,8 @@
 
 use super::decisions::{self, Decision};
 use super::joining_types::{DecisionAnswer, DecisionKind};
-use super::tally;
 use super::validators::validator_change;
+use super::{tally, tickets};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n;
 use base::sort::IndirectSort;
@@ -62,6 +62,10 @@ pub(crate) fn decide(
         signed = signed_from_receipts(submit_with_timeout(workspace, records)?)?;
     } else if answer != DecisionAnswer::No {
         return Err(UserError::relayed("alliance.vote-unchanged"));
+    }
+    let invited = chosen.iter().filter_map(|decision| decision.invited.as_ref());
+    for (partner, party) in invited.filter(|_| answer != DecisionAnswer::No) {
+        tickets::confirm(workspace, partner, *party)?;
     }
     let declined: Vec<String> = chosen.into_iter().flat_map(|decision| decision.codes).collect();
     if answer == DecisionAnswer::No && !declined.is_empty() {

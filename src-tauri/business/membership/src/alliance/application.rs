@@ -151,7 +151,9 @@ pub(crate) fn status(workspace: &Workspace) -> Result<Option<OwnApplication>> {
         kind,
         code: own.code(&workspace.node.network()),
         stage,
-        contact: own.application.contact,
+        contact: Some(own.application.contact)
+            .filter(|text| super::tickets::proof_in(text).is_none())
+            .unwrap_or_default(),
         received: saturating_u32(received.len() as u64),
         validators: saturating_u32(set.validators().len() as u64),
         votes: saturating_u32(votes),

@@ -1,11 +1,14 @@
 //! The calls of `alliance`.
 
+use super::addresses::{self, AddressReach};
 use super::joining_types::{ApplicationsPage, DecisionAnswer};
 use super::tally_types::VoteResults;
 use super::types::{InvitationReply, NetworkPage};
 use super::vouching::{PartyVouching, party_vouching};
 use super::{admission, decisions, page, tally, upgrade};
 use base::error::Result;
+use ledger::Subject;
+use workspace::call::Host;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::SignResult;
@@ -37,8 +40,30 @@ calls!(
         /// For another device of our own firm, which the invitation then names.
         #[ts(optional)]
         device: Option<bool>,
+        /// Our partner that `link` is for. For seven days an application with it is shown to us as that partner's.
+        #[ts(optional, type = "string")]
+        partner: Option<Subject>,
     ) -> Result<InvitationReply> {
-        page::invite(workspace, device == Some(true))
+        page::invite(workspace, device == Some(true), partner.as_ref())
+    }
+
+    /// Take the validators' present addresses from a newer invitation to our network.
+    fn network_addresses(
+        workspace: &Workspace,
+        /// The link, or the text of the file.
+        link: String,
+    ) -> Result<NetworkPage> {
+        addresses::adopt(&workspace.path, &node::Invitation::parse(link.as_bytes())?)?;
+        page::network_page(workspace)
+    }
+
+    /// Who could reach this computer at an address, as far as the address tells.
+    fn address_reach(
+        _host: &dyn Host,
+        /// `host:port`.
+        address: String,
+    ) -> Result<AddressReach> {
+        addresses::reach(&address)
     }
 
     /// Our application, and the applicants and votes that await our decision.

@@ -5,8 +5,7 @@ use super::page::{member_subjects, party_name};
 use super::proposals::ProposalHistory;
 use super::validator_watch::descriptor_from_change;
 use super::validators::{current_validators, member_vote_weight, quorum_weight, weight_of};
-use super::{application, stamps, tally};
-use crate::colleagues::invitations::proof_of;
+use super::{application, stamps, tally, tickets};
 use base::convert::saturating_u32;
 use base::error::Result;
 use ledger::{Hash, Party, PublicKey, Subject, ValidatorSet};
@@ -18,12 +17,12 @@ use std::sync::Arc;
 use systems::alliance::records::MemberVote;
 use systems::alliance::state::{MemberState, MemberStatus, Proposal, ValidatorsState, is_operator};
 use systems::alliance::view::key_of;
-use systems::shared::goods::LocalText;
+use systems::shared::goods::{LocalText, PartyRef};
 use systems::{Entry, Payload, State};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
-use workspace::query::rows;
+use workspace::query::{names, rows};
 use workspace::read_model::{Derivation, Role};
 use workspace::records::private::find_record;
 
@@ -40,6 +39,8 @@ pub(crate) struct Decision {
     /// The validators that it adds.
     pub(crate) candidates: Vec<ValidatorDescriptor>,
     pub(crate) proposal: Option<Hash>,
+    /// Our partner whose link it has used, and which a yes links to it.
+    pub(crate) invited: Option<(Subject, Party)>,
     /// The codes that a no declines.
     pub(crate) codes: Vec<String>,
 }
@@ -65,6 +66,7 @@ impl Decision {
             offers: None,
             own_approval: None,
             namesake: None,
+            invited_as: None,
             unrecorded: None,
         };
         Self {
@@ -72,6 +74,7 @@ impl Decision {
             member_vote: None,
             candidates: Vec::new(),
             proposal: None,
+            invited: None,
             codes: vec![id],
         }
     }
@@ -152,11 +155,18 @@ impl Governance<'_> {
         (line.key, line.code) = (Some(applicant.key.to_string()), Some(code));
         (line.country, line.contact) = (application.country.clone(), application.contact.clone());
         line.since = Some(application.made.to_string());
+        if tickets::proof_in(&application.contact).is_some() {
+            line.contact.clear();
+        }
+        if let Some(partner) = tickets::partner_of(self.workspace, applicant)? {
+            line.invited_as = Some(names::display_name(
+                self.workspace,
+                &PartyRef::Partner(partner.clone()),
+            )?);
+            decision.invited = Some((partner, party));
+        }
         if application.purpose == Purpose::Device {
             line.kind = DecisionKind::Device;
-            if proof_of(applicant).is_some() {
-                line.contact.clear();
-            }
             let own = self.state(&Subject::party(&party))?;
             let is_granted = matches!(own.as_deref(), Some(State::Party(own)) if own.keys.iter().any(|one| one.key == applicant.key));
             return Ok((party == self.workspace.party() && !is_granted).then_some(decision));

@@ -128,6 +128,10 @@ pub struct PendingDecision {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub unrecorded: Option<bool>,
+    /// The name of our partner whose link an applicant has used. A yes links that partner to it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub invited_as: Option<LocalText>,
 }
 
 /// Our firm's answer to a pending decision.

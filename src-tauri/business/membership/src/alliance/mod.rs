@@ -1,5 +1,6 @@
 //! Alliance ledgers, which several firms operate together: creating, joining and opening one, and reporting its status.
 
+pub mod addresses;
 mod admission;
 pub mod application;
 pub mod calls;
@@ -16,6 +17,7 @@ mod sign_preview;
 pub mod stamps;
 mod tally;
 pub mod tally_types;
+pub mod tickets;
 pub mod types;
 pub mod upgrade;
 pub mod validator_watch;

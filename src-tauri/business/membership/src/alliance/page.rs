@@ -12,11 +12,9 @@ use crate::colleagues::address;
 use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result};
 use base::replies::GeneratedFile;
-use ledger::{Checkpoint, CommitCertificate, Party, Profile, Subject, Time, Validator, ValidatorSet};
+use ledger::{Checkpoint, CommitCertificate, Party, Profile, Subject, Validator, ValidatorSet};
 use node::transport::{BanStatus, PeerView};
 use node::{Clock as _, Invitation, InvitedFirm, LightStatus, SystemClock, ValidatorDescriptor};
-use qrcode::render::unicode;
-use qrcode::{EcLevel, QrCode};
 use std::collections::BTreeMap;
 use std::time::Duration;
 use systems::alliance::state::is_operator;
@@ -310,15 +308,18 @@ fn peer_line(descriptors: &[ValidatorDescriptor], peer: &PeerView) -> PeerLine {
     }
 }
 
-/// Creates an invitation to our network, as a file and as a QR code. One `for_device` names our firm.
-pub(crate) fn invite(workspace: &Workspace, for_device: bool) -> Result<InvitationReply> {
+/// Creates an invitation to our network, as a file and as a link. One `for_device` names our firm.
+pub(crate) fn invite(workspace: &Workspace, for_device: bool, partner: Option<&Subject>) -> Result<InvitationReply> {
     let invitation = current_invitation(workspace, for_device)?;
+    let mut for_partner = invitation.clone();
+    for_partner.ticket = partner
+        .map(|partner| super::tickets::issue(workspace, partner))
+        .transpose()?;
+    let link = for_partner.to_link();
     let text = invitation.to_text();
-    let (qr, until) = qr_code(&invitation, workspace.clock.now())?;
     Ok(InvitationReply {
         file: GeneratedFile::inline("invitation.json".to_owned(), text.as_bytes()),
-        qr,
-        qr_until: until.to_string(),
+        link,
     })
 }
 
@@ -368,18 +369,4 @@ fn latest_checkpoint(workspace: &Workspace) -> Result<Option<Checkpoint>> {
         commit,
         set,
     )))
-}
-
-/// The compact invitation as a QR code (ISO/IEC 18004:2024): up to 2,953 bytes at the lowest error correction. The
-/// checkpoint does not fit, so the new member starts from the genesis, which is trusted until the returned time.
-pub fn qr_code(invitation: &Invitation, now: Time) -> Result<(Option<String>, Time)> {
-    let mut invitation = invitation.clone();
-    invitation.checkpoint = None;
-    let until = invitation.trusted_state()?.good_until();
-    if now > until {
-        return Ok((None, until));
-    }
-    let text = serde_json::to_vec(&invitation).map_err(|error| ErrorCode::BadReply.with("what", error))?;
-    let code = QrCode::with_error_correction_level(&text, EcLevel::L).ok();
-    Ok((code.map(|code| code.render::<unicode::Dense1x2>().build()), until))
 }

@@ -1,11 +1,10 @@
 //! Creates an alliance ledger or joins an existing one.
 
 use super::application::{self, Offer, new_application};
-use super::candidacy;
 use super::local_state::{
     self, FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY_KEY, PROFILE_KEY, VALIDATOR_FILE, parse_address,
 };
-use crate::colleagues::invitations;
+use super::{candidacy, tickets};
 use crate::parties::identifiers;
 use base::error::{ErrorCode, Result};
 use base::{convert, files};
@@ -167,7 +166,7 @@ pub fn join(
     let is_newcomer = matches!(join_as, JoinAs::New(_)) && offered.is_none();
     let needs_no_vote = is_full || (invitation.open && is_newcomer);
     if !needs_no_vote {
-        let application = first_application(join_as, offered, invitations::proof(invitation, &root));
+        let application = first_application(join_as, offered, tickets::proof(invitation, &root));
         application::save(
             local_store,
             &Applicant {
@@ -194,15 +193,16 @@ fn first_application(
     offered: Option<ValidatorDescriptor>,
     proof: Option<String>,
 ) -> node::Application {
-    match join_as {
-        JoinAs::Existing(_) => node::Application {
-            contact: proof.unwrap_or_default(),
-            ..new_application(LocalText::default(), "", Purpose::Device)
-        },
+    let application = match join_as {
+        JoinAs::Existing(_) => new_application(LocalText::default(), "", Purpose::Device),
         JoinAs::New(profile) => {
             let purpose = offered.map_or(Purpose::Member, |offered| Purpose::Validator(Box::new(offered)));
             new_application(profile.name.clone(), &profile.country, purpose)
         }
+    };
+    node::Application {
+        contact: proof.unwrap_or_default(),
+        ..application
     }
 }
 
@@ -232,7 +232,9 @@ pub fn join_with_offer(
         )?;
     }
     let party = join(folder, local_store, lock, invitation, JoinAs::New(profile))?;
-    application::amend(local_store, |application| application.contact = contact)?;
+    if invitation.ticket.is_none() {
+        application::amend(local_store, |application| application.contact = contact)?;
+    }
     Ok(party)
 }
 

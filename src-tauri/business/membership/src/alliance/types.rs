@@ -222,9 +222,6 @@ pub struct PeerLine {
 pub struct InvitationReply {
     /// The file.
     pub file: GeneratedFile,
-    /// The invitation as a QR code in half-block characters, for dark text on a light background; null if it is too
-    /// large or has expired.
-    pub qr: Option<String>,
-    /// When the QR code expires; it holds no checkpoint newer than the genesis.
-    pub qr_until: String,
+    /// The invitation as a text to paste. Whatever takes the file takes this too.
+    pub link: String,
 }

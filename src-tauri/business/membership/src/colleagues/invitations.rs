@@ -1,11 +1,12 @@
 //! Invitations that admit one colleague's computer without a further step (`docs/protocol.md`, section 28).
 
 use crate::alliance::page::current_invitation;
+use crate::alliance::tickets::{self, LIFETIME_MILLIS};
 use crate::parties::mandates::require_root;
 use base::error::Result;
 use base::replies::GeneratedFile;
-use ledger::{DAY_MILLIS, Hash, PublicKey, SecretKey, Subject, Time};
-use node::{Applicant, DeviceTicket, Invitation, Purpose};
+use ledger::{Hash, PublicKey, SecretKey, Subject, Time};
+use node::{Applicant, DeviceTicket, Purpose};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -24,7 +25,6 @@ use workspace::signing::review;
 
 /// Local store namespace of the invitations, by label.
 const NAMESPACE: &str = "colleague-invitations";
-const LIFETIME_MILLIS: i64 = 7 * DAY_MILLIS;
 
 /// An invitation that no computer has used yet.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
@@ -47,31 +47,11 @@ pub struct ColleagueInvitation {
 #[derive(Default)]
 struct Exclusive(Mutex<()>);
 
-fn signed_bytes(network: &Hash, key: &PublicKey) -> Vec<u8> {
-    format!("sealroad-ticket.1 {network} {key}").into_bytes()
-}
-
-/// Shows that the computer with this key has the invitation. A validator that relays it cannot use it for another key.
-pub(crate) fn proof(invitation: &Invitation, key: &PublicKey) -> Option<String> {
-    let secret = SecretKey::from_seed(&invitation.firm.as_ref()?.ticket.as_ref()?.secret.0);
-    Some(hex::encode(
-        secret.sign(&signed_bytes(&invitation.genesis.network(), key)),
-    ))
-}
-
-pub(crate) fn proof_of(applicant: &Applicant) -> Option<[u8; 64]> {
-    let bytes = hex::decode(&applicant.application.contact).ok()?;
-    bytes
-        .try_into()
-        .ok()
-        .filter(|_| applicant.application.purpose == Purpose::Device)
-}
-
 impl ColleagueInvitation {
     fn is_held_by(&self, workspace: &Workspace, applicant: &Applicant) -> bool {
-        let bytes = signed_bytes(&workspace.node.network(), &applicant.key);
         applicant.party == workspace.party()
-            && proof_of(applicant).is_some_and(|proof| ledger::verify_zip215(&self.ticket, &bytes, &proof))
+            && applicant.application.purpose == Purpose::Device
+            && tickets::is_held_by(workspace, &self.ticket, applicant)
     }
 
     fn grant(&self, key: PublicKey) -> Change {

@@ -1,9 +1,9 @@
 //! Applies again for a colleague's mandate that a takeover has lost: it is not in the main computer's backup, and the
 //! key that granted it was replaced before this computer could send it back.
 
-use super::invitations;
 use crate::alliance::application::{self, new_application};
 use crate::alliance::local_state::NAMESPACE;
+use crate::alliance::tickets;
 use base::error::Result;
 use ledger::PublicKey;
 use node::{Applicant, Application, Invitation, Network, Purpose};
@@ -22,7 +22,7 @@ fn own_key(workspace: &Workspace) -> Option<PublicKey> {
 
 /// Keeps the proof of an invitation. Whether it is needed shows only once the main computer has answered.
 pub fn keep_proof(workspace: &Workspace, invitation: &Invitation) -> Result<()> {
-    if let Some(proof) = own_key(workspace).and_then(|key| invitations::proof(invitation, &key)) {
+    if let Some(proof) = own_key(workspace).and_then(|key| tickets::proof(invitation, &key)) {
         workspace.local_store.put(NAMESPACE, PROOF_KEY, &json!(proof))?;
     }
     Ok(())

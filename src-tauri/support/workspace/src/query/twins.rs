@@ -30,21 +30,18 @@ pub fn is_hidden(workspace: &Workspace, subject: &Subject) -> Result<bool> {
     Ok(false)
 }
 
-/// Whether a query can find the partner entry that another firm has linked to us.
-fn lists_us_as_partner(workspace: &Workspace, query: &RowQuery) -> Result<bool> {
+/// Whether a query can find a partner entry that is linked to a member, which stands for it.
+fn lists_linked_partners(workspace: &Workspace, query: &RowQuery) -> Result<bool> {
     if !workspace.is_alliance() || !query.type_filter.iter().any(|name| name == "partner") {
         return Ok(false);
     }
-    let us = workspace.party();
-    let linked = workspace
-        .node
-        .with_confirmed(|tables| tables.linked_partners(Some(&us)))?;
+    let linked = workspace.node.with_confirmed(|tables| tables.linked_partners(None))?;
     Ok(!linked.is_empty())
 }
 
 /// Leaves the hidden rows out of a query, unless it names its subjects. Other firms do not wait for the read model.
 pub fn hide(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
-    if query.filter.subjects.is_none() && (members_met(workspace)? > 0 || lists_us_as_partner(workspace, query)?) {
+    if query.filter.subjects.is_none() && (members_met(workspace)? > 0 || lists_linked_partners(workspace, query)?) {
         query.documents.unrelated = Some(HIDDEN.name);
     }
     Ok(())

@@ -57,7 +57,7 @@ function InvitationSummary({ invitation }: { invitation: Invitation }) {
   );
 }
 
-/** Accepts the text of an invitation's QR code, pasted or typed by a scanner that ends with Enter. */
+/** Accepts a pasted link. */
 function InvitationTextForm(props: { onRead(invitation: Invitation): void; onBack(): void }) {
   const { t } = useLocale();
   const [text, setText] = useState("");

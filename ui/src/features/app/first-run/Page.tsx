@@ -140,16 +140,17 @@ export function FirstRun(props: {
   const [dropped, setDropped] = useState<File>();
   const [link, setLink] = useState("");
   const box = useStepFocus(step);
-  useWindowEvent("paste", ({ clipboardData }) => {
-    const text = clipboardData?.getData("text") ?? "";
-    if (step !== "choice" || !hasPartnerLink(text)) return;
-    setLink(text);
-    setStep("connect");
-  });
   const join = (given: Invitation | null) => {
     setInvitation(given);
     setStep("join");
   };
+  useWindowEvent("paste", async ({ clipboardData }) => {
+    const text = step === "choice" ? (clipboardData?.getData("text") ?? "") : "";
+    setLink(hasPartnerLink(text) ? text : link);
+    if (hasPartnerLink(text)) return setStep("connect");
+    const found = await readInvitation(new Blob([text]));
+    if (found) join(found);
+  });
   const read = async (file: File) => {
     const found = await readInvitation(file);
     if (found) return join(found);

@@ -15,6 +15,7 @@ import { VISIBILITY } from "../../../shared/form/commonFields";
 import { Fields } from "../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../shared/form/spec";
 import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../shared/inputs/controls";
+import { AddressReach } from "../../../shared/membership/AddressReach";
 import { holdText } from "../../../shared/navigation/heldText";
 import { routeUrl } from "../../../shared/navigation/route";
 import type { Invitation } from "./invitation";
@@ -175,6 +176,7 @@ export function SetUpForm({ mode, link, onBack }: { mode: SetUpMode; link?: stri
         <ProfileChoice value={extras.profile ?? "alliance"} onChange={(profile) => setExtras({ ...extras, profile })} />
       )}
       <ExtraInputs names={EXTRA_INPUTS[kind]} values={extras} error={error} set={setExtras} />
+      <AddressReach address={extras.address ?? extras.validator ?? ""} />
       <NewPassphraseInput mt={16} label={t("first.passphrase")} value={secret} error={problem} onChange={setSecret} />
       <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="set-up">

@@ -33,16 +33,21 @@ interface InvitationFile {
   seats?: Array<{ vote: string; name: string; addresses: string[] }>;
 }
 
-/** Parses an invitation from a file or the text of its QR code; null if it is not one. */
+/** The file in a link, whose lines a mail program may have broken. */
+const LINK = /sealroad-alliance:([\w\s-]+)\./;
+
+/** Parses an invitation from a file or a message with its link; null if it is not one. */
 export async function readInvitation(file: Blob): Promise<Invitation | null> {
   if (file.size > MAX_INVITATION_BYTES) return null;
   try {
-    const content = await base64Of(file);
+    const whole = await base64Of(file);
+    const linked = LINK.exec(atob(whole))?.[1];
+    const content = linked ? btoa(atob(linked.replaceAll("-", "+").replaceAll("_", "/"))) : whole;
     const bytes = fromBase64(content);
     const parsed = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes)) as InvitationFile;
     const { genesis, seats: descriptors = [] } = parsed;
     if (parsed.form !== "sealroad-invitation.1" || !genesis?.name || !genesis.validators?.length) return null;
-    // The set may have changed since the genesis; a QR code has no checkpoint, and lists the current descriptors.
+    // The set may have changed since the genesis. Without a checkpoint, the descriptors are the current ones.
     const listed = descriptors.length ? descriptors.map(({ vote }) => ({ key: vote })) : genesis.validators;
     const validators = (parsed.checkpoint?.validators ?? listed).map(({ key }) => {
       const descriptor = descriptors.find((one) => one.vote === key);

@@ -21,6 +21,7 @@ import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { recordUrl } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { LinkForm } from "./LinkForm";
 
 const POLL_INTERVAL_MS = 1000;
 
@@ -129,7 +130,7 @@ function Preview({ preview, invitation }: { preview: MovePreview; invitation: st
 function Invitation() {
   const { t } = useLocale();
   const preview = useCallMutation<"move-preview">();
-  const read = async (file: File) => preview.mutate({ call: "move-preview", invitation: await base64Of(file) });
+  const read = async (file: Blob) => preview.mutate({ call: "move-preview", invitation: await base64Of(file) });
   return (
     <>
       <FileDrop
@@ -139,6 +140,7 @@ function Invitation() {
         accept=".json,application/json"
         onFile={read}
       />
+      <LinkForm label={t("first.join-text")} isPending={preview.isPending} onRead={(link) => read(new Blob([link]))} />
       {preview.isPending && <p role="status">{t("move.checking")}</p>}
       <ErrorBanner error={preview.error} />
       {preview.isSuccess && <Preview preview={preview.data} invitation={preview.variables.invitation} />}

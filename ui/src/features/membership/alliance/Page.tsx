@@ -2,16 +2,18 @@
 
 import { IconMailForward } from "@tabler/icons-react";
 import type { NetworkPage as NetworkReply } from "../../../api/generated";
+import { useRefreshingMutation } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Banner, Facts, Hint, PageFrame, PageHead, Section } from "../../../components/Blocks";
 import { useShortcuts } from "../../../components/shortcuts";
-import { QueryStatus } from "../../../shared/errors/CallStatus";
+import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { PendingDecisions, useApplications } from "../../../shared/membership/Applications";
 import { navigate, replaceRoute, routeUrl, useRoute } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { useDurationFormat } from "../../../shared/time/duration";
 import { InviteDialog } from "./Invite";
+import { LinkForm } from "./LinkForm";
 import { hasOthers, NetworkNotices, useNetwork } from "./Notices";
 import { SoloLedgerSection } from "./RunValidator";
 
@@ -35,6 +37,7 @@ function MoveLink({ page }: { page: NetworkReply }) {
 function ConnectedTo({ page }: { page: NetworkReply }) {
   const { t, f } = useLocale();
   const duration = useDurationFormat();
+  const moved = useRefreshingMutation<"network-addresses">();
   const contacts = page.peers.flatMap(({ name, seen }): Array<[string, string]> => {
     const last = seen === null ? t("network.never") : duration.ago(seen);
     return name ? [[name, f.pair(t("network.last-contact"), last)]] : [];
@@ -43,6 +46,15 @@ function ConnectedTo({ page }: { page: NetworkReply }) {
     <Section title={t("network.connected-to")} id="connected-to">
       <Facts items={contacts} />
       {contacts.length === 0 && <Hint>{t(page.seated ? "network.kept-here" : "network.no-contact")}</Hint>}
+      {page.validators.some((validator) => validator.party !== page.party) && (
+        <LinkForm
+          label={t("network.new-address")}
+          isPending={moved.isPending}
+          onRead={(link) => moved.mutate({ call: "network-addresses", link })}
+        />
+      )}
+      {moved.isSuccess && <Hint role="status">{t("network.new-address-noted")}</Hint>}
+      <ErrorBanner error={moved.error} />
     </Section>
   );
 }
@@ -99,7 +111,12 @@ export function NetworkPage() {
     <PageFrame layout="wide" data-testid="network-page">
       <QueryStatus query={page} />
       {page.data && <NetworkContent page={page.data} onInvite={() => navigate(["network"], { invite: "1" })} />}
-      <InviteDialog open={inviting} admits={page.data?.profile !== "open"} onClose={() => replaceRoute(["network"])} />
+      <InviteDialog
+        open={inviting}
+        isOperator={page.data?.operator === true}
+        admits={page.data?.profile !== "open"}
+        onClose={() => replaceRoute(["network"])}
+      />
     </PageFrame>
   );
 }

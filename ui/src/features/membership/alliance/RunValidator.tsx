@@ -9,6 +9,7 @@ import { Banner, ButtonRow, Note, Paragraph, SecondaryButton, Section, SubmitFor
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { saveFile } from "../../../shared/files/saving";
 import { useLocale } from "../../../shared/format/format";
+import { AddressReach } from "../../../shared/membership/AddressReach";
 import { ApplicationStatus } from "../../../shared/membership/Applications";
 import { useSession } from "../../../shared/session/session";
 
@@ -39,6 +40,7 @@ function AddressInput({
         onChange={(event) => set(event.currentTarget.value)}
         data-testid="field-address"
       />
+      <AddressReach address={address} />
       {error && !isAddressError && <ErrorBanner error={error} />}
     </>
   );

@@ -257,7 +257,7 @@ describe("operator forms", () => {
 });
 
 describe("invitation", () => {
-  it("opens by shortcut, shows a QR code and saves a file", async () => {
+  it("opens by shortcut, offers a link and saves a file", async () => {
     const user = userEvent.setup();
     const saved: string[] = [];
     URL.createObjectURL = () => "blob:invitation";
@@ -265,8 +265,7 @@ describe("invitation", () => {
     renderApp(freshSession, PAGE_URL);
     await screen.findByTestId("invite-open");
     await user.keyboard("i");
-    expect(await screen.findByTestId("qr")).toBeVisible();
-    expect(screen.getByTestId("invite")).toHaveTextContent("until 31 Oct 2026");
+    expect(await screen.findByRole("button", { name: "Copy link" })).toBeVisible();
     await user.click(screen.getByTestId("invite-save"));
     expect(saved).toEqual(["blob:invitation"]);
     expect(await within(screen.getByRole("dialog")).findByTestId("exported")).toHaveTextContent("invitation.json");
@@ -402,7 +401,7 @@ describe("accessibility of the network (axe)", () => {
     ["the operators' page", OPERATORS_URL, "members"],
     ["a vote on a member", "#/form/alliance.member-voted", "field-party"],
     ["a proposal", "#/form/alliance.validators-proposed", "field-changes.0.key"],
-    ["an invitation", `${PAGE_URL}?invite=1`, "qr"],
+    ["an invitation", `${PAGE_URL}?invite=1`, "invite-save"],
   ];
   it.each(pages)("%s has no violations", async (_, hash, ready) => {
     renderPage(freshSession, hash);

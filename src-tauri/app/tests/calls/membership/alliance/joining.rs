@@ -6,8 +6,8 @@ use crate::testing::{
 use app::{App, Options};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use membership::alliance::{connect, page, setup};
-use node::{Clock as _, DataFolder, KeyLock, SystemClock};
+use membership::alliance::{connect, setup};
+use node::{DataFolder, KeyLock};
 use serde_json::{Value, json};
 use workspace::records::submit;
 use workspace::signing::sign;
@@ -67,7 +67,7 @@ fn desktop_joins_on_first_run_and_awaits_admission() {
     assert_eq!(checked["problems"][0]["code"], "alliance.not-a-member");
     let invited = call_ok(&app, json!({ "call": "invite" }));
     assert_eq!(invited["file"]["content"], json!(invitation));
-    assert!(invited["qr"].is_string());
+    assert!(invited["link"].is_string());
     drop(app);
     // The party is known even while the keys are locked.
     let app = folder.open();
@@ -80,16 +80,6 @@ fn desktop_joins_on_first_run_and_awaits_admission() {
     let open = call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
     assert_eq!(open["stage"], "ready");
     assert_eq!(call_ok(&app, json!({ "call": "network" }))["node"], page["node"]);
-}
-
-#[test]
-fn expired_qr_code_is_not_shown() {
-    let file = STANDARD.decode(offline_invitation(&TestFolder::new())).unwrap();
-    let document = node::Invitation::parse(&file).unwrap();
-    let now = SystemClock.now();
-    let (code, until) = page::qr_code(&document, now).unwrap();
-    assert!(code.is_some() && until > now, "{until}");
-    assert_eq!(page::qr_code(&document, until.plus_millis(1)).unwrap(), (None, until));
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod colleagues;
 mod first_order;
 mod joining;
 mod light_update;
+mod links;
 mod open_network;
 mod outdated_rules;
 mod setup;

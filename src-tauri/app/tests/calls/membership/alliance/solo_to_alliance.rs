@@ -77,7 +77,7 @@ fn opened_ledger_keeps_its_identity_and_evidence() {
     assert_eq!(call_error_code(&app, open_to_others_call(address)), "open-already");
     let session = call_ok(&app, json!({ "call": "session" }));
     assert_eq!((&session["stage"], &session["shared"]), (&json!("ready"), &json!(true)));
-    assert!(call_ok(&app, json!({ "call": "invite" }))["qr"].is_string());
+    assert!(call_ok(&app, json!({ "call": "invite" }))["link"].is_string());
     define_product(&app, "P-3");
     let unlisten = json!({ "call": "desk-listen", "port": null });
     assert_eq!(call_error_code(&app, unlisten), "desk.validator-listens");

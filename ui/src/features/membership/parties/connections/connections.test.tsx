@@ -11,7 +11,7 @@ import { axeViolations, renderApp, renderPage, requestsOf } from "../../../../te
 const OWN: Session = { ...READY_SESSION, sample: false };
 const PARTNER = `partner:${OWN.party}:C1`;
 const NAME = { en: "Weber" };
-const LINK = "sealroad:aHR0cHM6Ly9sYW1wcy5leGFtcGxlL2xldHRlcnM";
+const LINK = "sealroad-partner:aHR0cHM6Ly9sYW1wcy5leGFtcGxlL2xldHRlcnM";
 const CODE = "4821 0937";
 const PREVIEW = { inviter: NAME, invited: null, partner: null, conflict: null };
 const CONFLICT = { code: "partner-file.other-document", field: null, values: {}, retry: false };
