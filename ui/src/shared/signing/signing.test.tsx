@@ -4,7 +4,7 @@ import { act, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import i18next from "i18next";
 import { expect, it } from "vitest";
-import type { Review } from "../../api/generated";
+import type { Payload, Review } from "../../api/generated";
 import { lotRow, READY_SESSION } from "../../test/mock-core";
 import { renderPage } from "../../test/render";
 import { saveFile } from "../files/saving";
@@ -13,9 +13,9 @@ import { hasWarnings } from "./signing";
 
 const save = async (name: string) => ({ path: `/downloads/${name}`, can_open: false });
 
-async function openReview() {
+async function openReview(overrides = {}) {
   const url = `#/form/supply-chain.inspected?about=${encodeURIComponent(lotRow(0).subject)}`;
-  Object.assign(renderPage(READY_SESSION, url), { save });
+  Object.assign(renderPage(READY_SESSION, url, overrides), { save });
   await userEvent.type(await screen.findByTestId("field-note"), "all good");
   await userEvent.click(screen.getByTestId("field-outcome"));
   await userEvent.click(await screen.findByRole("option", { name: "Passed" }));
@@ -59,4 +59,23 @@ it.each(["en", "zh", "de"])("stops signing in one step at every warning, in %s",
   expect(warnings.map(([key]) => key).filter((key) => !stops(key))).toEqual([]);
   expect(stops("consequences.match-above-received")).toBe(true);
   expect(stops("consequences.guarantee-called")).toBe(false);
+});
+
+it("names a connected partner even if the record that says so is folded away", async () => {
+  const notice = { code: "consequence.goes-to-connected", values: {}, names: { party: { en: "Weber" } } };
+  const record = (payload: unknown, consequences: unknown[]) => ({
+    payload,
+    text: JSON.stringify(payload),
+    subjects: [],
+    consequences,
+    documents: [],
+  });
+  const review = ({ payloads }: { payloads: Payload[] }) => ({
+    review: "r1",
+    records: [record(payloads[0], []), record({ kind: "supply-chain.annotated.1", body: {} }, [notice])],
+    fingerprint: "",
+    problems: [],
+  });
+  await openReview({ review });
+  expect(screen.getByTestId("review-screen")).toHaveTextContent("Weber is connected");
 });

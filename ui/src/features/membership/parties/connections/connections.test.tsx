@@ -132,6 +132,23 @@ it("asks on Home which order a letter is, without a default", async () => {
   await waitFor(() => expect(requestsOf(core, "partner-mail-answer")).toMatchObject([answer]));
 });
 
+it("shows both versions of an order that was ignored, and still lets it be accepted", async () => {
+  const version = (currency: string, incoterm: string) => ({
+    goods: [],
+    total: { amount: 550_000, currency },
+    delivery: { incoterm, place: { name: "Ningbo" }, by: "2027-03-01T00:00:00.000Z" },
+  });
+  const versions = [version("EUR", "DAP"), version("USD", "FOB")];
+  const entries = [{ id: "1", kind: "sale", number: "SO-3", outcome: "changed", goods: [], versions }];
+  const values = { id: "m1", report: JSON.stringify({ entries, warnings: [], conflict: null }) };
+  const waiting = [{ code: "partner-mail-ignored", subject: PARTNER, values, names: { party: NAME } }];
+  renderPage(OWN, "#/", { home: () => ({ now: [], waiting, watch: [], thread: null }) });
+  expect(await screen.findByText(/Ours now.*EUR.*DAP Ningbo/)).toBeVisible();
+  expect(screen.getByText(/If you accept.*USD.*FOB Ningbo/)).toBeVisible();
+  expect(screen.getByTestId("partner-mail-accept")).toBeEnabled();
+  expect(screen.queryByText("Ignore")).toBeNull();
+});
+
 it("shows on Home the code to compare, and why a connection is stuck", async () => {
   const entry = (code: string, values: object) => ({ code, subject: PARTNER, values, names: { party: NAME } });
   const error = JSON.stringify({ code: "storage.secret", values: {} });
