@@ -398,7 +398,9 @@ fn a_colleague_still_lists_all_work_long_after_the_main_computer_is_lost() {
     let mut colleague = add_colleague(&dead, "Li Na");
     colleague.wait_until_sent();
     // The partners' names arrive by mail, and an import's preview would change with them.
-    colleague.wait_until(&json!({ "call": "parties" }), "the names", |parties| {
+    let partners = json!({ "call": "list", "table": "parties", "text": "", "chip": "all", "sort": "number",
+        "descending": false, "offset": 0, "limit": 10 });
+    colleague.wait_until(&partners, "the names", |parties| {
         ["Maker", "Rhine Home"]
             .iter()
             .all(|name| parties.to_string().contains(name))
