@@ -277,7 +277,8 @@ fn three_firms_that_never_meet_online_get_only_their_own() {
     let address = host.gateway.url.trim_start_matches("http://").to_owned();
     let traffic = Arc::new(Mutex::new(Vec::new()));
     let listener = UnixListener::bind(root.join("storage.sock")).unwrap();
-    let (storage, seen) = (address.clone(), Arc::clone(&traffic));
+    let storage = address.clone();
+    let seen = Arc::clone(&traffic);
     std::thread::spawn(move || {
         for socket in listener.incoming() {
             join(TcpStream::connect(&storage).unwrap(), socket.unwrap(), &seen);

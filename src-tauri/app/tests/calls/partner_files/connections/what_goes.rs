@@ -274,7 +274,8 @@ fn an_order_that_both_have_typed_is_asked_about_and_stays_one() {
 #[test]
 fn naming_an_order_as_the_same_changes_no_terms_and_an_ignored_version_stays_in_sight() {
     let pair = Pair::apart();
-    let (seller, buyer) = (&pair.seller, &pair.buyer);
+    let seller = &pair.seller;
+    let buyer = &pair.buyer;
     product(buyer, "LAMP", "Lamp");
     let purchase = order(buyer, "purchase", &partner(buyer, "S", "Ningbo Lamps", "CN"), "LAMP");
     let mut input = order_input(seller, "sale", "LAMP", 100);
