@@ -62,7 +62,7 @@ impl Step {
             let _ = write!(details, "\n  skipped {test}: {}", reason.trim_matches('\''));
         }
         if let Err(error) = &output.status {
-            let is_noise = |line: &str| line.ends_with("... ok");
+            let is_noise = |line: &str| line.ends_with("... ok") || line.starts_with("   Compiling ");
             let lines: Vec<&str> = output.text.lines().filter(|line| !is_noise(line)).collect();
             let tail = lines[lines.len().saturating_sub(TAIL_LINES)..].join("\n  | ");
             let _ = write!(details, "\n  {error}\n  | {tail}");
