@@ -81,6 +81,8 @@ pub(super) struct Incoming {
     pub missing_since: Option<Time>,
     pub misses_ours: bool,
     pub uploads: Vec<Upload>,
+    /// The last restore after which our receipts were compared with the ledger.
+    pub restored: Option<Time>,
 }
 
 /// What we have to put into ours.

@@ -192,6 +192,7 @@ impl Round<'_> {
         let post = &self.post;
         let workspace = post.workspace;
         invitations::post_acceptance(post, channel)?;
+        inbox::drop_lost_receipts(workspace, channel)?;
         let own = Own::of(workspace, channel);
         let collected = own
             .as_ref()

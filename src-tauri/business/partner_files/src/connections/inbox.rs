@@ -12,7 +12,7 @@ use base::convert::{any_language, decode_base64};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use goods::supply_chain::receiving::suppliers::{foreign_key, own_subject};
-use ledger::{Subject, Time};
+use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -33,6 +33,19 @@ const NEW_ORDER: &str = "new";
 struct Receipt {
     id: String,
     state: DeliveryState,
+    /// The height and id of our newest block when the letter was settled.
+    block: Option<(u64, Hash)>,
+}
+
+impl Receipt {
+    /// For a letter that has added nothing to the ledger yet.
+    fn open(letter: &Letter, state: DeliveryState) -> Self {
+        Self {
+            id: letter.id(),
+            state,
+            block: None,
+        }
+    }
 }
 
 /// A letter on which a person must decide.
@@ -93,6 +106,29 @@ pub(super) fn receipts(workspace: &Workspace, partner: &Subject) -> Result<BTree
         .collect())
 }
 
+/// After a restore or repair the local store may be newer than the ledger. Drops the receipts whose records are gone,
+/// so that the partner sends those letters again.
+pub(super) fn drop_lost_receipts(workspace: &Workspace, channel: &mut Channel) -> Result<()> {
+    let restored = workspace.local_store.restored_at()?;
+    if channel.incoming.restored == restored {
+        return Ok(());
+    }
+    let mut lost = Vec::new();
+    for (topic, receipt) in entries_of::<Receipt>(workspace, RECEIPTS_NAMESPACE, &channel.partner)? {
+        let Some((height, id)) = receipt.block else { continue };
+        let is_replaced = workspace.node.block(height)?.is_some_and(|ours| ours.header.id() != id);
+        if is_replaced || height > workspace.height() {
+            lost.push(key_of(&channel.partner, &topic));
+        }
+    }
+    workspace.local_store.delete_all(RECEIPTS_NAMESPACE, lost.into_iter())?;
+    channel.incoming.restored = restored;
+    channel.incoming.etag = None;
+    channel.incoming.hash = None;
+    channel.outgoing.posted = None;
+    channel.save(workspace)
+}
+
 /// Notes that our mailbag must change, before it does.
 fn expect_receipt(workspace: &Workspace, channel: &mut Channel) -> Result<()> {
     channel.active = workspace.clock.now();
@@ -124,18 +160,20 @@ pub(super) fn store(workspace: &Workspace, channel: &mut Channel, letters: Vec<L
         new.iter().map(|(key, letter)| (key.clone(), json!(letter))),
     )?;
     store.delete_all(QUESTIONS_NAMESPACE, new.iter().map(|(key, _)| key.clone()))?;
-    let receipt = |letter: &Letter| Receipt {
-        id: letter.id(),
-        state: DeliveryState::Waiting,
-    };
-    let receipts = new.iter().map(|(key, letter)| (key.clone(), json!(receipt(letter))));
+    let receipt = |letter| json!(Receipt::open(letter, DeliveryState::Waiting));
+    let receipts = new.iter().map(|(key, letter)| (key.clone(), receipt(letter)));
     Ok(store.put_all(RECEIPTS_NAMESPACE, receipts)?)
 }
 
 fn settle(workspace: &Workspace, partner: &Subject, letter: &Letter, state: DeliveryState) -> Result<()> {
     let store = &workspace.local_store;
     let key = key_of(partner, &letter.topic);
-    store.put(RECEIPTS_NAMESPACE, &key, &json!(Receipt { id: letter.id(), state }))?;
+    let receipt = Receipt {
+        id: letter.id(),
+        state,
+        block: workspace.node.head().map(|head| (head.height, head.block)),
+    };
+    store.put(RECEIPTS_NAMESPACE, &key, &json!(receipt))?;
     store.delete(QUESTIONS_NAMESPACE, &key)?;
     store.delete(WAITING_NAMESPACE, &key)?;
     workspace.listeners.emit_session_changed();
@@ -334,10 +372,7 @@ fn decide(workspace: &Workspace, mut question: Question, letter: &Letter, decisi
         Some(file) if decision.is_accepted => enter_as_decided(workspace, &question, file, decision)?,
         Some(_) if question.kind == QuestionKind::Change && question.ours.is_some() => {
             question.is_ignored = true;
-            let receipt = Receipt {
-                id: letter.id(),
-                state: DeliveryState::Ignored,
-            };
+            let receipt = Receipt::open(letter, DeliveryState::Ignored);
             store.put(RECEIPTS_NAMESPACE, &key, &json!(receipt))?;
             return Ok(store.put(QUESTIONS_NAMESPACE, &key, &json!(question))?);
         }

@@ -152,3 +152,26 @@ fn letters_go_through_the_firms_proxy() {
     let tls_handshake = 22;
     assert_eq!(first_byte.recv(), Ok(tls_handshake));
 }
+
+#[test]
+fn a_letter_comes_again_if_its_receipt_has_outlived_its_records() {
+    let mut pair = Pair::connected();
+    let backup = pair.buyer.call(json!({ "call": "backup" }));
+    sell(&pair.seller, "SO-1", &pair.to_buyer, 5);
+    pair.settle();
+    // A backup copies the ledger first, so its local store may be the newer one.
+    let namespaces = ["letters-received", "connection-channels"];
+    let later = namespaces.map(|space| pair.buyer.app().workspace().unwrap().local_store.list(space).unwrap());
+    pair.buyer.stop();
+    pair.buyer = Machine::restored(&backup);
+    for (space, entries) in namespaces.into_iter().zip(later) {
+        let entries = entries.into_iter().map(|(key, value, _)| (key, value));
+        let workspace = pair.buyer.app().workspace().unwrap();
+        workspace.local_store.put_all(space, entries).unwrap();
+    }
+    pair.buyer.go_on();
+    pair.buyer
+        .call(json!({ "call": "last-numbers-confirm", "numbers": [] }));
+    pair.settle();
+    assert_eq!(rows(&pair.buyer, "orders").len(), 1);
+}
