@@ -14,22 +14,27 @@ use membership::mailbox::types::Conversation;
 use partner_files::contents;
 use partner_files::types::{BoughtInLot, PartnerCopy};
 use serde::Serialize;
+use shipping::logistics::twin_jobs::{self, TwinJobs};
 use shipping::tracking::positions::Positions;
 use shipping::working_status;
+use std::collections::BTreeMap;
 use systems::projection::DisclosedGoods;
 use systems::shared::goods::PartyRef;
 use systems::shared::state_parts::PendingConfirmation;
+use systems::supply_chain::view::RecallView;
 use systems::view::Row;
 use systems::{KindId, State};
 use trade::billing;
 use ts_rs::TS;
 use workspace::hooks::system::{AvailableAction, PendingAction, Viewer};
 use workspace::open_ledger::Workspace;
+use workspace::query::booking::Booking;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::view_types::{Action, AwaitedAnswer, SourceFile, View};
 use workspace::query::views::build_view;
 use workspace::query::{amendment, disclosed, names, recalls, timeline};
 use workspace::reads::Lookups;
+use workspace::reads::if_here;
 use workspace::records::private;
 use workspace::signing::types::TimelineEntry;
 use workspace::{calls, hooks};
@@ -47,6 +52,14 @@ pub struct Detail {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<PartnerCopy>>", optional)]
     pub copies: Vec<PartnerCopy>,
+    /// What a shipment's plan and packing state for its transport, by the names of a plan's private fields.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    #[ts(as = "Option<BTreeMap<String, String>>", optional)]
+    pub freight: BTreeMap<String, String>,
+    /// A shipment that we forward and a job of ours that seem to be one, if this is either.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub twins: Option<TwinJobs>,
     /// The lots that a supplier's file has advised for this shipment.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<BoughtInLot>>", optional)]
@@ -91,7 +104,7 @@ pub struct Detail {
     #[ts(optional)]
     pub archived: Option<bool>,
     /// Active recalls of its origins, or of the lots and items of a product or listing: subject and recall.
-    pub inherited_recalls: Vec<(String, systems::supply_chain::view::RecallView)>,
+    pub inherited_recalls: Vec<(String, RecallView)>,
     /// The file that an external event was imported from, if that happened on this machine.
     pub source: Option<SourceFile>,
     /// Of an order or shipment in an alliance: the messages between us and its other parties.
@@ -129,7 +142,9 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     let is_withheld = confirmed > 0 && workspace.node.is_withheld(&subject)?;
     let mut view = build_view(&pending, &subject, &entry, &records)?.ok_or_else(unknown)?;
     hooks::complete_view(workspace, &mut view)?;
-    let timeline = page_timeline(&pending, &subject, records.get(..confirmed).filter(|_| !has_voids))?;
+    let mut timeline = page_timeline(&pending, &subject, records.get(..confirmed).filter(|_| !has_voids))?;
+    let is_forwarded = Booking::for_us(&pending, &records)?.is_some();
+    timeline.retain(|entry| !is_forwarded || !names_lots(&entry.payload));
     let mentioned = [serde_json::to_value(&view), serde_json::to_value(&timeline)].map(Result::unwrap_or_default);
     let mut row = names::row(workspace, &subject)?;
     let mut names = mentions::mentioned_rows(workspace, &mentioned)?;
@@ -144,15 +159,15 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     show_working_status(&pending, &mut row, names.values_mut())?;
     let inherited_recalls = match product {
         Some(product) => recalls::affecting_goods(workspace, product, &recalled)?,
-        None => recalls::inherited_recalls(workspace, &subject)?,
+        None => inherited_recalls(workspace, &subject, is_forwarded)?,
     };
-    let sources: Vec<&String> = inherited_recalls.iter().map(|(source, _)| source).collect();
-    for (source, row) in mentions::mentioned_rows(workspace, &[serde_json::json!(sources)])? {
-        names.entry(source).or_insert(row);
-    }
+    add_recalled_sources(workspace, &inherited_recalls, &mut names)?;
     let grants = grants::grants_of_subject(workspace, &subject, pending.outbox()?)?;
+    let owed = hooks::pending_actions(workspace, &view).into_iter();
     Ok(Detail {
         row,
+        freight: shipping::freight::stated(&pending, &subject, &records)?,
+        twins: if_here(twin_jobs::find(&pending, &subject))?.flatten(),
         reported_place: position.map(|position| position.place),
         received: first_received(workspace, &subject)?,
         expires: expiry::of(&pending, &subject)?.map(|day| day.to_string()),
@@ -162,10 +177,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         copies: partner_files::links::copies(workspace, &subject)?,
         names,
         actions: Lookups::run(|lookups| allowed_actions(workspace, lookups, &subject, &view, &entry.state))?,
-        owed: hooks::pending_actions(workspace, &view)
-            .into_iter()
-            .map(PendingAction::into_reply)
-            .collect(),
+        owed: owed.map(PendingAction::into_reply).collect(),
         grants: Some(grants).filter(|grants| !grants.is_empty()),
         archived: workspace.node.is_archived(&subject)?.then_some(true),
         withheld: is_withheld.then_some(true),
@@ -179,6 +191,36 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         view,
         timeline,
     })
+}
+
+/// A forwarder's page leaves out the packings and their voids.
+fn names_lots(payload: &systems::Payload) -> bool {
+    matches!(payload.voided().unwrap_or(payload), systems::Payload::Packed(_))
+}
+
+/// To its forwarder, a recall is one of the shipment.
+fn inherited_recalls(
+    workspace: &Workspace,
+    subject: &Subject,
+    is_forwarded: bool,
+) -> Result<Vec<(String, RecallView)>> {
+    let mut found = recalls::inherited_recalls(workspace, subject)?;
+    for (source, _) in found.iter_mut().filter(|_| is_forwarded) {
+        *source = subject.to_string();
+    }
+    Ok(found)
+}
+
+fn add_recalled_sources(
+    workspace: &Workspace,
+    recalls: &[(String, RecallView)],
+    names: &mut BTreeMap<String, Row>,
+) -> Result<()> {
+    let sources: Vec<&String> = recalls.iter().map(|(source, _)| source).collect();
+    for (source, row) in mentions::mentioned_rows(workspace, &[serde_json::json!(sources)])? {
+        names.entry(source).or_insert(row);
+    }
+    Ok(())
 }
 
 /// Adds what the tables do not know.
@@ -271,6 +313,8 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods, row: Row) -> Res
         expires,
         stocktaking,
         reported_place: None,
+        freight: BTreeMap::new(),
+        twins: None,
         copies: Vec::new(),
         bought_in: Vec::new(),
         received,
@@ -318,7 +362,9 @@ fn allowed_actions(
         is_owner: subject.owner() == Some(us),
         lookups,
     };
-    let amend = amendment::amendment_kind(state).map(|kind| (kind, viewer.non_owner_refusal()));
+    let is_forwarder = matches!(state, State::Shipment(shipment) if shipment.is_forwarded_by(&us));
+    let refusal = viewer.non_owner_refusal().filter(|_| !is_forwarder);
+    let amend = amendment::amendment_kind(state).map(|kind| (kind, refusal));
     let list = hooks::available_actions(view, &viewer);
     let awaits_us = |open: &PendingConfirmation| match (&open.who, view) {
         // Orders are entered only on behalf of partners; the party linked to the partner confirms.

@@ -67,7 +67,7 @@ impl ReadingReason {
             (_, Basis::Lending { .. }) => Self::Lender,
             (_, Basis::Referral { .. }) => Self::Arbiter,
             (_, Basis::Grant { .. }) => Self::Granted,
-            (Role::Party, _) => Self::Party,
+            (Role::Party | Role::Forwarder, _) => Self::Party,
             (Role::Authority, _) => Self::Authority,
             _ => Self::Related,
         })
@@ -121,6 +121,15 @@ pub fn parties(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> BTreeSe
     subject.owner().into_iter().chain(others).collect()
 }
 
+/// The [`parties`] and a shipment's forwarder, which reads it but cannot grant it: a grant would disclose the lots.
+#[must_use]
+pub fn participants(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> BTreeSet<Party> {
+    let forwarder = state.shipment().and_then(|shipment| shipment.forwarder);
+    let mut firms = parties(subject, state, lookup);
+    firms.extend(forwarder.and_then(|firm| resolve_party(firm, lookup)));
+    firms
+}
+
 /// What `reader` may read of a subject. `stakes` returns the stakes in it of the reader and of anybody; it is not
 /// called if the id decides.
 ///
@@ -158,7 +167,7 @@ pub fn reading<E>(
 /// The firms that a state may let read its subject without a stake.
 #[must_use]
 pub fn named_in(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> BTreeSet<Party> {
-    let mut named = parties(subject, state, lookup);
+    let mut named = participants(subject, state, lookup);
     let asked = state.awaiting().iter();
     named.extend(asked.filter_map(|open| resolve_party(&open.who, lookup)));
     named.extend(grant_reader(subject));
@@ -169,7 +178,7 @@ pub fn named_in(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> BTreeS
 #[must_use]
 pub fn reason(reader: &Reader, subject: &Subject, stakes: &[Stake], now: Time, lookup: &Lookup<'_>) -> ReadingReason {
     let state = lookup(subject);
-    let is_party = |state: &State| parties(subject, state, lookup).contains(&reader.party);
+    let is_party = |state: &State| participants(subject, state, lookup).contains(&reader.party);
     if grant_reader(subject) == Some(reader.party) || state.as_deref().is_some_and(is_party) {
         return ReadingReason::Party;
     }
@@ -184,7 +193,7 @@ pub fn reason(reader: &Reader, subject: &Subject, stakes: &[Stake], now: Time, l
 fn is_named_in(reader: &Reader, subject: &Subject, state: &State, lookup: &Lookup<'_>) -> bool {
     let mut asked = state.awaiting().iter().map(|open| resolve_party(&open.who, lookup));
     let is_asked = reader.is_member && asked.any(|party| party == Some(reader.party));
-    is_asked || parties(subject, state, lookup).contains(&reader.party)
+    is_asked || participants(subject, state, lookup).contains(&reader.party)
 }
 
 /// Whether a stake holds now.

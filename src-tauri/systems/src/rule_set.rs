@@ -150,6 +150,12 @@ impl RuleSet {
         if let Some(member) = unstated_making(payload.voided().unwrap_or(payload)) {
             require(self >= Self::Six, "shared.rule-set", member)?;
         }
+        let replaces_review = matches!(payload, Payload::Reviewed(review) if review.replaces.is_some());
+        require(!replaces_review || self >= Self::Six, "shared.rule-set", "replaces")?;
+        let corrects_slip = matches!(payload, Payload::CustomsDecided(decision) if decision.corrects.is_some());
+        require(!corrects_slip || self >= Self::Six, "shared.rule-set", "corrects")?;
+        let names_forwarder = crate::logistics::plan::names_forwarder(payload.voided().unwrap_or(payload));
+        require(!names_forwarder || self >= Self::Six, "shared.rule-set", "forwarder")?;
         match self {
             Self::One => {
                 if let Payload::PartnerNamed(partner) = payload {

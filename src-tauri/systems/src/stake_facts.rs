@@ -49,7 +49,7 @@ pub enum Fact {
     PartnerLinked(Subject, Party),
     /// The subject's subscribers have changed.
     Resubscribed(Subject),
-    /// The shipment's plan has this consignor and consignee. Any other holder's [`Basis::Plan`] ends.
+    /// The shipment's plan has this consignor, consignee and forwarder. Any other holder's [`Basis::Plan`] ends.
     Planned(Subject, Vec<Stakeholder>),
     /// The basis of some stakes in the subject has ended.
     Ended(Subject, Basis),
@@ -247,11 +247,15 @@ impl Facts {
 
     fn add_carriage(&mut self, shipment: &Subject, author: &Party, payload: &Payload) {
         if let Some(plan) = plan_of(payload) {
-            let sides = [&plan.consignor, &plan.consignee].map(Stakeholder::from);
+            let mut sides = Vec::from([&plan.consignor, &plan.consignee].map(Stakeholder::from));
             for side in &sides {
                 self.stake_while(shipment, side.clone(), Role::Party, Basis::Plan);
             }
-            self.0.push(Fact::Planned(shipment.clone(), sides.into()));
+            if let Some(forwarder) = plan.forwarder.as_ref().map(Stakeholder::from) {
+                self.stake_while(shipment, forwarder.clone(), Role::Forwarder, Basis::Plan);
+                sides.push(forwarder);
+            }
+            self.0.push(Fact::Planned(shipment.clone(), sides));
         }
         match payload {
             Payload::HandoverAccepted(_) => self.stake(shipment, Stakeholder::Party(*author), Role::Party),

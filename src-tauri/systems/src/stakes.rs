@@ -13,6 +13,8 @@ pub enum Role {
     Party,
     /// It decides on a filing about the goods.
     Authority,
+    /// It tracks a shipment, and needs neither its lots nor its orders.
+    Forwarder,
     /// It finances an invoice.
     Lender,
     /// It mediates or arbitrates under a contract.
@@ -57,7 +59,7 @@ pub enum Basis {
         /// The record that made the offer.
         offer: Hash,
     },
-    /// A shipment's plan, which names the party as consignor or consignee.
+    /// A shipment's plan, which names the party as consignor, consignee or forwarder.
     Plan,
     /// An earlier plan of the shipment; it has ended.
     EarlierPlan,
@@ -102,7 +104,9 @@ impl Role {
     #[must_use]
     pub const fn reading(self) -> Reading {
         match self {
-            Self::Party | Self::Authority | Self::Lender | Self::Arbiter | Self::Viewer => Reading::Whole,
+            Self::Party | Self::Authority | Self::Forwarder | Self::Lender | Self::Arbiter | Self::Viewer => {
+                Reading::Whole
+            }
             Self::Recipient => Reading::Disclosure,
             Self::Router => Reading::Routing,
         }
@@ -125,7 +129,10 @@ impl Role {
             | (_, "invoice", "finance")
             | (_, "finance", "invoice")
             | (_, "filing", "shipment") => Self::Router,
-            (Self::Router, ..) | (Self::Recipient, _, "gs1" | "partner") | (_, "product", "partner") => return None,
+            (Self::Forwarder, _, "partner") => Self::Viewer,
+            (Self::Router | Self::Forwarder, ..)
+            | (Self::Recipient, _, "gs1" | "partner")
+            | (_, "product", "partner") => return None,
             (_, _, "part") => self,
             (Self::Recipient, _, "reservation") => return None,
             (_, "shipment" | "lot", "reservation") => Self::Viewer,

@@ -13,7 +13,8 @@ use std::time::{Duration, Instant};
 /// The calls that read nothing from the ledger, or that change something.
 const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample step-into unlock tariff places locate \
     letterhead-save \
-    passport-save passport-journey passport-publish \
+    passport-save passport-journey passport-publish passport-responsible recall-report-decline merge-jobs \
+    tracking-link-set \
     parcels-pages parcels-site parcels-site-save parcels-responsible parcel-request-set \
     feeds-check feed-folder feed-save feed-remove \
     printed-codes printed-codes-dismiss \
@@ -168,6 +169,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "trace", "subject": subject }),
         json!({ "call": "readers", "subject": subject }),
         json!({ "call": "concerns", "subject": subject }),
+        json!({ "call": "last-lot", "product": subject }),
+        json!({ "call": "tracking-link", "shipment": subject }),
         json!({ "call": "stock-on-hand", "subject": subject }),
         json!({ "call": "stock-list", "subject": subject }),
         json!({ "call": "list-figures", "table": "orders", "subjects": [subject] }),

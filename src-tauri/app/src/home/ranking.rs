@@ -30,6 +30,8 @@ const UNDATED_MILLIS: i64 = 7 * DAY_MILLIS;
 const CRITICAL: &[&str] = &[
     "parcels-recalled",
     "recall-received",
+    "recall-by-buyer",
+    "recall-followed-buyer",
     "partner-mail-recall",
     "connection-recall",
     "recall-unfounded",
@@ -110,6 +112,8 @@ const LATE: &[&str] = &[
     "parcels-stuck",
 ];
 const DUE: &[&str] = &[
+    "twin-job",
+    "booking-request",
     "offer-to-accept",
     "offer-unanswered",
     "answer-owed",

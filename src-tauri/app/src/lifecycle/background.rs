@@ -93,6 +93,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
         if ticks.is_multiple_of(REPORT_STAGGER_TICKS) || last_news != Some(news) {
             last_news = Some(news);
             let caught_up = sealed::catch_up(&workspace).and(mail::catch_up(&workspace));
+            let caught_up = caught_up.and(follow_buyers_recalls(&workspace));
             let caught_up = caught_up.and(concurrent_edits::catch_up(&workspace));
             let caught_up = caught_up.and(unattended::catch_up(&workspace));
             let caught_up = caught_up.and(partner_files::members::catch_up(&workspace));
@@ -175,6 +176,13 @@ fn submit_once(workspace: &Workspace, payload: Payload) -> Result<()> {
         return Ok(());
     }
     sign::submit_if_valid(workspace, payload)
+}
+
+fn follow_buyers_recalls(workspace: &Workspace) -> Result<()> {
+    if membership::parties::mandates::require_root(workspace).is_err() {
+        return Ok(());
+    }
+    recall::cases::responsible_buyers::catch_up(workspace)
 }
 
 #[cfg(test)]

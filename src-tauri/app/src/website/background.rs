@@ -101,13 +101,14 @@ impl Watcher {
 /// Uploads batches until none is due or possible.
 fn run(workspace: &Arc<Workspace>, is_stopped: &dyn Fn() -> bool) -> Result<Step> {
     // Thousands of stale orders are left to the read model's own thread, so that this one stays free for recalls.
-    let may_read_parcels = || -> Result<bool> { Ok(read_model::long_backlog(workspace, &["order"])?.is_none()) };
+    let may_read =
+        |type_name: &str| -> Result<bool> { Ok(read_model::long_backlog(workspace, &[type_name])?.is_none()) };
     let mut unreported_since: Option<Instant> = None;
     loop {
         let uploader = Uploader {
             workspace,
             is_stopped,
-            may_read_parcels: &may_read_parcels,
+            may_read: &may_read,
             retries_until: Instant::now(),
         };
         let step = uploader.step()?;

@@ -47,6 +47,7 @@ impl Batch<'_> {
                 PageKind::Passport => passports::page(self.workspace, self.website, &subject),
                 PageKind::ParcelLot => parcel_pages::lot_page(self.workspace, &subject),
                 PageKind::Parcel => parcel_pages::page(&pending, self.website, &subject),
+                PageKind::Shipment => shipping::waybills::live_page::page(&pending, &subject),
             };
             outcomes.insert(subject.clone(), page.as_ref().err().cloned());
             pages.extend(page.ok().map(|page| (subject, page)));
@@ -61,8 +62,12 @@ impl Batch<'_> {
         if pages.is_empty() {
             return Ok(());
         }
+        let mark = match self.kind {
+            PageKind::Shipment => shipping::waybills::live_page::MARK,
+            PageKind::Parcel | PageKind::ParcelLot | PageKind::Passport => parcel_pages::DATA_ID,
+        };
         let results = transfer::in_parallel(pages, self.is_stopped, |(_, page), cancel| match &page.erasable_path {
-            Some(path) => transfer::delete(storage, path, cancel),
+            Some(path) => transfer::delete(storage, path, mark, cancel),
             None => Ok(Ok(())),
         })?;
         let mut deleted = Vec::new();

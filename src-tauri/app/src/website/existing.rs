@@ -47,8 +47,7 @@ impl StoredPages<'_> {
 
     /// Leaves out the pages that would remove a recall which the ledger lacks.
     pub(super) fn replaceable(&self, kind: PageKind, pages: Vec<(Subject, Page)>) -> Result<Vec<(Subject, Page)>> {
-        // A parcel's page loads its recalls from the part of its lot.
-        if kind == PageKind::Parcel {
+        if !kind.carries_recalls() {
             return Ok(pages);
         }
         let mut places = Vec::new();

@@ -77,9 +77,9 @@ pub(super) fn send(storage: &Storage, file: &SiteFile, cancel: &dyn Fn() -> bool
     split_errors(put_and_read(storage, file, cancel))
 }
 
-/// Deletes a parcel's page, unless somebody has replaced it with a file of their own. Errors are as for [`send`].
-pub(super) fn delete(storage: &Storage, path: &str, cancel: &dyn Fn() -> bool) -> Result<Result<()>> {
-    if is_foreign(storage, path, parcels::page::online::DATA_ID, cancel)? {
+/// Deletes the page of a parcel or shipment, unless somebody has replaced it with a file of their own. Errors are as for [`send`].
+pub(super) fn delete(storage: &Storage, path: &str, mark: &str, cancel: &dyn Fn() -> bool) -> Result<Result<()>> {
+    if is_foreign(storage, path, mark, cancel)? {
         return Ok(Ok(()));
     }
     split_errors(storage.delete(path, cancel))

@@ -24,11 +24,13 @@ use workspace::open_ledger::Workspace;
 /// The kinds of pages that carry recalls.
 const RECALL_KINDS: [PageKind; 2] = [PageKind::ParcelLot, PageKind::Passport];
 /// These follow the recalls in turns, so that a long one blocks no other.
-const OTHER_QUEUES: [(Queue, PageKind); 4] = [
+const OTHER_QUEUES: [(Queue, PageKind); 6] = [
     (Queue::Changes, PageKind::ParcelLot),
     (Queue::Changes, PageKind::Passport),
     (Queue::Deletions, PageKind::Parcel),
     (Queue::Changes, PageKind::Parcel),
+    (Queue::Deletions, PageKind::Shipment),
+    (Queue::Changes, PageKind::Shipment),
 ];
 /// A light node that has not synchronised for this long may lack a recall.
 const MAX_SYNC_AGE: Duration = Duration::from_secs(30);
@@ -53,8 +55,8 @@ struct Session {
 pub(super) struct Uploader<'a> {
     pub workspace: &'a Workspace,
     pub is_stopped: &'a dyn Fn() -> bool,
-    /// Whether the queues of parcels may be read, which derives all stale orders.
-    pub may_read_parcels: &'a dyn Fn() -> Result<bool>,
+    /// Whether the queues of this type of subject may be read, which derives all stale ones.
+    pub may_read: &'a dyn Fn(&str) -> Result<bool>,
     /// Failed pages are tried again if their pause had ended by then.
     pub retries_until: Instant,
 }
@@ -120,7 +122,7 @@ pub(super) fn upload_now(workspace: &Workspace, all: bool, overwrite: bool) -> R
     let uploader = Uploader {
         workspace,
         is_stopped: &|| false,
-        may_read_parcels: &|| Ok(true),
+        may_read: &|_| Ok(true),
         retries_until: Instant::now(),
     };
     while uploader.step()? == Step::Worked {}
@@ -201,7 +203,11 @@ impl Uploader<'_> {
             session.turn = (session.turn + 1) % OTHER_QUEUES.len();
             // Only a parcel's page is blank without the shared files.
             let has_files = shared.is_ok() || queue == Queue::Deletions;
-            let is_ready = kind != PageKind::Parcel || (has_files && (self.may_read_parcels)()?);
+            let is_ready = match kind {
+                PageKind::Parcel => has_files && (self.may_read)("order")?,
+                PageKind::Shipment => (self.may_read)("shipment")?,
+                PageKind::Passport | PageKind::ParcelLot => true,
+            };
             if is_ready && self.upload_from(website, session, queue, kind)? {
                 return Ok(Step::Worked);
             }

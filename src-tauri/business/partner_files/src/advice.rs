@@ -6,8 +6,10 @@ use base::error::Result;
 use chrono::NaiveDate;
 use goods::supply_chain::receiving::suppliers::StatedRecall;
 use ledger::{Hash, PublicKey, Subject};
+use recall::cases::buyer_recalls::BuyerRecall;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
+use shipping::receiving::outcome::CountedPackages;
 use shipping::tracking::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::ShipmentPlanned;
@@ -40,21 +42,6 @@ pub(super) const PLAN_FIELDS: [&str; 10] = [
     "cargo",
 ];
 
-/// The private fields of a plan that travel with it. Rates, customers and remarks do not.
-pub(super) const FREIGHT_FIELDS: [&str; 11] = [
-    "master_bill",
-    "booking",
-    "voyage",
-    "seal",
-    "container_type",
-    "volume",
-    "load",
-    "free_days",
-    "detention_days",
-    "combined_days",
-    "last_free_day",
-];
-
 /// Each member is a private field of one annotation.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Advice {
@@ -73,6 +60,9 @@ pub struct Advice {
     /// The id of the recipient's `recall`, and the sender's `totals` for it.
     #[serde(rename = "advice_answer", skip_serializing_if = "Option::is_none")]
     pub answer: Option<Value>,
+    /// The sender's own recall of goods that came from the recipient.
+    #[serde(rename = "advice_report", skip_serializing_if = "Option::is_none")]
+    pub report: Option<BuyerRecall>,
 }
 
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -196,6 +186,9 @@ pub struct Shipment {
     /// For a forwarder, which gets no lots: the gravest recall of the cargo.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recalled: Option<Hazard>,
+    /// The recipient is its forwarder.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_booking: bool,
     /// The kind of its packages, if they are all of one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub package_kind: Option<String>,
@@ -218,16 +211,6 @@ impl Receipt {
     pub fn counts(&self) -> impl Iterator<Item = &Counted> {
         self.orders.iter().chain(&self.combined)
     }
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-pub struct CountedPackages {
-    pub place: Place,
-    pub at: EventTime,
-    pub expected: u32,
-    pub short: u32,
-    pub damaged: u32,
-    pub surplus: u32,
 }
 
 /// The goods of one order that came with the shipment.
@@ -312,22 +295,9 @@ pub(super) fn shared_terms(terms: &OrderTerms) -> OrderTerms {
 }
 
 /// Goods by their names, within the length of a cargo's description.
-pub(super) fn cargo_description(products: &[Product]) -> String {
-    let names: Vec<&str> = products
-        .iter()
-        .filter_map(|product| product.name.texts().next())
-        .collect();
+pub(super) fn cargo_description<'a>(products: impl Iterator<Item = &'a LocalText>) -> String {
+    let names = Vec::from_iter(products.filter_map(|name| name.texts().next()));
     names.join(", ").chars().take(500).collect::<String>().trim().to_owned()
-}
-
-/// A time as a [`StatusEvent`] has it.
-pub(super) fn event_time(at: &EventTime) -> String {
-    let local =
-        chrono::DateTime::from_timestamp_millis(at.time.millis()).zip(at.zone.parse::<chrono::FixedOffset>().ok());
-    local.map_or_else(
-        || at.time.to_string(),
-        |(time, zone)| time.with_timezone(&zone).to_rfc3339(),
-    )
 }
 
 /// Adds goods to a list with one entry for each lot and shipment.

@@ -3,8 +3,13 @@
 use super::intake::Intake;
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
+use base::logging::warn_on_error;
 use goods::supply_chain::recalls::recall_cases::{self, FiledAnswer};
+use membership::parties::mandates::require_root;
+use recall::cases::buyer_recalls::{self, BuyerRecall, Report};
+use recall::cases::responsible_buyers;
 use serde_json::Value;
+use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
 pub(super) fn take(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
@@ -34,6 +39,47 @@ pub(super) fn take(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
         kind: "answer".to_owned(),
         id: answer.recall,
         number: case.details.number,
+        outcome,
+        goods: Vec::new(),
+        advised: Vec::new(),
+        total: None,
+        versions: None,
+    });
+    Ok(())
+}
+
+/// Follows the recalls of responsible persons that files have brought. A failure leaves their tasks on Home.
+pub(crate) fn follow_reports(workspace: &Workspace) {
+    if require_root(workspace).is_ok() {
+        warn_on_error("follow buyers' recalls", responsible_buyers::follow_all(workspace));
+    }
+}
+
+/// Keeps a customer's own recall of our goods, which is a task until we recall them too.
+pub(super) fn take_report(intake: &mut Intake<'_>, recall: &BuyerRecall) -> Result<()> {
+    let workspace = intake.workspace;
+    let report = Report {
+        buyer: intake.sender.clone(),
+        as_of: intake.file.as_of,
+        recall: recall.clone(),
+    };
+    let mut all = buyer_recalls::reports(workspace)?.into_iter();
+    let known = all.find(|known| known.buyer == report.buyer && known.recall.recall == recall.recall);
+    intake.require_newer(known.as_ref().map(|known| known.as_of), &recall.number)?;
+    let outcome = match &known {
+        Some(known) if known.recall == *recall => Outcome::Same,
+        Some(_) => Outcome::Changed,
+        None => Outcome::New,
+    };
+    if known.is_none_or(|known| known.as_of < report.as_of) {
+        intake
+            .plan
+            .add(workspace, vec![recall_cases::change(workspace, &report)?])?;
+    }
+    intake.report.entries.push(PartnerFileEntry {
+        kind: "report".to_owned(),
+        id: recall.recall.clone(),
+        number: recall.number.clone(),
         outcome,
         goods: Vec::new(),
         advised: Vec::new(),

@@ -117,7 +117,7 @@ fn event(event: &AttestedEvent) -> Option<StatusEvent> {
     Some(StatusEvent {
         kind,
         place: event.place.as_ref().map(place),
-        time: advice::event_time(&event.at),
+        time: shipping::containers::events::event_time(&event.at),
         ..StatusEvent::default()
     })
 }
@@ -263,7 +263,7 @@ impl Reader<'_> {
         let packages = packed.fold(0, u32::saturating_add);
         if let Some(plan) = &mut plan {
             plan.eta = shown.expected.or(plan.eta);
-            let description = advice::cargo_description(products);
+            let description = advice::cargo_description(products.iter().map(|product| &product.name));
             super::describe::add_cargo(
                 plan,
                 Cargo {
@@ -283,6 +283,7 @@ impl Reader<'_> {
             order_threads: BTreeSet::new(),
             repeated_events: Vec::new(),
             recalled: None,
+            is_booking: false,
             package_kind: None,
             reference: plan.as_ref().and_then(|plan| plan.reference.clone()),
             orders: plan

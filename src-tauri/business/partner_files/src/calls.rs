@@ -31,12 +31,14 @@ calls!(
         #[ts(optional)]
         choices: Option<PartnerFileChoices>,
     ) -> Result<PartnerFileReport> {
-        super::take(
+        let report = super::take(
             workspace,
             &name,
             decode_base64(&file, "file")?,
             &choices.unwrap_or_default(),
-        )
+        )?;
+        super::answers::follow_reports(workspace);
+        Ok(report)
     }
 
     /// Review the answer to Home's `bought-return`: a shipment's bought-in lots that have the numbers of our own.

@@ -9,7 +9,6 @@ use super::senders::Pin;
 use super::{order_threads, orders, receipts};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use formats::status_words::StatusKind;
 use goods::serials::query::{product_of, unit_of};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::lots::expiry;
@@ -19,13 +18,14 @@ use goods::supply_chain::products::articles::shipped_product;
 use goods::supply_chain::receiving::suppliers::{Articles, Deliveries};
 use ledger::Subject;
 use serde_json::{Map, Value};
-use shipping::tracking::types::StatusEvent;
+use shipping::containers::events::as_events;
+use shipping::receiving::outcome::ReportedCounts;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Cargo, Package, ShipmentPlanned};
 use systems::marketplace::state::OrderStage;
 use systems::parties::records::Profile;
 use systems::shared::amendment::Amendment;
-use systems::shared::goods::{EventTime, PartyRef, Place};
+use systems::shared::goods::{EventTime, PartyRef};
 use systems::supply_chain::records::Hazard;
 use systems::view::Stage;
 use systems::{Payload, State};
@@ -104,33 +104,6 @@ pub(super) fn next_version(workspace: &Workspace, shipment: &Subject) -> Result<
             _ => None,
         },
     )
-}
-
-/// The statuses of each container. Free text is left out: it was not written for the recipient.
-pub(super) fn events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<StatusEvent>> {
-    let progress = shipping::containers::progress(pending, shipment)?.unwrap_or_default();
-    let mut events = Vec::new();
-    for container in &progress.containers {
-        let event = |kind: StatusKind, place: &Option<Place>, at: &EventTime| StatusEvent {
-            container: container.container.clone().filter(|_| progress.containers.len() > 1),
-            kind,
-            place: place.clone(),
-            time: advice::event_time(at),
-            ..StatusEvent::default()
-        };
-        for line in &container.history {
-            if !matches!(line.kind, StatusKind::Packed | StatusKind::Other | StatusKind::Eta) {
-                events.push(StatusEvent {
-                    conveyance: line.conveyance.clone(),
-                    ..event(line.kind, &line.place, &line.at)
-                });
-            }
-        }
-        if let Some(eta) = container.eta.as_ref().filter(|_| progress.port_of_discharge.is_some()) {
-            events.push(event(StatusKind::Eta, &progress.port_of_discharge, eta));
-        }
-    }
-    Ok(events)
 }
 
 fn gravest_recall(workspace: &Workspace, shipment: &Subject) -> Result<Option<Hazard>> {
@@ -330,19 +303,35 @@ impl<'a> Outgoing<'a> {
         Ok(counts)
     }
 
+    /// Forwarder and consignee need not be connected, so the consignor passes the count of either on to the other.
+    fn reported_count(&self, ours: &Subject, sides: &[Side; 2]) -> Result<Option<Receipt>> {
+        let mut counts = ReportedCounts::read(self.workspace, ours)?;
+        counts
+            .0
+            .retain(|_, count| !count.by_consignee || sides[1] != Side::Recipient);
+        let standing = counts.into_final().filter(|(partner, _)| partner != self.key.as_str());
+        Ok(standing.map(|(_, count)| Receipt {
+            packages: Some(count),
+            ..Receipt::default()
+        }))
+    }
+
     /// The figures of our receipts of a shipment and its parts, without remarks. Only the supplier gets the quantities.
     fn receipt(&mut self, ours: &Subject, sides: &[Side; 2]) -> Result<Option<Receipt>> {
         let link = Links::read(self.workspace, ours)?
             .of(&self.key)
             .cloned()
             .unwrap_or_default();
+        if sides[0] == Side::Sender {
+            return self.reported_count(ours, sides);
+        }
         // The figures of some parts would report the others as missing.
-        if sides[0] == Side::Sender || !receipts::awaited_parts(self.workspace, ours, &link)?.is_empty() {
+        if !receipts::awaited_parts(self.workspace, ours, &link)?.is_empty() {
             return Ok(None);
         }
         let shipments = Vec::from_iter(std::iter::once(ours).chain(&link.parts).cloned());
         let mut receipt = Receipt {
-            packages: receipts::counted_packages(self.workspace, &shipments)?,
+            packages: receipts::counted_packages(self.workspace, &shipments, sides[1] == Side::Sender)?,
             orders: Vec::new(),
             combined: Vec::new(),
             further: link.further.into_iter().filter_map(|one| one.theirs).collect(),
@@ -382,6 +371,55 @@ impl<'a> Outgoing<'a> {
         Ok(())
     }
 
+    /// Adds the plan, goods and statuses of a shipment that stands.
+    fn add_contents(&mut self, shipment: &mut Shipment, mut plan: ShipmentPlanned, sides: &[Side; 2]) -> Result<()> {
+        let subject = &shipment.ids.id.clone();
+        let pending = PendingView::new(self.workspace);
+        let packages = shipments::shipment_view(&pending, subject)?.packages;
+        let mut lots = lots(&pending, subject, &plan, &packages)?;
+        let list = if_here(packing_list(self.workspace, subject))?;
+        for line in list.iter().flat_map(|list| &list.lines) {
+            share_masses(line, &mut lots);
+        }
+        let kind = packages
+            .first()
+            .map(|first| &first.kind)
+            .filter(|_| plan.cargo.is_none());
+        shipment.package_kind = kind
+            .filter(|kind| packages.iter().all(|one| one.kind == **kind))
+            .cloned();
+        let products = self.products(lots.iter().map(|lot| &lot.product).collect())?;
+        let packed = Cargo {
+            description: advice::cargo_description(products.iter().map(|product| &product.name)),
+            packages: packages.iter().map(Package::count).sum(),
+            gross_grams: list.and_then(|list| list.totals.gross_grams),
+        };
+        add_cargo(&mut plan, packed);
+        self.name_orders(shipment, plan.orders.as_deref().unwrap_or_default(), sides)?;
+        if sides[1] == Side::Recipient {
+            self.name_supplied(&mut lots)?;
+            (self.advice.lots, self.advice.products) = (lots, products);
+        }
+        (shipment.plan, shipment.events) = (advice::plan_fields(&plan), as_events(&pending, subject)?);
+        shipment.receipt = self.receipt(subject, sides)?;
+        if sides.contains(&Side::Sender) && !sides.contains(&Side::Recipient) {
+            shipment.recalled = gravest_recall(self.workspace, subject)?;
+        }
+        shipment.reference = plan.reference;
+        shipment.plan.extend(plans::freight(self.workspace, subject)?);
+        if shipment.is_booking {
+            shipment.plan.remove("forwarder_name");
+            // Said expressly, so that a wrong statement can be taken back.
+            shipment.plan.entry("dangerous_goods").or_insert("".into());
+        }
+        let (key, mut adopted) = Adopted::read(self.workspace, &self.key, &shipment.thread)?;
+        if adopted.forget_changed(&shipment.plan) {
+            self.changes.push(details::change(self.workspace, &key, &adopted)?);
+        }
+        shipment.repeated = adopted.0.into_keys().collect();
+        Ok(())
+    }
+
     pub fn add_shipment(&mut self, subject: &Subject) -> Result<()> {
         let subject = &Links::whole_shipment(self.workspace, subject, &self.key)?;
         let state = self.workspace.pending_state(subject)?;
@@ -389,6 +427,11 @@ impl<'a> Outgoing<'a> {
             return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
         };
         let sides = [self.side(&state.consignor)?, self.side(&state.consignee)?];
+        let forwarder = state
+            .forwarder
+            .as_ref()
+            .map(|firm| names::survivor(self.workspace, firm));
+        let is_booking = forwarder.transpose()?.as_ref() == Some(&self.to) && !sides.contains(&Side::Recipient);
         let mut shipment = Shipment {
             ids: self.ids(subject)?,
             thread: Links::read(self.workspace, subject)?
@@ -399,6 +442,7 @@ impl<'a> Outgoing<'a> {
             repeated: Vec::new(),
             receipt: None,
             recalled: None,
+            is_booking,
             package_kind: None,
             reference: None,
             orders: Vec::new(),
@@ -407,48 +451,11 @@ impl<'a> Outgoing<'a> {
             events: Vec::new(),
         };
         if let Some(version) = next_version(self.workspace, subject)?.filter(|_| !shipment.cancelled) {
-            let mut plan = version.details;
-            let pending = PendingView::new(self.workspace);
-            let packages = shipments::shipment_view(&pending, subject)?.packages;
-            let mut lots = lots(&pending, subject, &plan, &packages)?;
-            let list = if_here(packing_list(self.workspace, subject))?;
-            for line in list.iter().flat_map(|list| &list.lines) {
-                share_masses(line, &mut lots);
-            }
-            let kind = packages
-                .first()
-                .map(|first| &first.kind)
-                .filter(|_| plan.cargo.is_none());
-            shipment.package_kind = kind
-                .filter(|kind| packages.iter().all(|one| one.kind == **kind))
-                .cloned();
-            let products = self.products(lots.iter().map(|lot| &lot.product).collect())?;
-            let packed = Cargo {
-                description: advice::cargo_description(&products),
-                packages: packages.iter().map(Package::count).sum(),
-                gross_grams: list.and_then(|list| list.totals.gross_grams),
-            };
-            add_cargo(&mut plan, packed);
-            self.name_orders(&mut shipment, plan.orders.as_deref().unwrap_or_default(), &sides)?;
-            if sides[1] == Side::Recipient {
-                self.name_supplied(&mut lots)?;
-                (self.advice.lots, self.advice.products) = (lots, products);
-            }
-            (shipment.plan, shipment.events) = (advice::plan_fields(&plan), events(&pending, subject)?);
-            shipment.receipt = self.receipt(subject, &sides)?;
-            if sides.contains(&Side::Sender) && !sides.contains(&Side::Recipient) {
-                shipment.recalled = gravest_recall(self.workspace, subject)?;
-            }
-            shipment.reference = plan.reference;
-            shipment.plan.extend(plans::freight(self.workspace, subject)?);
-            let (key, mut adopted) = Adopted::read(self.workspace, &self.key, &shipment.thread)?;
-            if adopted.forget_changed(&shipment.plan) {
-                self.changes.push(details::change(self.workspace, &key, &adopted)?);
-            }
-            shipment.repeated = adopted.0.into_keys().collect();
+            self.add_contents(&mut shipment, version.details, &sides)?;
         }
         let names_third_firm = sides.iter().any(|side| matches!(side, Side::Other(_)));
         let sent_as = (self.is_by_person && names_third_firm).then(|| Standing::among(&sides));
+        let sent_as = is_booking.then_some(Standing::Forwarder).or(sent_as);
         self.link(subject, shipment.plan.clone(), sent_as)?;
         (self.advice.shipment, self.advice.head.sides) = (Some(shipment), Some(sides));
         Ok(())

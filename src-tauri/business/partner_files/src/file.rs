@@ -81,6 +81,7 @@ impl PartnerFile {
             && advice.lots.is_empty()
             && advice.recalls.is_empty()
             && advice.answer.is_none()
+            && advice.report.is_none()
             && advice.head.introduction.is_none()
         {
             return Err(ErrorCode::PartnerFileNone.into());

@@ -120,6 +120,9 @@ impl<'a> Intake<'a> {
         if let Some(answer) = &advice.answer {
             answers::take(&mut intake, answer)?;
         }
+        if let Some(report) = &advice.report {
+            answers::take_report(&mut intake, report)?;
+        }
         if let Some(number) = forgotten.filter(|_| documents::revises(&intake)) {
             let conflict = ErrorCode::PartnerFileSenderRestored.with("number", number);
             intake.report.conflict.get_or_insert(conflict);

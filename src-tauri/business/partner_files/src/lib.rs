@@ -66,6 +66,7 @@ use workspace::signing::review;
 
 /// The types of sealed details that are declared here.
 pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<workspace::query::booking::Booking>(),
     Declaration::of::<late_lots::Statement>(),
     Declaration::of::<links::Links>(),
     Declaration::of::<links::Target>(),
@@ -203,6 +204,11 @@ fn needs_person(planned: &PartnerFileReport) -> bool {
 fn is_passing(error: &UserError) -> bool {
     let codes = ["node.clock-jump", "node.halted", "node.stopped", "shared.hearers"];
     error.is_storage_failure() || error.retry || codes.contains(&error.code.as_str())
+}
+
+/// Whether a file has been overtaken, so that nobody needs to look at it.
+fn is_outdated(error: &UserError) -> bool {
+    error.code == ErrorCode::PartnerFileOlder || error.code == ErrorCode::PartnerFileFormerForwarder
 }
 
 /// Whether Home or a page repeats a warning, so that it need not hold up a file.

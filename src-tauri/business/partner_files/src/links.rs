@@ -39,7 +39,8 @@ pub(super) struct Link {
     /// The hashes of the names of a shipment's consignor and consignee, where these are third firms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub third_firms: Option<[Option<Hash>; 2]>,
-    /// What the partner was to the shipment when a person sent it a file that names a third firm.
+    /// What the partner was to the shipment when a person sent it a file that names a third firm, or named it as the
+    /// forwarder.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sent_as: Option<Standing>,
     pub events: Vec<StatusEvent>,
@@ -104,7 +105,9 @@ pub(super) struct Link {
 pub(super) enum Standing {
     /// Its consignor or consignee.
     Side,
-    /// Neither, as a forwarder is.
+    /// The forwarder that its plan names.
+    Forwarder,
+    /// Any other firm.
     Outsider,
 }
 
@@ -252,4 +255,11 @@ pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCop
         .into_iter()
         .map(copy)
         .collect()
+}
+
+/// The gravest recall that the files about a shipment state of its cargo as a whole.
+pub fn stated_recall(workspace: &Workspace, shipment: &Subject) -> Result<Option<Hazard>> {
+    let links = Links::read(workspace, shipment)?;
+    let mut hazards = [Hazard::Serious, Hazard::Other, Hazard::Quality].into_iter();
+    Ok(hazards.find(|hazard| links.by.values().any(|link| link.recalled == Some(*hazard))))
 }

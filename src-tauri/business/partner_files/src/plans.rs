@@ -1,6 +1,6 @@
 //! The freight numbers of a shipment's plan, and which of its values came from a partner.
 
-use super::advice::FREIGHT_FIELDS;
+use base::convert::any_language;
 use base::error::Result;
 use goods::supply_chain::receiving::suppliers::foreign_key;
 use ledger::{Hash, Subject};
@@ -8,51 +8,80 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 use systems::Payload;
+use systems::logistics::plan::plan_of;
 use systems::shared::annotation::Annotation;
+use systems::shared::goods::PartyRef;
+use trade::packing::dangerous_goods;
 use trade::packing::query::packing_list;
+use trade::packing::types::PackingList;
 use workspace::open_ledger::Workspace;
+use workspace::query::names;
 use workspace::query::pending::PendingView;
-use workspace::query::plan_fields::{NO_VALUE, PackedContainer, PlanFields};
+use workspace::query::plan_fields::{FREIGHT_FIELDS, NO_VALUE, PackedContainer, PlanFields};
+use workspace::query::timeline::DecodedRecord;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::Shape;
 
+/// Those of [`FREIGHT_FIELDS`] that a packing states.
+pub(super) fn of_packing(pending: &PendingView<'_>, list: &PackingList) -> Result<BTreeMap<String, String>> {
+    let listed = |of: fn(&PackedContainer) -> Option<&str>| {
+        let values = Vec::from_iter(list.containers.iter().map(|one| of(one).unwrap_or(NO_VALUE)));
+        values.iter().any(|value| *value != NO_VALUE).then(|| values.join(", "))
+    };
+    let volume = list.with_pallets.volume_mm3;
+    let litres = volume.map(|volume| volume.saturating_add(500_000) / 1_000_000);
+    let litres = litres.filter(|litres| *litres > 0);
+    let dangerous = dangerous_goods::packed(pending, list)?.join(dangerous_goods::SEPARATOR);
+    let packed = [
+        ("seal", listed(|one| one.seal.as_deref())),
+        ("container_type", listed(|one| one.kind.as_deref())),
+        (
+            "volume",
+            litres.map(|litres| format!("{}.{:03}", litres / 1_000, litres % 1_000)),
+        ),
+        ("marks", list.marks.as_ref().map(|marks| marks.replace('\n', " | "))),
+        ("dangerous_goods", Some(dangerous).filter(|text| !text.is_empty())),
+    ];
+    let stated = packed
+        .into_iter()
+        .filter_map(|(name, text)| Some((name.to_owned(), text?)));
+    Ok(stated.collect())
+}
+
+/// The name of the forwarder, unless that is us. It is empty once none is named any more.
+fn forwarder_name(workspace: &Workspace, history: &[DecodedRecord]) -> Result<Option<String>> {
+    let mut named = history
+        .iter()
+        .rev()
+        .filter_map(|record| Some(&plan_of(&record.payload)?.forwarder));
+    Ok(match named.next() {
+        Some(Some(firm)) if *firm == PartyRef::Party(workspace.party()) => None,
+        Some(Some(firm)) => Some(any_language(&names::display_name(workspace, firm)?).to_owned()),
+        _ => named.any(Option::is_some).then(String::new),
+    })
+}
+
 /// Those of [`FREIGHT_FIELDS`] that the plan or the packing has. A cleared one is empty.
 pub(super) fn freight(workspace: &Workspace, shipment: &Subject) -> Result<PrivateValues> {
-    let fields = PlanFields::read(workspace, &PendingView::new(workspace).history(shipment)?)?;
+    let pending = PendingView::new(workspace);
+    let history = pending.history(shipment)?;
+    let fields = PlanFields::read(workspace, &history)?;
     let mut texts = BTreeMap::new();
     if let Some(list) = if_here(packing_list(workspace, shipment))? {
-        let listed = |of: fn(&PackedContainer) -> Option<&str>| {
-            let values = Vec::from_iter(list.containers.iter().map(|one| of(one).unwrap_or(NO_VALUE)));
-            values.iter().any(|value| *value != NO_VALUE).then(|| values.join(", "))
-        };
-        let litres = list
-            .with_pallets
-            .volume_mm3
-            .map(|volume| volume.saturating_add(500_000) / 1_000_000);
-        let packed = [
-            ("seal", listed(|one| one.seal.as_deref())),
-            ("container_type", listed(|one| one.kind.as_deref())),
-            (
-                "volume",
-                litres
-                    .filter(|litres| *litres > 0)
-                    .map(|litres| format!("{}.{:03}", litres / 1_000, litres % 1_000)),
-            ),
-        ];
-        texts.extend(
-            packed
-                .into_iter()
-                .filter_map(|(name, text)| Some((name.to_owned(), text?))),
-        );
+        texts = of_packing(&pending, &list)?;
     }
     if !fields.departure_seals.is_empty() {
         texts
             .entry("seal".to_owned())
             .or_insert_with(|| fields.departure_seals.join(", "));
     }
+    let packed_dangerous = texts.remove("dangerous_goods");
     texts.extend(fields.all().clone());
+    // What the products say is never overruled by a partner's copy of it.
+    texts.extend(packed_dangerous.map(|text| ("dangerous_goods".to_owned(), text)));
+    texts.extend(forwarder_name(workspace, &history)?.map(|name| ("forwarder_name".to_owned(), name)));
     Ok(freight_in(
         &texts.into_iter().map(|(name, text)| (name, json!(text))).collect(),
     ))

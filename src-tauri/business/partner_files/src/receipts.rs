@@ -1,6 +1,6 @@
 //! States our goods receipt to a partner, and enters a partner's as exceptions and as the receipt of our order.
 
-use super::advice::{Counted, CountedPackages, Receipt, Shipment};
+use super::advice::{Counted, Receipt, Shipment};
 use super::intake::Intake;
 use super::links::{ImportedReceipt, Link, Links};
 use base::error::{ErrorCode, Result};
@@ -8,6 +8,7 @@ use base::i18n::translate;
 use base::sort::IndirectSort;
 use ledger::{Hash, Subject};
 use serde_json::json;
+use shipping::receiving::outcome::{self, CountedPackages, ReportedCounts};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{ExceptionCode, ExceptionRaised, ExceptionResolved};
 use systems::marketplace::records::{Received, ReceivedLine};
@@ -79,20 +80,20 @@ fn add_up(receipts: &[(Hash, Received)]) -> Option<(EventTime, Vec<ReceivedLine>
 }
 
 /// The sum of our counts of packages in these shipments.
-pub(super) fn counted_packages(workspace: &Workspace, shipments: &[Subject]) -> Result<Option<CountedPackages>> {
-    let mut total = None;
+pub(super) fn counted_packages(
+    workspace: &Workspace,
+    shipments: &[Subject],
+    by_consignee: bool,
+) -> Result<Option<CountedPackages>> {
+    let mut total: Option<CountedPackages> = None;
     for shipment in shipments {
-        let Some(one) = shipping::receiving::own_receipt(workspace, shipment)? else {
+        let Some(one) = outcome::own_receipt(workspace, shipment)? else {
             continue;
         };
-        let sum = total.get_or_insert(CountedPackages {
-            place: one.place,
-            at: one.at,
-            expected: 0,
-            short: 0,
-            damaged: 0,
-            surplus: 0,
-        });
+        let Some(sum) = &mut total else {
+            total = Some(CountedPackages::of(&one, by_consignee));
+            continue;
+        };
         sum.expected = sum.expected.saturating_add(one.expected);
         sum.short = sum.short.saturating_add(one.short);
         sum.damaged = sum.damaged.saturating_add(one.damaged);
@@ -375,6 +376,24 @@ fn void_withdrawn(
     Ok(())
 }
 
+/// Keeps the sender's count of packages for our papers, and for the shipment's other firms.
+fn note_count(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt) -> Result<()> {
+    let mut counts = ReportedCounts::read(intake.workspace, ours)?;
+    let partner = intake.partner.to_string();
+    let before = counts.0.remove(&partner);
+    let mut stated = receipt.packages.clone().filter(|_| receipt.further.is_empty());
+    let state = intake.workspace.pending_state(ours)?;
+    if let (Some(count), Some(facts)) = (&mut stated, state.as_deref().and_then(State::shipment)) {
+        // Only the consignee can say so, and the consignor that passes its count on.
+        count.by_consignee &= [facts.consignee, facts.consignor].contains(&&intake.sender);
+    }
+    if before == stated {
+        return Ok(());
+    }
+    counts.0.extend(stated.map(|count| (partner, count)));
+    intake.store(ours, &counts)
+}
+
 /// Plans what follows from the sender's receipt, and returns whether that is new.
 pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<bool> {
     // Plain evidence says nothing of a receipt.
@@ -412,6 +431,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
     }
     void_withdrawn(intake, ours, &counted_before - &link.counted, link)?;
     if is_new {
+        note_count(intake, ours, receipt)?;
         let raised = raise(intake, ours, receipt, &short, link);
         if intake.or_warn(ours, raised)? {
             link.receipt = stated;

@@ -10,12 +10,13 @@ use goods::supply_chain::recalls::recall_types::RecallStatus;
 use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::disclosure::{Audience, Disclosure};
 use ledger::{Hash, Subject};
-use recall::cases::{by_file, file_answers};
+use recall::cases::{buyer_recalls, by_file, file_answers};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::time::{Duration, Instant};
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
+use systems::shared::goods::PartyRef;
 use trade::billing::query::read_invoice;
 use workspace::hooks::traits::StorageHooks;
 use workspace::open_ledger::Workspace;
@@ -144,14 +145,23 @@ pub fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Su
     add_recalls(workspace, &mut outgoing.advice, &partner)
 }
 
-/// Writes the notice of a recall, our answer to the supplier's, or both.
+/// Writes the notice of a recall, our answer to the supplier's, or the report to the supplier of its goods.
 pub fn describe_recall(workspace: &Workspace, outgoing: &mut Outgoing<'_>, id: &str) -> Result<Case> {
     let partner = outgoing.recipient();
     let case = recall_cases::require(workspace, id)?;
+    let mut report = buyer_recalls::stated_to(workspace, &case, &PartyRef::Partner(partner.clone()))?;
+    if let Some(report) = &mut report {
+        for ours in std::mem::take(&mut report.lots) {
+            report
+                .lots
+                .extend(outgoing.link_of(&ours)?.and_then(|link| link.theirs));
+        }
+    }
     let advice = &mut outgoing.advice;
+    advice.report = report;
     advice.recalls.extend(by_file::stated_to(workspace, &case, &partner)?);
     advice.answer = file_answers::to_supplier(workspace, &case, &partner)?;
-    if advice.recalls.is_empty() && advice.answer.is_none() {
+    if advice.recalls.is_empty() && advice.answer.is_none() && advice.report.is_none() {
         return Err(ErrorCode::RecallHolder.at("partner").with("value", partner));
     }
     Ok(case)

@@ -6,7 +6,7 @@ use super::echo::is_among;
 use super::file::unreadable;
 use super::intake::{Intake, entry};
 use super::late_lots::Cause;
-use super::links::{Link, Links, Target};
+use super::links::{Link, Links, Standing, Target};
 use super::plans::{self, Adopted};
 use super::returns::{self, Returned};
 use super::types::{PartnerFileChoices, PartnerFileOutcome as Outcome};
@@ -29,6 +29,8 @@ use trade::purchases::advised_packing::{AdvisedMass, AdvisedPacking};
 use workspace::query::pending::PendingView;
 use workspace::query::{names, shipments};
 use workspace::records::details;
+
+const MOVEMENTS: [StatusKind; 3] = [StatusKind::Departed, StatusKind::Arrived, StatusKind::Delivered];
 
 /// A plan with these members set, or removed where they are null.
 fn patched(mut plan: Value, members: Map<String, Value>) -> Result<ShipmentPlanned> {
@@ -125,6 +127,7 @@ fn create(
         "number": number,
         "consignor": sides.first(),
         "consignee": sides.last(),
+        "forwarder": shipment.is_booking.then(|| PartyRef::Party(workspace.party())),
         "orders": Some(&orders).filter(|orders| !orders.is_empty()),
         "reference": shipment.reference.clone().unwrap_or_else(|| names::number_of(&shipment.ids.id)),
     });
@@ -165,8 +168,13 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
     {
         changed.remove("cargo");
         changed.remove("volume");
+        changed.remove("marks");
+        changed.remove("dangerous_goods");
     }
-    let plan = patched(own, changed.clone())?;
+    let mut plan = patched(own, changed.clone())?;
+    if shipment.is_booking && link.is_source {
+        plan.forwarder = Some(PartyRef::Party(workspace.party()));
+    }
     let private = plans::freight_in(&changed);
     if plan == next.details && private.is_empty() {
         return Ok(Outcome::Same);
@@ -205,6 +213,20 @@ fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcom
     Ok(Outcome::Cancelled)
 }
 
+/// A delivery can only be voided, which no status does. One that we have counted ourselves stays.
+fn take_back_delivery(intake: &mut Intake<'_>, ours: &Subject) -> Result<()> {
+    let workspace = intake.workspace;
+    let view = shipments::shipment_view(&PendingView::new(workspace), ours)?;
+    let delivery = view.movements.iter().find(|moved| moved.event == "delivered");
+    if let Some(record) = delivery.and_then(|moved| moved.record.parse().ok())
+        && shipping::receiving::outcome::own_receipt(workspace, ours)?.is_none()
+    {
+        let voided = intake.plan.take_back(workspace, &record);
+        intake.or_warn(ours, voided)?;
+    }
+    Ok(())
+}
+
 /// Keeps the statuses for the pipeline, under our number and no other.
 fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<()> {
     let own = |event: &StatusEvent, withdrawn: bool| StatusEvent {
@@ -217,7 +239,7 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
         withdrawn,
         ..StatusEvent::default()
     };
-    let held = super::describe::events(&PendingView::new(intake.workspace), ours)?;
+    let held = shipping::containers::events::as_events(&PendingView::new(intake.workspace), ours)?;
     let is_new = |event: &&StatusEvent| !is_among(&link.events, event);
     intake.report.events = saturating_u32(shipment.events.iter().filter(is_new).count() as u64);
     // An estimate that is merely repeated must not replace a later one.
@@ -225,20 +247,22 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
         .events
         .iter()
         .filter(|event| !event.kind.is_forecast() || is_new(event));
-    let is_movement = |event: &&StatusEvent| {
-        matches!(
-            event.kind,
-            StatusKind::Departed | StatusKind::Arrived | StatusKind::Delivered
-        )
-    };
     let dropped = link
         .events
         .iter()
         .rev()
-        .filter(is_movement)
+        .filter(|event| MOVEMENTS.contains(&event.kind))
         .filter(|event| !is_among(&shipment.events, event) && !is_among(&shipment.repeated_events, event))
         // Another partner may have taken it back first.
         .filter(|event| held.iter().any(|one| one.kind == event.kind));
+    // The statuses of a container that was split off have gone with it.
+    let plan = next_version(intake.workspace, ours)?.map(|next| next.details);
+    let has_container = |number: &String| {
+        plan.iter()
+            .flat_map(ShipmentPlanned::containers)
+            .any(|one| one == number)
+    };
+    let dropped = dropped.filter(|event| event.container.as_ref().is_none_or(has_container));
     // Plain evidence has no statuses of single containers.
     let dropped = dropped.filter(|event| !intake.file.is_plain || event.container.is_none());
     let correction = |old: &StatusEvent| {
@@ -251,6 +275,12 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
         dropped.map(correction).collect(),
         stated.map(|event| own(event, false)).collect(),
     ];
+    if intake.events[0]
+        .iter()
+        .any(|event| event.withdrawn && event.kind == StatusKind::Delivered)
+    {
+        take_back_delivery(intake, ours)?;
+    }
     if !intake.events[0].is_empty() {
         intake
             .report
@@ -265,6 +295,16 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
 fn is_cancelled(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
     let state = intake.workspace.pending_state(ours)?;
     Ok(!matches!(state.as_deref(), Some(State::Shipment(state)) if state.stage != Stage::Cancelled))
+}
+
+fn is_forwarder(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
+    let state = intake.workspace.pending_state(ours)?;
+    let forwarder = state
+        .as_deref()
+        .and_then(State::shipment)
+        .and_then(|facts| facts.forwarder);
+    let survivor = forwarder.map(|firm| names::survivor(intake.workspace, firm));
+    Ok(survivor.transpose()?.as_ref() == Some(&intake.sender))
 }
 
 /// Takes the lots of a shipment that we have received together with another. Plan and statuses stay the other's.
@@ -297,6 +337,9 @@ pub(super) fn take(
     let theirs = &shipment.ids.id;
     if let Some(ours) = find(intake, shipment)? {
         let link = intake.stored_link(&ours)?;
+        if link.sent_as == Some(Standing::Forwarder) && !is_forwarder(intake, &ours)? {
+            return Err(ErrorCode::PartnerFileFormerForwarder.with("number", names::number_of(&ours)));
+        }
         let is_standing = !is_cancelled(intake, &ours)?;
         if is_standing && link.further.iter().any(|one| one.theirs.as_ref() == Some(theirs)) {
             return take_further(intake, &ours, theirs, link);

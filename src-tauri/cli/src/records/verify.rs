@@ -35,7 +35,8 @@ pub(crate) fn run(
     let report = ledger::verify(bytes, &trust, not_before);
     let disclosure = attested::verified_disclosure(&report, bytes);
     let verified = input.as_ref().zip(disclosure.as_ref());
-    let label = verified.and_then(|(input, file)| input.label(!attested::recalls(file).is_empty()));
+    let recalls = verified.map(|(input, file)| input.recalls(file)).unwrap_or_default();
+    let label = verified.and_then(|(input, _)| input.label(!recalls.is_empty()));
     let evidence = verified_evidence(&report, bytes);
     if json {
         let corrected = disclosure.as_ref().map(corrections::of_disclosure);
@@ -54,7 +55,7 @@ pub(crate) fn run(
         return Ok(report.verdict().exit_code());
     }
     if let Some(file) = disclosure {
-        print_attested(context, &file);
+        print_attested(context, &file, &recalls);
         if let Some(label) = label {
             print_label(context, &label, &report);
         }
@@ -120,10 +121,9 @@ fn print_label(context: &CliContext, label: &LabelAnswer, report: &Report) {
 }
 
 /// Prints what evidence for an audience says: the recalls, or that there is none, and then the goods.
-fn print_attested(context: &CliContext, file: &Disclosure) {
+fn print_attested(context: &CliContext, file: &Disclosure, recalls: &[(RecallView, Vec<Subject>)]) {
     let summary = attested::summary(file);
-    let recalls = attested::recalls(file);
-    for (recall, goods) in &recalls {
+    for (recall, goods) in recalls {
         let goods: Vec<&str> = goods.iter().map(Subject::as_str).collect();
         print_recall(context, recall, &goods);
     }

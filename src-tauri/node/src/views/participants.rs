@@ -51,8 +51,8 @@ pub fn save(views: &Connection, id: i64, is_new: bool, row: &Row, parties: &BTre
     Ok(())
 }
 
-/// The parties to a subject on which firms wait for each other. An invoice's links omit its payer and lender, so these
-/// are added.
+/// The parties to a subject on which firms wait for each other. Links omit an invoice's payer and lender and a
+/// shipment's forwarder, so these are added.
 pub fn of(subject: &Subject, state: &State) -> BTreeSet<Party> {
     let more = match state {
         State::Invoice(invoice) => {
@@ -62,6 +62,10 @@ pub fn of(subject: &Subject, state: &State) -> BTreeSet<Party> {
             };
             [payer, invoice.pledged.as_ref().map(|pledge| pledge.lender)]
         }
+        State::Shipment(shipment) => match shipment.forwarder {
+            Some(PartyRef::Party(forwarder)) => [Some(forwarder), None],
+            _ => [None; 2],
+        },
         State::Order(_)
         | State::Contract(_)
         | State::Dispute(_)
@@ -73,8 +77,7 @@ pub fn of(subject: &Subject, state: &State) -> BTreeSet<Party> {
         | State::Grant(_)
         | State::Consent(_)
         | State::Opinion(_)
-        | State::Tender(_)
-        | State::Shipment(_) => [None; 2],
+        | State::Tender(_) => [None; 2],
         _ => return BTreeSet::new(),
     };
     let links = state.links();

@@ -90,6 +90,11 @@ pub const fn names_origin(incoterm: Incoterm) -> bool {
     matches!(incoterm, Incoterm::EXW | Incoterm::FCA | Incoterm::FAS | Incoterm::FOB)
 }
 
+/// Whether an Incoterm leaves the risk with the seller up to the destination.
+pub const fn is_delivered(incoterm: Incoterm) -> bool {
+    matches!(incoterm, Incoterm::DAP | Incoterm::DPU | Incoterm::DDP)
+}
+
 /// Whether an Incoterm is only for carriage by sea or inland waterway.
 pub const fn is_by_sea(incoterm: Incoterm) -> bool {
     matches!(incoterm, Incoterm::FAS | Incoterm::FOB | Incoterm::CFR | Incoterm::CIF)

@@ -16,6 +16,7 @@ pub mod columns;
 pub mod countries;
 pub mod csv;
 pub mod currencies;
+pub mod dangerous_goods;
 pub mod dates;
 pub mod day;
 pub mod decimal;

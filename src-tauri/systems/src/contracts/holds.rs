@@ -3,7 +3,7 @@
 //! An authority's decision is never rejected because of a contract, so a full list is condensed instead.
 
 use super::evaluate::{Step, TrustLevel, evaluate_clause};
-use super::observations::fingerprint;
+use super::observations::{fingerprint, is_same_record};
 use super::state::ContractState;
 use crate::RuleSet;
 use crate::customs::records::{CustomsDecided, Decision};
@@ -55,6 +55,9 @@ impl ContractState {
     ) {
         let filing = fingerprint(&record.filing);
         let at = record.at.time;
+        if let Some(slip) = record.corrects {
+            self.overturn_hold(slip, at);
+        }
         let refused = record.decision == Decision::Refuse;
         // A refusal ends a filing. A hold caused by the buyer then lasts until customs decides on another of its
         // filings.
@@ -82,6 +85,14 @@ impl ContractState {
                 until: None,
             });
             self.holds.sort_by_key(|hold| (hold.from, hold.record));
+        }
+    }
+
+    /// Ends the hold of a decision that an appeal or a correction has overturned, and excuses it.
+    pub(super) fn overturn_hold(&mut self, decision: Hash, at: Time) {
+        if let Some(hold) = self.holds.iter_mut().find(|hold| is_same_record(hold.record, decision)) {
+            hold.apart = true;
+            hold.until.get_or_insert(at);
         }
     }
 

@@ -399,12 +399,7 @@ impl ContractState {
             }
             Payload::Inspected(record) => self.apply_inspection(meta, record, rules),
             Payload::CustomsDecided(record) => self.apply_customs_decision(meta, record, now, rules),
-            Payload::AppealAnswered(record) if record.upheld => {
-                let mut holds = self.holds.iter_mut();
-                if let Some(hold) = holds.find(|hold| is_same_record(hold.record, record.decision)) {
-                    (hold.apart, hold.until) = (true, hold.until.or(Some(now)));
-                }
-            }
+            Payload::AppealAnswered(record) if record.upheld => self.overturn_hold(record.decision, now),
             Payload::OrderDeclined(_) if self.ended.is_none() => {
                 self.left = self.side_of(meta.party);
                 self.cancel(now);

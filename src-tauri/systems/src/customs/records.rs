@@ -479,6 +479,14 @@ pub struct CustomsDecided {
     pub place: Option<Place>,
     /// The time of the decision.
     pub at: EventTime,
+    /// From rule set 6 on: the decision in force, which was a slip. It ends as if an appeal had overturned it.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "deserialize_later_member"
+    )]
+    #[ts(optional, type = "string")]
+    pub corrects: Option<Hash>,
 }
 
 impl RecordBody for CustomsDecided {
@@ -500,6 +508,7 @@ impl RecordBody for CustomsDecided {
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.writes_exclusive(&self.filing);
         access.refers.push(self.declaration);
+        access.refers.extend(self.corrects);
         Ok(())
     }
 

@@ -9,7 +9,7 @@ use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned
 use crate::shared::rules::rule;
 use crate::shared::state_parts::is_party;
 use crate::{Payload, State};
-use ledger::{DAY_MILLIS, Party, Subject};
+use ledger::{DAY_MILLIS, Hash, Party, Subject};
 use std::collections::BTreeSet;
 
 /// Maximum number of filings per shipment for each of shipper, consignee, planner, and all other holders together. This
@@ -167,7 +167,10 @@ fn check_supply(meta: &RecordMeta<'_>, record: &DocumentSupplied, ctx: &Context<
 
 fn check_decision(meta: &RecordMeta<'_>, record: &CustomsDecided, ctx: &Context<'_>) -> Result<()> {
     let filing = authority_filing(meta, &record.filing, ctx)?;
-    require_stage(filing, filing.ended_at().is_none())?;
+    match &record.corrects {
+        Some(slip) => check_slip(filing, slip, ctx)?,
+        None => require_stage(filing, filing.ended_at().is_none())?,
+    }
     require(
         record.declaration == filing.declaration,
         "customs.superseded",
@@ -184,6 +187,16 @@ fn check_decision(meta: &RecordMeta<'_>, record: &CustomsDecided, ctx: &Context<
         Some(until) => Err(Violation::new("customs.time-given", "decision").with("until", until)),
         None => Ok(()),
     }
+}
+
+fn check_slip(filing: &FilingState, slip: &Hash, ctx: &Context<'_>) -> Result<()> {
+    let is_correctable =
+        |decision: &DecisionEntry| decision.record == *slip && ctx.time <= decision.correctable_until();
+    require(
+        filing.decision_in_force().is_some_and(is_correctable),
+        "customs.slip",
+        "corrects",
+    )
 }
 
 fn check_appeal(meta: &RecordMeta<'_>, record: &DecisionAppealed, ctx: &Context<'_>) -> Result<()> {
@@ -301,6 +314,11 @@ pub const RULES: &[Rule] = &[
         "customs.fault",
         "A decision that does not hold the goods assigns no fault.",
         "Regulation (EU) No 952/2013, Article 194"
+    ),
+    rule!(
+        "customs.slip",
+        "The authority may correct its decision in force for seven days, even a final one.",
+        "protocol section 20"
     ),
     rule!(
         "customs.superseded",

@@ -108,7 +108,7 @@ pub struct DecisionEntry {
     pub appeal: Option<Hash>,
     /// The time claimed by the authority.
     pub at: Time,
-    /// Whether the declarant is at fault; cleared by an upheld appeal.
+    /// Whether the declarant is at fault; cleared by an upheld appeal or a correction.
     pub at_fault: bool,
     /// The decision.
     pub decision: Decision,
@@ -118,6 +118,13 @@ pub struct DecisionEntry {
     pub told: Time,
     /// When it ended: by the next decision, or by an appeal that was upheld.
     pub until: Option<Time>,
+}
+
+impl DecisionEntry {
+    /// A slip can be corrected for seven days. After that, traders can rely on a final decision.
+    pub(super) fn correctable_until(&self) -> Time {
+        self.told.plus_millis(7 * ledger::DAY_MILLIS)
+    }
 }
 
 /// The status of a filing.
@@ -291,6 +298,7 @@ impl FilingState {
         }
         if let Some(last) = self.decisions.last_mut() {
             last.until.get_or_insert(record.at.time);
+            last.at_fault &= record.corrects.is_none();
         }
         self.decisions.push(DecisionEntry {
             answered: false,

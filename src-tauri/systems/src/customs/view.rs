@@ -126,6 +126,14 @@ pub struct FilingDecisionView {
     pub until: Option<String>,
     /// The appeal against it.
     pub appeal: Option<FilingAppealView>,
+    /// True if the authority has corrected it as a slip.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_corrected: Option<bool>,
+    /// Of the decision in force: the last moment to correct it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub correctable_until: Option<String>,
 }
 
 /// An appeal.
@@ -315,7 +323,10 @@ fn decision_views(state: &FilingState, committed: &[CommittedRecord<'_>]) -> Vec
         };
         let id = item.record.id();
         let tracked = state.decisions.iter().find(|tracked| tracked.record == id)?;
+        let corrects_it = |later: &CommittedRecord<'_>| matches!(later.payload, Payload::CustomsDecided(later) if later.corrects == Some(id));
         Some(FilingDecisionView {
+            is_corrected: committed.iter().any(corrects_it).then_some(true),
+            correctable_until: tracked.until.is_none().then(|| tracked.correctable_until().to_string()),
             record: id.to_string(),
             decision: record.decision,
             declaration: record.declaration.to_string(),

@@ -1,14 +1,15 @@
 //! Shipment plan features of rule set 2: cargo without lots, references, an ETA, amendments and cancellation.
 
 use super::records::{MAX_PACKAGE_GRAMS, MAX_PACKAGES, ShipmentPlanned};
-use super::state::{ShipmentState, Stage};
-use crate::shared::amendment::{Amendable, Amendment, Lifecycle, require_unchanged};
+use super::state::{MAX_CONTENT_BYTES, ShipmentState, Stage};
+use crate::shared::amendment::{Amendable, Amendment, Lifecycle, Version, require_unchanged};
 use crate::shared::check;
 use crate::shared::codes::ContainerNumber;
 use crate::shared::context::{Context, RecordMeta, Result, Violation, require};
+use crate::shared::goods::PartyRef;
 use crate::shared::state_parts::StoredPlace;
 use crate::{Payload, State};
-use ledger::Subject;
+use ledger::{Party, Subject};
 
 /// Containers in addition to the first.
 const MAX_MORE_CONTAINERS: usize = 19;
@@ -23,6 +24,7 @@ impl ShipmentPlanned {
             || self.conveyance.is_some()
             || self.eta.is_some()
             || self.cargo.is_some()
+            || self.forwarder.is_some()
     }
 
     /// All its container numbers.
@@ -46,6 +48,9 @@ impl ShipmentPlanned {
         check::optional_text(self.reference.as_ref(), 1, 100, "reference")?;
         check::optional_text(self.carrier.as_ref(), 1, 100, "carrier")?;
         check::optional_text(self.conveyance.as_ref(), 1, 60, "conveyance")?;
+        if let Some(forwarder) = &self.forwarder {
+            check::party_ref(forwarder, "forwarder")?;
+        }
         let Some(cargo) = &self.cargo else { return Ok(()) };
         check::text(&cargo.description, 1, 500, "cargo.description")?;
         check::range(cargo.packages.into(), 1, MAX_PACKAGES, "cargo.packages")?;
@@ -78,6 +83,18 @@ impl Amendable for ShipmentPlanned {
     }
 }
 
+impl Amendment<ShipmentPlanned> {
+    /// Like [`Self::following`], in a form that the shipment's forwarder can sign as well as its `planner`.
+    #[must_use]
+    pub fn of_shipment(planner: Option<Party>, version: Option<Version>, plan: ShipmentPlanned) -> Self {
+        let has_other_author = matches!(&plan.forwarder, Some(PartyRef::Party(firm)) if Some(*firm) != planner);
+        Self {
+            owner: planner.filter(|_| has_other_author),
+            ..Self::following(version, plan)
+        }
+    }
+}
+
 /// The plan that a record holds, if it holds one.
 #[must_use]
 pub const fn plan_of(payload: &Payload) -> Option<&ShipmentPlanned> {
@@ -88,12 +105,29 @@ pub const fn plan_of(payload: &Payload) -> Option<&ShipmentPlanned> {
     }
 }
 
+/// Whether a record names a forwarder, or is written for one.
+pub(crate) fn names_forwarder(payload: &Payload) -> bool {
+    let names_owner = matches!(payload, Payload::ShipmentAmended(amendment) if amendment.owner.is_some());
+    names_owner || plan_of(payload).is_some_and(|plan| plan.forwarder.is_some())
+}
+
 pub(super) fn check(meta: &RecordMeta<'_>, record: &Amendment<ShipmentPlanned>, ctx: &Context<'_>) -> Result<()> {
     let State::Shipment(state) = record.target_state(meta, ctx)? else {
         return Err(Violation::subject_type("details.number"));
     };
     require(!state.is_void(), "logistics.plan-void", "details.number")?;
     let plan = &record.details;
+    if record.owner.is_some_and(|owner| owner != *meta.party) {
+        check_by_forwarder(meta, record, state)?;
+    }
+    if plan.forwarder != state.forwarder {
+        let named = ShipmentState {
+            forwarder: plan.forwarder.clone(),
+            ..ShipmentState::clone(state)
+        };
+        let fits = named.content_bytes(std::iter::empty()) <= MAX_CONTENT_BYTES;
+        require(fits, "logistics.shipment-full", "details.forwarder")?;
+    }
     let orders = state.tells.iter().skip(state.held.len());
     require_unchanged(orders.eq(plan.orders.iter().flatten()), "orders")?;
     // Orders, filings and the delivery were checked against these parties.
@@ -118,7 +152,30 @@ pub(super) fn check(meta: &RecordMeta<'_>, record: &Amendment<ShipmentPlanned>, 
     )
 }
 
+/// A forwarder states how the goods travel. Whose they are, how many and by when they are due is for the planner to say.
+fn check_by_forwarder(meta: &RecordMeta<'_>, record: &Amendment<ShipmentPlanned>, state: &ShipmentState) -> Result<()> {
+    require(state.is_forwarded_by(meta.party), "logistics.forwarder", "owner")?;
+    let plan = &record.details;
+    let is_active = record.lifecycle == Lifecycle::Active && state.stage != Stage::Cancelled;
+    let kept = [
+        ("lifecycle", is_active),
+        ("details.consignor", plan.consignor == state.consignor),
+        ("details.consignee", plan.consignee == state.consignee),
+        ("details.forwarder", plan.forwarder == state.forwarder),
+        ("details.due", plan.due == state.due),
+        ("details.cargo", state.packages_with(plan) == state.packages),
+    ];
+    kept.into_iter()
+        .try_for_each(|(field, is_kept)| require(is_kept, "logistics.forwarder", field))
+}
+
 impl ShipmentState {
+    /// Whether its plan names this firm as the forwarder.
+    #[must_use]
+    pub fn is_forwarded_by(&self, party: &Party) -> bool {
+        self.forwarder == Some(PartyRef::Party(*party))
+    }
+
     /// Whether it is under way, at a place on its route or delivered.
     #[must_use]
     pub fn has_departed(&self) -> bool {
@@ -152,6 +209,7 @@ impl ShipmentState {
         self.container.clone_from(&plan.container);
         self.tracking.clone_from(&plan.tracking);
         self.due = plan.due;
+        self.forwarder.clone_from(&plan.forwarder);
         if let (Some(first), Some(last)) = (plan.legs.first(), plan.legs.last()) {
             (self.origin, self.destination) = (StoredPlace::from_place(&first.from), StoredPlace::from_place(&last.to));
         }

@@ -65,6 +65,14 @@ fn require_custody(meta: &RecordMeta<'_>, subject: &Subject, shipment: &Shipment
     require(has_custody(meta, subject, shipment), "logistics.custody", "shipment")
 }
 
+/// The forwarder reports movements for whoever has custody.
+fn require_custody_or_forwarder(meta: &RecordMeta<'_>, subject: &Subject, shipment: &ShipmentState) -> Result<()> {
+    if shipment.is_forwarded_by(meta.party) {
+        return Ok(());
+    }
+    require_custody(meta, subject, shipment)
+}
+
 /// Requires the shipment to be at one of `stages`.
 pub(super) fn require_stage(shipment: &ShipmentState, stages: &[Stage]) -> Result<()> {
     if stages.contains(&shipment.stage) {
@@ -105,7 +113,7 @@ fn require_package_count(packages: u32, max: u32) -> Result<()> {
 
 fn check_departed(meta: &RecordMeta<'_>, record: &Departed, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
-    require_custody(meta, &record.shipment, shipment)?;
+    require_custody_or_forwarder(meta, &record.shipment, shipment)?;
     require_stage(shipment, &[Stage::Packed, Stage::AtPlace])?;
     require_in_sequence(shipment, record.at.time)?;
     require_current_place(shipment, &record.place)
@@ -113,7 +121,7 @@ fn check_departed(meta: &RecordMeta<'_>, record: &Departed, ctx: &Context<'_>) -
 
 fn check_arrived(meta: &RecordMeta<'_>, record: &Arrived, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
-    require_custody(meta, &record.shipment, shipment)?;
+    require_custody_or_forwarder(meta, &record.shipment, shipment)?;
     require_stage(shipment, &[Stage::UnderWay])?;
     require_in_sequence(shipment, record.at.time)
 }
@@ -121,7 +129,7 @@ fn check_arrived(meta: &RecordMeta<'_>, record: &Arrived, ctx: &Context<'_>) -> 
 /// A reported movement needs neither the one before it nor its place, and may be history.
 fn check_reported(meta: &RecordMeta<'_>, subject: &Subject, at: Time, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(subject, ctx)?;
-    require_custody(meta, subject, shipment)?;
+    require_custody_or_forwarder(meta, subject, shipment)?;
     let later = &shipment.events[shipment.position_in_time(at)..];
     if later.is_empty() {
         require_stage(shipment, &[Stage::Packed, Stage::UnderWay, Stage::AtPlace])?;
@@ -131,9 +139,12 @@ fn check_reported(meta: &RecordMeta<'_>, subject: &Subject, at: Time, ctx: &Cont
     // History reaches back neither past the packing nor into another holder's time.
     let delivery = later.last().filter(|_| shipment.stage == Stage::Delivered);
     let is_packing = |event: &Movement| event.before.is_none() && Some(event) != delivery;
+    let is_of_other_holder = |event: &Movement| {
+        event.party != *meta.party && !shipment.is_forwarded_by(meta.party) && !shipment.is_forwarded_by(&event.party)
+    };
     let mut barriers = later
         .iter()
-        .filter(|event| event.party != *meta.party || is_packing(event));
+        .filter(|event| is_of_other_holder(event) || is_packing(event));
     match barriers.next_back() {
         Some(event) => Err(Violation::new("logistics.time-order", "at").with("last", event.time)),
         None => Ok(()),
@@ -142,7 +153,7 @@ fn check_reported(meta: &RecordMeta<'_>, subject: &Subject, at: Time, ctx: &Cont
 
 fn check_delivered(meta: &RecordMeta<'_>, record: &Delivered, ctx: &Context<'_>) -> Result<()> {
     let shipment = shipment_state(&record.shipment, ctx)?;
-    require_custody(meta, &record.shipment, shipment)?;
+    require_custody_or_forwarder(meta, &record.shipment, shipment)?;
     require_stage(shipment, &[Stage::AtPlace])?;
     require_in_sequence(shipment, record.at.time)?;
     require_current_place(shipment, &record.place)?;
@@ -226,10 +237,11 @@ fn check_custody_stated(meta: &RecordMeta<'_>, record: &CustodyStated, ctx: &Con
     require_package_count(record.packages, shipment.packages)
 }
 
-/// Whether the author is the shipment's holder, consignor, consignee or planner.
+/// Whether the author is the shipment's holder, consignor, consignee, forwarder or planner.
 fn is_participant(meta: &RecordMeta<'_>, subject: &Subject, shipment: &ShipmentState) -> bool {
     let named = [&shipment.holder, &shipment.consignor, &shipment.consignee];
-    named.into_iter().any(|who| is_party(who, meta.party)) || owned_by(subject, meta.party)
+    let mut named = named.into_iter().chain(&shipment.forwarder);
+    named.any(|who| is_party(who, meta.party)) || owned_by(subject, meta.party)
 }
 
 fn check_exception_raised(meta: &RecordMeta<'_>, record: &ExceptionRaised, ctx: &Context<'_>) -> Result<()> {
@@ -254,7 +266,8 @@ fn reserved_slots(author: &Party, subject: &Subject, shipment: &ShipmentState) -
         return 0;
     }
     let mut parties: BTreeSet<Party> = subject.owner().into_iter().collect();
-    for who in [&shipment.holder, &shipment.consignor, &shipment.consignee] {
+    let named = [&shipment.holder, &shipment.consignor, &shipment.consignee];
+    for who in named.into_iter().chain(&shipment.forwarder) {
         if let PartyRef::Party(party) = who {
             parties.insert(*party);
         }
@@ -266,7 +279,8 @@ fn check_exception_resolved(meta: &RecordMeta<'_>, record: &ExceptionResolved, c
     let shipment = shipment_state(&record.shipment, ctx)?;
     let open = shipment.exceptions.iter().find(|open| open.record == record.exception);
     let open = open.ok_or_else(|| Violation::new("logistics.exception-unknown", "exception"))?;
-    let authorised = open.party == *meta.party || owned_by(&record.shipment, meta.party);
+    let authorised =
+        open.party == *meta.party || owned_by(&record.shipment, meta.party) || shipment.is_forwarded_by(meta.party);
     require(authorised, "logistics.exception-resolver", "exception")
 }
 
@@ -336,6 +350,11 @@ fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>)
 
 /// The catalogue of logistics rules.
 pub const RULES: &[Rule] = &[
+    rule!(
+        "logistics.forwarder",
+        "Besides the planner only the forwarder amends a plan, and only how the goods travel.",
+        "protocol section 21"
+    ),
     rule!(
         "logistics.plan-void",
         "A void plan stays void, since its orders no longer track it.",
@@ -478,7 +497,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "logistics.custody",
-        "Only the holder moves the goods; the planner acts for a holder without a key.",
+        "Only the holder or the forwarder moves the goods; the planner acts for a holder without a key.",
         "CMR Article 17, COTIF-CIM Article 23: liability from taking over to delivery; docs/papers.md"
     ),
     rule!(
@@ -573,7 +592,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "logistics.exception-resolver",
-        "Only its author or the shipment's planner can resolve an exception.",
+        "Only its author or the shipment's planner or forwarder can resolve an exception.",
         "docs/papers.md"
     ),
     rule!(

@@ -23,7 +23,7 @@ pub(crate) const MAX_AWAITING: usize = 6;
 pub(crate) const MAX_OPEN_EXCEPTIONS: usize = 10;
 /// Lots and items per shipment.
 pub(crate) const MAX_CONTENTS: usize = 100;
-/// Byte budget for contents and orders. With every other member at its maximum the state stays below 16 KiB.
+/// Byte budget for contents, orders and the forwarder. With every other member at its maximum the state stays below 16 KiB.
 pub(crate) const MAX_CONTENT_BYTES: usize = 5_600;
 
 /// The stage of a shipment's journey.
@@ -85,6 +85,9 @@ pub struct ShipmentState {
     /// From rule set 3 on: it no longer names a firm or filing that it once did. Their stakes go on.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub former_readers: bool,
+    /// From rule set 6 on: the firm that tracks it without having custody.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub forwarder: Option<PartyRef>,
     /// For each customs filing in `tells`, in that order: the decision that holds the goods, if any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub held: Vec<Option<Hash>>,
@@ -195,6 +198,7 @@ impl ShipmentState {
             exceptions: Vec::new(),
             expected: None,
             former_readers: false,
+            forwarder: record.forwarder.clone(),
             held: Vec::new(),
             holder: PartyRef::Party(*meta.party),
             last: None,
@@ -244,13 +248,15 @@ impl ShipmentState {
         self.tells.iter().zip(self.held.iter().map(Option::as_ref))
     }
 
-    /// Bytes that orders and contents take, with `more` contents added.
+    /// Bytes that orders, contents and the forwarder take, with `more` contents added.
     pub(crate) fn content_bytes<'a>(&'a self, more: impl Iterator<Item = &'a Subject>) -> usize {
         let orders = self.tells.iter().skip(self.held.len());
         // Quotes and comma, and up to 16 digits with a comma among the amounts.
         let bytes = |subject: &Subject| subject.as_str().len() + 20;
         let contents = self.contents().chain(more).chain(self.newest_reservation());
-        contents.chain(orders).map(bytes).sum()
+        // With the names of its two members.
+        let forwarder = self.forwarder.as_ref().map_or(0, |firm| bytes(&subject_of(firm)) + 8);
+        forwarder + contents.chain(orders).map(bytes).sum::<usize>()
     }
 
     /// Whether the consignee may use its goods: it is delivered, or the consignee has signed their receipt.
@@ -565,6 +571,7 @@ impl ShipmentState {
     /// open offer. The new holder then determines the location.
     fn is_handed_on(&self, event: &Movement) -> bool {
         let other = matches!(&self.holder, PartyRef::Party(holder) if *holder != event.party);
+        let other = other && !self.is_forwarded_by(&event.party);
         self.stage != Stage::Delivered && (other || self.offer.is_some())
     }
 
@@ -648,6 +655,7 @@ impl SubjectState for ShipmentState {
             refunded: self.refunded.is_some(),
             consignee: &self.consignee,
             consignor: &self.consignor,
+            forwarder: self.forwarder.as_ref(),
             holder: &self.holder,
             place: self.place.as_ref(),
             subscribers: &self.tells,

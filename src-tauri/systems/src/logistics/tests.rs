@@ -1,6 +1,7 @@
 //! Scenario tests for the logistics rules.
 
 mod corrections;
+mod forwarder;
 mod ranges;
 mod received;
 mod reported;
@@ -514,6 +515,7 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
         keyless_partner_custody(),
         exception_scenario(),
         received_goods(),
+        forwarder::forwarder_without_custody(),
         ranges::package_ranges(),
         received::use_before_delivery(),
         voided::own_journey(),

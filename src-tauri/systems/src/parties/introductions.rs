@@ -3,6 +3,7 @@
 //! Only a firm's own records introduce it. Otherwise anybody could learn an unlisted name by sending an enquiry.
 
 use crate::credit::records::LoanStep;
+use crate::shared::amendment::Amendment;
 use crate::shared::context::{Lookup, type_of};
 use crate::shared::disclosure::resolve_party;
 use crate::shared::goods::PartyRef;
@@ -126,6 +127,7 @@ fn sides_of(subject: &Subject, lookup: &Lookup<'_>) -> Vec<PartyRef> {
     }
     if let Some(shipment) = state.shipment() {
         sides.extend([shipment.consignor, shipment.consignee, shipment.holder].map(PartyRef::clone));
+        sides.extend(shipment.forwarder.cloned());
     }
     sides
 }
@@ -135,6 +137,10 @@ fn handler_of_goods(payload: &Payload, written: &[Subject], lookup: &Lookup<'_>)
     match payload {
         Payload::HandoverOffered(offer) => Some((offer.shipment.clone(), resolve_party(&offer.to, lookup)?, true)),
         Payload::CustodyStated(stated) => Some((stated.shipment.clone(), resolve_party(&stated.to, lookup)?, true)),
+        Payload::ShipmentPlanned(plan) | Payload::ShipmentAmended(Amendment { details: plan, .. }) => {
+            let shipment = written.iter().find(|subject| type_of(subject) == "shipment")?;
+            Some((shipment.clone(), resolve_party(plan.forwarder.as_ref()?, lookup)?, true))
+        }
         // A customs broker is granted the shipment before it declares.
         Payload::GrantGiven(grant) => Some((grant.subject.clone(), grant.reader, false)),
         Payload::FilingMade(_) | Payload::FilingAmended(_) => {

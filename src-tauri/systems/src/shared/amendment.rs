@@ -8,6 +8,7 @@ use super::context::{AccessSet, Context, RecordMeta, Result, Rule, require, type
 use super::record_body::{RecordBody, own_subject};
 use super::rules::rule;
 use crate::KindId;
+use crate::rule_set::deserialize_later_member;
 use ledger::{Hash, Party, Record, Subject};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -34,7 +35,7 @@ impl Lifecycle {
     }
 }
 
-/// A new version of one of our own subjects.
+/// A new version of one of our own subjects, or of a shipment that we forward.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Amendment<T> {
@@ -51,6 +52,14 @@ pub struct Amendment<T> {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub reason: Option<String>,
+    /// The planner of a shipment, by which its forwarder names it; from rule set 6 on.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional, type = "string")]
+    pub owner: Option<Party>,
 }
 
 /// A state's pointer to the record that holds its current details.
@@ -91,6 +100,7 @@ impl<T: Amendable> Amendment<T> {
             former_codes: details.codes(),
             details,
             reason: None,
+            owner: None,
         }
     }
 
@@ -99,7 +109,12 @@ impl<T: Amendable> Amendment<T> {
     /// # Errors
     /// `shared.subject-long`.
     pub fn subject(&self, author: &Party) -> Result<Subject> {
-        own_subject(T::SUBJECT_TYPE, author, self.details.number())
+        own_subject(T::SUBJECT_TYPE, self.owner_or(author), self.details.number())
+    }
+
+    /// The owner of that subject.
+    pub(crate) fn owner_or<'a>(&'a self, author: &'a Party) -> &'a Party {
+        self.owner.as_ref().unwrap_or(author)
     }
 
     /// The version that the amended state stores.
@@ -144,6 +159,11 @@ impl<T: Amendable + RecordBody> RecordBody for Amendment<T> {
             .validate()
             .map_err(|violation| violation.with_prefix("details"))?;
         require_unchanged(self.details.provenance().is_none(), "brought")?;
+        require(
+            self.owner.is_none() || T::SUBJECT_TYPE == "shipment",
+            "shared.body",
+            "owner",
+        )?;
         let fits = [Lifecycle::Active, T::INACTIVE].contains(&self.lifecycle);
         require(fits, "shared.body", "lifecycle")?;
         check::list(&self.former_codes, 0, MAX_CODES, "former_codes")?;
@@ -160,7 +180,7 @@ impl<T: Amendable + RecordBody> RecordBody for Amendment<T> {
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
         // It reads what the original record reads, but writes only the subject and its codes.
         let mut original = AccessSet::default();
-        self.details.declare_access(author, &mut original)?;
+        self.details.declare_access(self.owner_or(author), &mut original)?;
         access.reads = original.reads;
         access.writes_commuting(&self.subject(author)?);
         for code in self.details.codes().iter().chain(&self.former_codes) {

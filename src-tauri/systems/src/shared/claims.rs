@@ -106,7 +106,7 @@ fn apply_amendment<T: Amendable>(
         return code.clone();
     };
     if record.details.codes().contains(name) {
-        return code.with_claim(author, subject, rules);
+        return code.with_claim(record.owner_or(author), subject, rules);
     }
     let mut next = code.clone();
     next.claims.retain(|claim| claim.subject != subject);

@@ -73,6 +73,8 @@ pub struct ShipmentFacts<'a> {
     pub consignee: &'a PartyRef,
     /// The consignor (shipper).
     pub consignor: &'a PartyRef,
+    /// The firm that tracks it without having custody.
+    pub forwarder: Option<&'a PartyRef>,
     /// The current holder of custody.
     pub holder: &'a PartyRef,
     /// The last known place.

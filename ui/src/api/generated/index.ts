@@ -180,7 +180,11 @@ former_codes: Array<string>,
 /**
  * Why, 1–500 code points.
  */
-reason?: string, };
+reason?: string, 
+/**
+ * The planner of a shipment, by which its forwarder names it; from rule set 6 on.
+ */
+owner?: string, };
 
 export type AmendmentAnswered = { 
 /**
@@ -2771,6 +2775,15 @@ content: PassportContent,
  * A new picture, base64, or empty to remove it. None: keep it.
  */
 picture: string | null, }
+| { "call": "passport-responsible", 
+/**
+ * The product.
+ */
+product: string, 
+/**
+ * A member or partner. None: nobody.
+ */
+firm: PartyRef | null, }
 | { "call": "passport-journey", 
 /**
  * The lot.
@@ -2915,6 +2928,11 @@ serials: Array<string>,
  * The decision.
  */
 mark: SerialMark, }
+| { "call": "last-lot", 
+/**
+ * The product.
+ */
+product: string, }
 | { "call": "review-lot", 
 /**
  * The lot.
@@ -4227,6 +4245,15 @@ shipment: string, }
  * The shipment.
  */
 shipment: string, }
+| { "call": "merge-jobs", 
+/**
+ * Our job.
+ */
+job: string, 
+/**
+ * The shipment that names us as its forwarder.
+ */
+shared: string, }
 | { "call": "shipment-map", 
 /**
  * Words to filter by; empty for all.
@@ -4383,6 +4410,20 @@ input: SplitInput, }
  * The shipment that was split off.
  */
 shipment: string, }
+| { "call": "tracking-link", 
+/**
+ * The shipment.
+ */
+shipment: string, }
+| { "call": "tracking-link-set", 
+/**
+ * The shipment.
+ */
+shipment: string, 
+/**
+ * The language of the page: `en`, `zh` or `de`. Without it, the link ends.
+ */
+language?: string, }
 | { "call": "transport-paper", 
 /**
  * The type.
@@ -5001,6 +5042,11 @@ format: ListFormat,
  */
 language: string, }
 | { "call": "recall-templates", }
+| { "call": "recall-report-decline", 
+/**
+ * From the entry `recall-by-buyer` on Home.
+ */
+id: string, }
 | { "call": "recall-preview", 
 /**
  * The faulty goods.
@@ -8787,7 +8833,11 @@ place?: Place,
 /**
  * The time of the decision.
  */
-at: EventTime, };
+at: EventTime, 
+/**
+ * From rule set 6 on: the decision in force, which was a slip. It ends as if an appeal had overturned it.
+ */
+corrects?: string, };
 
 export type CustomsOutcome = "pending" | "rejected" | "held" | "released";
 
@@ -9422,6 +9472,14 @@ reported_place?: Place,
  * The partners on other ledgers with which it was exchanged by file.
  */
 copies?: Array<PartnerCopy>, 
+/**
+ * What a shipment's plan and packing state for its transport, by the names of a plan's private fields.
+ */
+freight?: { [key in string]: string }, 
+/**
+ * A shipment that we forward and a job of ours that seem to be one, if this is either.
+ */
+twins?: TwinJobs, 
 /**
  * The lots that a supplier's file has advised for this shipment.
  */
@@ -11181,7 +11239,15 @@ until: string | null,
 /**
  * The appeal against it.
  */
-appeal: FilingAppealView | null, };
+appeal: FilingAppealView | null, 
+/**
+ * True if the authority has corrected it as a slip.
+ */
+is_corrected?: boolean, 
+/**
+ * Of the decision in force: the last moment to correct it.
+ */
+correctable_until?: string, };
 
 export type FilingDocuments = { 
 /**
@@ -12031,6 +12097,10 @@ weight_differs: boolean,
  */
 remarks: Array<string>, 
 /**
+ * The containers that were still under way. It then counts only a part, and misses nothing yet.
+ */
+awaited?: Array<string>, 
+/**
  * The void receipts that it corrects, oldest first. Their photos belong to it.
  */
 replaces?: Array<string>, };
@@ -12072,6 +12142,10 @@ lines: Array<GoodsReceiptRow>,
  * Its note.
  */
 note: string | null, 
+/**
+ * Whether its rejected goods were damaged in transit; absent if the supplier bears that risk.
+ */
+transit_damage?: boolean, 
 /**
  * Where the stock does not follow it.
  */
@@ -12118,6 +12192,10 @@ without_lots?: boolean,
  * A lot that is left out did not arrive.
  */
 lines: Array<GoodsReceiptLine>, 
+/**
+ * The rejected goods were damaged in transit, at our risk. They are blocked, but the supplier owes no others.
+ */
+transit_damage?: boolean, 
 /**
  * The supplier reads it too.
  */
@@ -14307,6 +14385,24 @@ destination?: string,
  * Ordinary rates of duty by tariff code.
  */
 rates: { [key in string]: Bps }, };
+
+export type LastLot = { 
+/**
+ * The number on its cartons.
+ */
+number: string, 
+/**
+ * Where it was made.
+ */
+place: Place, 
+/**
+ * How much was made.
+ */
+made: Quantity, 
+/**
+ * Without their lots, which are the next one's to state.
+ */
+materials: Array<UsedMaterial>, };
 
 export type LastNumber = { 
 /**
@@ -17717,6 +17813,10 @@ number: string,
  */
 legs: Array<Leg>, 
 /**
+ * The firm that is asked to book and track the transport.
+ */
+forwarder?: PartyRef, 
+/**
  * Vessel and voyage, or train.
  */
 conveyance?: string | null, 
@@ -19668,6 +19768,10 @@ product: string | null,
  * The content; until it is saved, a proposal.
  */
 content: PassportContent, 
+/**
+ * The buyer whose recall of this product is published without a decision of ours.
+ */
+responsible_firm?: PartyRef, 
 /**
  * Whether the content was saved.
  */
@@ -22438,6 +22542,7 @@ export type Replies = {
 "label-preview": LabelDrawing,
 "passport": PassportStatus,
 "passport-save": SignResult,
+"passport-responsible": SignResult,
 "passport-journey": SignResult,
 "passport-file": GeneratedFile,
 "passport-publish": PassportSite,
@@ -22454,6 +22559,7 @@ export type Replies = {
 "sightings": SightingsPage,
 "sighting-record": Done,
 "serials-mark": Done,
+"last-lot": LastLot | null,
 "review-lot": Review,
 "review-processing": Review,
 "review-lot-correction": Review,
@@ -22607,6 +22713,7 @@ export type Replies = {
 "bulk-sign": BulkResult,
 "shipment-outlook": ShipmentOutlook,
 "free-time": Array<FreeTime>,
+"merge-jobs": null,
 "shipment-map": ShipmentMap,
 "count": CountSheet,
 "count-scan": ScanAnswer,
@@ -22627,6 +22734,8 @@ export type Replies = {
 "eta-slip-reopen": SignResult,
 "review-split": Review,
 "review-split-undo": Review,
+"tracking-link": TrackingLink | null,
+"tracking-link-set": null,
 "transport-paper": TransportFile,
 "transport-options": TransportOptions,
 "report-customers": Array<string>,
@@ -22697,6 +22806,7 @@ export type Replies = {
 "sales-report": SalesReport,
 "sales-export": GeneratedFile,
 "recall-templates": Array<RecallTemplate>,
+"recall-report-decline": SignResult,
 "recall-preview": RecallHoldings,
 "recall-list": GeneratedFile,
 "recall-review": RecallReview,
@@ -23378,7 +23488,11 @@ stars: number,
 /**
  * Text; at most 1,000 code points per language. It is public, so it must not contain personal names.
  */
-text: LocalText, };
+text: LocalText, 
+/**
+ * From rule set 6 on: the stars of the author's review that it replaces, which the listing counts no longer.
+ */
+replaces?: number, };
 
 export type RiskModelSummary = { 
 /**
@@ -25040,7 +25154,11 @@ eta?: string,
 /**
  * Goods that are known only by description.
  */
-cargo?: Cargo, };
+cargo?: Cargo, 
+/**
+ * The firm that books and tracks the transport without taking custody; from rule set 6 on.
+ */
+forwarder?: PartyRef, };
 
 export type ShipmentProgress = { 
 /**
@@ -27074,6 +27192,16 @@ country?: string,
  */
 day?: string, };
 
+export type TrackingLink = { 
+/**
+ * Whoever has it can read the page.
+ */
+url: string, 
+/**
+ * Whether the website has the present status.
+ */
+state: PageState, };
+
 export type TradeFacts = { 
 /**
  * Why amounts or other facts are missing, if this device cannot read them.
@@ -27254,6 +27382,16 @@ papers: Array<TransportPaper>,
 customers: Array<string>, };
 
 export type TransportPaper = "cmr" | "cim-smgs" | "manifest" | "pallet-list" | "labels" | "pallet-labels" | "proof-of-delivery";
+
+export type TwinJobs = { 
+/**
+ * The one that we have entered, and that nobody else sees.
+ */
+job: string, 
+/**
+ * The one that our customer has booked with us.
+ */
+shared: string, };
 
 export type Uncorrected = { 
 /**
@@ -27522,6 +27660,28 @@ can_install: boolean,
 backup: UpdateBackup | null, };
 
 export type Urgency = "critical" | "costly" | "urgent" | "late" | "due" | "watch" | "waiting";
+
+export type UsedMaterial = { 
+/**
+ * The number of its product.
+ */
+material: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * How much was used.
+ */
+quantity: Quantity, 
+/**
+ * The supplier's name.
+ */
+supplier: string | null, 
+/**
+ * Its country of origin.
+ */
+origin: string | null, };
 
 export type UserError = { 
 /**

@@ -20,6 +20,7 @@ const USUAL_ROLES = {
   consignor: "exporter",
   maker: "manufacturer",
   carrier: "carrier",
+  forwarder: "forwarder",
   inspector: "inspector",
 };
 

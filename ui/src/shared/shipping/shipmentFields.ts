@@ -7,6 +7,8 @@ import { detailsOf, type FieldChange } from "../records/versions";
 
 const optional = (type: Field["type"], paths: string[]) => paths.map((path): Field => ({ path, type, optional: true }));
 
+export const FORWARDER_FIELD: Field = { path: "forwarder", type: "who", optional: true, folds: "never" };
+
 /** The sealed numbers and terms of sea and air freight. */
 export const FREIGHT_FIELDS: Field[] = [
   ...optional("text", ["master_bill", "booking"]),
@@ -20,13 +22,14 @@ export const FREIGHT_FIELDS: Field[] = [
 export const PLAN_FIELDS: Field[] = [
   ...FREIGHT_FIELDS,
   ...optional("text", ["seal", "container_type", "voyage", "customer", "from_address", "to_address"]),
+  ...optional("text", ["dangerous_goods"]),
 ];
 
 /** Those that an edit offers, which include what an import has brought. */
 export const EDITABLE_FIELDS: Field[] = [
   ...PLAN_FIELDS,
   ...optional("decimal", ["volume"]),
-  ...optional("text", ["incoterm", "notify_party", "remarks"]),
+  ...optional("text", ["incoterm", "notify_party", "remarks", "job_number"]),
 ];
 
 export const isShipmentPlan = (kind: string): boolean =>

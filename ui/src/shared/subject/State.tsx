@@ -347,6 +347,8 @@ export function RowStates({ row, brief, problemsFirst, status }: RowStatesProps)
   const state = isCompany ? (row.type === "party" ? "own-key" : "no-key") : stage;
   // Green would suggest that nothing is wrong.
   const hasProblem = findings.length > 0 || exceptions > 0;
+  // A row knows too little to call goods sound: only the call `concerns` does.
+  const mayBeOk = !hasProblem && !row.pending && !["lot", "item"].includes(row.type);
   // Whether goods have arrived matters more than a shortage, but less than a recall.
   const statusLeads = working ? isLeading(working.code) : state === "delivered";
   const leads = problemsFirst && (!statusLeads || holds.length > 0 || row.recalled);
@@ -356,7 +358,7 @@ export function RowStates({ row, brief, problemsFirst, status }: RowStatesProps)
     <>
       {leads && problems}
       {ownChip}
-      {!ownChip && !(state === "ok" && (hasProblem || row.pending)) && (
+      {!ownChip && (state !== "ok" || mayBeOk) && (
         <StateChip
           state={state}
           subjectType={wordingType(row)}

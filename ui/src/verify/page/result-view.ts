@@ -114,7 +114,9 @@ export function resultOf(i18n: Translator, file: CheckedFile, extras: Extras = {
   if (evidence === null) return withoutEvidence(i18n, extras.ledger ?? { recalls: [], isRecalledSince: false });
   const translator = new PassportTranslator(i18n.language);
   const opened = withOpenedTexts(evidence);
-  const goods = new VerifiedGoods(opened, report, factsOf(opened), extras.ledger?.recalls);
+  const goods = new VerifiedGoods(opened, report, factsOf(opened), extras.ledger?.recalls).withNotices(
+    extras.data ?? {},
+  );
   const journey = journeyOf(goods);
   const data = withPlaceNames(extras.data ?? {}, goods, journey);
   const view = { translator, goods, data, recorded: recordedFacts(i18n, goods, journey) };

@@ -55,6 +55,7 @@ function recallView(view: RecallContext, recall: Json): HTMLElement {
     paragraph(translator.local(reason)),
     paragraph(remedies && translator.text("recall.remedies", { remedies })),
     paragraph(contact && translator.text("recall.contact", { contact })),
+    paragraph(valueAt(recall, "unconfirmed") === true && translator.text("recall.unconfirmed"), "soft"),
     paragraph(instruction && !instruction[translator.language] && translator.text("recall.untranslated"), "soft"),
   );
 }

@@ -37,15 +37,15 @@ export async function answerLabel(data: PageData, address: URL, fetchFile: Fetch
   });
   // A host also shows this page in place of a parcel's, whose absence suggests no forgery.
   if (!data.evidence) return unknown(/\/t\/[0-9a-f]{32}(\.html)?$/.test(address.pathname) ? "no-parcel" : "no-record");
-  const shown = VerifiedGoods.verify(data.evidence);
-  if (shown === null) return unknown("altered");
+  const shown = VerifiedGoods.verify(data.evidence)?.withNotices(data);
+  if (!shown) return unknown("altered");
   // A host may answer with another lot's page, for example if it ignores case.
   const numbers = [lotNumber(shown.lot), ...formerLotNumbers(shown.lot, data)];
   if (label.lot !== null && !numbers.includes(label.lot)) return unknown("no-record");
   const goods = serial === null ? shown : await findUnit(shown, serial, data, fetchFile).catch(() => undefined);
   if (goods === undefined) return unknown("unreachable", shown);
   if (goods === null) return unknown("no-serial", shown);
-  return answerGoods(goods, serial, data.server);
+  return answerGoods(goods === shown ? goods : goods.withNotices(data), serial, data.server);
 }
 
 /** The answer for goods to which the serial number, if any, is proved to belong. */

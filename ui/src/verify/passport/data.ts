@@ -1,5 +1,5 @@
 // The data that the application puts into the passport page (protocol, section 37). None of it is trusted: the evidence
-// is verified, and proofs and the picture are checked against it.
+// is verified, and notices, proofs and the picture are checked against it.
 
 import type { LocalText } from "../page/values";
 
@@ -24,6 +24,7 @@ export type ServerReport = {
 
 export type PageData = {
   readonly evidence?: string | null;
+  readonly notices?: readonly string[];
   readonly base_url?: string | null;
   readonly url?: string | null;
   readonly picture?: string;

@@ -20,6 +20,7 @@ import {
 } from "../page/values";
 import { atPlace } from "../page/zones";
 import type { PageData } from "./data";
+import { checkNotice } from "./notices";
 
 export const textAt = (value: Json | undefined, ...path: readonly string[]) => asText(valueAt(value, ...path));
 export const listAt = (value: Json | undefined, ...path: readonly string[]) => asList(valueAt(value, ...path));
@@ -61,6 +62,7 @@ export class VerifiedGoods {
   readonly evidence: Evidence;
   readonly report: Limits;
   private readonly facts: Json;
+  private readonly knownRecalls: readonly Json[];
   private readonly bySubject: ReadonlyMap<string | null, Json>;
   readonly about: string;
   readonly item: Json;
@@ -74,6 +76,7 @@ export class VerifiedGoods {
     this.evidence = evidence;
     this.report = report;
     this.facts = facts;
+    this.knownRecalls = knownRecalls;
     this.bySubject = new Map(listAt(facts, "goods").map((one) => [textAt(one, "subject"), one]));
     // A label's code stands for the goods that claimed it first.
     this.about = asText(listAt(facts, "claims")[0] ?? null) ?? evidence.about;
@@ -91,6 +94,19 @@ export class VerifiedGoods {
     if (report.verdict !== "consistent" || !evidence?.disclosure) return null;
     const goods = new VerifiedGoods(evidence, report, evidence.disclosure.facts);
     return goods.isReadable && goods.isGoods ? goods : null;
+  }
+
+  /** The same goods with the recalls of those of a page's notices that are valid for them. */
+  withNotices({ notices }: PageData): VerifiedGoods {
+    if (!Array.isArray(notices)) return this;
+    const lists = this.published("notice-keys");
+    const grounds = {
+      network: this.evidence.head.network,
+      goods: this.all.flatMap((one) => textAt(one, "subject") ?? []),
+      keys: lists.length > 0 ? lists.flatMap((list) => asList(list)) : null,
+    };
+    const valid = notices.map((notice) => checkNotice(notice, grounds)).filter((recall) => recall !== null);
+    return new VerifiedGoods(this.evidence, this.report, this.facts, [...this.knownRecalls, ...valid]);
   }
 
   get isReadable(): boolean {

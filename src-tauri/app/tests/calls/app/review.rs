@@ -183,10 +183,7 @@ fn check_customs_previews(deal: &PreviewFixture) {
         "Orders that wait for these goods: 1.",
     ];
     deal.assert_preview(&authority, "customs.decided", &decided("hold"), &held);
-    let released = [
-        "The goods are released and the case is closed. You cannot undo this: to hold them afterwards, \
-        you need a new declaration from the trader.",
-    ];
+    let released = ["The goods are released and the case is closed. The carrier may move them at once."];
     deal.assert_preview(&authority, "customs.decided", &decided("release"), &released);
 }
 

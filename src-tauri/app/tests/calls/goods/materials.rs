@@ -69,3 +69,25 @@ fn two_suppliers_may_use_one_lot_number() {
     let inputs = bodies.find_map(|body| body["inputs"].as_array()).unwrap();
     assert_ne!(inputs[0]["lot"], inputs[1]["lot"]);
 }
+
+#[test]
+fn the_last_lot_proposes_its_place_and_materials() {
+    let folder = TestFolder::new();
+    let app = firm(&folder);
+    let product = format!("product:{}:LAMP", app.workspace().unwrap().party());
+    let last = || call_ok(&app, json!({ "call": "last-lot", "product": product }));
+    assert_eq!(last()["place"]["name"], "Ningbo");
+    assert_eq!(last()["materials"][0]["supplier"], "Rhein Chemie");
+    make(&app, "L2", &[material("Cable", "2611", "Cixi Cable", "CN")]);
+    let proposed = last();
+    assert_eq!(proposed["number"], "L2");
+    assert_eq!(proposed["materials"][0]["origin"], "CN");
+    let row = material(
+        proposed["materials"][0]["material"].as_str().unwrap(),
+        "2612",
+        "Cixi Cable",
+        "CN",
+    );
+    make(&app, "L3", &[row]);
+    assert_eq!(last()["materials"], proposed["materials"]);
+}

@@ -178,3 +178,61 @@ fn light_desktop_makes_a_passport_with_the_recall_just_signed() {
     assert!(html.contains("Overheats") && html.contains("Lamp works"));
     assert_eq!(call_error_code(network.validators[0].app(), call), "passport.not-ours");
 }
+
+#[test]
+fn a_recall_is_published_as_a_notice_while_the_alliance_is_unreachable() {
+    let mut network = TestNetwork::new(1);
+    let founder = network.join("Ningbo Lamps", "CN", "exporter");
+    let lots = make_lots(&founder, &["A1", "A2"]);
+    let (mut colleague, _) = network.add_device(&founder, "Sales", "*");
+    colleague.start();
+    let firms = [(&founder, TestFolder::new()), (&colleague, TestFolder::new())];
+    let publish = |firm: &Machine, site: &TestFolder, subject: Option<&String>| {
+        let call = json!({ "call": "passport-publish", "subject": subject, "outdated": true, "out": site.0,
+            "base_url": "https://lamps.example" });
+        firm.call(call);
+    };
+    for ((firm, site), lot) in firms.iter().zip(&lots) {
+        firm.wait_until(&json!({ "call": "open", "subject": lot }), "the lot", Value::is_object);
+        publish(firm, site, Some(lot));
+        firm.wait_until_sent();
+    }
+    for ((firm, _), lot) in firms.iter().zip(&lots) {
+        firm.wait_until(
+            &json!({ "call": "passport-file", "subject": lot }),
+            "the colleague's details",
+            Value::is_object,
+        );
+    }
+    // The evidence is then older than the product.
+    let amended = json!({ "call": "passport-save", "product": "P", "content": { "about": { "en": ["Bright"] } } });
+    founder.call(amended);
+    founder.wait_until_sent();
+    network.validators[0].stop();
+    let page = |site: &TestFolder, number: &str| {
+        std::fs::read_to_string(site.0.join(format!("01/06901234567892/10/{number}/index.html"))).unwrap()
+    };
+    let label = |html: &str| {
+        let file = base64::Engine::encode(&base64::engine::general_purpose::STANDARD, html);
+        founder.call(json!({ "call": "verify", "file": file }))["label"]["state"].take()
+    };
+    for (((firm, site), lot), number) in firms.iter().zip(&lots).zip(["A1", "A2"]) {
+        let text = json!({ "en": "Overheats" });
+        let body = json!({ "about": [lot], "hazard": "serious", "reason": text, "instruction": text });
+        let payloads = json!([{ "kind": "supply-chain.recalled.1", "body": body }]);
+        let review = firm.call(json!({ "call": "review", "payloads": payloads }));
+        firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+        assert_eq!(passport_entries(firm)[0], "passport-recall 1");
+        publish(firm, site, None);
+        assert_eq!(label(&page(site, number)), "recalled", "{number}");
+        assert_eq!(label(&page(site, number).replace("Overheats", "Is fine")), "genuine");
+        assert!(!passport_entries(firm).contains(&"passport-recall 1".to_owned()));
+    }
+
+    network.validators[0].start();
+    founder.wait_until_sent();
+    assert_eq!(passport_entries(&founder)[0], "passport-recall 1");
+    publish(&founder, &firms[0].1, None);
+    assert!(!page(&firms[0].1, "A1").contains(r#""notices":["{"#));
+    assert_eq!(label(&page(&firms[0].1, "A1")), "recalled");
+}

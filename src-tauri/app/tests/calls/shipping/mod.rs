@@ -8,5 +8,5 @@ mod journey;
 mod logistics;
 mod receiving;
 mod temperature;
-mod waybills;
+pub(crate) mod waybills;
 mod working_status;

@@ -42,7 +42,7 @@ fn with(mut request: Value, name: &str, value: impl Into<Value>) -> Value {
     request
 }
 
-pub(super) fn make(firm: &Machine, request: Value) -> Vec<u8> {
+pub(crate) fn make(firm: &Machine, request: Value) -> Vec<u8> {
     let file = firm.call(request);
     let content = decode_base64(file["content"].as_str().unwrap(), "").unwrap();
     if let Some(folder) = std::env::var_os("SEALROAD_DOCUMENTS") {
@@ -67,7 +67,7 @@ pub(super) fn pages(file: &[u8]) -> Vec<String> {
         .collect()
 }
 
-pub(super) fn cells(file: Vec<u8>) -> String {
+pub(crate) fn cells(file: Vec<u8>) -> String {
     let sheets = Xlsx::new(Cursor::new(file)).unwrap().worksheets();
     let cells = sheets.iter().flat_map(|(_, range)| range.used_cells());
     cells.map(|(_, _, cell)| format!("{cell} ")).collect()
@@ -479,4 +479,56 @@ fn labels_are_issued_without_a_validator_and_reach_the_consignee() {
         pages(&decode_base64(file["content"].as_str().unwrap(), "").unwrap()),
         printed
     );
+}
+
+fn import_statuses(firm: &Machine, sheet: &str) {
+    import(
+        firm.app(),
+        &preview(firm.app(), "sheet", sheet.as_bytes(), Some("events")),
+        json!([]),
+    );
+}
+
+#[test]
+fn a_job_arrives_in_the_report_with_its_last_container() {
+    let firm = firm_with(
+        b"Job No,Shipper,Consignee,Mode,POL,POD,Container\nS-1,Lux,Weber,Rail,Xi'an,Duisburg,CSNU6101003 CSQU3054383\n",
+    );
+    import_statuses(
+        &firm,
+        "Container,Status,Location,Date\nCSNU6101003,Arrived,Duisburg,2026-03-14 11:30\n\
+         CSQU3054383,Arrived,Duisburg,2026-03-14 16:00\n",
+    );
+    let report = json!({ "call": "status-report", "customer": "Weber", "language": "en", "format": "xlsx" });
+    let report = cells(make(&firm, report));
+    assert!(report.contains("16:00") && !report.contains("11:30"), "{report}");
+}
+
+#[test]
+fn a_tracking_link_follows_its_shipment_until_it_is_ended() {
+    let firm = firm_with(CUSTOMERS.as_bytes());
+    let shipment = firm.subject("shipment", "S-1");
+    let set = |language: Value| json!({ "call": "tracking-link-set", "shipment": shipment, "language": language });
+    assert_eq!(refusal(&firm, set(json!("en"))), "tracking-link.no-website");
+    let store = test_support::mock_store::MockStore::start();
+    firm.call(store.connect_call());
+    firm.call(set(json!("en")));
+    let link = firm.call(json!({ "call": "tracking-link", "shipment": shipment }));
+    let path = format!("t/{}", link["url"].as_str().unwrap().rsplit('/').next().unwrap());
+    let page = || {
+        firm.call(json!({ "call": "website-sync" }));
+        store.file(&path)
+    };
+    let first = page().unwrap();
+    assert!(
+        first.contains("S-1") && !first.contains("S-3") && !first.contains("Margin"),
+        "{first}"
+    );
+    import_statuses(
+        &firm,
+        "Shipment,Status,Location,Date\nS-1,Arrived,Alashankou,2026-03-04 21:40\n",
+    );
+    assert_shows(&page().unwrap(), &["Alashankou"]);
+    firm.call(set(Value::Null));
+    assert_eq!(page(), None);
 }

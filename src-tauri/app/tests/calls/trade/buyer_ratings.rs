@@ -82,3 +82,23 @@ fn a_later_review_replaces_a_mistaken_one_and_the_sellers_word_counts_nothing() 
         assert_eq!(figures["rating"], 30);
     }
 }
+
+#[test]
+fn a_buyer_replaces_its_review_of_a_purchase() {
+    let network = TestNetwork::new(1);
+    let seller = network.join("Ningbo Lamps", "CN", "exporter");
+    let buyer = network.join("Rhein Import", "DE", "buyer");
+    list_lamp(&seller);
+    review(&buyer, &seller, "O-1", 1);
+    let listing = seller.subject("listing", "P1");
+    let body =
+        json!({ "listing": listing, "order": buyer.subject("order", "O-1"), "stars": 4, "text": { "en": "Mended." } });
+    buyer.sign("marketplace.reviewed.1", body, json!({}));
+    let is_replaced = |page: &Value| page["view"]["reviews"][0]["stars"] == 4;
+    let page = seller.wait_until(
+        &json!({ "call": "open", "subject": listing }),
+        "the review",
+        is_replaced,
+    );
+    assert_eq!(page["view"]["reviews"].as_array().unwrap().len(), 1);
+}

@@ -28,7 +28,10 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) {
             .appeal
             .as_ref()
             .is_some_and(|appeal| appeal.upheld == Some(true));
-        if is_overturned || matches!(decision.decision, Decision::Release | Decision::Inspect) {
+        if is_overturned
+            || decision.is_corrected.is_some()
+            || matches!(decision.decision, Decision::Release | Decision::Inspect)
+        {
             continue;
         }
         // A hold is a suspicion until its case is closed.

@@ -30,6 +30,7 @@ fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Ve
         Decision::Inspect | Decision::Hold | Decision::Detain => "consequence.goods-held",
     };
     let mut lines = vec![effect_message(decision, [])];
+    lines.extend(record.corrects.map(|_| effect_message("consequence.corrects-slip", [])));
     let subscribers = shipment_subscribers(workspace, &record.filing)?;
     let of = |name: &'static str| {
         subscribers

@@ -43,7 +43,8 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     // A reported hold has the entry of its exception or receipt.
     let us = Some(derivation.workspace.party());
     let is_receipt = |one: &Concern| one.kind == ConcernKind::Hold && one.by.is_none() && one.subject.owner() == us;
-    found.retain(|concern| concern.subject != *subject && !is_receipt(concern));
+    let is_reported = |one: &Concern| one.subject == *subject && one.kind.stops_shipment();
+    found.retain(|concern| !is_reported(concern) && !is_receipt(concern));
     for same_kind in found.chunk_by(|one, next| one.kind == next.kind) {
         add_entry(derivation, same_kind);
     }
@@ -95,7 +96,10 @@ fn is_under_way(derivation: &Derivation<'_>, shipment: &ShipmentState) -> bool {
 /// A full node also holds the shipments of others.
 fn handles(derivation: &Derivation<'_>, subject: &Subject, shipment: &ShipmentState) -> bool {
     let named = [&shipment.consignor, &shipment.consignee, &shipment.holder];
-    let mut firms = named.into_iter().chain(shipment.offer.iter().map(|offer| &offer.to));
+    let mut firms = named
+        .into_iter()
+        .chain(&shipment.forwarder)
+        .chain(shipment.offer.iter().map(|offer| &offer.to));
     subject.owner() == Some(derivation.workspace.party()) || firms.any(|who| is_us(derivation, who))
 }
 

@@ -15,6 +15,7 @@ pub mod types;
 
 pub use finder::Finder;
 pub use home::add_entry as add_home_entry;
+pub(crate) use recalls::status_of;
 pub use revision::read_lot_details;
 
 use base::error::Result;

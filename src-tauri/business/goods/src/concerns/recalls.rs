@@ -15,7 +15,7 @@ use workspace::query::disclosed;
 use workspace::query::pending::PendingView;
 use workspace::records::private::find_record;
 
-pub(super) fn status_of(state: &State) -> Option<&GoodsStatus> {
+pub(crate) fn status_of(state: &State) -> Option<&GoodsStatus> {
     match state {
         State::Product(product) => Some(&product.standing),
         State::Lot(lot) => Some(&lot.standing),

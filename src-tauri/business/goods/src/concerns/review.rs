@@ -12,6 +12,7 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::marketplace::records::{Change, Delivery};
 use systems::shared::goods::EventTime;
+use systems::shared::goods::PartyRef;
 use systems::shared::order_terms::Line;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::Hazard;
@@ -149,6 +150,19 @@ impl<'a> Reviewed<'a> {
             .try_for_each(|line| self.add_goods(&line.product, country, None))
     }
 
+    /// The buyer of a quotation or an order.
+    fn buyer_of(&self, payload: &Payload) -> Result<Option<PartyRef>> {
+        Ok(match payload {
+            Payload::QuotationIssued(body) => Some(body.buyer.clone()),
+            Payload::OrderEntered(body) => Some(body.buyer.clone()),
+            Payload::Quoted(body) => {
+                let order = self.pending.state_with_outbox(&body.order)?;
+                order.as_deref().and_then(State::order).map(|order| order.buyer.clone())
+            }
+            _ => Some(PartyRef::Party(self.pending.workspace.party())),
+        })
+    }
+
     fn add(&mut self, payload: &Payload, target: &Target<'_>) -> Result<()> {
         // In a correction the delivery has ended reported holds already.
         if let Payload::Delivered(delivery) = payload
@@ -160,7 +174,10 @@ impl<'a> Reviewed<'a> {
             Target::Whole(subject) | Target::Event(subject, _) if self.is_new(subject)? => Ok(()),
             Target::Whole(subject) => self.scope.add(subject, None),
             Target::Event(shipment, at) => self.scope.add(shipment, Some(booking_day(at))),
-            Target::Lines(lines, delivery) => self.add_lines(lines, country_of(&delivery.place).as_deref()),
+            Target::Lines(lines, delivery) => {
+                let country = self.scope.market(delivery, self.buyer_of(payload)?.as_ref())?;
+                self.add_lines(lines, country.as_deref())
+            }
             Target::NewLines(lines, order) => {
                 let country = self.scope.destination(order)?;
                 self.add_lines(lines, country.as_deref())

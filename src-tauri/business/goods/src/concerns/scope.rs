@@ -3,7 +3,8 @@
 use super::certificates::Use;
 use super::findings::Findings;
 use super::holds;
-use super::types::ConcernKind;
+use super::recalls::Origins;
+use super::types::{Concern, ConcernKind};
 use crate::supply_chain::receiving::receipts;
 use base::convert::parse_subject;
 use base::error::Result;
@@ -13,13 +14,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use systems::grants::grant_subject;
 use systems::logistics::state::{ShipmentState, Stage};
-use systems::shared::goods::Place;
+use systems::marketplace::records::Delivery;
+use systems::shared::goods::{PartyRef, Place};
 use systems::shared::reservation::expand;
 use systems::view::OrderView;
 use systems::{Payload, State};
-use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
+use workspace::query::{days, names};
 use workspace::read_model::Derivation;
 use workspace::reads::if_here;
 
@@ -64,6 +66,11 @@ pub(super) struct Scope<'a> {
     pub(super) under_way: Vec<Subject>,
     /// The holds of its shipments, and what could not be followed.
     pub(super) findings: Findings,
+}
+
+fn is_only_forwarder(subject: &Subject, shipment: &ShipmentState, us: ledger::Party) -> bool {
+    let is_side = [&shipment.consignor, &shipment.consignee].contains(&&PartyRef::Party(us));
+    shipment.is_forwarded_by(&us) && !is_side && subject.owner() != Some(us)
 }
 
 impl<'a> Scope<'a> {
@@ -146,9 +153,26 @@ impl<'a> Scope<'a> {
         }
         Ok(match self.view(subject)? {
             Some(View::Shipment(shipment)) => shipment.legs.last().and_then(|leg| country_of(&leg.to)),
-            Some(View::Order(order)) => order.delivery.and_then(|delivery| country_of(&delivery.place)),
+            Some(View::Order(order)) => self.market_of(&order)?,
             _ => None,
         })
+    }
+
+    fn market_of(&self, order: &OrderView) -> Result<Option<String>> {
+        let delivery = order.delivery.as_ref();
+        delivery.map_or(Ok(None), |delivery| self.market(delivery, Some(&order.buyer)))
+    }
+
+    /// Under the E and F terms an order names the place where the journey begins, so its market is the buyer's country.
+    pub(super) fn market(&self, delivery: &Delivery, buyer: Option<&PartyRef>) -> Result<Option<String>> {
+        if !formats::incoterms::names_origin(delivery.incoterm) {
+            return Ok(country_of(&delivery.place));
+        }
+        let row = buyer.map(|buyer| names::row(self.pending.workspace, &names::subject_of(buyer)));
+        Ok(row
+            .transpose()?
+            .and_then(|row| row.country)
+            .filter(|country| !country.is_empty()))
     }
 
     /// Adds an order, or the part of it that an invoice bills.
@@ -175,7 +199,7 @@ impl<'a> Scope<'a> {
     }
 
     pub(super) fn add_ordered_products(&mut self, order: &OrderView) -> Result<()> {
-        let country = order.delivery.as_ref().and_then(|delivery| country_of(&delivery.place));
+        let country = self.market_of(order)?;
         for line in &order.lines {
             self.add_goods(&parse_subject(&line.product)?, country.as_deref(), None);
         }
@@ -224,17 +248,25 @@ impl<'a> Scope<'a> {
         let expanded = expand(state, |part| self.pending.state_with_outbox(part))?;
         let mut contents = expanded.links;
         contents.retain(|link| matches!(link.type_name(), "lot" | "item"));
-        // A supplier that sends no file has packed nothing here. Only the goods receipt names its lots.
-        if contents.is_empty() && subject.owner() == Some(self.pending.workspace.party()) {
+        // A supplier on another ledger has packed nothing here. The goods receipt names its lots, and until then its file.
+        let workspace = self.pending.workspace;
+        if contents.is_empty() && subject.owner() == Some(workspace.party()) {
             let receipts = if_here(receipts::read(&self.pending, subject))?.into_iter().flatten();
             contents.extend(receipts.flat_map(|receipt| receipt.lines).map(|line| line.lot));
+            if contents.is_empty() {
+                contents = if_here((workspace.systems.questions.advised_lots)(workspace, subject))?.unwrap_or_default();
+            }
         }
         let lacks_lots = shipment.cargo.is_some() || (contents.is_empty() && shipment.stage != Stage::Planned);
         if expanded.is_incomplete || lacks_lots {
             self.findings.add_unseen_goods();
         }
         if contents.is_empty() {
+            self.add_stated_recall(subject)?;
             return self.add_products_of_orders(shipment);
+        }
+        if is_only_forwarder(subject, shipment, workspace.party()) {
+            return self.add_recalls_of_cargo(subject, &contents);
         }
         // What expires after its delivery was delivered in order.
         let delivered = shipment.last.filter(|_| shipment.stage == Stage::Delivered);
@@ -248,6 +280,34 @@ impl<'a> Scope<'a> {
         for goods in &contents {
             self.add_arrival(goods, arrival);
             self.add_goods(goods, country.as_deref(), day);
+        }
+        Ok(())
+    }
+
+    /// A member that forwards a shipment learns of the recalls of its cargo, and is told of no lot.
+    fn add_recalls_of_cargo(&mut self, shipment: &Subject, contents: &[Subject]) -> Result<()> {
+        let mut of_lots = Findings::default();
+        for goods in contents {
+            Origins::check(&self.pending, goods, &mut of_lots)?;
+        }
+        self.findings.unknown.extend(&of_lots.unknown);
+        for recall in of_lots.into_concerns().found {
+            self.findings.add(Concern {
+                subject: shipment.clone(),
+                number: names::shown_number(&self.pending, shipment)?,
+                ..recall
+            });
+        }
+        Ok(())
+    }
+
+    /// A forwarder knows no lots, so its customer tells it of a recall of the cargo.
+    fn add_stated_recall(&mut self, shipment: &Subject) -> Result<()> {
+        let workspace = self.pending.workspace;
+        if let Some(hazard) = if_here((workspace.systems.questions.stated_recall)(workspace, shipment))?.flatten() {
+            let mut recall = super::findings::concern(&self.pending, ConcernKind::Recall, shipment, None)?;
+            recall.hazard = Some(hazard);
+            self.findings.add(recall);
         }
         Ok(())
     }

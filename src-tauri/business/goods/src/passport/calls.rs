@@ -1,9 +1,10 @@
 //! The calls of `passport`.
 
 use super::types::{PassportContent, PassportSite, PassportSiteRequest, PassportStatus};
-use super::{content, journey, site};
+use super::{content, journey, responsible, site};
 use base::error::Result;
 use base::replies::GeneratedFile;
+use systems::shared::goods::PartyRef;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::signing::types::SignResult;
@@ -29,6 +30,17 @@ calls!(
         picture: Option<String>,
     ) -> Result<SignResult> {
         content::save(workspace, &product, &content, picture)
+    }
+
+    /// Name the buyer that is the responsible person for a product. Its recall is then published without waiting.
+    fn passport_responsible(
+        workspace: &Workspace,
+        /// The product.
+        product: String,
+        /// A member or partner. None: nobody.
+        firm: Option<PartyRef>,
+    ) -> Result<SignResult> {
+        responsible::save(workspace, &product, firm)
     }
 
     /// Sign whose routes a lot's passport shows.

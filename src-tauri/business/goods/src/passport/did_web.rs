@@ -4,10 +4,9 @@ use crate::labels::former::FormerNames;
 use base::error::Result;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use ledger::{Kind, PublicKey, Subject};
+use ledger::{PublicKey, Subject};
 use serde_json::{Value, json};
 use systems::KindId;
-use workspace::keys;
 use workspace::open_ledger::Workspace;
 use workspace::records::details;
 
@@ -39,15 +38,8 @@ pub fn firm_name(workspace: &Workspace) -> String {
 pub fn did_document(workspace: &Workspace, base_url: &str) -> Result<Value> {
     let did = did_web(base_url);
     let party = workspace.party();
-    let now = workspace.clock.now();
-    let kind = KindId::Published.text().parse::<Kind>().ok();
-    let mandates = keys::party_state(workspace, &party)?
-        .into_iter()
-        .flat_map(|state| state.keys);
-    let covers = |pattern: &String| kind.as_ref().is_some_and(|kind| kind.matches(pattern));
     let mut methods = Vec::new();
-    for mandate in mandates.filter(|one| one.is_active(now) && one.kinds.iter().any(covers)) {
-        let key = mandate.key;
+    for key in super::notices::keys_for(workspace, KindId::Published)? {
         let jwk = json!({ "kty": "OKP", "crv": "Ed25519", "x": URL_SAFE_NO_PAD.encode(key.as_bytes()) });
         methods.extend([
             json!({ "id": key_id(&did, &key), "type": "Multikey", "controller": did,

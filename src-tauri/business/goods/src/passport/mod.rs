@@ -11,10 +11,12 @@ mod journey;
 pub mod left_behind;
 pub mod lost_recalls;
 pub mod moved;
+pub(crate) mod notices;
 pub mod online;
 pub(crate) mod page;
 pub mod printed;
 pub mod published;
+pub mod responsible;
 pub mod site;
 pub mod site_files;
 pub mod storage;
@@ -26,6 +28,7 @@ use crate::supply_chain::lot_identity;
 use crate::{labels, serials};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
+use base::logging::warn_on_error;
 use base::platform::file_name;
 use base::replies::GeneratedFile;
 use ledger::Subject;
@@ -35,6 +38,7 @@ use types::PassportStatus;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::details::Declaration;
+use workspace::records::private::find_record;
 use workspace::records::submit::POLL_INTERVAL;
 use workspace::signing::review::sign_changes;
 
@@ -45,6 +49,8 @@ pub const DETAILS: &[Declaration] = &[
     Declaration::of::<former_pages::Batch>(),
     crate::publications::declaration::<journey::Journey>(),
     Declaration::of::<journey::Chosen>(),
+    crate::publications::declaration::<notices::NoticeKeys>(),
+    Declaration::of::<responsible::ResponsibleFirm>(),
 ];
 
 /// How often the outbox is polled for records that a passport must include: five seconds.
@@ -85,7 +91,8 @@ fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
 }
 
 /// Brings the journey up to date and waits for our records about the goods, since evidence holds only confirmed ones. A
-/// passport that leaves this computer must not lack a recall that was just signed.
+/// passport that leaves this computer must not lack a recall that was just signed; if that stays unconfirmed, the page
+/// goes out with a notice.
 fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
     moved::require_here(workspace, goods)?;
     journey::refresh(workspace, goods)?;
@@ -96,7 +103,26 @@ fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
             sign_changes(workspace, vec![change])?;
         }
     }
-    await_records(workspace, &[Some(goods.clone()), own_product(workspace, goods)?])
+    warn_on_error("publish the keys for notices", notices::publish_keys(workspace, goods));
+    if has_overdue_recall(workspace, goods)? {
+        return Ok(());
+    }
+    match await_records(workspace, &[Some(goods.clone()), own_product(workspace, goods)?]) {
+        Err(_) if !notices::unconfirmed(workspace, goods)?.is_empty() => Ok(()),
+        confirmed => confirmed,
+    }
+}
+
+/// Whether a recall of the goods has had its time to be confirmed, so that each of its lots need not wait again.
+fn has_overdue_recall(workspace: &Workspace, goods: &Subject) -> Result<bool> {
+    let patience = i64::try_from((POLL_INTERVAL * CONFIRMATION_POLLS).as_millis()).unwrap_or(i64::MAX);
+    for id in notices::unconfirmed(workspace, goods)? {
+        let signed = find_record(workspace, &id)?.map(|record| record.claimed());
+        if signed.is_some_and(|signed| signed.plus_millis(patience) < workspace.clock.now()) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Waits until our recalls, and our records about `shown`, are confirmed.
@@ -128,6 +154,7 @@ pub(crate) fn status(workspace: &Workspace, subject: &str) -> Result<PassportSta
         is_saved: saved.is_some(),
         content: saved.map_or_else(|| content::proposal(workspace), |saved| Ok(saved.content))?,
         picture: content::picture(workspace, product.as_ref())?,
+        responsible_firm: responsible::firm_of(workspace, &goods)?,
         product: product.map(|product| product.to_string()),
         base_url: match &entry {
             Some(entry) => Some(entry.base_url.clone()),

@@ -1,6 +1,6 @@
 //! Puts the public evidence of goods and the data that goes with it into the passport page.
 
-use super::{content, journey, own_product};
+use super::{content, journey, notices, own_product};
 use crate::labels::address::Address;
 use crate::serials::list::LeafProof;
 use crate::serials::query::Made;
@@ -30,6 +30,9 @@ const DATA_START: &str = r#"id="passport-data">"#;
 pub(crate) struct PageData {
     /// The public evidence (form 3) of a product, lot or item.
     pub(crate) evidence: Option<String>,
+    /// The signed records of our recalls that the evidence lacks.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) notices: Vec<String>,
     /// The base URL, under which the page looks for the `did:web` document.
     pub(crate) base_url: Option<String>,
     /// The address of the current version.
@@ -79,7 +82,24 @@ pub(crate) struct ServerReport {
 
 /// The public evidence of a subject, and its facts.
 pub(super) fn public_evidence(workspace: &Workspace, subject: &Subject) -> Result<(String, AttestedFacts)> {
-    let bytes = disclosures::build(workspace, subject, &Audience::Public, Vec::new())?;
+    with_facts(disclosures::build(workspace, subject, &Audience::Public, Vec::new())?)
+}
+
+/// Like [`public_evidence`]. Without the validators, the last evidence of any age serves to carry a notice.
+fn page_evidence(workspace: &Workspace, goods: &Subject) -> Result<(String, AttestedFacts)> {
+    public_evidence(workspace, goods).or_else(|error| {
+        let Some(file) = disclosures::stored(workspace, goods, &Audience::Public)? else {
+            return Err(error);
+        };
+        let (evidence, facts) = with_facts(file.to_bytes().map_err(UserError::bad_reply)?)?;
+        if notices::lacking(workspace, goods, &facts)?.is_empty() {
+            return Err(error);
+        }
+        Ok((evidence, facts))
+    })
+}
+
+fn with_facts(bytes: Vec<u8>) -> Result<(String, AttestedFacts)> {
     let file = Disclosure::parse(&bytes).map_err(UserError::bad_reply)?;
     let facts = AttestedFacts::of(&file.statement).map_err(UserError::bad_reply)?;
     Ok((String::from_utf8(bytes).map_err(UserError::bad_reply)?, facts))
@@ -88,7 +108,8 @@ pub(super) fn public_evidence(workspace: &Workspace, subject: &Subject) -> Resul
 impl PageData {
     /// The page of one of our products or lots, with fresh evidence. It can be kept until the next block.
     pub(crate) fn of(workspace: &Workspace, goods: &Subject) -> Result<Self> {
-        let (evidence, facts) = public_evidence(workspace, goods)?;
+        let (evidence, facts) = page_evidence(workspace, goods)?;
+        let notices = notices::lacking(workspace, goods, &facts)?;
         let made_at = facts.goods.iter().filter_map(|goods| goods.locode.clone());
         let locodes = made_at.chain(journey::locodes(&facts));
         let materials = facts.goods.iter().flat_map(|goods| &goods.materials);
@@ -99,6 +120,7 @@ impl PageData {
         let address = Address::of(workspace, goods)?;
         Ok(Self {
             evidence: Some(evidence),
+            notices: notices.iter().map(|record| record.text().to_owned()).collect(),
             url: base_url.as_deref().map(|base| address.url(base, None)),
             base_url,
             former_numbers: all_numbers(&PendingView::new(workspace), goods)?.former,

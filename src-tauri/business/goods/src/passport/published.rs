@@ -2,7 +2,7 @@
 
 use super::online::{passports, search, website};
 use super::types::{PassportChange, PublishedPassport};
-use super::{journey, left_behind, lost_recalls, moved, own_product};
+use super::{journey, left_behind, lost_recalls, moved, notices, own_product};
 use crate::history;
 use crate::labels::address::Address;
 use crate::supply_chain::lot_identity::{is_void, void_predecessors};
@@ -26,6 +26,9 @@ use workspace::read_model::{Derivation, Role};
 pub(super) const ENTRIES: &str = "passport-pages";
 /// That for the folder that was written last.
 const FOLDER: &str = "passport-folder";
+
+/// Marks a recall that a page has as a notice, so that the page is renewed once the recall is confirmed.
+const AS_NOTICE: &str = "notice ";
 
 /// The goods whose pages are out of date, by the code of their entry on Home.
 const OUTDATED: Role = Role::new("outdated-passport", &["product", "lot"]);
@@ -79,7 +82,9 @@ pub(super) fn open_recalls(workspace: &Workspace, goods: &Subject, items: &[Subj
     for item in items {
         all.extend(recalls::direct_recalls(workspace, item)?);
     }
-    Ok(all.iter().map(recalls::identity).collect())
+    let unconfirmed = notices::unconfirmed(workspace, goods)?;
+    let as_notices = unconfirmed.iter().map(|record| format!("{AS_NOTICE}{record}"));
+    Ok(all.iter().map(recalls::identity).chain(as_notices).collect())
 }
 
 impl Entry {
@@ -111,6 +116,16 @@ impl Entry {
         let is_of_this_chain =
             file.head.network == workspace.node.network() && !lost_recalls::is_lost(workspace, &file.head)?;
         entry.height = if is_of_this_chain { file.head.height } else { 0 };
+        let beside = data["notices"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(Value::as_str);
+        let beside = beside.filter_map(|text| ledger::Record::parse(text.as_bytes()).ok());
+        entry.recalls.retain(|recall| !recall.starts_with(AS_NOTICE));
+        entry
+            .recalls
+            .extend(beside.map(|record| format!("{AS_NOTICE}{}", record.id())));
         // The recalls of withheld inputs have no records here, and can only be counted.
         let stated = facts.notices.iter().filter(|notice| notice.kind == NoticeKind::Recall);
         if stated.count() < recalls::collect_recalls(workspace, std::slice::from_ref(goods))?.len() {

@@ -8,7 +8,7 @@ use super::page::{PageData, public_evidence, render};
 use super::published::{self, Entry};
 use super::site_files::{FileRole, SiteFiles};
 use super::types::{PassportSite, PassportSiteRequest};
-use super::{await_records, left_behind, moved, our_goods, page_goods, settle};
+use super::{await_records, left_behind, moved, notices, our_goods, page_goods, settle};
 use crate::labels::address::{Address, is_plain_segment};
 use crate::serials::list::SerialList;
 use crate::{labels, serials};
@@ -49,11 +49,14 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     let out = request.out.as_deref().map(str::trim).filter(|out| !out.is_empty());
     let folder = out.map(|out| resolve_destination(workspace, Some(out)).map_err(|error| error.at("out")));
     let mut files = SiteFiles::new(folder.transpose()?, workspace.clock.now());
-    await_records(workspace, &[])?;
+    let confirmed = await_records(workspace, &[]);
     if let Some(folder) = files.folder() {
         folder_pages::adopt(workspace, folder, &base_url)?;
     }
-    let wanted = wanted_goods(workspace, request, &base_url)?;
+    let mut wanted = wanted_goods(workspace, request, &base_url)?;
+    if let Err(error) = confirmed {
+        wanted = with_notices(workspace, wanted)?.ok_or(error)?;
+    }
     if labels::address::base_url(workspace)?.is_none() && !wanted.is_empty() {
         let change = labels::address::base_url_change(workspace, &base_url)?;
         sign_changes(workspace, Vec::from_iter(change))?;
@@ -98,6 +101,17 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
         is_unchecked: guard.is_unchecked.then_some(true),
         archive,
     })
+}
+
+/// The goods whose pages can carry a notice, if there are any. They do not wait for the other pages.
+fn with_notices(workspace: &Workspace, wanted: Vec<Subject>) -> Result<Option<Vec<Subject>>> {
+    let mut recalled = Vec::new();
+    for goods in wanted {
+        if !notices::unconfirmed(workspace, &goods)?.is_empty() {
+            recalled.push(goods);
+        }
+    }
+    Ok(Some(recalled).filter(|recalled| !recalled.is_empty()))
 }
 
 fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: &str) -> Result<Vec<Subject>> {
@@ -215,7 +229,10 @@ fn add_units(
             continue;
         };
         let path = format!("{directory}/items/{}.json", serial_id(lot, &serial));
-        files.add(&path, &public_evidence(workspace, item)?.0)?;
+        // A notice applies to the item's last file.
+        if data.notices.is_empty() {
+            files.add(&path, &public_evidence(workspace, item)?.0)?;
+        }
         data.has_item_files = true;
         forwarded.insert(serial);
     }

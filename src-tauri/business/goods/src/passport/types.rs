@@ -51,6 +51,10 @@ pub struct PassportStatus {
     pub product: Option<String>,
     /// The content; until it is saved, a proposal.
     pub content: PassportContent,
+    /// The buyer whose recall of this product is published without a decision of ours.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub responsible_firm: Option<systems::shared::goods::PartyRef>,
     /// Whether the content was saved.
     pub is_saved: bool,
     /// The picture, base64; empty if there is none.

@@ -4,6 +4,7 @@ use super::label::{self, Findings};
 use super::types::LabelAnswer;
 use crate::labels::former::FormerRecall;
 use crate::labels::{self, codes};
+use crate::passport::notices;
 use crate::serials::list::LeafProof;
 use crate::serials::warnings::SerialWarnings;
 use crate::verify::types::Verdict;
@@ -26,6 +27,8 @@ const DATA_START: &str = r#"id="passport-data">"#;
 #[derive(Deserialize)]
 pub struct PassportFile {
     pub evidence: String,
+    #[serde(default)]
+    pub(crate) notices: Vec<String>,
     serial: Option<String>,
     #[serde(default)]
     proofs: Vec<LeafProof>,
@@ -101,7 +104,10 @@ pub(crate) fn of_file(host: &dyn Host, file: &str, anchor: Option<&str>, not_bef
     let mut verdict = verify::verify(&host.trust_store(), evidence, anchor, not_before)?;
     if let Some(passport) = &passport
         && verdict.attested.is_some()
+        && let Ok(file) = Disclosure::parse(evidence)
     {
+        let added = notices::recalls(&file, &passport.notices);
+        verdict.recalls.extend(added.into_iter().map(|(recall, _)| recall));
         verdict.label = passport.answer(!verdict.recalls.is_empty());
     }
     // A file can be verified without a ledger.

@@ -7,6 +7,7 @@ use super::inventory::movements::{self, StockMovements, StockOnHand};
 use super::inventory::stock_entry::{self, StockEntryLine, parse_stock_day};
 use super::inventory::stock_list::{self, Selection, StockList};
 use super::late_entries::overturned;
+use super::lots::last_lot::{self, LastLot};
 use super::lots::production::{self, LotMaterial};
 use super::products::catalog::{self, CatalogProduct};
 use base::convert::parse_subject;
@@ -19,6 +20,15 @@ use workspace::query::days::parse_day;
 use workspace::signing::types::{Correcting, Review};
 
 calls!(
+    /// The place and materials of the last lot of a product that we have made; null if there is none.
+    fn last_lot(
+        workspace: &Workspace,
+        /// The product.
+        product: String,
+    ) -> Result<Option<LastLot>> {
+        last_lot::of_product(workspace, &parse_subject(&product)?)
+    }
+
     /// Review a lot with the materials that it was made from, and its files.
     fn review_lot(
         workspace: &Workspace,

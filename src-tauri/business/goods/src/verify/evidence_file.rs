@@ -1,8 +1,13 @@
 //! Finds the evidence in a file to verify: an evidence file, a product passport or a PDF.
 
+use super::attested;
+use crate::passport::notices;
 use crate::sightings::types::LabelAnswer;
 use crate::sightings::verdict::PassportFile;
+use ledger::Subject;
+use ledger::disclosure::Disclosure;
 use print::embedded::{self, PdfProblem};
+use systems::supply_chain::view::RecallView;
 
 /// Maximum size of a file that may contain evidence.
 pub const MAX_FILE_BYTES: usize = embedded::MAX_PDF_BYTES;
@@ -54,6 +59,16 @@ impl EvidenceFile {
             Content::Passport(_) => Some("passport"),
             Content::Pdf(_) => Some("pdf"),
         }
+    }
+
+    /// The recalls in its evidence, which has passed every check, and in the notices beside that.
+    #[must_use]
+    pub fn recalls(&self, evidence: &Disclosure) -> Vec<(RecallView, Vec<Subject>)> {
+        let mut recalls = attested::recalls(evidence);
+        if let Content::Passport(passport) = &self.0 {
+            recalls.extend(notices::recalls(evidence, &passport.notices));
+        }
+        recalls
     }
 
     /// The answer to the label of a passport of a lot or unit. Its evidence must have passed every check.

@@ -16,6 +16,7 @@ use super::products::{product, similar};
 use super::readings::sums::Sums;
 use super::ready::ReadyRows;
 use super::rows::{self, Importer, Remark, SheetReader};
+use super::shipments::shared::Finder;
 use super::statuses::status;
 use super::survey::Survey;
 use super::tally::{self, Outcomes};
@@ -30,6 +31,7 @@ use base::i18n::Language;
 use base::sort::IndirectSort;
 use formats::fields::SheetKind;
 use parking_lot::Mutex;
+use shipping::logistics::shared_jobs::SharedJobs;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::mpsc::sync_channel;
 use systems::Payload;
@@ -175,6 +177,9 @@ fn plan_pass(
                 reader,
                 importer,
                 directory: Mutex::new(directory),
+                shared_jobs: (*sheet == SheetKind::Shipments)
+                    .then(|| SharedJobs::read(workspace))
+                    .transpose()?,
             };
             let mut plan = planner.plan(corrections, report)?;
             duplicates::warn(workspace, &mut plan, language)?;
@@ -258,6 +263,7 @@ struct SheetPlanner<'a> {
     survey: Survey,
     importer: Importer,
     directory: Mutex<PartnerDirectory>,
+    shared_jobs: Option<SharedJobs>,
     catalog: Catalog,
     checker: Checker<'a>,
 }
@@ -383,8 +389,13 @@ impl SheetPlanner<'_> {
         let skipped = read.skipped.iter();
         let skipped = skipped.map(|(row, id, remark)| row_problem(*row, id, remark, language));
         report.doubtful.extend(skipped);
+        let mut valid = read.valid;
+        if let Some(jobs) = &self.shared_jobs {
+            let finder = Finder::new(workspace, jobs, &self.file.answers);
+            existing::follow_shared(finder, &mut valid, language, &mut report)?;
+        }
         let (valid, existing, summary) =
-            existing::reconcile(workspace, self.file, read.valid, &self.directory, language, &mut report)?;
+            existing::reconcile(workspace, self.file, valid, &self.directory, language, &mut report)?;
         let mut checked = self.checker.check(valid)?;
         notes::explain_duplicates(&mut checked, &existing, language);
         immutable_fields::explain_rejections(workspace, &existing, language, &mut checked.refused)?;

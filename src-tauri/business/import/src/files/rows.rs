@@ -15,6 +15,7 @@ use super::values::conventions::Conventions;
 use super::values::merged::Merge;
 use chrono::NaiveDate;
 use formats::answers::{Answers, Question};
+use formats::dangerous_goods;
 use formats::fields::{CellType, Field, SheetKind};
 use formats::table::row::Row;
 use formats::table::{self, Cell, Mapping, Table};
@@ -683,12 +684,23 @@ impl<'a> RowParser<'a> {
         self.cells.get(field)
     }
 
+    /// A value that cannot be read refuses the row, or its goods would travel as harmless.
+    fn parse_dangerous(&mut self, field: &'static str) -> Option<String> {
+        let text = self.text(field)?;
+        let value = dangerous_goods::normalise(field, &text);
+        if value.is_none() {
+            self.add_error(field, &text, "import.bad-dangerous-goods");
+        }
+        value.filter(|value| !value.is_empty())
+    }
+
     /// Fields that become commitments; dates and numbers as text, since a commitment's value holds no fractions.
     fn private_fields(&mut self) -> PrivateValues {
         let mut fields = PrivateValues::new();
         for field in self.sheet.fields().iter().filter(|field| field.private) {
             let value = match field.cell_type {
                 CellType::Text if field.name == "origin" => self.parse_origin(),
+                CellType::Text if dangerous_goods::FIELDS.contains(&field.name) => self.parse_dangerous(field.name),
                 CellType::Text => self.text(field.name),
                 CellType::Code if field.name == "size" => self.parse_usual_size(),
                 CellType::Code => self.parse_code(field.name),

@@ -48,6 +48,7 @@ fn participants(workspace: &Workspace, view: &View) -> Result<Option<(&'static s
         View::Order(order) => (ORDER_TOPIC, vec![&order.buyer, &order.seller], None),
         View::Shipment(shipment) => {
             let mut named = vec![&shipment.consignor, &shipment.consignee, &shipment.holder];
+            named.extend(shipment.plan.iter().flat_map(|plan| &plan.forwarder));
             named.extend(shipment.offer.iter().map(|offer| &offer.to));
             named.extend(shipment.custody.iter().map(|custody| &custody.to));
             (SHIPMENT_TOPIC, named, shipment.owner.parse::<Party>().ok())

@@ -1,4 +1,5 @@
-//! Shows a linked partner what the waybills of its shipments say: shipper, consignee and the transport numbers.
+//! Shows a linked partner what the waybills of its shipments say: shipper, consignee and the transport numbers. On a
+//! shipment with a forwarder, all firms get each other's freight numbers and free time.
 
 use super::sharing;
 use base::convert::parse_subject;
@@ -12,9 +13,10 @@ use systems::parties::introductions::Introduction;
 use systems::shared::goods::PartyRef;
 use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
+use workspace::query::plan_fields::FREIGHT_FIELDS;
 use workspace::query::{names, parties, rows, timeline};
 use workspace::records::subjects::parse_payload;
-use workspace::records::{private, transport_numbers};
+use workspace::records::{details, private, transport_numbers};
 
 /// The topic of mail with a list of openings.
 const TOPIC: &str = "logistics.numbers";
@@ -33,6 +35,17 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
         let Some(State::Shipment(state)) = state.as_deref() else {
             continue;
         };
+        if state.forwarder.is_some() {
+            let (namespace, key) = workspace::query::booking::IN_USE;
+            workspace.local_store.put(namespace, key, &json!(true))?;
+            for reader in details::other_parties(workspace, &shipment)? {
+                let openings = numbers_of(workspace, &shipment, &FREIGHT_FIELDS)?;
+                numbers.entry(reader).or_default().extend(openings);
+            }
+        }
+        if shipment.owner() != Some(workspace.party()) {
+            continue;
+        }
         let ends = [&state.consignor, &state.consignee];
         for end in ends {
             let Some(reader) = linked_member(workspace, end)? else {
@@ -50,7 +63,7 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
             numbers
                 .entry(reader)
                 .or_default()
-                .extend(numbers_of(workspace, &shipment)?);
+                .extend(numbers_of(workspace, &shipment, &transport_numbers::FIELDS)?);
         }
     }
     sharing::send_all(workspace, network, &needs)?;
@@ -65,7 +78,7 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
     Ok(())
 }
 
-/// Our shipments that these records plan or amend, and all of a partner that they link.
+/// The shipments that our records among these plan or amend, and all of a partner that they link.
 fn affected_shipments(workspace: &Workspace, records: &[Record]) -> Result<BTreeSet<Subject>> {
     let us = workspace.party();
     let mut found = BTreeSet::new();
@@ -88,7 +101,7 @@ fn affected_shipments(workspace: &Workspace, records: &[Record]) -> Result<BTree
             }
         }
     }
-    found.retain(|subject| subject.type_name() == "shipment" && subject.owner() == Some(us));
+    found.retain(|subject| subject.type_name() == "shipment");
     Ok(found)
 }
 
@@ -109,7 +122,7 @@ fn linked_member(workspace: &Workspace, end: &PartyRef) -> Result<Option<Party>>
 }
 
 /// The newest opening of each number.
-fn numbers_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Opening>> {
+fn numbers_of(workspace: &Workspace, shipment: &Subject, names: &[&str]) -> Result<Vec<Opening>> {
     let mut newest = BTreeMap::new();
     for version in timeline::history(workspace, shipment)? {
         if plan_of(&version.payload).is_some() {
@@ -117,7 +130,7 @@ fn numbers_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Opening>>
             newest.extend(openings.into_iter().map(|opening| (opening.name.clone(), opening)));
         }
     }
-    newest.retain(|name, _| transport_numbers::FIELDS.contains(&name.as_str()));
+    newest.retain(|name, _| names.contains(&name.as_str()));
     Ok(newest.into_values().collect())
 }
 

@@ -41,6 +41,7 @@ pub(crate) fn plan(workspace: &Workspace, shipment: &Subject, order: &ConsumerOr
         conveyance: None,
         eta: None,
         cargo: None,
+        forwarder: None,
     }
 }
 

@@ -12,12 +12,14 @@ use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject, Time};
 use recall::cases::by_file::AddressedRecall;
 use serde_json::json;
+use shipping::receiving::outcome::ReportedCounts;
 use systems::State;
 use systems::shared::goods::{PartyRef, Quantity};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::query::{days, names, twins};
 use workspace::read_model::{Derivation, Role};
+use workspace::reads::if_here;
 
 pub(super) const TYPES: &[&str] = &["order", "shipment"];
 /// Our documents by each connected partner that they concern, the last derived first. The data is the status.
@@ -61,6 +63,10 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
         }
         // Read, so that a new one brings the document to the top.
         super::notes::shared_on(workspace, derivation.subject)?;
+        // A shipment's letter passes on what another partner has counted.
+        if derivation.subject.type_name() == "shipment" {
+            if_here(ReportedCounts::read(workspace, derivation.subject))?;
+        }
         // A shipment's letter has the goods receipts, which are records of its orders.
         if let Some(State::Shipment(shipment)) = workspace.pending_state(derivation.subject)?.as_deref() {
             for order in shipment.tells.iter().filter(|link| link.type_name() == "order") {
@@ -153,10 +159,14 @@ pub(super) enum News<'a> {
     Advice(Box<Outgoing<'a>>),
 }
 
-/// A shipment goes by itself only between the two firms. Anything else could tell a customer its supplier's supplier, so
-/// a third firm is named only to a partner to which a person has sent the shipment, in the standing that it has now.
+/// A shipment goes by itself only between the two firms, and to its forwarder. Anything else could tell a customer its
+/// supplier's supplier, so a third firm is named only to a partner to which a person has sent the shipment, in the
+/// standing that it has now.
 fn address_shipment(advice: &mut Advice, link: Option<&Link>) -> bool {
     let Some(sides) = &advice.head.sides else { return false };
+    if advice.shipment.as_ref().is_some_and(|shipment| shipment.is_booking) {
+        return true;
+    }
     let standing = Standing::among(sides);
     if link.is_some_and(|link| link.sent_as == Some(standing)) {
         return true;

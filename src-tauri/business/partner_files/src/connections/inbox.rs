@@ -267,7 +267,7 @@ fn try_letter(
     };
     match entered {
         Ok(is_entered) => Ok((!is_entered).then_some(question)),
-        Err(error) if error.code == ErrorCode::PartnerFileOlder => Ok(None),
+        Err(error) if crate::is_outdated(&error) => Ok(None),
         Err(error) if crate::is_passing(&error) => Err(error),
         Err(error) => {
             question.report["warnings"] = json!([error]);

@@ -7,6 +7,7 @@ use base::error::Result;
 use base::logging::warn_on_error;
 use ledger::Subject;
 use std::collections::BTreeSet;
+use systems::logistics::plan::plan_of;
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
 use systems::view::Row;
@@ -54,6 +55,7 @@ fn recipients(workspace: &Workspace, records: &[ReviewRecord]) -> Result<BTreeSe
             Payload::ShipmentAmended(next) => other_side(workspace, [&next.details.consignor, &next.details.consignee]),
             _ => None,
         });
+        firms.extend(plan_of(&record.payload).and_then(|plan| plan.forwarder.clone()));
         let is_invoiced = matches!(record.payload, Payload::Invoiced(_));
         for row in &record.subjects {
             if documents::TYPES.contains(&row.r#type.as_str()) && seen.insert((&row.subject, is_invoiced)) {

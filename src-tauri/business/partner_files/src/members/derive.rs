@@ -104,6 +104,10 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
             if_here(bought_returns::derive(derivation, &links))?;
         }
         late_shipments::derive(derivation, &links)?;
+        if let Some(State::Shipment(state)) = pending.state_with_outbox(subject)?.as_deref() {
+            firms.extend(state.forwarder.clone());
+            if_here(super::bookings::derive(derivation, state))?;
+        }
         firms.extend(
             links
                 .by

@@ -131,7 +131,7 @@ pub(super) fn receive(workspace: &Workspace) -> Result<()> {
             Ok(open) => open,
             Err(error) if error.is_storage_failure() => return Err(error),
             Err(error) if crate::is_passing(&error) => continue,
-            Err(error) if error.code == ErrorCode::PartnerFileOlder => None,
+            Err(error) if crate::is_outdated(&error) => None,
             Err(error) => Some(PartnerFileReport {
                 warnings: vec![error],
                 ..PartnerFileReport::default()

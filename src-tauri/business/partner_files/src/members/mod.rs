@@ -1,5 +1,6 @@
 //! Goes on with business that began by file once both firms are in one alliance: the mailbox carries the advices.
 
+mod bookings;
 pub mod calls;
 pub mod derive;
 mod inbox;
@@ -68,6 +69,9 @@ fn round(workspace: &Workspace, network: &node::Network, progress: &mut Progress
             inbox::receive(workspace)?;
             outbox::send(workspace, network, &mut progress.finished)?;
         }
+    }
+    if is_main {
+        bookings::sign_outdated(workspace)?;
     }
     linked
 }

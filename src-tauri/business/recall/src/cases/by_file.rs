@@ -164,7 +164,7 @@ pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Resu
     }))
 }
 
-/// One of our recalls, and a firm that must hear of it: a customer, or the supplier whose notice it passes on.
+/// One of our recalls, and a firm that must hear of it: a customer, or the supplier of its goods.
 pub struct AddressedRecall {
     pub id: String,
     /// The subject of a partner, or the id of a member.
@@ -195,6 +195,12 @@ pub fn addressed(workspace: &Workspace) -> Result<Vec<AddressedRecall>> {
             let progress = json!([customers, case.progress, case.filed]);
             news.retain(|(id, _)| id != supplier.as_str());
             news.push((supplier.to_string(), progress));
+        }
+        for (supplier, _) in &details.suppliers {
+            let id = names::id_of(&names::survivor(workspace, supplier)?);
+            if news.iter().all(|(known, _)| *known != id) {
+                news.push((id, json!(null)));
+            }
         }
         let recall = Hash::of(json!(details).to_string().as_bytes());
         all.extend(news.into_iter().map(|(firm, news)| AddressedRecall {

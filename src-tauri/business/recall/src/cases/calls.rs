@@ -15,6 +15,15 @@ calls!(
         templates::templates(workspace)
     }
 
+    /// Decide that a buyer's recall of our goods is no reason for a recall of ours.
+    fn recall_report_decline(
+        workspace: &Workspace,
+        /// From the entry `recall-by-buyer` on Home.
+        id: String,
+    ) -> Result<SignResult> {
+        super::buyer_recalls::decline(workspace, &id)
+    }
+
     /// The impact of a recall by holder, as its page will show it.
     fn recall_preview(
         workspace: &Workspace,

@@ -118,7 +118,9 @@ pub struct LaterDeliveries;
 
 impl ReviewHooks for LaterDeliveries {
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-        warnings::of_use(signing)
+        let mut effects = warnings::of_use(signing)?;
+        effects.extend(warnings::of_suppliers(signing)?);
+        Ok(effects)
     }
 }
 

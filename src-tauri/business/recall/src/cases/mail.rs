@@ -1,5 +1,6 @@
 //! Sends and reads the sealed mail of recalls: notices to direct customers, and their answers, which hold only totals.
 
+use super::buyer_recalls;
 use super::types::{RecallHolding, RecallHoldings, RecallPage, RecallTotals};
 use super::{file_answers, holdings, late_holders, page};
 use base::convert::{parse_subject, saturating_u32};
@@ -18,7 +19,7 @@ use std::time::{Duration, Instant};
 use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
-use workspace::query::names::resolve;
+use workspace::query::names::{self, resolve};
 use workspace::query::twins;
 use workspace::records::details::other_parties;
 use workspace::records::private::find_record;
@@ -350,6 +351,16 @@ fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
                 totals: totals(&page.holdings, status != RecallStatus::Open),
             });
             send_if_changed((workspace, network), (ANSWER_TOPIC, supplier, id), vec![body])?;
+        }
+        for (supplier, _) in &case.details.suppliers {
+            if let Some(member) = party_of(workspace, &names::id_of(supplier))? {
+                let report = buyer_recalls::stated_to(workspace, &case, supplier)?;
+                send_if_changed(
+                    (workspace, network),
+                    (buyer_recalls::TOPIC, member, id),
+                    vec![json!(report)],
+                )?;
+            }
         }
         if status != RecallStatus::Open {
             workspace.local_store.put(SENT_NAMESPACE, id, &ended)?;

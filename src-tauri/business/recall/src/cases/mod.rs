@@ -2,6 +2,7 @@
 
 mod balance_table;
 pub mod blocked;
+pub mod buyer_recalls;
 pub mod by_file;
 pub mod calls;
 mod customers;
@@ -15,6 +16,7 @@ pub mod mail;
 mod met;
 pub mod page;
 mod render;
+pub mod responsible_buyers;
 pub mod suspects;
 mod templates;
 pub mod types;
@@ -45,6 +47,9 @@ use workspace::signing::types::{Review, SignResult};
 /// The types of sealed details that are declared here.
 pub const DETAILS: &[Declaration] = &[
     Declaration::of::<blocked::Released>(),
+    Declaration::of::<buyer_recalls::Declined>(),
+    Declaration::of::<buyer_recalls::Report>(),
+    Declaration::of::<responsible_buyers::Followed>(),
     Declaration::of::<suspects::Exclusion>(),
 ];
 
@@ -127,6 +132,13 @@ fn refuse_repeat(workspace: &Workspace, scope: &RecallScope, terms: &RecallTerms
     }
 }
 
+fn refuse_too_many(count: usize) -> Result<()> {
+    if count > MAX_GOODS {
+        return Err(ErrorCode::RecallTooMany.with("value", count).with("most", MAX_GOODS));
+    }
+    Ok(())
+}
+
 fn recalled(about: &[Subject], terms: &RecallTerms) -> Payload {
     Payload::Recalled(Recalled {
         about: about.to_vec(),
@@ -162,15 +174,13 @@ pub(crate) fn review(
     if impact.lots.is_empty() && goods.is_empty() && !is_doubtful {
         return Err(ErrorCode::RecallNothing.at("subjects"));
     }
-    let count = goods.len().max(scope.subjects.len());
-    if count > MAX_GOODS {
-        return Err(ErrorCode::RecallTooMany.with("value", count).with("most", MAX_GOODS));
-    }
+    refuse_too_many(goods.len().max(scope.subjects.len()))?;
     let mut terms = RecallTerms {
         contact: one_line(&terms.contact, "contact", MAX_CONTACT_CHARS)?,
         remedies: Vec::from_iter(terms.remedies.iter().copied().collect::<BTreeSet<_>>()),
         ..terms.clone()
     };
+    let suppliers = buyer_recalls::suppliers_of(workspace, &impact, notice)?;
     let mut holdings = holdings::without_serials(holdings::of_impact(workspace, impact)?);
     match notice {
         Some(id) => {
@@ -207,6 +217,7 @@ pub(crate) fn review(
         notice: notice.map(str::to_owned),
         closing: None,
         deliveries: Vec::new(),
+        suppliers,
     };
     changes.push(recall_cases::change(workspace, &details)?);
     Ok(RecallReview {

@@ -5,6 +5,7 @@ use super::{extension, late_holders, page, suspects};
 use base::error::Result;
 use goods::supply_chain::lot_identity::{LotIndex, carton_number, same_lots};
 use goods::supply_chain::recalls::recall_cases;
+use goods::supply_chain::recalls::recall_cases::CaseDetails;
 use goods::supply_chain::recalls::recall_types::RecallStatus;
 use goods::supply_chain::recalls::{blocking, supplier_recalls};
 use goods::supply_chain::receiving::receipts;
@@ -12,13 +13,14 @@ use goods::supply_chain::receiving::suppliers::SupplierNotice;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::Payload;
-use workspace::hooks::effects::effect_message;
+use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model;
+use workspace::records::details::Details as _;
 use workspace::signing::correction::Correction;
 use workspace::signing::types::SigningEffect;
 
@@ -44,6 +46,19 @@ pub(super) fn of_use(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>>
     };
     let lots = blocking::suspected_at(workspace, &taken, at)?;
     warnings(workspace, MAY_COVER, &lots)
+}
+
+/// Of a recall of bought goods: their suppliers hear of it, and the labels are theirs.
+pub(super) fn of_suppliers(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    let stored = signing.private.and_then(|fields| fields.get(CaseDetails::NAME));
+    let case = stored.and_then(|value| base::json::from_value::<CaseDetails>(value.clone()).ok());
+    let suppliers = case
+        .iter()
+        .filter(|case| case.closing.is_none())
+        .flat_map(|case| &case.suppliers);
+    suppliers
+        .map(|(supplier, _)| party_effect(signing.workspace, "consequence.recall-to-supplier", supplier))
+        .collect()
 }
 
 /// The lots that these steps receive or identify, other than those that they recall, which the review says already.
@@ -113,8 +128,10 @@ fn handles_any(workspace: &Workspace, lots: &BTreeSet<Subject>) -> Result<bool> 
     Ok(false)
 }
 
-/// Adds an entry for each of our recalls that asks about lots, or has a customer to tell of a late entry.
+/// Adds an entry for each buyer's recall, and for each of ours that asks about lots, or has a customer to tell of a
+/// late entry.
 pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    super::buyer_recalls::add_home_entries(workspace, home)?;
     let notices = mail::notices(workspace)?;
     let answers = Answers::read(workspace)?;
     for case in recall_cases::all(workspace)? {

@@ -7,12 +7,12 @@ use base::error::{ErrorCode, Result};
 use formats::freight_words::MAX_FREE_DAYS;
 use formats::values::Decimal;
 use ledger::{DAY_MILLIS, Party, Time};
-use systems::Payload;
 use systems::logistics::records::{Leg, ShipmentPlanned};
 use systems::logistics::view::Stage;
 use systems::shared::amendment::{Amendment, Lifecycle};
 use systems::shared::goods::Place;
 use systems::shared::money::{Money, minor_digits};
+use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment::initial_amendment;
 use workspace::query::plan_fields::PlanFields;
@@ -23,9 +23,10 @@ fn amend(
     us: &Party,
     change: impl FnOnce(&mut Amendment<ShipmentPlanned>, &mut Step),
 ) -> Result<Step> {
-    // An amendment names its shipment by number alone, so it would change our own shipment of that number.
-    let ours = initial_amendment(&shipment.entry.state, &shipment.records);
-    let Some(Payload::ShipmentAmended(mut amendment)) = ours.filter(|_| shipment.subject.owner() == Some(*us)) else {
+    let is_forwarder = matches!(&*shipment.entry.state, State::Shipment(state) if state.is_forwarded_by(us));
+    let next = initial_amendment(&shipment.entry.state, &shipment.records);
+    let ours = next.filter(|_| is_forwarder || shipment.subject.owner() == Some(*us));
+    let Some(Payload::ShipmentAmended(mut amendment)) = ours else {
         return Err(ErrorCode::BulkNotOurs.into());
     };
     let mut step = Step::default();

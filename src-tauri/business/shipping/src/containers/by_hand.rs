@@ -334,7 +334,7 @@ fn restore_plan(workspace: &Workspace, correction: &mut Correction, journey: &Jo
             .rfind(|eta| *eta != plan.eta)
             .unwrap_or(plan.eta);
     }
-    if plan != journey.current_plan() && journey.subject.owner() == Some(workspace.party()) {
+    if plan != journey.current_plan() && journey.is_planned_by(workspace.party()) {
         correction.add(workspace, vec![(journey.amendment(plan), PrivateValues::new())])?;
     }
     Ok(())

@@ -7,6 +7,7 @@ pub(crate) mod by_hand;
 pub mod calls;
 pub(crate) mod estimates;
 pub(crate) mod eta_slips;
+pub mod events;
 mod laden_returns;
 mod ports;
 pub mod replaced;

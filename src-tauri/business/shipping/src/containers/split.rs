@@ -18,6 +18,7 @@ use goods::supply_chain::recalls::blocking::CarriesRecalled;
 use ledger::Subject;
 use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
+use systems::shared::goods::PartyRef;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -80,7 +81,9 @@ fn copy<T: Details>(workspace: &Workspace, correction: &mut Correction, from: &S
 pub(super) fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInput) -> Result<Review> {
     let mut correction = Correction::begin(None)?;
     let journey = load(workspace, shipment)?;
-    if shipment.owner() != Some(workspace.party()) || journey.delivery().is_some() {
+    // Only the customer knows which goods are in each container, so a forwarder does not split its copy either.
+    let is_booking = journey.plan.forwarder == Some(PartyRef::Party(workspace.party()));
+    if shipment.owner() != Some(workspace.party()) || is_booking || journey.delivery().is_some() {
         return Err(ErrorCode::SplitClosed.into());
     }
     require_containers(&journey, &input.containers)?;

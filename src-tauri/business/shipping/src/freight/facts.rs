@@ -210,9 +210,13 @@ impl Freight {
             && containers.iter().all(|cargo| !is_awaited(cargo, row.due.is_some()))
     }
 
-    /// The progress of the first container of a line.
+    /// The progress of the container of a line that moved last. A job has arrived when its last container has.
     pub fn cargo_of(&self, line: &CargoLine) -> Option<&ContainerProgress> {
-        let mut all = self.progress.containers.iter();
-        all.find(|cargo| cargo.container.as_ref() == line.containers.first())
+        let is_of_line = |cargo: &&ContainerProgress| match &cargo.container {
+            Some(number) => line.containers.contains(number),
+            None => line.containers.is_empty(),
+        };
+        let of_line = self.progress.containers.iter().rev().filter(is_of_line);
+        of_line.max_by_key(|cargo| cargo.at.as_ref().map(|at| at.time))
     }
 }

@@ -6,8 +6,17 @@ pub mod facts;
 mod free_time;
 pub(crate) mod numbers;
 
+use base::error::Result;
+use ledger::Subject;
+use std::collections::BTreeMap;
 use systems::logistics::records::Leg;
 use systems::shared::goods::{Mode, Place};
+use trade::packing::dangerous_goods;
+use trade::packing::query::packing_list;
+use workspace::query::pending::PendingView;
+use workspace::query::plan_fields::PlanFields;
+use workspace::query::timeline::DecodedRecord;
+use workspace::reads::if_here;
 
 /// The legs from the port of loading to the port of discharge; likewise for airports and rail terminals.
 pub fn main_carriage(legs: &[Leg]) -> &[Leg] {
@@ -27,4 +36,22 @@ pub fn port_of_loading(legs: &[Leg]) -> Option<&Place> {
 
 pub fn port_of_discharge(legs: &[Leg]) -> Option<&Place> {
     main_carriage(legs).last().map(|leg| &leg.to)
+}
+
+/// The private fields of a shipment's plan, with the dangerous goods of its packing. Other subjects have none.
+pub fn stated(
+    pending: &PendingView<'_>,
+    subject: &Subject,
+    records: &[DecodedRecord],
+) -> Result<BTreeMap<String, String>> {
+    if subject.type_name() != "shipment" {
+        return Ok(BTreeMap::new());
+    }
+    let fields = PlanFields::read(pending.workspace, records)?;
+    let list = if_here(packing_list(pending.workspace, subject))?.unwrap_or_default();
+    let dangerous = dangerous_goods::on_board(pending, &list, &fields)?;
+    let mut stated = fields.all().clone();
+    stated.insert("dangerous_goods".to_owned(), dangerous.join(dangerous_goods::SEPARATOR));
+    stated.retain(|_, text| !text.is_empty());
+    Ok(stated)
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use systems::logistics::records::ShipmentPlanned;
-use workspace::query::plan_fields::PlanFields;
+use workspace::query::plan_fields::{JOB_NUMBER, PlanFields};
 use workspace::query::shipments::{NUMBERED, number_key};
 use workspace::read_model::Derivation;
 
@@ -14,6 +14,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, plan: &ShipmentPlanned, fields
         fields.list("master_bill"),
         fields.list("booking"),
         Vec::from_iter(plan.tracking.clone()),
+        Vec::from_iter(fields.text(JOB_NUMBER)),
         own.cloned()
             .chain(fields.list("seal"))
             .chain(fields.list("order"))

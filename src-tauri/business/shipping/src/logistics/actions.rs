@@ -6,6 +6,12 @@ use systems::logistics::view::{ShipmentView, Stage};
 use systems::shared::goods::PartyRef;
 use workspace::hooks::system::AvailableAction;
 
+/// Whether a shipment's plan names this firm as its forwarder.
+pub(crate) fn is_forwarder(shipment: &ShipmentView, firm: Party) -> bool {
+    let plan = shipment.plan.as_ref();
+    plan.is_some_and(|plan| plan.forwarder == Some(PartyRef::Party(firm)))
+}
+
 /// The actions available to `us`, who may be the owner, on a shipment.
 pub(crate) fn shipment_actions(shipment: &ShipmentView, us: Party, owner: bool) -> Vec<AvailableAction> {
     let we = PartyRef::Party(us);
@@ -20,6 +26,8 @@ pub(crate) fn shipment_actions(shipment: &ShipmentView, us: Party, owner: bool) 
     };
     let closed = shipment.offer.as_ref().map(|_| "logistics.offer-open");
     let moves = |allowed: &[Stage]| custody.or(stage(allowed)).or(closed);
+    let forwards = is_forwarder(shipment, us);
+    let reports = |allowed: &[Stage]| custody.filter(|_| !forwards).or(stage(allowed)).or(closed);
     let resting = [Stage::Packed, Stage::AtPlace];
     let offered = match &shipment.offer {
         None => Some("logistics.offer-gone"),
@@ -31,7 +39,7 @@ pub(crate) fn shipment_actions(shipment: &ShipmentView, us: Party, owner: bool) 
     } else {
         offered
     };
-    let is_involved = [&shipment.holder, &shipment.consignor, &shipment.consignee].contains(&&we) || owner;
+    let is_involved = [&shipment.holder, &shipment.consignor, &shipment.consignee].contains(&&we) || owner || forwards;
     let not_involved = if is_involved { None } else { Some("logistics.stranger") };
     let open = if shipment.exceptions.is_empty() {
         Some("logistics.exception-unknown")
@@ -43,13 +51,14 @@ pub(crate) fn shipment_actions(shipment: &ShipmentView, us: Party, owner: bool) 
         && (owner || shipment.consignor == we)
         && shipment.packages.is_empty()
         && shipment.plan.as_ref().is_none_or(|plan| plan.cargo.is_none());
+    let has_moved_it = shipment.movements.iter().any(|one| one.author == us.to_string());
     vec![
         (
             KindId::Packed,
             moves(&[Stage::Planned, Stage::Packed]).filter(|_| !is_emptied),
         ),
-        (KindId::Departed, moves(&resting)),
-        (KindId::Arrived, moves(&[Stage::UnderWay])),
+        (KindId::Departed, reports(&resting)),
+        (KindId::Arrived, reports(&[Stage::UnderWay])),
         (KindId::HandoverOffered, moves(&resting)),
         (KindId::HandoverAccepted, offered),
         (KindId::HandoverEnded, may_end),
@@ -61,16 +70,12 @@ pub(crate) fn shipment_actions(shipment: &ShipmentView, us: Party, owner: bool) 
                 Some("logistics.custody-statement")
             },
         ),
-        (KindId::Delivered, moves(&[Stage::AtPlace])),
+        (KindId::Delivered, reports(&[Stage::AtPlace])),
         (KindId::ExceptionRaised, not_involved),
         (KindId::ExceptionResolved, open),
         (
             KindId::ShipmentCorrected,
-            if shipment.movements.iter().any(|one| one.author == us.to_string()) {
-                None
-            } else {
-                Some("logistics.correct-not-yours")
-            },
+            (!has_moved_it).then_some("logistics.correct-not-yours"),
         ),
     ]
 }

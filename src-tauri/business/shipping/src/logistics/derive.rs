@@ -1,10 +1,10 @@
 //! Adds a shipment to the read model: its facts, its tasks, and the relations of forecasts, polling and reports.
 
-use super::{facts, home};
+use super::{facts, home, shared_jobs};
 use crate::eta;
 use crate::freight::{self, facts::Freight, numbers};
 use crate::tracking::{carried, origin};
-use crate::waybills::customers;
+use crate::waybills::{customers, live_page};
 use crate::working_status::chips;
 use base::error::Result;
 use systems::logistics::plan::plan_of;
@@ -29,6 +29,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         chips::derive(derivation, None);
         return Ok(());
     }
+    derivation.or_mark(live_page::derive(derivation))?;
     if row.status != "cancelled" {
         derivation.or_mark(customers::derive_shipment(derivation))?;
     }
@@ -54,6 +55,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     if row.status == "cancelled" {
         return Ok(());
     }
+    derivation.or_mark(shared_jobs::derive(derivation, view, &fields))?;
     carried::derive(derivation, view, &fields, read.as_ref().map(|read| &read.progress));
     if read.as_ref().is_some_and(Freight::is_called_off) {
         return Ok(());

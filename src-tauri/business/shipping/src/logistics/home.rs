@@ -1,5 +1,6 @@
 //! Home page entries for shipments: custody offers, delays, shortages and exceptions.
 
+use super::actions::is_forwarder;
 use crate::working_status::exceptions::{exception_place, is_overtaken};
 use base::error::Result;
 use ledger::{DAY_MILLIS, Time};
@@ -25,7 +26,8 @@ pub(super) fn add_tasks(
     lateness: Option<&Lateness>,
 ) -> Result<()> {
     let we = PartyRef::Party(derivation.workspace.party());
-    if derivation.is_ours() || [&view.holder, &view.consignor, &view.consignee].contains(&&we) {
+    let forwards = is_forwarder(view, derivation.workspace.party());
+    if forwards || derivation.is_ours() || [&view.holder, &view.consignor, &view.consignee].contains(&&we) {
         add_problems(derivation, view, found);
         if let Some(entry) = lateness.map(delay_entry) {
             derivation.add_task(HomeColumn::Watch, entry);

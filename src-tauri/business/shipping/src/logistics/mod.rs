@@ -1,6 +1,6 @@
 //! Logistics use cases: packing, moving and handing over shipments.
 
-mod actions;
+pub(crate) mod actions;
 pub mod busy_containers;
 mod derive;
 pub mod facts;
@@ -9,8 +9,10 @@ mod home;
 mod outlook;
 mod package_marks;
 pub mod repeated_jobs;
+pub mod shared_jobs;
 pub(crate) mod shortage;
 mod sign_preview;
+pub mod twin_jobs;
 
 use crate::working_status::delivery;
 use base::error::{Result, UserError};
@@ -75,7 +77,7 @@ impl ReviewHooks for Logistics {
 
     fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         let mut warnings = busy_containers::warnings(signing)?;
-        warnings.extend(repeated_jobs::warning(signing)?);
+        warnings.extend(twin_jobs::warning(signing)?.or(repeated_jobs::warning(signing)?));
         warnings.extend(delivery::warnings(signing)?);
         warnings.extend(crate::containers::replaced::warning(signing)?);
         Ok(warnings)

@@ -26,6 +26,10 @@ pub(super) struct Expected {
     pub(super) view: ShipmentView,
     /// How many packages were sent, or are offered to us.
     pub(super) packages: u32,
+    /// How many of them we have received with the containers that came first.
+    pub(super) counted_before: u32,
+    /// The containers that are still under way.
+    pub(super) awaited: Vec<String>,
     /// The marks that are known; fewer than the packages if some have none.
     pub(super) marks: Vec<String>,
     /// The pasted list that replaces the shipment's own marks.
@@ -110,7 +114,11 @@ impl Expected {
             let serialised = package.contents.iter().filter(|one| type_of(&one.subject) == "item");
             items.extend(serialised.map(|one| (one.subject.clone(), package.mark.clone())));
         }
+        let mut parts = super::query::receipts(workspace, shipment)?;
+        parts.retain(|one| one.party == workspace.party().to_string() && one.receipt.awaited.is_some());
         let mut expected = Self {
+            counted_before: parts.iter().map(|one| one.receipt.counted).fold(0, u32::saturating_add),
+            awaited: crate::working_status::delivery::containers_behind(&pending, shipment)?,
             shipment: shipment.clone(),
             packages: offered.map_or(list.totals.packages, |offer| offer.packages),
             marks: Vec::new(),

@@ -4,14 +4,13 @@
 pub mod calls;
 mod count;
 mod expected;
+pub mod outcome;
 pub(crate) mod query;
 mod receipt;
 mod records;
 pub(crate) mod recount;
 mod scan;
 pub(crate) mod types;
-
-pub use query::own_receipt;
 
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -41,6 +40,7 @@ use workspace::signing::types::SignResult;
 pub const DETAILS: &[Declaration] = &[
     Declaration::of::<types::GoodsReceipt>(),
     Declaration::of::<query::Repacking>(),
+    Declaration::of::<outcome::ReportedCounts>(),
 ];
 
 /// What the latest count expects, with its draft's id and the height at which it was read, so that a scan need not
@@ -139,7 +139,7 @@ fn purchase_counts(
     let is_passing = !delivers
         && view.stage != Stage::Delivered
         && (!steps.is_empty() || expected.shipment.owner() == Some(workspace.party()));
-    if has_findings || is_passing || receipt.counted == 0 {
+    if has_findings || is_passing || receipt.awaited.is_some() || receipt.counted == 0 {
         return Ok(Vec::new());
     }
     trade::purchases::complete_counts(workspace, &expected.shipment, &receipt.at, delivers)

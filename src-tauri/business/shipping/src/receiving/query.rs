@@ -89,13 +89,6 @@ pub(crate) fn receipts(workspace: &Workspace, shipment: &Subject) -> Result<Vec<
     Ok(found)
 }
 
-/// Our newest receipt of a shipment.
-pub fn own_receipt(workspace: &Workspace, shipment: &Subject) -> Result<Option<GoodsReceipt>> {
-    let us = workspace.party().to_string();
-    let mut all = receipts(workspace, shipment)?.into_iter();
-    Ok(all.rfind(|one| one.party == us).map(|one| one.receipt))
-}
-
 /// The pallets that we repacked a shipment into, or else those of another of its parties; empty if there are none.
 pub(crate) fn pallets(workspace: &Workspace, shipment: &Subject) -> Result<Vec<RepackedPallet>> {
     let reader = DetailsReader::new(workspace)?;

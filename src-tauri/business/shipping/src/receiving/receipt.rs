@@ -102,11 +102,12 @@ pub(super) fn build(
         let packages = tally(count.items().step_by(ITEMS_PER_PACKAGE));
         (packages, packages)
     } else {
-        (
-            expected.packages,
-            tally(count.packages()) + input.unscanned.unwrap_or(0),
-        )
+        let left = expected.packages.saturating_sub(expected.counted_before);
+        (left, tally(count.packages()) + input.unscanned.unwrap_or(0))
     };
+    // Whoever counts all packages knows better than the carrier's reports.
+    let is_part = found < sent && !expected.awaited.is_empty();
+    let sent = if is_part { found } else { sent };
     let marks_of = |condition: PackageCondition| {
         let entries = count.entries.iter().filter(move |entry| entry.condition == condition);
         entries.map(|entry| &entry.mark)
@@ -114,13 +115,15 @@ pub(super) fn build(
     let seals_found: Vec<String> = split_list(input.seals.as_deref().unwrap_or_default())
         .map(str::to_owned)
         .collect();
-    let weights = expected.gross_grams.zip(input.gross_grams);
+    let is_whole = !is_part && expected.counted_before == 0;
+    let weights = expected.gross_grams.zip(input.gross_grams).filter(|_| is_whole);
     let remarks = input.remarks.as_deref().unwrap_or_default().trim().lines();
     // Without any scan, the marks say nothing about which packages are missing.
     let names_missing = found < sent && count.packages().next().is_some();
     Ok(GoodsReceipt {
         at: input.at.clone().unwrap_or_else(|| now_at(workspace, expected, &place)),
         place,
+        awaited: is_part.then(|| expected.awaited.clone()),
         replaces: None,
         expected: sent,
         counted: found.min(sent),

@@ -4,13 +4,14 @@ use super::count::Count;
 use super::expected::Expected;
 use super::scan::last_shipment;
 use super::types::{GoodsReceipt, SealFinding};
+use crate::logistics::actions::is_forwarder;
 use base::error::{ErrorCode, Result};
 use base::i18n::translate;
 use ledger::{DAY_MILLIS, Time};
 use systems::Payload;
 use systems::logistics::records::{
-    Arrived, Confirmed, Content, CustodyStated, Delivered, ExceptionCode, ExceptionRaised, HandoverAccepted, Leg,
-    Package, Packed,
+    Arrived, Confirmed, Content, CustodyStated, Delivered, ExceptionCode, ExceptionRaised, ExceptionResolved,
+    HandoverAccepted, Leg, Package, Packed,
 };
 use systems::shared::goods::{Mode, PartyRef, Place, Quantity, Unit};
 use systems::view::{ShipmentView, Stage};
@@ -158,7 +159,7 @@ fn taking_over(
         return Ok((vec![Payload::HandoverAccepted(accepted)], may_deliver));
     }
     let acts_for_holder = matches!(view.holder, PartyRef::Partner(_)) && shipment.owner() == Some(workspace.party());
-    if view.holder != us && !acts_for_holder {
+    if view.holder != us && !acts_for_holder && !is_forwarder(view, workspace.party()) {
         return Ok((Vec::new(), false));
     }
     let mut steps: Vec<Payload> = arrival(expected, receipt).into_iter().collect();
@@ -226,6 +227,26 @@ pub(super) fn exceptions(
     raised.filter(is_new).map(Payload::ExceptionRaised).collect()
 }
 
+/// Ends the shortages that we have reported, once a count of ours finds all packages.
+fn found_again(
+    workspace: &Workspace,
+    expected: &Expected,
+    receipt: &GoodsReceipt,
+    note: &impl Fn(&str, u32) -> String,
+) -> Result<Vec<Payload>> {
+    let us = workspace.party().to_string();
+    let open = expected.view.exceptions.iter();
+    let outdated = open.filter(|open| receipt.short == 0 && open.code == ExceptionCode::Shortage && open.author == us);
+    let resolutions = outdated.map(|open| {
+        Ok(Payload::ExceptionResolved(ExceptionResolved {
+            shipment: expected.shipment.clone(),
+            exception: open.record.parse().map_err(|_| ErrorCode::BadRecord)?,
+            note: note("found", 0),
+        }))
+    });
+    resolutions.collect()
+}
+
 /// Words a finding about some of `all` packages.
 pub(super) fn notes(workspace: &Workspace, all: u32) -> Result<impl Fn(&str, u32) -> String> {
     let language = settings::language(&workspace.local_store)?;
@@ -244,8 +265,15 @@ pub(super) fn steps(
     receipt: &GoodsReceipt,
     delivers: Option<bool>,
 ) -> Result<(Vec<Payload>, bool)> {
-    let note = notes(workspace, receipt.expected)?;
-    let (mut steps, may_deliver) = taking_over(workspace, expected, receipt, note("short", receipt.short))?;
+    let note = notes(workspace, receipt.expected.saturating_add(expected.counted_before))?;
+    if receipt.awaited.is_some() {
+        return Ok((exceptions(expected, receipt, note), false));
+    }
+    let whole = GoodsReceipt {
+        counted: receipt.counted.saturating_add(expected.counted_before),
+        ..receipt.clone()
+    };
+    let (mut steps, may_deliver) = taking_over(workspace, expected, &whole, note("short", receipt.short))?;
     if expected.is_open_return {
         match returned_items(workspace, count, expected, receipt)? {
             Some(packed) => steps.insert(0, packed),
@@ -257,11 +285,13 @@ pub(super) fn steps(
             shipment: expected.shipment.clone(),
             place: receipt.place.clone(),
             at: receipt.at.clone(),
-            packages: receipt.counted,
+            packages: whole.counted,
         }));
     }
     // After a delivery to someone else we may no longer be a party who can raise one.
     let before_delivery = steps.len() - usize::from(matches!(steps.last(), Some(Payload::Delivered(_))));
-    steps.splice(before_delivery..before_delivery, exceptions(expected, receipt, note));
+    let mut findings = found_again(workspace, expected, receipt, &note)?;
+    findings.extend(exceptions(expected, receipt, note));
+    steps.splice(before_delivery..before_delivery, findings);
     Ok((steps, may_deliver))
 }

@@ -244,6 +244,10 @@ pub struct GoodsReceipt {
     pub weight_differs: bool,
     /// The lines of the remarks.
     pub remarks: Vec<String>,
+    /// The containers that were still under way. It then counts only a part, and misses nothing yet.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub awaited: Option<Vec<String>>,
     /// The void receipts that it corrects, oldest first. Their photos belong to it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "Array<string>")]

@@ -11,9 +11,11 @@ use crate::containers::walk;
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
+use ledger::Party;
 use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
 use systems::shared::amendment::Amendment;
+use systems::shared::goods::PartyRef;
 use systems::shared::goods::{Mode, Place};
 use workspace::records::compose::PrivateValues;
 
@@ -45,7 +47,12 @@ impl Journey {
     }
 
     pub(crate) fn amendment(&self, plan: ShipmentPlanned) -> Payload {
-        Payload::ShipmentAmended(Amendment::following(self.version, plan))
+        Payload::ShipmentAmended(Amendment::of_shipment(self.subject.owner(), self.version, plan))
+    }
+
+    /// Whether a firm may change the plan: its planner, or its forwarder.
+    pub(crate) fn is_planned_by(&self, firm: Party) -> bool {
+        self.subject.owner() == Some(firm) || self.plan.forwarder == Some(PartyRef::Party(firm))
     }
 
     /// Whether a report is an arrival at the destination of several containers, which the ledger gets with the last.

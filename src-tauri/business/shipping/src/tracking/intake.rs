@@ -375,6 +375,10 @@ impl<'a, S: Sink> Intake<'a, S> {
             Verdict::Conflict(ErrorCode::StatusUndone, _, Some(record)) if is_partial && self.overwrite => {
                 self.sign(*record)?
             }
+            // No container has moved the shipment, whose packing was entered with a later time.
+            Verdict::Conflict(code @ ErrorCode::StatusOrder, Some(signed), _) if signed.kind == StatusKind::Packed => {
+                return Ok(Taken::conflict(code, Some(&signed), false));
+            }
             // Another container has moved the shipment.
             _ if is_partial && !journey.movements.iter().any(is_untold) => {}
             verdict => return self.carry_out(verdict, report),
@@ -548,6 +552,6 @@ impl<'a, S: Sink> Intake<'a, S> {
     }
 
     pub(super) fn is_ours(&self) -> bool {
-        self.journey.subject.owner() == Some(self.setting.us)
+        self.journey.is_planned_by(self.setting.us)
     }
 }

@@ -2,7 +2,7 @@
 
 use super::log::{Report, StatusLog, signable};
 use super::origin::Origin;
-use super::query::shared_reports;
+use super::query::{reports_of_former_forwarders, shared_reports};
 use super::types::{ShipmentStatus, StatusEvent};
 use super::{places, times};
 use crate::containers::eta_slips::SignedEta;
@@ -106,7 +106,7 @@ impl Journey {
         };
         let log = if_here(reader.read::<StatusLog>(subject))?;
         let mut others = Lookups::run(|lookups| {
-            systems::access::parties(subject, &found.entry.state, &|other: &Subject| {
+            systems::access::participants(subject, &found.entry.state, &|other: &Subject| {
                 lookups.value(pending.confirmed_or_new_state(other))
             })
         })?;
@@ -130,6 +130,9 @@ impl Journey {
             reported_legs: None,
             is_lost: false,
         };
+        journey
+            .shared
+            .extend(reports_of_former_forwarders(reader, subject, &found.records)?);
         journey.forget_cancelled_parts(pending)?;
         if found.has_voids {
             journey.undone = journey.voided_movements(pending)?;

@@ -16,8 +16,8 @@ use std::collections::BTreeMap;
 use systems::Payload;
 use systems::logistics::records::{
     Arrived, Corrected, CorrectionReason, Delivered, Departed, ExceptionCode, ExceptionRaised, ExceptionResolved,
+    ShipmentPlanned,
 };
-use systems::shared::amendment::Amendment;
 use systems::shared::goods::{EventTime, Mode, Place};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
@@ -224,9 +224,10 @@ impl Case<'_> {
         if current.as_ref().is_some_and(|current| self.is_then(current)) {
             return Verdict::Repeat;
         }
-        let mut amendment = Amendment::following(journey.version, journey.plan.clone());
-        amendment.details.eta = Some(status.at.time);
-        let record = Payload::ShipmentAmended(amendment);
+        let record = journey.amendment(ShipmentPlanned {
+            eta: Some(status.at.time),
+            ..journey.plan.clone()
+        });
         let was_known = journey.etas.iter().filter_map(as_status).any(|old| self.is_then(&old));
         match (current, age, was_known) {
             (Some(_), Ordering::Less, true) => Verdict::Repeat,

@@ -111,9 +111,17 @@ impl Index {
         let mut found = BTreeMap::new();
         let mut journeys = BTreeMap::new();
         for (text, rows) in texts.into_iter().zip(rows) {
-            let mut subjects = Vec::new();
+            // Two customers may use one number, so Sealroad's own events name the whole subject.
+            let whole = text
+                .parse::<Subject>()
+                .ok()
+                .map(|subject| (NumberKind::Number, subject));
+            let mut named = Vec::from_iter(whole.filter(|(_, subject)| subject.type_name() == "shipment"));
             for (kind, row) in rows {
-                let subject = parse_subject(&row.subject)?;
+                named.push((kind, parse_subject(&row.subject)?));
+            }
+            let mut subjects = Vec::new();
+            for (kind, subject) in named {
                 if !journeys.contains_key(&subject) {
                     journeys
                         .extend(Journey::load(&pending, &reader, &subject)?.map(|journey| (subject.clone(), journey)));

@@ -3,6 +3,7 @@
 use super::journey::Journey;
 use super::log::Report;
 use super::types::StatusEvent;
+use base::convert::any_language;
 use base::error::Result;
 use formats::status_words::{Qualifier, StatusKind};
 use ledger::Hash;
@@ -10,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::ops::Not;
 use workspace::open_ledger::Workspace;
+use workspace::query::names;
 use workspace::read_model::{Derivation, Role};
 use workspace::records::compose::PrivateValues;
 use workspace::records::private::read_private_field;
@@ -119,11 +121,15 @@ impl Journey {
         Ok(self)
     }
 
-    /// Reads the sources of its movements and holds, which only a history shows.
+    /// Reads the sources of its movements and holds, which only a history shows. Another firm is its own source.
     pub(crate) fn with_sources(mut self, workspace: &Workspace) -> Result<Self> {
         let holds = self.holds.iter_mut().map(|(hold, _)| hold);
         for step in self.movements.iter_mut().chain(holds) {
-            step.source = read_private_field(workspace, &step.record, SOURCE_FIELD)?;
+            let author = workspace.node.known_record(&step.record)?.map(|record| *record.party());
+            step.source = match author.filter(|firm| *firm != workspace.party()) {
+                Some(firm) => Some(any_language(&names::party_name(workspace, &firm)?).to_owned()),
+                None => read_private_field(workspace, &step.record, SOURCE_FIELD)?,
+            };
         }
         Ok(self)
     }

@@ -2,12 +2,17 @@
 
 use super::log::{Report, StatusLog};
 use super::types::ShipmentStatus;
+use base::convert::any_language;
 use base::error::Result;
 use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
 use ledger::{Hash, Party, Subject};
+use std::collections::BTreeMap;
 use systems::Payload;
+use systems::logistics::plan::plan_of;
 use systems::logistics::records::ExceptionCode;
+use systems::shared::goods::PartyRef;
+use workspace::query::names;
 use workspace::query::timeline::DecodedRecord;
 use workspace::reads::if_here;
 use workspace::records::details::DetailsReader;
@@ -29,7 +34,39 @@ pub(super) fn shared_reports(
     for party in others {
         // Theirs may still be on the way.
         let theirs = if_here(reader.read_of::<StatusLog>(&party, shipment))?.flatten();
-        reports.extend(theirs.unwrap_or_default().joined().entries);
+        let Some(log) = theirs else { continue };
+        // The name of its file or feed would tell us nothing.
+        let firm = any_language(&names::party_name(reader.workspace, &party)?).to_owned();
+        reports.extend(log.joined().entries.into_iter().map(|report| Report {
+            source: Some(firm.clone()),
+            ..report
+        }));
+    }
+    Ok(reports)
+}
+
+/// What members reported until another forwarder took their place.
+pub(super) fn reports_of_former_forwarders(
+    reader: &DetailsReader<'_>,
+    shipment: &Subject,
+    records: &[DecodedRecord],
+) -> Result<Vec<Report>> {
+    let mut replaced = BTreeMap::new();
+    let mut current = None;
+    for record in records {
+        let Some(plan) = plan_of(&record.payload) else { continue };
+        let named = match plan.forwarder {
+            Some(PartyRef::Party(firm)) => Some(firm),
+            _ => None,
+        };
+        replaced.extend(current.map(|firm| (firm, record.stored.record.claimed())));
+        replaced.retain(|firm, _| Some(*firm) != named && *firm != reader.workspace.party());
+        current = named;
+    }
+    let mut reports = Vec::new();
+    for (firm, until) in replaced {
+        let all = shared_reports(reader, shipment, [firm])?.into_iter();
+        reports.extend(all.filter(|report| report.noted <= Some(until)));
     }
     Ok(reports)
 }

@@ -1,13 +1,36 @@
 //! The calls of `waybills`.
 
+use super::live_page::{self, TrackingLink};
 use super::types::{SsccSettings, StatusReportRequest, TransportFile, TransportOptions, TransportPaperRequest};
 use super::{sscc, status};
+use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::GeneratedFile;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 
 calls!(
+    /// The address at which a customer without Sealroad follows a shipment; null if it has none.
+    fn tracking_link(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+    ) -> Result<Option<TrackingLink>> {
+        live_page::read(workspace, &parse_subject(&shipment)?)
+    }
+
+    /// Keep the status report of a shipment on the connected website, or take it off.
+    fn tracking_link_set(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+        /// The language of the page: `en`, `zh` or `de`. Without it, the link ends.
+        #[ts(optional)]
+        language: Option<String>,
+    ) -> Result<()> {
+        live_page::set(workspace, &parse_subject(&shipment)?, language)
+    }
+
     /// Make one file with a transport document for each of some shipments. Labels get SSCCs.
     fn transport_paper(
         workspace: &Workspace,

@@ -2,6 +2,7 @@
 
 pub mod calls;
 pub(crate) mod customers;
+pub mod live_page;
 pub mod query;
 pub mod render;
 pub mod sscc;
@@ -30,11 +31,14 @@ use types::{TransportFile, TransportOptions, TransportPaper, TransportPaperReque
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::pending::PendingView;
-use workspace::query::{names, shipments};
+use workspace::query::shipments;
 use workspace::records::details::Declaration;
 
 /// The types of sealed details that are declared here.
-pub const DETAILS: &[Declaration] = &[Declaration::of::<sscc::Counter>()];
+pub const DETAILS: &[Declaration] = &[
+    Declaration::of::<live_page::Linked>(),
+    Declaration::of::<sscc::Counter>(),
+];
 
 /// Shipments in one file.
 const MAX_SHIPMENTS: usize = 2_000;
@@ -144,18 +148,10 @@ pub(crate) fn options(workspace: &Workspace, shipment: &str) -> Result<Transport
     Ok(TransportOptions { papers, customers })
 }
 
-/// The newest receipt by the consignee, or else one that was signed at the time of the delivery. That of a warehouse on
-/// the way proves no delivery.
+/// With its files.
 fn final_receipt(workspace: &Workspace, waybill: &Waybill) -> Result<Option<Box<SignedReceipt>>> {
     let receipts = receiving::receipts(workspace, &parse_subject(&waybill.view.subject)?)?;
-    let consignee = names::id_of(&waybill.view.consignee);
-    let is_final = |one: &SignedReceipt| {
-        one.party == consignee
-            || waybill
-                .delivery()
-                .is_some_and(|moved| moved.at.time == one.receipt.at.time)
-    };
-    Ok(receipts.into_iter().rfind(is_final).map(Box::new))
+    Ok(receiving::outcome::final_receipt(&waybill.view, receipts).map(Box::new))
 }
 
 /// One file with the requested document for each shipment.

@@ -2,22 +2,42 @@
 
 use super::render::model::{Waybill, WaybillGoods};
 use crate::freight::facts::{Freight, with_voyage};
+use crate::receiving::outcome::{self, CountedPackages};
+use base::convert::any_language;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::shared::goods::LocalText;
 use systems::view::ShipmentView;
-use trade::packing;
 use trade::packing::query::details;
+use trade::packing::{self, dangerous_goods};
 use trade::papers::consignment;
 use trade::papers::render::consignment::Consignment;
+use trade::purchases::found_goods::{self, FoundGoods};
 use trade::sales::types::NamedAddress;
-use workspace::query::pending::PendingView;
-use workspace::query::plan_fields::{Measures, PackedContainer, PlanFields};
+use workspace::query::booking::Booking;
+use workspace::query::pending::{PendingSubject, PendingView};
+use workspace::query::plan_fields::{JOB_NUMBER, Measures, PackedContainer, PlanFields};
 use workspace::query::view_types::View;
 use workspace::query::{names, views};
 use workspace::reads::if_here;
+
+fn trade_of(
+    pending: &PendingView<'_>,
+    shipment: &Subject,
+    found: &PendingSubject,
+    view: &ShipmentView,
+) -> Result<Consignment> {
+    let subscribers = found.entry.state.subscribers();
+    let has_order = subscribers.iter().any(|one| one.as_str().starts_with("order:"));
+    let is_forwarded = Booking::for_us(pending, &found.records)?.is_some();
+    if (has_order && !is_forwarded) || !view.packages.is_empty() {
+        consignment::of_shipment(pending.workspace, shipment)
+    } else {
+        Ok(of_cargo(view))
+    }
+}
 
 /// The waybill of a shipment, unconfirmed records included. One `pending` serves many shipments.
 pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
@@ -27,21 +47,20 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
     let Some(View::Shipment(view)) = views::build_view(pending, shipment, &found.entry, &found.records)? else {
         return Err(unknown());
     };
-    let subscribers = found.entry.state.subscribers();
-    let has_order = subscribers.iter().any(|one| one.as_str().starts_with("order:"));
-    let trade = if has_order || !view.packages.is_empty() {
-        consignment::of_shipment(workspace, shipment)?
-    } else {
-        of_cargo(&view)
-    };
+    let mut trade = trade_of(pending, shipment, &found, &view)?;
     let fields = PlanFields::read(workspace, &found.records)?;
+    trade.packing.marks = trade.packing.marks.or_else(|| fields.marks());
     let mut containers = trade.packing.containers.clone();
     let seals = fields.complete_containers(&mut containers);
-    let (goods, totals) = goods(&trade, &fields);
-    let plan = view.plan.as_deref().cloned();
-    let (reference, carrier, conveyance, document) = plan.map_or_else(Default::default, |plan| {
-        (plan.reference, plan.carrier, plan.conveyance, plan.bill_of_lading)
-    });
+    let goods_found = found_goods::of_shipment(pending, shipment)?;
+    let (mut goods, totals) = goods(&trade, &fields);
+    name_by_receipt(&mut goods, &goods_found);
+    let plan = view.plan.as_deref();
+    let reference = plan.and_then(|plan| plan.reference.clone());
+    let mut references = reference.map_or(trade.references, |reference| vec![reference]);
+    references.extend(fields.text(JOB_NUMBER));
+    let conveyance = plan.and_then(|plan| plan.conveyance.clone());
+    let document = plan.and_then(|plan| plan.bill_of_lading.clone());
     let departed = view.movements.iter().rev().find_map(|moved| moved.conveyance.clone());
     let named = |one: NamedAddress| format!("{}, {}", one.name, one.address);
     let terms = trade
@@ -51,6 +70,7 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
         Payload::Delivered(delivered) => Some((one.stored.record.party(), delivered.packages)),
         _ => None,
     });
+    let count = outcome::final_count(workspace, shipment, &view)?;
     // A log that is still on its way from another device must not stop a document.
     let freight = if_here(Freight::of(pending, shipment, &found, &fields))?.unwrap_or_default();
     Ok(Waybill {
@@ -61,26 +81,42 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
         notify: fields.text("notify_party").or(trade.notify.map(named)),
         pickup_address: fields.text("from_address"),
         delivery_address: fields.text("to_address").or(trade.ship_to.map(named)),
-        carrier,
+        carrier: plan.and_then(|plan| plan.carrier.clone()),
         conveyance: conveyance.or(departed).map(|vessel| with_voyage(&vessel, &fields)),
         document: document
             .or_else(|| view.tracking.clone())
             .or_else(|| fields.text("master_bill")),
-        references: reference.map_or(trade.references, |reference| vec![reference]),
+        references,
         invoices: trade.invoices.into_iter().map(|(number, _)| number).collect(),
         incoterm: terms.or_else(|| fields.text("incoterm")),
         orders: fields.list("order"),
         container_packages: container_packages(&containers, &fields, totals.packages),
         containers,
         seals,
+        dangerous_goods: dangerous_goods::on_board(pending, &trade.packing, &fields)?,
         goods,
         totals,
         packing: trade.packing,
-        delivered_packages: delivered.map(|(_, packages)| packages),
+        delivered_packages: count
+            .as_ref()
+            .map(CountedPackages::counted)
+            .or(delivered.map(|(_, packages)| packages)),
+        count,
+        goods_found,
         is_shortage_resolved: crate::logistics::shortage::is_resolved(&view, &found.records),
         delivered_by: delivered.map(|(by, _)| names::party_name(workspace, by)).transpose()?,
         view,
     })
+}
+
+/// The cargo of a shipment that a goods receipt has made is described only by the number of its order.
+fn name_by_receipt(goods: &mut [WaybillGoods], found: &FoundGoods) {
+    let names = Vec::from_iter(found.lines.iter().map(|line| any_language(&line.name)));
+    for one in goods.iter_mut().filter(|_| !names.is_empty()) {
+        if found.orders.iter().any(|order| order == any_language(&one.name)) {
+            one.name = LocalText::in_all_languages(&names.join(", "));
+        }
+    }
 }
 
 /// From the job sheet, or else from the packing list.

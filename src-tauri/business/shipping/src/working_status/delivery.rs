@@ -53,6 +53,20 @@ fn obstacles(freight: &Freight, shipment: &Subject) -> BTreeMap<Obstacle, Vec<St
     found
 }
 
+/// The containers that are rolled, at sea or held while others of their shipment have come.
+pub fn containers_behind(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<String>> {
+    let freight = if_here(Freight::read(pending, shipment))?.unwrap_or_default();
+    let mut found = obstacles(&freight, shipment);
+    found.retain(|obstacle, _| matches!(obstacle, Obstacle::Rolled | Obstacle::UnderWay | Obstacle::Held));
+    let behind = Vec::from_iter(found.into_values().flatten());
+    // If none has come, it is the reports that are behind.
+    Ok(if behind.len() < freight.progress.containers.len() {
+        behind
+    } else {
+        Vec::new()
+    })
+}
+
 /// Hours are not compared, since sources mix time zones.
 fn require_after_reports(freight: &Freight, at: &EventTime) -> Result<()> {
     let open = freight

@@ -1,7 +1,7 @@
 //! Derives the one status that every list, page, report and action shows of a shipment.
 
 pub(crate) mod chips;
-pub(crate) mod delivery;
+pub mod delivery;
 pub(crate) mod exceptions;
 pub mod rows;
 

@@ -111,6 +111,7 @@ impl PageHooks for Marketplace {
 
 impl SigningHooks for Marketplace {
     fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
+        ratings::name_replaced(workspace, payload)?;
         payer::restore_payment(workspace, payload)?;
         payer::name_partner(workspace, payload)?;
         dates::date_invoice(workspace, payload).map(|()| None)

@@ -81,6 +81,20 @@ pub(super) fn derive(derivation: &Derivation<'_>, listing: &ListingState) -> Res
     Ok(())
 }
 
+/// A buyer's second review of the same purchase replaces its first.
+pub(super) fn name_replaced(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
+    if let Payload::Reviewed(review) = payload {
+        review.replaces = match workspace
+            .pending_state(&review.subject(&workspace.party())?)?
+            .as_deref()
+        {
+            Some(systems::State::Review(former)) => Some(former.stars),
+            _ => None,
+        };
+    }
+    Ok(())
+}
+
 /// Reads ratings, and asks only once who stands behind a buyer.
 pub struct RatingReader<'a> {
     workspace: &'a Workspace,

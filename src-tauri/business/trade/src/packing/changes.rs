@@ -90,6 +90,7 @@ fn new_plan(workspace: &Workspace, target: &Target, input: &PackingInput) -> Res
         conveyance: None,
         eta: None,
         cargo: former.and_then(|plan| plan.cargo.clone()),
+        forwarder: None,
     })
 }
 
@@ -102,6 +103,7 @@ fn with_transport(plan: ShipmentPlanned, input: &PackingInput, details: &Packing
         bill_of_lading: trimmed(input.bill_of_lading.as_ref()),
         conveyance: trimmed(input.conveyance.as_ref()),
         eta: input.eta,
+        forwarder: input.forwarder.clone(),
         ..plan
     }
 }

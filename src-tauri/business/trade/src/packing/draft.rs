@@ -260,6 +260,7 @@ fn fill_from_shipment(
     input.conveyance.clone_from(&plan.conveyance);
     input.bill_of_lading.clone_from(&plan.bill_of_lading);
     input.eta = plan.eta;
+    input.forwarder.clone_from(&plan.forwarder);
     if existing.has_departed() && existing.last_packing().is_none() {
         input.at = existing.view.movements.first().map(|first| first.at.clone());
     }

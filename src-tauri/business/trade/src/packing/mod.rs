@@ -4,6 +4,7 @@
 pub mod calls;
 mod changes;
 mod checks;
+pub mod dangerous_goods;
 mod derive;
 mod draft;
 pub(crate) mod former_customer;

@@ -148,6 +148,10 @@ pub struct PackingInput {
     pub number: String,
     /// The route.
     pub legs: Vec<Leg>,
+    /// The firm that is asked to book and track the transport.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub forwarder: Option<systems::shared::goods::PartyRef>,
     /// Vessel and voyage, or train.
     pub conveyance: Option<String>,
     /// Number of the bill of lading or waybill.
@@ -178,6 +182,7 @@ impl PackingInput {
             orders: None,
             number: String::new(),
             legs: Vec::new(),
+            forwarder: None,
             conveyance: None,
             bill_of_lading: None,
             eta: None,

@@ -187,6 +187,11 @@ pub(super) fn deliver(
     let Some(at) = entry.at.as_ref().filter(|_| has_custody && is_awaited) else {
         return Ok(());
     };
+    let behind = (workspace.systems.questions.containers_behind)(&PendingView::new(workspace), shipment)?;
+    if !behind.is_empty() {
+        plan.explain(effect_message("consequence.purchase-containers", []).with_value("containers", behind.join(", ")));
+        return Ok(());
+    }
     let cargo = packages.map(|packages| cargo(&entry.order, packages));
     match delivery_steps(workspace, shipment, at, cargo).and_then(|steps| add(workspace, plan, steps)) {
         Ok(()) => entry.delivered = Some(at.time),

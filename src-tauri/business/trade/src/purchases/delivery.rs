@@ -206,8 +206,11 @@ impl<'a> Delivery<'a> {
 
     /// What the receipt says of a product. The order may not have its count yet.
     pub fn found(&self, article: &Article) -> Amounts {
+        let entered = total(&self.entry.lines, article);
         let counted = self.purchase.counted(&self.shipment, article);
-        counted.unwrap_or_else(|| total(&self.entry.lines, article))
+        counted
+            .filter(|counted| *counted != self.entry.on_order(article))
+            .unwrap_or(entered)
     }
 
     /// Whether the receipt counts goods of a product that no lot of this delivery is meant to hold.

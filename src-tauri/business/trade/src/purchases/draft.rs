@@ -255,6 +255,7 @@ fn blank(workspace: &Workspace, purchase: &Purchase) -> Result<GoodsReceiptDraft
             .map(|article| blank_row(article, Some(article.open())))
             .collect(),
         note: None,
+        transit_damage: super::input::travels_at_our_risk(purchase).then_some(false),
         differences: Vec::new(),
         version: version(workspace, purchase)?,
     })
@@ -277,6 +278,7 @@ fn of_shipment(
         differences: warnings::differences(workspace, &delivery)?,
         origin: delivery.entry.origin.or(blank.origin),
         note: delivery.entry.note,
+        transit_damage: blank.transit_damage.map(|_| delivery.entry.is_transit_damage),
         ..blank
     })
 }

@@ -87,6 +87,9 @@ pub(super) struct Entry {
     /// The time of the arrival and the delivery that were signed with it.
     pub delivered: Option<Time>,
     pub note: Option<String>,
+    /// The rejected goods were damaged after the risk had passed to us.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_transit_damage: bool,
 }
 
 impl Details for Entry {
@@ -107,6 +110,18 @@ impl Entry {
             has_made_shipment: false,
             delivered: None,
             note: None,
+            is_transit_damage: false,
+        }
+    }
+
+    /// What the order counts of a product. A seller has performed once the risk has passed, so later damage blocks the
+    /// goods in our stock but leaves them accepted (CISG articles 66 and 67).
+    pub fn on_order(&self, article: &Article) -> Amounts {
+        let found = total(&self.lines, article);
+        if self.is_transit_damage {
+            Amounts::all_accepted(found.received)
+        } else {
+            found
         }
     }
 

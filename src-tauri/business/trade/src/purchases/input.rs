@@ -26,6 +26,13 @@ fn trimmed(text: Option<&String>) -> Option<&str> {
     text.map(|text| text.trim()).filter(|text| !text.is_empty())
 }
 
+/// Under the D terms the seller bears the risk up to the destination; under all others it passes before the main carriage
+/// (Incoterms 2020, A3).
+pub(super) fn travels_at_our_risk(purchase: &super::purchase::Purchase) -> bool {
+    let terms = purchase.view.delivery.as_ref();
+    terms.is_some_and(|terms| !formats::incoterms::is_delivered(terms.incoterm))
+}
+
 pub(super) fn packages(input: &GoodsReceiptInput) -> Result<u32> {
     let packages = input.packages.unwrap_or(1);
     if (1..=MAX_PACKAGES).contains(&packages) {
@@ -160,6 +167,10 @@ pub(super) fn entry(workspace: &Workspace, delivery: &Delivery<'_>, input: &Good
     entry.origin = trimmed(input.origin.as_ref()).map(str::to_owned).or(entry.origin);
     if input.note.is_some() {
         entry.note = trimmed(input.note.as_ref()).map(str::to_owned);
+    }
+    entry.is_transit_damage = input.transit_damage.unwrap_or(entry.is_transit_damage);
+    if entry.is_transit_damage && !travels_at_our_risk(delivery.purchase) {
+        return Err(ErrorCode::PurchaseSellersRisk.at("transit_damage"));
     }
     entry.untracked.clear();
     for article in &delivery.purchase.articles {

@@ -11,6 +11,7 @@ mod delivery;
 mod draft;
 mod entry;
 pub mod expected;
+pub mod found_goods;
 mod input;
 pub mod invoice_match;
 mod lots;

@@ -2,7 +2,7 @@
 
 use super::arrival::{self, explain, is_arrival_at, shipment_state};
 use super::delivery::Delivery;
-use super::entry::{Entry, Line, total};
+use super::entry::{Entry, Line};
 use super::purchase::{Article, Purchase};
 use super::types::{GoodsReceiptInput, LotSource};
 use super::{ahead, draft, expected, input, lots, warnings};
@@ -90,7 +90,7 @@ fn count(workspace: &Workspace, plan: &mut Correction, shipment: &Subject, entry
         explain(plan, "consequence.purchase-uncounted", shipment);
         return Ok(());
     }
-    let record = (entry.at.as_ref()).and_then(|at| purchase.count_record(shipment, at, |one| total(&entry.lines, one)));
+    let record = (entry.at.as_ref()).and_then(|at| purchase.count_record(shipment, at, |one| entry.on_order(one)));
     let private = PrivateValues::from_iter(entry.note.clone().map(|note| ("note".to_owned(), note.into())));
     let change = record.map(|record| (Payload::GoodsReceived(record), private));
     plan.add(workspace, Vec::from_iter(change)).map(drop)

@@ -52,6 +52,8 @@ pub struct GoodsReceiptInput {
     pub without_lots: Option<bool>,
     /// A lot that is left out did not arrive.
     pub lines: Vec<GoodsReceiptLine>,
+    /// The rejected goods were damaged in transit, at our risk. They are blocked, but the supplier owes no others.
+    pub transit_damage: Option<bool>,
     /// The supplier reads it too.
     pub note: Option<String>,
     /// From the draft. Refuses the receipt if the purchase has got another since.
@@ -132,6 +134,10 @@ pub struct GoodsReceiptDraft {
     pub lines: Vec<GoodsReceiptRow>,
     /// Its note.
     pub note: Option<String>,
+    /// Whether its rejected goods were damaged in transit; absent if the supplier bears that risk.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub transit_damage: Option<bool>,
     /// Where the stock does not follow it.
     pub differences: Vec<ReceiptDifference>,
     /// Changes with every receipt of the purchase.

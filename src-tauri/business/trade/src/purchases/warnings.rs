@@ -159,7 +159,7 @@ fn repeated<'a>(
 /// Says what the purchase still lacks of each product that an entry counts.
 pub(super) fn explain_shortages(plan: &mut Correction, delivery: &Delivery<'_>, entry: &Entry) {
     for article in &delivery.purchase.articles {
-        let found = total(&entry.lines, article);
+        let found = entry.on_order(article);
         let before = delivery.purchase.found(&delivery.shipment, article).unwrap_or_default();
         let open = article
             .ordered

@@ -112,6 +112,7 @@ pub(crate) fn plan_to_seller(order: &OrderView, delivery: &ShipmentView, number:
         conveyance: None,
         eta: None,
         cargo: None,
+        forwarder: None,
     })
 }
 

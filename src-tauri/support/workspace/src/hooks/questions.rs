@@ -9,6 +9,7 @@ use chrono::NaiveDate;
 use ledger::{Subject, Time};
 use systems::Payload;
 use systems::marketplace::records::Delivery;
+use systems::supply_chain::records::Hazard;
 use systems::view::OrderView;
 
 /// Lots and items, each with the time of its recall.
@@ -30,6 +31,12 @@ pub struct Questions {
     pub last_container_eta: fn(&PendingView<'_>, shipment: &Subject) -> Result<Option<Time>>,
     /// Whether only some of a shipment's containers are delivered on these terms. A derivation may ask.
     pub awaits_container: fn(&PendingView<'_>, shipment: &Subject, &Delivery) -> Result<bool>,
+    /// The containers that are rolled, at sea or held while others of their shipment have come.
+    pub containers_behind: fn(&PendingView<'_>, shipment: &Subject) -> Result<Vec<String>>,
+    /// Our lots of the goods that a supplier's files have advised for a shipment. A derivation may ask.
+    pub advised_lots: fn(&Workspace, shipment: &Subject) -> Result<Vec<Subject>>,
+    /// The gravest recall that a customer has stated of a shipment whose lots we do not know. A derivation may ask.
+    pub stated_recall: fn(&Workspace, shipment: &Subject) -> Result<Option<Hazard>>,
     /// The day since which the status of a parcel for these orders is *lost*. A derivation may ask.
     pub parcel_lost_on: fn(&PendingView<'_>, shipment: &Subject, orders: &[Subject]) -> Result<Option<NaiveDate>>,
     /// The receipt by which an authority outside the ledger holds the goods of a filing.

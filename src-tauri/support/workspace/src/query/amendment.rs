@@ -8,7 +8,7 @@ use crate::open_ledger::Workspace;
 use crate::records::compose::PrivateValues;
 use crate::records::private::readable_fields;
 use base::error::Result;
-use ledger::{Subject, Time};
+use ledger::{Party, Subject, Time};
 use systems::logistics::plan::plan_of;
 use systems::shared::amendment::Amendment;
 use systems::{KindId, Payload, State};
@@ -34,6 +34,12 @@ pub fn private_fields(workspace: &Workspace, records: &[DecodedRecord]) -> Resul
     Ok(fields)
 }
 
+/// The owner of the shipment that has these records.
+pub fn planner_of(records: &[DecodedRecord]) -> Option<Party> {
+    let mut plans = records.iter().filter(|record| plan_of(&record.payload).is_some());
+    plans.next().map(|first| *first.stored.record.party())
+}
+
 /// The next amendment of a subject with these records, changing nothing yet; none if it cannot be amended.
 pub fn initial_amendment(state: &State, records: &[DecodedRecord]) -> Option<Payload> {
     let version = state.version();
@@ -53,7 +59,11 @@ pub fn initial_amendment(state: &State, records: &[DecodedRecord]) -> Option<Pay
             let mut details = newest_first.find_map(plan_of)?.clone();
             // An exception may have given a later ETA than the plan.
             details.eta = shipment.expected;
-            Some(Payload::ShipmentAmended(Amendment::following(version, details)))
+            Some(Payload::ShipmentAmended(Amendment::of_shipment(
+                planner_of(records),
+                version,
+                details,
+            )))
         }
         _ => None,
     }

@@ -10,7 +10,7 @@ use node::NodeError;
 use serde_json::json;
 use systems::projection::{AttestedFacts, NoticeKind};
 
-/// The local store's namespace for the disclosures made for us, which are kept.
+/// The local store's namespace for the disclosures that are kept: those made for us, and those in our passports.
 const OURS: &str = "disclosures";
 /// That for the disclosures made for others.
 const OTHERS: &str = "disclosures-for-others";
@@ -18,7 +18,9 @@ const OTHERS: &str = "disclosures-for-others";
 const MAX_FOR_OTHERS: u32 = 256;
 
 fn store_key(workspace: &Workspace, subject: &Subject, audience: &Audience) -> (&'static str, String) {
-    let is_ours = *audience == Audience::Party(workspace.party());
+    let us = workspace.party();
+    let has_passport = subject.owner() == Some(us) && matches!(subject.type_name(), "product" | "lot");
+    let is_ours = *audience == Audience::Party(us) || (*audience == Audience::Public && has_passport);
     (if is_ours { OURS } else { OTHERS }, format!("{subject} {audience}"))
 }
 

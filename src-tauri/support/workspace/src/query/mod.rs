@@ -1,6 +1,7 @@
 //! Reads the ledger for all capabilities: names, views, histories and evidence.
 
 pub mod amendment;
+pub mod booking;
 pub mod calls;
 pub mod clerks;
 pub mod corrected;

@@ -1,5 +1,7 @@
 //! Reads the private fields of a shipment's plan, which imports and edits store with its versions.
 
+use super::booking::Booking;
+use super::pending::PendingView;
 use super::timeline::DecodedRecord;
 use crate::open_ledger::Workspace;
 use crate::records::private::readable_fields;
@@ -14,6 +16,27 @@ use ts_rs::TS;
 
 /// Keeps the place of a container in a list of seals or types.
 pub const NO_VALUE: &str = "-";
+
+/// The private field with a forwarder's own number for a shipment that it shares with its customer.
+pub const JOB_NUMBER: &str = "job_number";
+
+/// The private fields that pass between a shipment's firms. Rates, customers and remarks do not.
+pub const FREIGHT_FIELDS: [&str; 14] = [
+    "master_bill",
+    "booking",
+    "voyage",
+    "seal",
+    "container_type",
+    "volume",
+    "load",
+    "free_days",
+    "detention_days",
+    "combined_days",
+    "last_free_day",
+    "marks",
+    "dangerous_goods",
+    "forwarder_name",
+];
 
 /// Sums over packages. A sum is absent if one of its terms is unknown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -81,6 +104,11 @@ impl PlanFields {
                 _ => {}
             }
         }
+        if let Some(booking) = Booking::for_us(&PendingView::new(workspace), records)? {
+            for (name, text) in booking.fields {
+                fields.texts.entry(name).or_insert(text);
+            }
+        }
         Ok(fields)
     }
 
@@ -96,6 +124,11 @@ impl PlanFields {
     /// Every field, the cleared ones too.
     pub const fn all(&self) -> &BTreeMap<String, String> {
         &self.texts
+    }
+
+    /// The shipping marks of described cargo, in lines. A signed text has none, so a bar stands between them.
+    pub fn marks(&self) -> Option<String> {
+        self.text("marks").map(|marks| marks.replace(" | ", "\n"))
     }
 
     /// Whether the goods share a container with those of other customers.

@@ -18,11 +18,12 @@ use systems::view::{Row, RowFilter, ShipmentView};
 /// By the [`number_key`] of each of its numbers. The rank is the position of the kind in [`INDEXED_KINDS`].
 pub const NUMBERED: Role = Role::new("shipment-number", &["shipment"]);
 /// The kinds that name a shipment however they are punctuated. Numbers of a higher rank are only searched.
-pub const INDEXED_KINDS: [NumberKind; 4] = [
+pub const INDEXED_KINDS: [NumberKind; 5] = [
     NumberKind::BillOfLading,
     NumberKind::MasterBill,
     NumberKind::Booking,
     NumberKind::Tracking,
+    NumberKind::Number,
 ];
 
 /// By each chip of the board that goes by containers or sealed details.
@@ -109,8 +110,9 @@ pub fn numbered(workspace: &Workspace, texts: &[String]) -> Result<Vec<Vec<(Numb
     // A sheet of containers or of our own numbers does not wait for the read model.
     let mut open = Vec::from_iter(texts.iter().zip(&mut found));
     open.retain(|(_, rows)| {
-        rows.iter()
-            .all(|(kind, _)| !matches!(kind, NumberKind::Container | NumberKind::Number))
+        // The number of a cancelled job may have gone to the shipment into which it was merged.
+        let mut standing = rows.iter().filter(|(_, row)| row.status != "cancelled");
+        standing.all(|(kind, _)| !matches!(kind, NumberKind::Container | NumberKind::Number))
     });
     if open.is_empty() {
         return Ok(found);

@@ -1,5 +1,6 @@
 //! Loads the view of a subject from its state and records.
 
+use super::booking::Booking;
 use super::pending::PendingView;
 use super::timeline::{self, DecodedRecord};
 use super::view_types::View;
@@ -47,7 +48,14 @@ pub fn build_view(
     })?;
     match &mut view {
         Some(View::Lot(lot)) => lot.number = names::shown_number(pending, subject)?,
-        Some(View::Shipment(shipment)) if has_offer_ended(pending, subject, shipment)? => shipment.offer = None,
+        Some(View::Shipment(shipment)) => {
+            if has_offer_ended(pending, subject, shipment)? {
+                shipment.offer = None;
+            }
+            if let Some(booking) = Booking::for_us(pending, records)? {
+                booking.replace_packages(shipment);
+            }
+        }
         _ => {}
     }
     Ok(view)

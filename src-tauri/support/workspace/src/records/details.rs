@@ -132,13 +132,13 @@ pub fn annotation(workspace: &Workspace, about: &Subject, is_shared: bool) -> Re
     })
 }
 
-/// The other firms with a key that are parties to a subject, sorted.
+/// The other firms with a key that take part in a subject, sorted.
 pub fn other_parties(workspace: &Workspace, about: &Subject) -> Result<Vec<Party>> {
     let Some(state) = workspace.pending_state(about)? else {
         return Ok(Vec::new());
     };
     let mut parties = Lookups::run(|lookups| {
-        systems::access::parties(about, &state, &|subject: &Subject| {
+        systems::access::participants(about, &state, &|subject: &Subject| {
             lookups.value(workspace.confirmed_state(subject))
         })
     })?;
@@ -151,7 +151,7 @@ pub fn other_parties(workspace: &Workspace, about: &Subject) -> Result<Vec<Party
 
 /// Reads details, unconfirmed ones included. One reader serves many subjects.
 pub struct DetailsReader<'a> {
-    workspace: &'a Workspace,
+    pub workspace: &'a Workspace,
     pub(super) pending: PendingView<'a>,
 }
 

@@ -2,6 +2,7 @@
 //! a linked partner, and sealed texts.
 
 use crate::open_ledger::Workspace;
+use crate::query::plan_fields::FREIGHT_FIELDS;
 use base::error::Result;
 use ledger::{Hash, Opening};
 use serde_json::json;
@@ -21,7 +22,7 @@ fn stored(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
 
 /// Stores those of these openings that are transport numbers.
 pub fn keep(workspace: &Workspace, mut openings: Vec<Opening>) -> Result<()> {
-    openings.retain(|one| FIELDS.contains(&one.name.as_str()));
+    openings.retain(|one| FREIGHT_FIELDS.contains(&one.name.as_str()));
     keep_any(workspace, openings)
 }
 

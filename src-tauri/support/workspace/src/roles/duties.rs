@@ -29,7 +29,7 @@ const FIELDS: &[(Duty, &str)] = &[
     ),
     (
         Duty::Shipping,
-        "status_log cargo_loss parcel_events temperature_limits temperature_log",
+        "booking_data reported_counts tracking_link status_log cargo_loss parcel_events temperature_limits temperature_log",
     ),
     (
         Duty::Customs,
@@ -49,7 +49,10 @@ const FIELDS: &[(Duty, &str)] = &[
         "conformity_choices conformity_pack supplier_claims service_ticket",
     ),
     (Duty::Common, "base_url code_secret labelled former_labels former_names"),
-    (Duty::Common, "former_pages passport_picture passport_shipments"),
+    (
+        Duty::Common,
+        "former_pages passport_picture passport_shipments responsible_firm",
+    ),
     // Goods receipts and stock.
     (
         Duty::Common,
@@ -64,9 +67,12 @@ const FIELDS: &[(Duty, &str)] = &[
     // Recalls.
     (
         Duty::Common,
-        "recall_answer recall_case recall_exclusion recall_progress",
+        "recall_answer recall_case recall_exclusion recall_progress recall_report recall_report_declined",
     ),
-    (Duty::Common, "carries_recalled notice_released supplier_notice"),
+    (
+        Duty::Common,
+        "carries_recalled notice_released recall_report_followed supplier_notice",
+    ),
     // Partners' files. An invoice in one is the supplier's statement, as a member's is.
     (
         Duty::Common,

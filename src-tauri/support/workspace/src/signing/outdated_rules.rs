@@ -21,6 +21,9 @@ const URGENT_DETAILS: &[&str] = &[
     "recall_case",
     "recall_exclusion",
     "recall_progress",
+    "recall_report",
+    "recall_report_declined",
+    "recall_report_followed",
     "supplier_notice",
 ];
 

@@ -267,13 +267,13 @@ impl Deal {
                 _ => {}
             },
             Payload::ShipmentCorrected(record) => self.apply_correction(record, rules),
-            Payload::AppealAnswered(record) if record.upheld => {
-                let decided = self.said.get_mut(&record.decision).map(|event| &mut event.word);
-                if let Some(DealEventKind::Decided { undone, .. }) = decided {
-                    *undone = Some(committed.time);
+            Payload::AppealAnswered(record) if record.upheld => self.overturn(&record.decision, committed.time),
+            other => {
+                if let Payload::CustomsDecided(record) = other
+                    && let Some(slip) = &record.corrects
+                {
+                    self.overturn(slip, committed.time);
                 }
-            }
-            _ => {
                 if let Some(kind) = self.event_kind(committed, answered) {
                     let party = committed.record.party();
                     let reporter = self.side_of(party).map_or(Reporter::Other(*party), Reporter::Side);
@@ -288,6 +288,13 @@ impl Deal {
                     );
                 }
             }
+        }
+    }
+
+    /// Notes that an appeal or a correction has overturned a customs decision.
+    fn overturn(&mut self, decision: &Hash, at: Time) {
+        if let Some(DealEventKind::Decided { undone, .. }) = self.said.get_mut(decision).map(|event| &mut event.word) {
+            *undone = Some(at);
         }
     }
 

@@ -142,8 +142,31 @@ fn decision_scenarios() -> Vec<Scenario> {
     ]
 }
 
+fn correction_step(label: &'static str, what: &str, slip: &str, rule: &'static str) -> Step {
+    let body = with_field(decision_body(what, 12), "corrects", json!(format!("#{slip}")));
+    Step(label, "D", "customs.decided", body, rule)
+}
+
+fn slip_scenario() -> Scenario {
+    filed_scenario(
+        "an officer corrects the decision in force for a week",
+        vec![
+            at_fault_step("refused", "refuse", 12, ""),
+            correction_step("released", "release", "refused", ""),
+            expect_value("/decisions/0/at_fault", json!(false)),
+            expect_held_by(Value::Null),
+            correction_step("", "hold", "refused", "customs.slip"),
+            correction_step("held", "hold", "released", ""),
+            expect_held_by(json!("#held")),
+            advance_days(8),
+            correction_step("", "release", "held", "customs.slip"),
+        ],
+    )
+}
+
 fn appeal_scenarios() -> Vec<Scenario> {
     vec![
+        slip_scenario(),
         filed_scenario(
             "an upheld appeal releases the goods without fault",
             vec![

@@ -319,6 +319,8 @@ fn largest_shipment_state_with_filings_fits_size_limit() {
         amounts: vec![9_007_199_254_740_991; contents],
         awaiting: awaiting.collect(),
         cargo: Some(1_000_000),
+        // It shares the budget of the contents.
+        forwarder: None,
         version: Some(crate::shared::amendment::Version {
             lifecycle: crate::shared::amendment::Lifecycle::Active,
             record: hash,

@@ -117,6 +117,13 @@ pub struct ShipmentPlanned {
         skip_serializing_if = "Option::is_none"
     )]
     pub cargo: Option<Cargo>,
+    /// The firm that books and tracks the transport without taking custody; from rule set 6 on.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    pub forwarder: Option<PartyRef>,
 }
 
 impl ShipmentPlanned {
@@ -181,6 +188,9 @@ impl RecordBody for ShipmentPlanned {
         self.codes().iter().for_each(|code| access.writes_commuting(code));
         access.reads_party(&self.consignor, author);
         access.reads_party(&self.consignee, author);
+        if let Some(forwarder) = &self.forwarder {
+            access.reads_party(forwarder, author);
+        }
         self.orders
             .iter()
             .flatten()

@@ -40,7 +40,8 @@ pub(super) fn check(meta: &RecordMeta<'_>, void: &Void, ctx: &Context<'_>) -> Re
         Payload::Departed(_) | Payload::Arrived(_) => {
             case.require_no_offer()?;
             check_cited(void.record, void.cites.as_deref(), shipment, ctx)?;
-            case.require_consents([&shipment.holder])
+            let holder = Some(&shipment.holder).filter(|_| !shipment.is_forwarded_by(meta.party));
+            case.require_consents(holder)
         }
         Payload::Delivered(delivered) => case.check_delivery(delivered),
         Payload::ShipmentReceived(_) => case.check_receipt(),
@@ -139,6 +140,7 @@ impl Case<'_> {
             PartyRef::Party(party) => party == self.meta.party,
             PartyRef::Partner(_) => owned_by(self.subject, self.meta.party),
         });
+        let may_hold = may_hold || shipment.is_forwarded_by(self.meta.party);
         let is_confirmed = shipment.awaiting.iter().all(|open| open.record != self.void.record);
         let must_name = is_confirmed && matches!(shipment.consignee, PartyRef::Partner(_));
         let is_named = restored

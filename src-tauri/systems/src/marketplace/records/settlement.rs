@@ -686,6 +686,14 @@ pub struct Reviewed {
     pub stars: u8,
     /// Text; at most 1,000 code points per language. It is public, so it must not contain personal names.
     pub text: LocalText,
+    /// From rule set 6 on: the stars of the author's review that it replaces, which the listing counts no longer.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "deserialize_later_member"
+    )]
+    #[ts(optional)]
+    pub replaces: Option<u8>,
     /// From rule set 2 on, in the closing record of a large document. The composer sets it.
     #[serde(
         default,
@@ -698,7 +706,10 @@ pub struct Reviewed {
 
 impl Reviewed {
     /// `review:AUTHOR:…`, derived from order and listing, which prevents duplicate reviews.
-    pub(crate) fn subject(&self, author: &Party) -> Result<Subject> {
+    ///
+    /// # Errors
+    /// `shared.subject-long`.
+    pub fn subject(&self, author: &Party) -> Result<Subject> {
         let both = format!("{} {}", self.order, self.listing);
         own_subject("review", author, &Hash::of(both.as_bytes()).to_string())
     }
@@ -713,7 +724,10 @@ impl RecordBody for Reviewed {
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
-        access.creates(self.subject(author)?);
+        match self.replaces {
+            Some(_) => access.writes_commuting(&self.subject(author)?),
+            None => access.creates(self.subject(author)?),
+        }
         access.writes_commuting(&self.listing);
         access.reads(&self.order);
         Ok(())

@@ -56,6 +56,11 @@ fn check_gross_mass(page: &Page, product: &Subject, ctx: &Context<'_>) -> Result
 /// The author must have bought and received the goods from the seller itself. An order entered by the buyer alone does
 /// not count, or a competitor could fake a review.
 fn check_reviewed(meta: &RecordMeta<'_>, record: &Reviewed, ctx: &Context<'_>) -> Result<()> {
+    if let Some(stars) = record.replaces {
+        let former = ctx.require_state(&record.subject(meta.party)?, "replaces")?;
+        let is_current = matches!(former, State::Review(review) if review.stars == stars);
+        require(is_current, "shared.stale", "replaces")?;
+    }
     let product = listing_state(&record.listing, ctx)?.offered_product();
     let seller = record.listing.owner();
     let order = ctx.require_state(&record.order, "order")?.order();

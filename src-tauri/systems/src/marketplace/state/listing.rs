@@ -149,6 +149,10 @@ impl SubjectState for ListingState {
                 if let Some(count) = next.stars.get_mut(index) {
                     *count = count.saturating_add(1);
                 }
+                let former = record.replaces.map(|stars| usize::from(stars).wrapping_sub(1));
+                if let Some(count) = former.and_then(|index| next.stars.get_mut(index)) {
+                    *count = count.saturating_sub(1);
+                }
             }
             _ => {}
         }
@@ -279,9 +283,17 @@ impl SubjectState for ReviewState {
     }
 
     fn apply(&self, _subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
-        Self {
-            answered: self.answered || matches!(payload, Payload::ReviewAnswered(_)),
-            ..self.clone()
+        match payload {
+            // The seller may reply to the new words.
+            Payload::Reviewed(record) => Self {
+                answered: false,
+                stars: record.stars,
+                ..self.clone()
+            },
+            _ => Self {
+                answered: self.answered || matches!(payload, Payload::ReviewAnswered(_)),
+                ..self.clone()
+            },
         }
     }
 

@@ -208,6 +208,11 @@ fn review_scenario() -> Scenario {
         let body = json!({"review": review_subject(), "text": {"en": "We have sent another."}});
         Step("", who, "marketplace.review-answered", body, rule)
     };
+    let replacement = |former: u8, rule| {
+        let mut body = review_body(2);
+        body["replaces"] = json!(former);
+        Step("", "B", "marketplace.reviewed", body, rule)
+    };
     let mut steps = steps_to_purchase();
     let later = steps.split_off(trade::agreed_steps().len());
     steps.extend([
@@ -235,9 +240,13 @@ fn review_scenario() -> Scenario {
         reply("B", "marketplace.review-reply"),
         reply("M", ""),
         reply("M", "marketplace.review-reply"),
+        replacement(3, "shared.stale"),
+        replacement(4, ""),
+        expect_state(LISTING, "/stars", json!([0, 1, 0, 0, 0])),
+        reply("M", ""),
     ]);
     Scenario(
-        "the buyer reviews received goods once, and the seller replies once",
+        "the buyer has one review of received goods, and the seller replies once",
         steps,
     )
 }
@@ -432,7 +441,7 @@ fn review_view_includes_reply_and_order() {
     let world = run_scenario_in(World::with_parties(&["M", "C", "B"]), review_scenario());
     let reviews = view_on(&world, "2026-03-01").reviews;
     let [review] = &reviews[..] else { panic!("{reviews:?}") };
-    assert_eq!((review.stars, review.reply.is_some()), (4, true));
+    assert_eq!((review.stars, review.reply.is_some()), (2, true));
     assert_eq!(
         (&review.subject, review.order.as_str()),
         (&review_subject(), world.subject(ORDER).as_str())

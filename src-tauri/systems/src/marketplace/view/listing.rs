@@ -11,7 +11,7 @@ use crate::shared::state_parts::{subject_number, subject_owner};
 use crate::{Payload, State};
 use ledger::{Subject, Time};
 use serde::Serialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use ts_rs::TS;
 
 /// A listing.
@@ -164,32 +164,35 @@ pub fn listing_view(
 /// The reviews among records of a listing, or of one review, with their replies; newest first.
 #[must_use]
 pub fn review_views(committed: &[CommittedRecord<'_>]) -> Vec<ReviewView> {
-    let replies = committed.iter().filter_map(|committed| match committed.payload {
-        Payload::ReviewAnswered(record) => {
-            let text = record.text.clone();
-            let at = committed.time.to_string();
-            Some((&record.review, ReplyView { text, at }))
+    // Read backwards, a reply comes before the version that it answers, and the standing version before the others.
+    let mut replies = BTreeMap::new();
+    let mut seen = BTreeSet::new();
+    let mut views = Vec::new();
+    for committed in committed.iter().rev() {
+        let at = || committed.time.to_string();
+        match committed.payload {
+            Payload::ReviewAnswered(record) => {
+                let text = record.text.clone();
+                replies.insert(record.review.clone(), ReplyView { text, at: at() });
+            }
+            Payload::Reviewed(record) => {
+                let subject = record.subject(committed.record.party()).ok();
+                let standing = subject.filter(|subject| seen.insert(subject.clone()));
+                views.extend(standing.map(|subject| ReviewView {
+                    author: committed.record.party().to_string(),
+                    listing: record.listing.to_string(),
+                    order: record.order.to_string(),
+                    stars: record.stars,
+                    text: record.text.clone(),
+                    at: at(),
+                    reply: replies.remove(&subject),
+                    subject: subject.to_string(),
+                }));
+            }
+            _ => {}
         }
-        _ => None,
-    });
-    let mut replies: BTreeMap<&Subject, ReplyView> = replies.collect();
-    let view = |committed: &CommittedRecord<'_>| {
-        let Payload::Reviewed(record) = committed.payload else {
-            return None;
-        };
-        let subject = record.subject(committed.record.party()).ok()?;
-        Some(ReviewView {
-            author: committed.record.party().to_string(),
-            listing: record.listing.to_string(),
-            order: record.order.to_string(),
-            stars: record.stars,
-            text: record.text.clone(),
-            at: committed.time.to_string(),
-            reply: replies.remove(&subject),
-            subject: subject.to_string(),
-        })
-    };
-    committed.iter().rev().filter_map(view).collect()
+    }
+    views
 }
 
 /// The view of a certificate at a time, from its state and its records, oldest first.

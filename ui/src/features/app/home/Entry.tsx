@@ -15,6 +15,7 @@ import { EditConflict } from "../../../shared/subject/EditConflict";
 import { StateChip } from "../../../shared/subject/State";
 import { ReadWebsite } from "../../../shared/website/LostRecalls";
 import { BoughtReturn } from "./BoughtReturn";
+import { BUYER_RECALL_CODES, BuyerRecall } from "./BuyerRecall";
 import { CountSettlement } from "./CountSettlement";
 import { DiscardDraft } from "./DiscardDraft";
 import { DismissDelay } from "./DismissDelay";
@@ -204,6 +205,7 @@ function EntryControls({ entry }: { entry: HomeEntry }) {
       {entry.code.startsWith("partner-mail-") && (
         <PartnerMail key={entry.values.id} code={entry.code} values={entry.values} />
       )}
+      {BUYER_RECALL_CODES.includes(entry.code) && <BuyerRecall values={entry.values} />}
       {entry.code.startsWith("count-") && <CountSettlement entry={entry} />}
       {entry.code === "bought-return" && entry.subject && <BoughtReturn shipment={entry.subject} />}
       {DELAYS.includes(entry.code) && entry.subject && <DismissDelay order={entry.subject} />}

@@ -144,6 +144,7 @@ export function CaseStatus({ view }: { view: FilingView }) {
   const last = view.decisions.at(-1);
   // A decision may be appealed after it was superseded.
   const appealed = view.decisions.findLast((one) => one.appeal);
+  const slip = view.decisions.findLast((one) => one.is_corrected);
   const hours = useFormatHours();
   return (
     <Facts
@@ -151,6 +152,7 @@ export function CaseStatus({ view }: { view: FilingView }) {
         [t("customs.decided"), last && `${t(`values.decision.${last.decision}`)} · ${f.when(last.at)}`],
         [t("fields.reason"), last && f.local(last.reason)],
         [t("fields.basis"), last && translateCitation(last.basis, f.language)],
+        [t("customs.was-slip"), slip && `${t(`values.decision.${slip.decision}`)} · ${f.when(slip.at)}`],
         [t("customs.fault"), last?.at_fault && t("common.yes")],
         [
           t("customs.appeal"),

@@ -1,12 +1,13 @@
 // The officer's decision buttons, each with a menu of legal bases that opens the prefilled form.
 
 import { Menu } from "@mantine/core";
-import type { CustomsCase, Decision, DecisionBasis, JsonValue } from "../../../api/generated";
+import type { CustomsCase, Decision, DecisionBasis, FilingView, JsonValue } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
-import { Subline } from "../../../components/Blocks";
+import { QuietButton, Subline } from "../../../components/Blocks";
 import { openPrefilled } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format/format";
+import { currentTime } from "../../../shared/time/clock";
 import { translateCitation } from "./names";
 
 export const DECISIONS: Decision[] = ["release", "inspect", "hold", "detain", "refuse"];
@@ -56,4 +57,19 @@ export function DecisionButtons(props: { customsCase: CustomsCase; filing: strin
       </Action>
     );
   });
+}
+
+/** Replaces a decision that was entered by mistake, even a final one. */
+export function CorrectSlip({ view }: { view: FilingView }) {
+  const { t } = useLocale();
+  const last = view.decisions.at(-1);
+  if (!last?.correctable_until || new Date(last.correctable_until) < currentTime()) return null;
+  const correct = () => openPrefilled("customs.decided", { corrects: last.record }, { about: view.subject });
+  return (
+    <div>
+      <QuietButton size="xs" onClick={correct} data-testid="correct-slip">
+        {t("customs.correct-slip")}
+      </QuietButton>
+    </div>
+  );
 }

@@ -33,7 +33,7 @@ import {
   OriginSteps,
 } from "./Case";
 import { Correspondence } from "./Correspondence";
-import { DecisionButtons } from "./Decide";
+import { CorrectSlip, DecisionButtons } from "./Decide";
 import { DocumentComparison } from "./DocumentComparison";
 import { CaseFigures } from "./Figures";
 import { CustomsFileActions, CustomsFiles } from "./Files";
@@ -103,11 +103,6 @@ function GoodsBackground({ file, filing }: { file: CaseFile; filing: string }) {
   );
 }
 
-function MistakenRelease() {
-  const { t } = useTranslation();
-  return <Hint data-testid="mistaken-release">{t("customs.mistaken-release")}</Hint>;
-}
-
 function CaseHead({ detail: { names, row }, view }: { detail: Detail; view: FilingView }) {
   const { t } = useTranslation();
   return (
@@ -165,7 +160,7 @@ export function CustomsDetail({ detail }: DetailProps) {
         <OutdatedFiling detail={detail} view={view} differences={one.outdated} amendable={may("customs.amended")} />
       )}
       {hasOutcome && <CaseStatus view={view} />}
-      {isAuthority && view.status === "released" && <MistakenRelease />}
+      {isAuthority && !locked && <CorrectSlip view={view} />}
       {isAuthority && <FilingAssessment filing={view.subject} />}
       <Correspondence view={view} names={names} />
       {!isAuthority && isUndecided(view) && (

@@ -209,7 +209,11 @@ const decisionForm: Form = {
   ],
   start: () => ({ at: nowInput() }),
   deriveValues: (_, before, next) => withOwnReason(before, withFault(before, next)),
-  fixed: (from) => ({ ...filingRef(from), declaration: filingViewOf(from)?.versions.at(-1)?.record }),
+  fixed: (from) => ({
+    ...filingRef(from),
+    declaration: filingViewOf(from)?.versions.at(-1)?.record,
+    ...(from.prefill?.corrects && { corrects: from.prefill.corrects }),
+  }),
   Extra: lazy(async () => ({ default: (await import("../worklist/Numbers")).DecisionMrn })),
 };
 

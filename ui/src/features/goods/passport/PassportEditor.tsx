@@ -17,6 +17,7 @@ import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/Concu
 import { FLAT } from "../../../shared/form/merge";
 import { useLocale } from "../../../shared/format/format";
 import { PictureField } from "../../../shared/inputs/PictureField";
+import { ResponsibleFirm } from "./ResponsibleFirm";
 import "./passport.css";
 
 type TextLanguage = keyof PassportText;
@@ -29,6 +30,8 @@ const LANGUAGES = [
 
 /** In a form the user sees the merged contacts before saving them, so their lines merge too. */
 const SHAPE = { members: { ...PASSPORT_SHAPE.members, maker: FLAT, responsible: FLAT } };
+
+const languageOf = ({ field }: UserError) => /\.(en|zh|de)$/.exec(field ?? "")?.[1] as TextLanguage | undefined;
 
 function ContactFields(props: {
   name: string;
@@ -65,8 +68,7 @@ export function PassportEditor({ product, status, close }: { product: string; st
   const conflicts = useConcurrentEdits(stored, { values, setValues, busy: save.isPending }, SHAPE);
   const { error } = save;
   // The error may be in a text that is not on show.
-  const showError = ({ field }: UserError) =>
-    setLanguage((/\.(en|zh|de)$/.exec(field ?? "")?.[1] ?? language) as TextLanguage);
+  const showError = (refusal: UserError) => setLanguage(languageOf(refusal) ?? language);
   const submit = () =>
     save.mutate({ call: "passport-save", product, content, picture }, { onSuccess: close, onError: showError });
   return (
@@ -113,6 +115,7 @@ export function PassportEditor({ product, status, close }: { product: string; st
           />
         ))}
       </div>
+      <ResponsibleFirm product={product} firm={status.responsible_firm} />
       {!/^(about|warnings|maker|responsible)\./.test(error?.field ?? "") && <ErrorBanner error={error} />}
       <ChangedMeanwhile conflicts={conflicts} />
       <ButtonRow>

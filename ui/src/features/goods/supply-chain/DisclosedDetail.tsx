@@ -1,5 +1,6 @@
 // The detail view of another firm's lot or item, of which only its disclosure may be read.
 
+import { useCall } from "../../../api/hooks";
 import { DetailPage, DetailTop, Hint, PageHead } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format/format";
 import { Concerns } from "../../../shared/goods/Concerns";
@@ -16,6 +17,14 @@ import { TraceView } from "../trace/Trace";
 import { GoodsActions } from "./GoodsActions";
 import { OurArticle } from "./OurArticle";
 import { StockSection } from "./Stock";
+
+function NoRecall({ subject, asOf }: { subject: string; asOf: string | null }) {
+  const { t, f } = useLocale();
+  const concerns = useCall({ call: "concerns", subject }).data;
+  const kinds = [...(concerns?.found ?? []).map(({ kind }) => kind), ...(concerns?.unknown ?? [])];
+  if (!concerns || kinds.includes("recall") || kinds.includes("material-recall")) return null;
+  return <Hint data-testid="no-recall">{t("disclosed.no-recall", { time: f.time(asOf) })}</Hint>;
+}
 
 export function DisclosedDetail({ detail, full }: DetailProps) {
   const { t, f } = useLocale();
@@ -39,9 +48,7 @@ export function DisclosedDetail({ detail, full }: DetailProps) {
         />
         {!view.current && <RecallUnknown />}
         <Concerns subject={row.subject} except={isLedgerRecall} />
-        {view.current && recalls.length === 0 && (
-          <Hint data-testid="no-recall">{t("disclosed.no-recall", { time: f.time(view.as_of) })}</Hint>
-        )}
+        <NoRecall subject={row.subject} asOf={view.as_of} />
         <Notices notices={view.notices} />
         <DisclosedFacts
           goods={view}

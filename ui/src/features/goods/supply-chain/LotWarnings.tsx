@@ -6,6 +6,7 @@ import { useCall, useSubject } from "../../../api/hooks";
 import { Warning } from "../../../components/Blocks";
 import type { FormExtraProps, FormValues } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format/format";
+import { LastLotProposal } from "./LastLot";
 import { storedText } from "./packingFacts";
 
 function AwaitedStock({ values }: { values: FormValues }) {
@@ -33,5 +34,10 @@ function useProposedOrigin({ values, set }: FormExtraProps) {
 
 export function LotWarnings(props: FormExtraProps) {
   useProposedOrigin(props);
-  return <AwaitedStock values={props.values} />;
+  return (
+    <>
+      <LastLotProposal {...props} />
+      <AwaitedStock values={props.values} />
+    </>
+  );
 }

@@ -34,10 +34,16 @@ const HIDDEN_RECALL: RecallView = {
   since: "2026-10-01T00:00:00.000Z",
 };
 
-function openPage(goods: DisclosedGoods, recalls: Detail["inherited_recalls"] = []) {
+function openPage(goods: DisclosedGoods, recalls: Detail["inherited_recalls"] = [], isRecalled = recalls.length > 0) {
   const view = { type: "disclosed", ...goods } as const;
   const open = (): Detail => ({ ...lotDetail(subject), view, names: {}, timeline: [], inherited_recalls: recalls });
-  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(subject)}`, { open });
+  const recall = { kind: "recall", subject, number: "L-1", what: {}, by: null, since: null, hazard: null } as const;
+  const concerns = () => ({
+    found: isRecalled ? [recall] : [],
+    unknown: goods.current ? [] : [recall.kind],
+    clear: [],
+  });
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(subject)}`, { open, concerns });
 }
 
 it("shows maker, place and materials, and what is withheld", async () => {
@@ -59,4 +65,10 @@ it("shows a hidden recall without a link to its record", async () => {
   const banner = await screen.findByTestId("recall-banner");
   expect(banner).toHaveTextContent("A material is recalled");
   expect([banner.querySelector("a"), screen.queryByTestId("no-recall")]).toEqual([null, null]);
+});
+
+it("calls a lot neither sound nor unrecalled that only we have recalled", async () => {
+  openPage(GOODS, [], true);
+  await screen.findByTestId("concern-recall");
+  expect([screen.queryByTestId("state-ok"), screen.queryByTestId("no-recall")]).toEqual([null, null]);
 });

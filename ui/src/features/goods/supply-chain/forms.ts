@@ -12,7 +12,7 @@ import { EXPIRES_FIELD, processingReviewCall } from "./expiry";
 import { LotWarnings } from "./LotWarnings";
 import { DIFFERENCE_FIELD, lotReviewCall, MATERIALS_FIELD, withRowDefaults } from "./materials";
 import { ProcessingNotes } from "./ProcessingNotes";
-import { storedText, withPackingFacts } from "./packingFacts";
+import { DANGEROUS_GOODS_FIELDS, storedText, withPackingFacts } from "./packingFacts";
 import { serialNumberField } from "./SerialField";
 
 const PLACE_FIELD: Field = { path: "place", type: "place", site: true };
@@ -53,6 +53,7 @@ const productForm: Form = {
   home: ["goods", "products"],
   routine: true,
   creates: "product",
+  private: DANGEROUS_GOODS_FIELDS,
   fields: [
     NUMBER,
     { path: "name", type: "local" },

@@ -37,6 +37,8 @@ const isFilled = (row: FormValues) =>
   Boolean(row.material || row.number || row.supplier || (row.quantity as { text?: string } | undefined)?.text);
 const rowsOf = (values: FormValues) => (values.materials as FormValues[] | undefined) ?? [];
 
+export const hasMaterials = (values: FormValues): boolean => rowsOf(values).some(isFilled);
+
 /** Until it is entered, the quantity received has the unit of the one used. */
 function withReceivedUnit(row: FormValues): FormValues {
   const [used, received] = [row.quantity, row.received] as Array<{ text?: string; unit?: string } | undefined>;

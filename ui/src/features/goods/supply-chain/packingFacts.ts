@@ -1,12 +1,17 @@
-// Lets the form of a product edit the gross weight and the origin, which are private texts as an import stores them.
+// Lets the form of a product edit its gross weight, origin and dangerous goods data, which are private texts as an
+// import stores them.
 
 import { withPrivateTexts } from "../../../shared/form/amendment";
 import type { Field, Form, FormContext } from "../../../shared/form/spec";
 
 const GRAMS_PER_KG = 1000;
+export const DANGEROUS_GOODS_FIELDS: Field[] = ["un_number", "shipping_name", "hazard_class", "packing_group"].map(
+  (path) => ({ path, type: "text", optional: true }),
+);
 const FIELDS: Field[] = [
   { path: "gross_kg", type: "grams", optional: true },
   { path: "origin", type: "country", optional: true },
+  ...DANGEROUS_GOODS_FIELDS,
 ];
 
 /** The value from the newest version that has the field, with the weight in grams. */

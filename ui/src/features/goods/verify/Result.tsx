@@ -38,7 +38,13 @@ function readContent(content: string) {
     const evidence = data ? utf8(data.evidence ?? "") : bytes;
     const places = new TextDecoder().decode(evidence).matchAll(/"locode":"([A-Z0-9]{5})"/g);
     const locodes = [...new Set([...places].map(([, locode = ""]) => locode))].slice(0, MAX_PLACES);
-    return { evidence: readEvidence(evidence), size: evidence.length, picture: data?.picture, locodes };
+    return {
+      evidence: readEvidence(evidence),
+      size: evidence.length,
+      picture: data?.picture,
+      notices: data?.notices,
+      locodes,
+    };
   } catch {
     return null;
   }
@@ -59,7 +65,7 @@ function usePageData(read: ReturnType<typeof readContent>): PageData {
       locode,
       { name: findTradePlace(locode)?.name ?? { en: name }, point },
     ]);
-    return { picture: read?.picture, places: Object.fromEntries(places) };
+    return { picture: read?.picture, notices: read?.notices, places: Object.fromEntries(places) };
   }, [read, found]);
 }
 

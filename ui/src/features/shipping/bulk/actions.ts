@@ -21,7 +21,7 @@ const FIELDS = {
   arrive: [AT, PLACE],
   deliver: [AT],
   eta: [{ ...ETA, optional: false }],
-  delay: [{ ...optional("days", "count", "bulk.days"), folds: "never" }, PLACE, NOTE],
+  delay: [{ ...optional("days", "count", "bulk.days"), folds: "never" }, PLACE, AT, NOTE],
   "end-delay": [{ ...NOTE, label: "fields.note" }],
   reroute: [],
   assign: [{ ...CONVEYANCE, optional: false }, CARRIER, day("departs", "bulk.field.departs"), ETA],
@@ -97,7 +97,7 @@ export function assemble(
     return { action: stops.length > 0 ? { reroute: { stops } } : undefined, problems: [] };
   }
   const fields = fieldsOf(name, draft, values);
-  const { body, problems } = assembleBody(name === "delay" ? [...fields, AT] : fields, values);
+  const { body, problems } = assembleBody(fields, values);
   if (problems.length > 0 || ((name === "edit" || name === "freight") && Object.keys(body).length === 0))
     return { problems };
   if (name === "freight") {

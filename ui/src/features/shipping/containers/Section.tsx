@@ -205,7 +205,9 @@ export function SplitAction({ view }: { view: ShipmentView }) {
   const { locked, party } = useSession();
   const progress = useCall({ call: "shipment-progress", shipment: view.subject }).data;
   const [isOpen, setOpen] = useState(false);
-  if (!progress || locked || party !== view.owner || view.stage === "delivered") return null;
+  const forwarder = view.plan?.forwarder;
+  const isBooking = forwarder && "party" in forwarder && forwarder.party === party;
+  if (!progress || locked || party !== view.owner || isBooking || view.stage === "delivered") return null;
   return (
     <>
       <Action place="more" onClick={() => setOpen(true)} data-testid="split">

@@ -36,7 +36,7 @@ import { RecallBanners, RecallUnknown } from "../../../shared/goods/Recalls";
 import { ProofLink } from "../../../shared/inputs/controls";
 import { ShippedSerials } from "../../../shared/packing/ShippedSerials";
 import { bodyOf } from "../../../shared/records/payload";
-import { PartyLink, type SubjectNames } from "../../../shared/records/RecordBody";
+import { PartyLink } from "../../../shared/records/RecordBody";
 import { isOurShop } from "../../../shared/sales/shops";
 import { useSession } from "../../../shared/session/session";
 import { noteText } from "../../../shared/shipping/findings";
@@ -59,11 +59,14 @@ import { TemperatureSection } from "../temperature/Section";
 import { BoughtIn } from "./BoughtIn";
 import { CargoLossAction, CargoLossBanner } from "./CargoLoss";
 import { CustodyChain } from "./Custody";
+import { DangerousGoodsBanner } from "./DangerousGoods";
 import { ShipmentDeclarations } from "./Declarations";
 import { ShipmentFigures } from "./Figures";
 import { PackingSection } from "./PackingSection";
 import { ParcelShipment, ShopShipment } from "./ParcelShipment";
 import { RouteStrip } from "./Route";
+import { TrackingLinkAction } from "./TrackingLink";
+import { TwinJobsBanner } from "./TwinJobs";
 
 const INVOICE_KIND = "marketplace.invoiced";
 
@@ -179,20 +182,13 @@ function byContainer(containers: ContainerProgress[], factOf: (cargo: ContainerP
   return containers.map((cargo) => <div key={cargo.container}>{joinParts(cargo.container, factOf(cargo) ?? "—")}</div>);
 }
 
-function ShipmentFacts({
-  view,
-  names,
-  timeline,
-}: {
-  view: ShipmentView;
-  names: SubjectNames;
-  timeline: TimelineEntry[];
-}) {
+function ShipmentFacts({ view, detail }: Pick<DetailProps, "detail"> & { view: ShipmentView }) {
+  const { names, timeline } = detail;
   const { t, f } = useLocale();
   const { plan } = view;
   const cargo = plan?.cargo;
   const zone = useTimeZone(view.legs.at(-1)?.to);
-  const imported = (name: string) => shipmentField(timeline, name);
+  const imported = (name: string) => detail.freight?.[name] ?? shipmentField(timeline, name);
   const containers = useCall({ call: "shipment-progress", shipment: view.subject }).data?.containers ?? [];
   const etas = byContainer(containers, (cargo) => {
     const eta = cargo.final_eta ?? cargo.eta;
@@ -209,6 +205,11 @@ function ShipmentFacts({
         [t("fields.eta"), etas],
         [t("fields.consignor"), <PartyLink key="c" who={view.consignor} names={names} />],
         [t("fields.consignee"), <PartyLink key="e" who={view.consignee} names={names} />],
+        [
+          t("fields.forwarder"),
+          plan?.forwarder ? <PartyLink key="f" who={plan.forwarder} names={names} /> : imported("forwarder_name"),
+        ],
+        [t("fields.job_number"), imported("job_number")],
         [t("fields.container"), [view.container, ...(plan?.more_containers ?? [])].filter(Boolean).join(", ")],
         [t("fields.container_type"), imported("container_type")],
         [t("fields.seal"), imported("seal")],
@@ -227,6 +228,8 @@ function ShipmentFacts({
         [t("fields.cargo.description"), cargo?.description],
         [t("fields.packages"), cargo && f.number(cargo.packages)],
         [t("fields.gross_grams"), cargo?.gross_grams !== undefined && f.mass(cargo.gross_grams)],
+        [t("fields.volume"), imported("volume")],
+        [t("fields.marks"), imported("marks")],
       ]}
     />
   );
@@ -377,6 +380,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
           <>
             <SplitAction view={view} />
             <CargoLossAction view={view} />
+            <TrackingLinkAction shipment={view.subject} />
           </>
         }
         hasMain={isReceivingNext || isLost}
@@ -393,13 +397,15 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
         {row.recall_unknown && <RecallUnknown />}
         <ShipmentConcerns view={view} hasRecallBanner={detail.inherited_recalls.length > 0} />
+        {detail.twins && <TwinJobsBanner twins={detail.twins} />}
+        <DangerousGoodsBanner entries={detail.freight?.dangerous_goods} />
         <CargoLossBanner shipment={view.subject} />
         {delivered && <DeliverySummary move={delivered} due={view.due} />}
         <RouteStrip view={view} row={row} />
         <ContainerAlerts row={row} />
         <ShipmentProblems view={view} row={row} timeline={detail.timeline} />
         {!isLost && <ShipmentOutlookLines view={view} />}
-        <ShipmentFacts view={view} names={names} timeline={detail.timeline} />
+        <ShipmentFacts view={view} detail={detail} />
       </DetailTop>
       <UnsentCertificateFiles subject={view.subject} />
       <BoughtIn view={view} lots={detail.bought_in} />

@@ -11,7 +11,7 @@ import { lazyComponent } from "../../../shared/navigation/feature";
 import type { RouteTarget } from "../../../shared/navigation/route";
 import { countPackages } from "../../../shared/packing/packageRanges";
 import { type Body, bodyOf, buildPayload, kindOf, viewOf } from "../../../shared/records/payload";
-import { EDITABLE_FIELDS, PLAN_FIELDS, shipmentField } from "../../../shared/shipping/shipmentFields";
+import { EDITABLE_FIELDS, FORWARDER_FIELD, PLAN_FIELDS, shipmentField } from "../../../shared/shipping/shipmentFields";
 import { isSamePlace } from "../../../shared/shipping/stops";
 
 const ShipPage = lazyComponent(async () => (await import("../../trade/packing/ShipPage")).ShipPage);
@@ -140,6 +140,7 @@ const planForm: Form = {
     { path: "due", type: "time", optional: true, endOfDay: true },
     { path: "consignor", type: "who" },
     { path: "consignee", type: "who" },
+    FORWARDER_FIELD,
     { path: "container", type: "text", optional: true, folds: "never" },
     { path: "tracking", type: "text", optional: true },
     { path: "legs", type: "flow" },
@@ -167,8 +168,15 @@ const planForm: Form = {
   }),
 };
 
+/** What the rules do not let a forwarder change of another member's shipment. */
+const PLANNERS_FIELDS = ["due", "consignor", "consignee", "forwarder", "cargo"];
+const isPlanner = (from: FormContext) => shipmentOf(from)?.owner === from.me;
+const editableFields = planForm.fields.map((field) =>
+  PLANNERS_FIELDS.includes(field.path) ? { ...field, when: isPlanner } : field,
+);
+
 const editForm = withPrivateTexts(
-  amendmentForm(planForm, "logistics.shipment-amended"),
+  amendmentForm({ ...planForm, fields: editableFields }, "logistics.shipment-amended"),
   EDITABLE_FIELDS,
   (from, path) => shipmentField(from.detail?.timeline ?? [], path),
 );

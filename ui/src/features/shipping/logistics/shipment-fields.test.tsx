@@ -75,7 +75,8 @@ describe("an imported shipment", () => {
     renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => detail });
     const [first] = await screen.findAllByTestId(/^action-logistics/);
     expect(first).toHaveAttribute("data-testid", "action-logistics.exception-raised");
-    expect(screen.getByRole("button", { name: "Record departure" })).toHaveAttribute("data-variant", "default");
+    await userEvent.click(screen.getByTestId("action-more"));
+    expect(await screen.findByRole("menuitem", { name: "Record departure" })).toBeVisible();
   });
 
   it("prefills the departure with its seal number", () => {

@@ -1,13 +1,14 @@
 // Draws a shipment's planned route and the way it has taken, with the planned and actual day at each stop.
 
 import { useMemo } from "react";
-import type { EventTime, Place, ShipmentView } from "../../../api/generated";
+import type { EventTime, Place, ShipmentProgress, ShipmentView } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
 import { Section } from "../../../components/Blocks";
 import { MapKey } from "../../../components/map/MapFrame";
 import type { Coordinates } from "../../../components/map/ways";
 import { type MapLine, type MapPoint, WorldMap } from "../../../components/WorldMap";
 import { useLocale } from "../../../shared/format/format";
-import { lastReachedIndex, pointOf, type Stop, shipmentStops } from "../../../shared/shipping/stops";
+import { isSamePlace, lastReachedIndex, pointOf, type Stop, shipmentStops } from "../../../shared/shipping/stops";
 import { DAY_MS } from "../../../shared/time/day";
 import { useLocate } from "../../../shared/time/LocalTime";
 import { asDateOnly, utcOffset } from "../../../shared/time/zones";
@@ -42,6 +43,13 @@ function stopNotes({ t, f }: Locale, stop: Stop, timeZone: string | null | undef
   return { notes, late: daysLate > 0 };
 }
 
+/** The ETA that board, page and report show, at the stop that it is for. */
+function etaAt(place: Place, isLast: boolean, progress?: ShipmentProgress | null): string | null {
+  if (isLast && progress?.final_eta) return progress.final_eta.time;
+  const port = progress?.port_of_discharge;
+  return ((port ? isSamePlace(port, place) : isLast) && progress?.eta?.time) || null;
+}
+
 /** Joins the stops that have coordinates. */
 function join(stops: Stop[], locate: (place: Place) => Coordinates | null, done: boolean): MapLine<Coordinates>[] {
   const lines: MapLine<Coordinates>[] = [];
@@ -58,6 +66,7 @@ function join(stops: Stop[], locate: (place: Place) => Coordinates | null, done:
 
 export function RouteMap({ view }: { view: ShipmentView }) {
   const { t, f } = useLocale();
+  const progress = useCall({ call: "shipment-progress", shipment: view.subject }).data;
   const locate = useLocate(shipmentStops(view).map((stop) => stop.place));
   const { points, lines } = useMemo(() => {
     const stops = shipmentStops(view);
@@ -71,13 +80,13 @@ export function RouteMap({ view }: { view: ShipmentView }) {
       const point = at(stop.place);
       const isLast = n === stops.length - 1;
       const dated = isLast ? { ...stop, arrives: stop.arrives ?? view.due ?? undefined } : stop;
-      const notes = stopNotes({ t, f }, dated, locate(stop.place).zone, isLast ? view.expected : null);
+      const notes = stopNotes({ t, f }, dated, locate(stop.place).zone, etaAt(stop.place, isLast, progress));
       const tone = n === current ? "now" : isVisited(stop, n) ? "done" : "planned";
       return point ? [{ ...point, ...notes, name: f.town(stop.place), tone }] : [];
     });
     const planned = stops.filter((stop) => !stop.unplanned);
     return { points, lines: [...join(planned, at, false), ...join(stops.filter(isVisited), at, true)] };
-  }, [view, t, f, locate]);
+  }, [view, progress, t, f, locate]);
   if (points.length < 2) return null;
   const legend = (
     <>

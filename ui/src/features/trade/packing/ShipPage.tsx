@@ -29,6 +29,7 @@ import { isUnmetRequirement } from "../../../shared/goods/concernWarnings";
 import { Grid } from "../../../shared/grid/Grid";
 import { HelpTopic } from "../../../shared/navigation/help";
 import { replaceRoute, routeUrl } from "../../../shared/navigation/route";
+import { FORWARDER_FIELD } from "../../../shared/shipping/shipmentFields";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import { CartonGrid, OrderBalance } from "./CartonGrid";
 import { useProposedNumber } from "./number";
@@ -99,7 +100,7 @@ function Route({ isNew, ...part }: PartProps & { isNew: boolean }) {
   const route = values.legs ? [V.STOPS_FIELD] : V.ONE_LEG_FIELDS;
   return (
     <>
-      <ShipFields {...part} fields={[...(isNew ? [V.NUMBER_FIELD] : []), V.ORDERS_FIELD, ...route]} />
+      <ShipFields {...part} fields={[...(isNew ? [V.NUMBER_FIELD] : []), V.ORDERS_FIELD, ...route, FORWARDER_FIELD]} />
       {!values.legs && (
         <Foldable name={t("packing.add-stops")} isEmpty>
           <UnfoldButton onClick={addStops} data-testid="add-stops">
@@ -160,7 +161,7 @@ function Loading(part: PartProps) {
 
 /** Whether a cell or field displays this error. */
 const isAtField = ({ field }: UserError) =>
-  /^(?:(?:rows|containers|pallets|legs)\.|(?:number|orders|from|to|mode|conveyance|bill_of_lading|eta|at|origin|marks)$)/.test(
+  /^(?:(?:rows|containers|pallets|legs)\.|(?:number|orders|from|to|mode|forwarder|conveyance|bill_of_lading|eta|at|origin|marks)$)/.test(
     field ?? "",
   );
 

@@ -17,6 +17,7 @@ import {
   sizeText,
 } from "../../../shared/packing/cartonCells";
 import type { Body } from "../../../shared/records/payload";
+import { FORWARDER_FIELD } from "../../../shared/shipping/shipmentFields";
 
 /** The typed form. A route of one leg is `from`, `to` and `mode`; any other is `legs`. */
 export interface ShipValues extends FormValues {
@@ -108,7 +109,7 @@ export function initialValues({ input, from, to, mode = "vessel", goods }: Packi
   const body = input as unknown as Body;
   const isSimple = !further && !leg?.departs && !leg?.arrives;
   return {
-    ...toFormValues([NUMBER_FIELD, ...TRANSPORT_FIELDS, MARKS_FIELD], body),
+    ...toFormValues([NUMBER_FIELD, FORWARDER_FIELD, ...TRANSPORT_FIELDS, MARKS_FIELD], body),
     ...(isSimple ? { from, to, mode: leg?.mode ?? mode } : toFormValues([STOPS_FIELD], body)),
     orders: ordersOf(input),
     rows: input.rows.map((row) => gridRow(row, numbers)),
@@ -210,7 +211,7 @@ export function assemble(
   keepsTime = false,
 ): Assembled {
   const route = values.legs ? [STOPS_FIELD] : ONE_LEG_FIELDS;
-  const fields = [NUMBER_FIELD, ...route, ...TRANSPORT_FIELDS, ...OTHER_FIELDS, MARKS_FIELD];
+  const fields = [NUMBER_FIELD, ...route, FORWARDER_FIELD, ...TRANSPORT_FIELDS, ...OTHER_FIELDS, MARKS_FIELD];
   const typedAt = (values.at as { text?: string } | undefined)?.text?.trim();
   // A packing that replaces another keeps its time.
   const { body, problems } = assembleBody(fields, typedAt || keepsTime ? values : { ...values, at: nowInput() });

@@ -138,6 +138,15 @@ function HeadFields({ receipt, values, problems, set }: HeadFieldsProps) {
         )}
         {(makesLots || values.made_on) && text("made_on", "stock.receipt-made", "stock.receipt-made-why")}
       </SimpleGrid>
+      {receipt.transit_damage !== undefined && values.lots.some((row) => Number.parseFloat(row.rejected) > 0) && (
+        <Checkbox
+          label={t("goods-receipt.transit-damage")}
+          description={t("goods-receipt.transit-damage-why")}
+          checked={values.transit_damage ?? receipt.transit_damage}
+          onChange={(event) => set({ transit_damage: event.currentTarget.checked })}
+          data-testid="transit-damage"
+        />
+      )}
       {text("note", "fields.note")}
       {lacksLots && (
         <Checkbox

@@ -26,6 +26,7 @@ export type ReceiptValues = {
   packages: string;
   note: string;
   without_lots?: boolean;
+  transit_damage?: boolean;
 };
 
 /** Texts for a product as the purchase names it, from a prepared record or a draft by product. */
@@ -101,6 +102,7 @@ export function assemble(order: string, values: ReceiptValues) {
     made_on: day("made_on", values.made_on),
     packages: packages ? Number(packages) : undefined,
     without_lots: values.without_lots,
+    transit_damage: values.transit_damage,
     note: values.note,
     lines,
   };

@@ -50,6 +50,8 @@ fn sample_filing() -> FilingView {
         changes: Vec::new(),
     };
     let decision = |number, decision, appeal| FilingDecisionView {
+        is_corrected: None,
+        correctable_until: None,
         record: record_id(number).to_string(),
         decision,
         declaration: record_id(0).to_string(),

@@ -3,6 +3,7 @@
 mod links;
 mod mishaps;
 mod model;
+mod three_firms;
 mod what_goes;
 
 use super::meeting::{invoice, listed, recall_lot};

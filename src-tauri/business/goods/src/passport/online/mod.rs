@@ -20,5 +20,6 @@ pub const SHARED_NAMESPACES: &[Shared] = &[
     Shared::new(search::SEARCHED, "supply-chain"),
     Shared::new(super::lost_recalls::NAMESPACE, "supply-chain"),
     Shared::new(uploads::PASSPORTS, "supply-chain"),
+    Shared::new(uploads::SHIPMENTS, "logistics"),
     Shared::new(uploads::PARCELS, PRICES_SCOPE),
 ];

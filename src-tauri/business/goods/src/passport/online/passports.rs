@@ -96,7 +96,7 @@ pub fn state(workspace: &Workspace, goods: &Subject) -> Result<PageState> {
     })
 }
 
-/// Whether a confirmed recall affects the goods, their inputs or their items.
+/// Whether a recall affects the goods, their inputs or their items.
 pub fn is_recalled(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     let items = published::items(workspace, goods)?;
     Ok(!published::open_recalls(workspace, goods, &items)?.is_empty())

@@ -49,12 +49,13 @@ impl PageKind {
             Self::Passport => Role::new("website-passport", &["product", "lot"]),
             Self::ParcelLot => Role::new("website-parcel-lot", &["lot"]),
             Self::Parcel => Role::new("website-parcel", &["order"]),
+            Self::Shipment => Role::new("website-shipment", &["shipment"]),
         }
     }
 
     /// Lists the page of the derived subject in a queue, or else as online. A page with a lost recall is neither.
     pub fn enqueue(self, derivation: &Derivation<'_>, queue: Option<Queue>) -> Result<()> {
-        let is_kept = self != Self::Parcel && lost_recalls::is_kept(derivation.workspace, derivation.subject)?;
+        let is_kept = self.carries_recalls() && lost_recalls::is_kept(derivation.workspace, derivation.subject)?;
         let target = if is_kept {
             KEPT
         } else {
@@ -85,7 +86,7 @@ impl PageKind {
         for goods in recalled {
             shown.insert(match self {
                 Self::Passport => page_goods(workspace, goods.clone())?,
-                Self::ParcelLot | Self::Parcel => goods.clone(),
+                Self::ParcelLot | Self::Parcel | Self::Shipment => goods.clone(),
             });
         }
         let mut pages = BTreeSet::new();
@@ -117,7 +118,12 @@ pub fn status(workspace: &Workspace) -> Result<WebsiteStatus> {
         status.searching = Some(status.searching.unwrap_or_default() + count).filter(|count| *count > 0);
     }
     // Parcels before their lots, which join the queue when a parcel is uploaded.
-    for kind in [PageKind::Parcel, PageKind::ParcelLot, PageKind::Passport] {
+    for kind in [
+        PageKind::Shipment,
+        PageKind::Parcel,
+        PageKind::ParcelLot,
+        PageKind::Passport,
+    ] {
         for (target, count) in kind.role().targets(workspace, "state ")? {
             if target == ONLINE {
                 status.online += count;

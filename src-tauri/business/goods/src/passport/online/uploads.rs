@@ -15,6 +15,7 @@ use workspace::open_ledger::Workspace;
 /// The namespaces of the [`Upload`]s, by subject.
 pub(super) const PASSPORTS: &str = "website-passports";
 pub(super) const PARCELS: &str = "website-parcels";
+pub(super) const SHIPMENTS: &str = "website-shipments";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PageKind {
@@ -22,6 +23,8 @@ pub enum PageKind {
     /// What the pages of all parcels of a lot share.
     ParcelLot,
     Parcel,
+    /// The status of a shipment, for a customer without Sealroad.
+    Shipment,
 }
 
 /// A page as it should be on the website.
@@ -70,7 +73,13 @@ impl PageKind {
         match self {
             Self::Passport => PASSPORTS,
             Self::ParcelLot | Self::Parcel => PARCELS,
+            Self::Shipment => SHIPMENTS,
         }
+    }
+
+    /// Whether its own files show recalls. A parcel's page loads them from the part of its lot.
+    pub const fn carries_recalls(self) -> bool {
+        matches!(self, Self::Passport | Self::ParcelLot)
     }
 
     fn checks_namespace(self) -> String {

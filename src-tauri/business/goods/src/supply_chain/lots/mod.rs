@@ -1,6 +1,7 @@
 //! Makes lots, and reads what their records state.
 
 pub mod expiry;
+pub mod last_lot;
 pub mod lot_numbers;
 pub mod lot_records;
 pub mod making;

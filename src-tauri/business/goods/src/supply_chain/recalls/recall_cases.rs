@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
+use systems::shared::goods::PartyRef;
 use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::{numbering, timeline};
@@ -35,6 +36,9 @@ pub struct CaseDetails {
     /// The checksum of each customer's deliveries at its end, in the order of `customers`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub deliveries: Vec<u32>,
+    /// The suppliers that hear of it, each with lots that came from it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub suppliers: Vec<(PartyRef, BTreeSet<Subject>)>,
 }
 
 impl Details for CaseDetails {
@@ -132,7 +136,8 @@ impl Case {
     }
 }
 
-fn register(workspace: &Workspace) -> Result<Subject> {
+/// What the details of all recalls are about.
+pub fn register(workspace: &Workspace) -> Result<Subject> {
     Subject::owned("recalls", &workspace.party(), "all").map_err(|error| ErrorCode::ProgramFault.with("what", error))
 }
 

@@ -15,6 +15,7 @@ use crate::files::shipments::actual_dates;
 use crate::files::shipments::container_lines::{LISTED_FIELDS, SUMMED_FIELDS};
 use crate::files::shipments::firms;
 use crate::files::shipments::repeats::{JobsAbove, follow_renumbered};
+use crate::files::shipments::shared::Finder;
 use crate::files::types::{ImportChange, ImportNote, ImportReport};
 use crate::files::{ImportFile, notes, questions, row_problem};
 use crate::undo::marks;
@@ -67,6 +68,22 @@ fn report_dropped(row: &ValidRow, language: Language, report: &mut ImportReport)
     }
 }
 
+/// Points the rows of jobs at the shipments that customers have booked with us, and refuses those that are in doubt.
+pub(in crate::files) fn follow_shared(
+    mut finder: Finder<'_>,
+    rows: &mut Vec<ValidRow>,
+    language: Language,
+    report: &mut ImportReport,
+) -> Result<()> {
+    for mut row in std::mem::take(rows) {
+        match finder.follow(&mut row)? {
+            Some(doubt) => report.refused.push(row_problem(row.row, &row.id, &doubt, language)),
+            None => rows.push(row),
+        }
+    }
+    Ok(())
+}
+
 /// Drops unchanged rows. A changed row becomes an amendment, with a note listing the fields.
 pub(in crate::files) fn reconcile(
     workspace: &Workspace,
@@ -82,7 +99,10 @@ pub(in crate::files) fn reconcile(
     let mut jobs_above = JobsAbove::default();
     let mut remaining = Vec::new();
     let mut seen = BTreeSet::new();
-    let subject_of = |row: &ValidRow| created_subjects(&row.payload, &workspace.party()).into_iter().next();
+    let subject_of = |row: &ValidRow| {
+        let created = || created_subjects(&row.payload, &workspace.party()).into_iter().next();
+        row.progress.shared.clone().or_else(created)
+    };
     let subjects: Vec<Option<Subject>> = rows.iter().map(subject_of).collect();
     let distinct: BTreeSet<Subject> = subjects.iter().flatten().cloned().collect();
     let mut shipments = pending.find_shipments(&Vec::from_iter(distinct))?;

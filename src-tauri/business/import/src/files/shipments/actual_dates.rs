@@ -34,6 +34,8 @@ const STATUS_CHOICES: [&str; 5] = ["text", "departed", "arrived", "delivered", "
 pub(in crate::files) struct JobProgress {
     pub(in crate::files) events: Vec<StatusEvent>,
     pub(in crate::files) is_cancelled: bool,
+    /// The customer's shipment that this job is.
+    pub(in crate::files) shared: Option<ledger::Subject>,
     /// Its containers' rows name different vessels or planned dates.
     pub(in crate::files) lines_differ: bool,
     /// The row of one of its containers was refused or hidden.

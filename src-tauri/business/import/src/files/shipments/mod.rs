@@ -9,4 +9,5 @@ mod freight_terms;
 pub(super) mod legs;
 pub(super) mod repeats;
 mod route;
+pub(super) mod shared;
 pub(super) mod shipment;

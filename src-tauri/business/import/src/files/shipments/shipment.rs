@@ -72,6 +72,7 @@ impl RowParser<'_> {
             tracking: tracking.map(|code| code.replace([' ', '\u{a0}'], "")),
             due,
             orders: None,
+            forwarder: None,
         };
         Some((
             Payload::ShipmentPlanned(shipment),

@@ -135,7 +135,10 @@ fn note(issuer: &Issuer, waybill: &Waybill, copy: Option<&str>) -> Sheet {
     ];
     rows.into_iter().for_each(|row| sheet.add_boxes(&HALVES, row.into()));
     sheet.add_table(issuer.goods_table(waybill, GOODS_HEADINGS));
-    sheet.add_boxes(&[1.0], vec![blank("", "cmr.dangerous", 1)]);
+    sheet.add_boxes(
+        &[1.0],
+        vec![filled("", "cmr.dangerous", waybill.dangerous_goods.join("\n"), 1)],
+    );
     let charges = vec![blank("16", "cmr.agreements", 3), blank("17", "cmr.charges", 3)];
     sheet.add_boxes(&HALVES, charges);
     let particulars = [

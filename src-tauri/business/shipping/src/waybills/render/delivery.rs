@@ -7,7 +7,9 @@ use crate::receiving::types::SignedReceipt;
 use print::page::{Cell, Paper, Sheet, Style};
 use std::collections::BTreeSet;
 use systems::logistics::records::ExceptionCode;
+use systems::shared::goods::Quantity;
 use trade::papers::render::table::text;
+use trade::purchases::found_goods::FoundLine;
 
 /// Marks of missing, damaged or surplus packages that are listed.
 const MAX_MARKS: usize = 60;
@@ -40,9 +42,16 @@ pub(super) fn proof(
     );
     sheet.add_boxes(&[1.0; 2], vec![issuer.fact("containers", equipment(waybill)), address]);
     sheet.add_table(issuer.goods_table(waybill, GOODS_HEADINGS));
+    if !waybill.dangerous_goods.is_empty() {
+        sheet.add_boxes(
+            &[1.0],
+            vec![issuer.fact("dangerous-goods", waybill.dangerous_goods.join("\n"))],
+        );
+    }
     let delivery = waybill.delivery();
     let recorded = delivery.map(|moved| (&moved.place, &moved.at, waybill.delivered_packages));
-    let counted = receipt.map(|one| (&one.receipt.place, &one.receipt.at, Some(one.receipt.counted)));
+    let counted = waybill.count.as_ref();
+    let counted = counted.map(|count| (&count.place, &count.at, waybill.delivered_packages));
     let outcome = recorded.or(counted).map(|(place, at, packages)| {
         let time = format!("{} (UTC{})", moment(at), at.zone);
         let packages = packages.map(|count| count.to_string()).unwrap_or_default();
@@ -53,6 +62,8 @@ pub(super) fn proof(
         .zip(outcome.unwrap_or_default());
     let outcome = outcome.map(|(code, value)| issuer.field("", code, text(value), 2));
     sheet.add_boxes(&[1.0; 3], outcome.collect());
+    // A partner on another ledger reports only its figures.
+    let receipt = receipt.filter(|one| waybill.count.as_ref().is_some_and(|count| count.at == one.receipt.at));
     if let Some(receipt) = receipt {
         add_findings(&mut sheet, issuer, receipt);
     }
@@ -60,7 +71,19 @@ pub(super) fn proof(
     sheet.add_boxes(&[1.0], vec![issuer.field("", "pod.reservations", text(remarks), 3)]);
     let signs = |code| issuer.field("", code, Cell::default(), 6);
     sheet.add_boxes(&[1.0; 2], vec![signs("pod.driver-signs"), signs("pod.consignee-signs")]);
-    let delivered = delivery.zip(waybill.delivered_by.as_ref());
+    add_sources(&mut sheet, issuer, waybill, receipt, unconfirmed);
+    sheet
+}
+
+/// Says who has signed the delivery and the receipt.
+fn add_sources(
+    sheet: &mut Sheet,
+    issuer: &Issuer,
+    waybill: &Waybill,
+    receipt: Option<&SignedReceipt>,
+    unconfirmed: &BTreeSet<String>,
+) {
+    let delivered = waybill.delivery().zip(waybill.delivered_by.as_ref());
     let sources = [
         delivered.map(|(moved, by)| ("pod.recorded", by, &moved.record)),
         receipt.map(|one| ("pod.counted", &one.author, &one.record)),
@@ -75,13 +98,12 @@ pub(super) fn proof(
         let statement = joined([said].into_iter().chain(waiting), "\n");
         sheet.add_text(text(statement));
     }
-    sheet
 }
 
 /// What the receipt found, with its figures, then the other open exceptions and the receiver's own words.
 fn reservations(issuer: &Issuer, waybill: &Waybill, signed: Option<&SignedReceipt>) -> String {
     let receipt = signed.map(|one| &one.receipt);
-    let findings = receipt.into_iter().flat_map(|one| {
+    let findings = waybill.count.iter().flat_map(|one| {
         [
             (ExceptionCode::Shortage, "pod.found-short", one.short),
             (ExceptionCode::Damage, "pod.found-damaged", one.damaged),
@@ -95,9 +117,44 @@ fn reservations(issuer: &Issuer, waybill: &Waybill, signed: Option<&SignedReceip
         lines.push(issuer.words.join(" / ", |f| f.translate(code, &[("count", &count)])));
         stated.push(exception);
     }
+    lines.extend(
+        waybill
+            .goods_found
+            .lines
+            .iter()
+            .flat_map(|line| differences(issuer, line)),
+    );
     lines.extend(issuer.problems(waybill, &stated));
+    lines.extend(waybill.goods_found.notes.iter().cloned());
     lines.extend(receipt.into_iter().flat_map(|one| one.remarks.clone()));
     joined(lines, "\n")
+}
+
+/// What a goods receipt has missed or rejected of a product.
+fn differences(issuer: &Issuer, line: &FoundLine) -> Vec<String> {
+    let unit = line.received.unit;
+    let figure = |quantity: &Quantity| quantity.to_string().split(' ').take(1).collect::<String>();
+    let is_short = line.received.millionths_in(unit) < line.expected.millionths_in(unit);
+    let shortage = if line.is_packed {
+        "pod.goods-short"
+    } else {
+        "pod.goods-open"
+    };
+    let findings = [(shortage, is_short), ("pod.goods-rejected", line.rejected.value > 0)];
+    let [received, expected, rejected] = [&line.received, &line.expected, &line.rejected].map(figure);
+    let described = findings.into_iter().filter(|(_, applies)| *applies).map(|(code, _)| {
+        issuer.words.join(" / ", |f| {
+            let name = f.localize(&line.name);
+            let values = [
+                ("name", name),
+                ("received", &*received),
+                ("expected", &*expected),
+                ("rejected", &*rejected),
+            ];
+            f.translate(code, &values)
+        })
+    });
+    described.collect()
 }
 
 fn add_findings(sheet: &mut Sheet, issuer: &Issuer, signed: &SignedReceipt) {

@@ -65,7 +65,7 @@ pub(super) fn manifest(issuer: &Issuer, waybills: &[Waybill]) -> Sheet {
     if route.is_none() {
         table.add_plain(WIDE, "route", |one| text(issuer.route(one)));
     }
-    table.add_plain(WIDE, "description", |one| text(issuer.goods_summary(one)));
+    table.add_plain(WIDE, "description", |one| text(cargo(issuer, one)));
     // A sum with an unknown term would understate the load.
     let mut counts = waybills.iter().map(|one| one.totals.packages);
     let packages = counts.try_fold(0_u32, |sum, count| sum.checked_add(count).filter(|_| count > 0));
@@ -143,4 +143,12 @@ impl Issuer {
         });
         lines.collect()
     }
+}
+
+/// The names of the goods, with each dangerous one in full.
+fn cargo(issuer: &Issuer, waybill: &Waybill) -> String {
+    joined(
+        [issuer.goods_summary(waybill), waybill.dangerous_goods.join("\n")],
+        "\n",
+    )
 }

@@ -1,11 +1,13 @@
 //! The one model of a shipment from which every transport document is made, so that they agree.
 
 use crate::freight::facts::Freight;
+use crate::receiving::outcome::CountedPackages;
 use print::letterhead::Letterhead;
 use systems::logistics::records::Leg;
 use systems::logistics::view::{MovementView, ShipmentView};
 use systems::shared::goods::{LocalText, Mode, Place, Quantity};
 use trade::packing::types::PackingList;
+use trade::purchases::found_goods::FoundGoods;
 use workspace::query::plan_fields::{Measures, PackedContainer};
 
 /// The parties, goods, equipment and route of a shipment, as far as we know them. It holds no price.
@@ -44,12 +46,17 @@ pub struct Waybill {
     /// The seals that are not known to be on a particular container.
     pub seals: Vec<String>,
     pub goods: Vec<WaybillGoods>,
+    /// `UN 3480, LITHIUM ION BATTERIES, 9`, for each such product.
+    pub dangerous_goods: Vec<String>,
     /// All packages; masses and volume include pallets.
     pub totals: Measures,
     /// Ranges, pallets and shipping marks; empty for cargo without lots.
     pub packing: PackingList,
-    /// The packages that were counted at the delivery.
+    /// The packages of `count`, or else of the delivery.
     pub delivered_packages: Option<u32>,
+    pub count: Option<CountedPackages>,
+    /// What the buyer's goods receipts say.
+    pub goods_found: FoundGoods,
     pub is_shortage_resolved: bool,
     /// The firm that recorded the delivery.
     pub delivered_by: Option<LocalText>,

@@ -61,7 +61,7 @@ pub(super) fn data_sheet(issuer: &Issuer, waybill: &Waybill) -> Sheet {
     sheet.add_table(issuer.goods_table(waybill, headings));
     let codes = [
         filled("20", "marks", waybill.packing.marks.clone().unwrap_or_default()),
-        filled("22", "rail.dangerous", String::new()),
+        filled("22", "rail.dangerous", waybill.dangerous_goods.join("\n")),
         filled("23", "rail.code", String::new()),
         filled("24", "rail.mass", issuer.mass(waybill.totals.gross_grams)),
     ];

@@ -4,6 +4,7 @@ use super::Issuer;
 use super::boxes::{joined, moment};
 use super::model::Waybill;
 use super::status::{Entry, due, entries, eta, etd, iso, last_free_day, references};
+use crate::waybills::live_page::MARK;
 use quick_xml::escape::escape;
 use systems::shared::goods::LocalText;
 
@@ -32,16 +33,21 @@ impl Issuer {
             words.stacked("status.note"),
         ]
         .map(|text| escape(text).into_owned());
-        let cards: String = entries(waybills).iter().map(|entry| self.card(entry)).collect();
+        let cards = self.cards(waybills);
         let language = words.first.tag();
         format!(
             "<!doctype html>\n<html lang=\"{language}\"><head><meta charset=\"utf-8\">\
              <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\
              <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none';style-src 'unsafe-inline'\">\
-             <title>{title} · {name}</title><style>{STYLE}</style></head><body>\
+             <meta name=\"robots\" content=\"noindex\"><title>{title} · {name}</title><style>{STYLE}</style></head><body>\
              <p>{firm}<br><small>{contact}</small></p><h1>{title}</h1><p>{name}<br><small>{as_of}</small></p>\
-             <main>{cards}</main><p><small>{note}</small></p></body></html>\n"
+             <main id=\"{MARK}\">{cards}</main><p><small>{note}</small></p></body></html>\n"
         )
+    }
+
+    /// What the page says of the shipments.
+    pub(crate) fn cards(&self, waybills: &[Waybill]) -> String {
+        entries(waybills).iter().map(|entry| self.card(entry)).collect()
     }
 
     fn card(&self, entry: &Entry<'_>) -> String {

@@ -96,6 +96,7 @@ pub(crate) fn plain_plan(number: String, [consignor, consignee]: [PartyRef; 2], 
         conveyance: None,
         eta: None,
         cargo: None,
+        forwarder: None,
     }
 }
 

@@ -5,6 +5,7 @@ use super::values::{self, GoodsValues, invoices_of};
 use super::{goods, letterhead};
 use crate::billing::types::{Billed, InvoiceSheet};
 use crate::packing;
+use crate::packing::dangerous_goods;
 use crate::packing::query::catalogue::plus;
 use crate::packing::types::PackingList;
 use crate::papers::render::consignment::{Charges, Consignment, Transport, packed_quantities};
@@ -206,6 +207,7 @@ fn transport(workspace: &Workspace, view: &ShipmentView, packing: &mut PackingLi
     let history = PendingView::new(workspace).history(&parse_subject(&view.subject)?)?;
     let fields = PlanFields::read(workspace, &history)?;
     let seals = fields.complete_containers(&mut packing.containers);
+    packing.marks = packing.marks.take().or_else(|| fields.marks());
     let mut movements = view.movements.iter();
     let departed = movements.find(|one| one.event == "departed" && one.mode == Some(main.mode));
     let packed = view.movements.iter().rfind(|one| one.event == "packed");
@@ -227,5 +229,6 @@ fn transport(workspace: &Workspace, view: &ShipmentView, packing: &mut PackingLi
             .or_else(|| view.tracking.clone())
             .or_else(|| fields.text("master_bill")),
         seals,
+        dangerous_goods: dangerous_goods::on_board(&PendingView::new(workspace), packing, &fields)?,
     })
 }

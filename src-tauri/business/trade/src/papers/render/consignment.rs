@@ -224,6 +224,9 @@ pub struct Transport {
     pub document: Option<String>,
     /// The seals recorded at departure that no container of the packing has.
     pub seals: Vec<String>,
+    /// `UN 3480, LITHIUM ION BATTERIES, 9`, for each such product.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub dangerous_goods: Vec<String>,
 }
 
 impl Consignment {

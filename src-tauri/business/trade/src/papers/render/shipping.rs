@@ -175,7 +175,7 @@ fn add_ranges(form: &mut Form<'_>) {
     form.sheet.add_table(table.finish(words.label("total")));
 }
 
-/// Adds the goods that are known only by description.
+/// Adds the goods that are known only by description, and the dangerous ones.
 fn add_cargo(form: &mut Form<'_>) {
     let cargo = form
         .trade
@@ -184,6 +184,8 @@ fn add_cargo(form: &mut Form<'_>) {
         .as_ref()
         .map(|cargo| cargo.description.as_str());
     form.add_boxes(1, [form.fact("description", cargo.unwrap_or_default())]);
+    let dangerous = form.trade.transport.as_ref().map(|one| one.dangerous_goods.join("\n"));
+    form.add_boxes(1, [form.fact("dangerous-goods", dangerous.unwrap_or_default())]);
 }
 
 fn add_pallets(form: &mut Form<'_>) {

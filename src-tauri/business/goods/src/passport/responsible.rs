@@ -1,0 +1,45 @@
+//! The firm that a maker names as the responsible person for a product (Regulation (EU) 2023/988, Article 16).
+//!
+//! The passport's contact is free text, which identifies no partner.
+
+use super::{our_goods, own_product};
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::records::details::{self, Details, Merge};
+use workspace::signing::review::sign_changes;
+use workspace::signing::types::SignResult;
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct ResponsibleFirm {
+    firm: Option<PartyRef>,
+}
+
+impl Details for ResponsibleFirm {
+    const NAME: &'static str = "responsible_firm";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
+}
+
+/// The firm that is named for our product, or for that of our lot.
+pub fn firm_of(workspace: &Workspace, goods: &Subject) -> Result<Option<PartyRef>> {
+    let Some(product) = own_product(workspace, goods)? else {
+        return Ok(None);
+    };
+    Ok(details::read::<ResponsibleFirm>(workspace, &product)?.and_then(|named| named.firm))
+}
+
+pub(super) fn save(workspace: &Workspace, product: &str, firm: Option<PartyRef>) -> Result<SignResult> {
+    let product = our_goods(workspace, product)?;
+    if product.type_name() != "product" {
+        return Err(ErrorCode::BadSubject.at("product").with("value", product));
+    }
+    sign_changes(
+        workspace,
+        vec![details::change(workspace, &product, &ResponsibleFirm { firm })?],
+    )
+}

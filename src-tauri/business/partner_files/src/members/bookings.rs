@@ -1,0 +1,83 @@
+//! Keeps the packing data current that our shipments give to forwarders in the alliance.
+
+use crate::advice::cargo_description;
+use crate::describe::{add_cargo, next_version};
+use crate::plans;
+use base::error::Result;
+use ledger::Subject;
+use systems::logistics::records::{Cargo, Package};
+use systems::logistics::state::ShipmentState;
+use systems::shared::goods::PartyRef;
+use systems::view::Stage;
+use trade::packing::query::packing_list;
+use workspace::open_ledger::Workspace;
+use workspace::query::booking::{Booking, IN_USE};
+use workspace::query::pending::PendingView;
+use workspace::query::{names, shipments};
+use workspace::read_model::{Derivation, Role};
+use workspace::records::details;
+use workspace::signing::review::sign_changes;
+
+/// Our shipments whose forwarder lacks their present packing data, under the empty target.
+const OUTDATED: Role = Role::new("booking-outdated", &["shipment"]);
+/// A round waits for the block of their records, and the thread has other work.
+const BOOKINGS_PER_ROUND: u32 = 50;
+
+/// The booking of a shipment, if it differs from the one that is signed.
+fn changed(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Booking>> {
+    let workspace = pending.workspace;
+    let Some(mut plan) = next_version(workspace, shipment)?.map(|next| next.details) else {
+        return Ok(None);
+    };
+    let Some(PartyRef::Party(forwarder)) = plan.forwarder else {
+        return Ok(None);
+    };
+    let list = packing_list(workspace, shipment)?;
+    let mut products = Vec::new();
+    for line in &list.lines {
+        products.push(names::row(workspace, &line.product)?.name);
+    }
+    let packages = shipments::shipment_view(pending, shipment)?.packages;
+    let packed = Cargo {
+        description: cargo_description(products.iter()),
+        packages: packages.iter().map(Package::count).sum(),
+        gross_grams: list.totals.gross_grams,
+    };
+    add_cargo(&mut plan, packed);
+    let booking = Booking {
+        forwarder: Some(forwarder),
+        cargo: plan.cargo,
+        fields: plans::of_packing(pending, &list)?,
+    };
+    let signed = details::read::<Booking>(workspace, shipment)?;
+    Ok((signed.as_ref() != Some(&booking)).then_some(booking))
+}
+
+pub(super) fn derive(derivation: &Derivation<'_>, state: &ShipmentState) -> Result<()> {
+    let us = derivation.workspace.party();
+    let is_booked_with_member = matches!(state.forwarder, Some(PartyRef::Party(firm)) if firm != us);
+    let is_open = !matches!(state.stage, Stage::Delivered | Stage::Cancelled);
+    if is_booked_with_member && is_open && changed(derivation.pending, derivation.subject)?.is_some() {
+        derivation.relate(OUTDATED, "");
+    }
+    Ok(())
+}
+
+pub(super) fn sign_outdated(workspace: &Workspace) -> Result<()> {
+    // Other firms do not wait for the read model.
+    if workspace.local_store.get(IN_USE.0, IN_USE.1)?.is_none() {
+        return Ok(());
+    }
+    let outdated = OUTDATED.page(workspace, "", 0, BOOKINGS_PER_ROUND)?.rows;
+    let pending = PendingView::new(workspace);
+    let mut changes = Vec::new();
+    for row in outdated {
+        if let Some(booking) = changed(&pending, &row.subject)? {
+            changes.push(details::change(workspace, &row.subject, &booking)?);
+        }
+    }
+    if !changes.is_empty() {
+        sign_changes(workspace, changes)?;
+    }
+    Ok(())
+}

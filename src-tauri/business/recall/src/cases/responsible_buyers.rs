@@ -1,0 +1,134 @@
+//! Publishes a buyer's recall without waiting for a decision, if we have named that buyer as the responsible person.
+
+use super::buyer_recalls::{Declined, Report, lots_named, lots_sold, reports, stored};
+use base::error::Result;
+use goods::passport::responsible;
+use goods::supply_chain::recalls::recall_types::{RecallScope, RecallStatus};
+use goods::supply_chain::recalls::{blocking, recall_cases};
+use ledger::Subject;
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use std::time::{Duration, Instant};
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::HomeEntry;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::records::details::{Details, Merge};
+use workspace::signing::review::{sign, sign_changes};
+
+const ROUND_PAUSE: Duration = Duration::from_secs(2);
+
+/// A buyer's recall from which one of ours has followed. It does not follow again if we withdraw ours.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Followed {
+    /// [`Report::id`] at that time.
+    report: String,
+    /// The ids of the two recalls.
+    theirs: String,
+    ours: String,
+}
+
+impl Details for Followed {
+    const NAME: &'static str = "recall_report_followed";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::EveryVersion;
+}
+
+#[derive(Default)]
+struct NextRound(Mutex<Option<Instant>>);
+
+/// The lots that the buyer answers for, has got from us and recalls, and that we have not recalled.
+fn lots_to_recall(workspace: &Workspace, report: &Report) -> Result<BTreeSet<Subject>> {
+    let buyer = names::resolve(workspace, &report.buyer)?;
+    let mut lots = BTreeSet::new();
+    for lot in lots_named(workspace, report)? {
+        if let Some(firm) = responsible::firm_of(workspace, &lot)?
+            && names::resolve(workspace, &firm)? == buyer
+        {
+            lots.insert(lot);
+        }
+    }
+    let open = &lots - &blocking::recalled_at(workspace, lots.iter(), workspace.clock.now())?;
+    if open.is_empty() {
+        return Ok(open);
+    }
+    Ok(&open & &lots_sold(workspace, report)?)
+}
+
+fn follow(workspace: &Workspace, report: &Report) -> Result<()> {
+    let id = report.id();
+    let is_decided = stored::<Followed>(workspace)?.iter().any(|one| one.report == id)
+        || stored::<Declined>(workspace)?.iter().any(|one| one.0 == id);
+    if is_decided || report.recall.status == RecallStatus::Withdrawn {
+        return Ok(());
+    }
+    let lots = lots_to_recall(workspace, report)?;
+    if lots.is_empty() {
+        return Ok(());
+    }
+    let scope = RecallScope {
+        subjects: lots.iter().map(Subject::to_string).collect(),
+        ..RecallScope::default()
+    };
+    let prepared = super::review(workspace, &scope, &report.recall.terms, None)?;
+    sign(workspace, &prepared.review.review, None)?;
+    let followed = Followed {
+        report: id,
+        theirs: report.recall.recall.clone(),
+        ours: prepared.id.unwrap_or_default(),
+    };
+    sign_changes(workspace, vec![recall_cases::change(workspace, &followed)?]).map(drop)
+}
+
+/// Follows the recalls that have arrived. Only the main computer may, or each would open a recall.
+pub fn follow_all(workspace: &Workspace) -> Result<()> {
+    let next = workspace.extension::<NextRound>();
+    let mut next = next.0.lock();
+    let started = Instant::now();
+    // One that fails must not hold back the others.
+    let results = Vec::from_iter(reports(workspace)?.iter().map(|report| follow(workspace, report)));
+    *next = Some(Instant::now() + ROUND_PAUSE.max(started.elapsed() * 20));
+    results.into_iter().collect()
+}
+
+/// Like [`follow_all`], with a pause after each round, for the members' mail.
+pub fn catch_up(workspace: &Workspace) -> Result<()> {
+    let due = *workspace.extension::<NextRound>().0.lock();
+    if due.is_some_and(|due| Instant::now() < due) {
+        return Ok(());
+    }
+    follow_all(workspace)
+}
+
+/// Tells of each recall that has followed a buyer's, and again if the buyer withdraws, until a person has noted that.
+pub(super) fn home_entries(workspace: &Workspace, reports: &[Report]) -> Result<Vec<HomeEntry>> {
+    let mut entries = Vec::new();
+    let noted = stored::<Declined>(workspace)?;
+    for followed in stored::<Followed>(workspace)? {
+        let report = reports.iter().find(|report| report.recall.recall == followed.theirs);
+        let case = recall_cases::find(workspace, &followed.ours)?;
+        let Some((report, case)) = report.zip(case.filter(|case| case.status() != RecallStatus::Withdrawn)) else {
+            continue;
+        };
+        let code = match report.recall.status {
+            RecallStatus::Withdrawn => "recall-withdrawn-by-buyer",
+            _ => "recall-followed-buyer",
+        };
+        let id = format!("{code} {}", followed.ours);
+        if noted.iter().all(|one| one.0 != id) {
+            let values = [("id", id), ("recall", followed.ours), ("number", case.details.number)];
+            let mut entry = home_entry(code, None, Some(report.as_of.to_string()), &values);
+            entry
+                .names
+                .insert("party".to_owned(), names::display_name(workspace, &report.buyer)?);
+            entry
+                .names
+                .insert("reason".to_owned(), report.recall.terms.reason.clone());
+            entries.push(entry);
+        }
+    }
+    Ok(entries)
+}
