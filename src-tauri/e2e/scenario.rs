@@ -13,7 +13,7 @@
 //! shown.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     error::Error,
     fs,
     path::{Path, PathBuf},
@@ -49,7 +49,9 @@ const UNSCRIPTED_KINDS: [&str; 5] = [
 ];
 
 /// Each participant's role, name, country and UI language.
-const PARTICIPANTS: [(&str, &str, &str, Language); 6] = [
+type Participant = (&'static str, &'static str, &'static str, Language);
+
+const PARTICIPANTS: [Participant; 6] = [
     ("exporter", "吉林家纺有限公司", "CN", Language::Zh),
     ("certifier", "东方检测", "CN", Language::Zh),
     ("carrier", "亚欧铁路", "CN", Language::Zh),
@@ -69,16 +71,36 @@ struct Company {
 }
 
 #[tokio::test]
+async fn container_goes_from_order_to_receipt_with_nothing_typed_twice() -> TestResult {
+    let script = ("container.txt", include_str!("container.txt"));
+    let typed = script
+        .1
+        .lines()
+        .filter_map(|line| match Vec::from_iter(line.splitn(4, ' '))[..] {
+            [_, "writes", _, value] => Some(value),
+            _ => None,
+        });
+    let typed = Vec::from_iter(typed);
+    assert_eq!(BTreeSet::from_iter(&typed).len(), typed.len(), "{typed:?}");
+    let firms = [
+        ("exporter", "佛山电池有限公司", "CN", Language::Zh),
+        ("forwarder", "Pearl Freight", "CN", Language::En),
+        ("buyer", "Fiets Import", "NL", Language::En),
+    ];
+    play_scripts(&firms, &[script], None).await
+}
+
+#[tokio::test]
 #[ignore = "long: drives six windows through a whole trade"]
 async fn trade_covers_all_systems_by_keyboard_only() -> TestResult {
-    play_scripts(&[MAIN_SCRIPT], None).await
+    play_scripts(&PARTICIPANTS, &[MAIN_SCRIPT], None).await
 }
 
 #[tokio::test]
 #[ignore = "long: drives six windows through a whole trade"]
 async fn every_screen_is_captured_and_passes_axe() -> TestResult {
     let mut audit = ScreenAudit::default();
-    play_scripts(&[MAIN_SCRIPT, EXTRA_SCRIPT], Some(&mut audit)).await?;
+    play_scripts(&PARTICIPANTS, &[MAIN_SCRIPT, EXTRA_SCRIPT], Some(&mut audit)).await?;
     println!("{} screens", audit.audited.len());
     // The record kinds as generated for the UI.
     let kinds = include_str!("../../ui/src/api/generated/index.ts").split('"');
@@ -103,11 +125,15 @@ async fn every_screen_is_captured_and_passes_axe() -> TestResult {
     Ok(())
 }
 
-async fn play_scripts(scripts: &[(&str, &str)], mut audit: Option<&mut ScreenAudit>) -> TestResult {
+async fn play_scripts(
+    participants: &[Participant],
+    scripts: &[(&str, &str)],
+    mut audit: Option<&mut ScreenAudit>,
+) -> TestResult {
     let folder = TempFolder::new("story");
     let mut alliance = Alliance::create(folder.path())?;
     let mut companies = BTreeMap::new();
-    for (role, name, country, language) in PARTICIPANTS {
+    for &(role, name, country, language) in participants {
         let desktop = Desktop::start_with_subfolder(SCREENSHOT_DIR, &folder.path().join(role)).await?;
         join(&desktop, &alliance, language, name, country).await?;
         let party = admission_party(&desktop).await?;
@@ -334,18 +360,26 @@ impl Company {
                 desktop.find(&entry).await.map(|_| ())
             }
             "sees" if more.is_empty() => desktop.find(&testid_selector(first)).await.map(|_| ()),
-            "sees" => desktop.wait_for_text(first, more).await.map(|_| ()),
-            "shows" => {
-                let picture = desktop
-                    .screenshot(&format!("story-{rest}-{}", self.language.tag()))
-                    .await?;
-                if picture.metadata()?.len() < 20_000 {
-                    return Err(format!("{} is blank", picture.display()).into());
-                }
-                Ok(())
+            "reads" => {
+                desktop
+                    .wait_for_script("return document.body.innerText.includes(arguments[0])", rest)
+                    .await
             }
+            "sees" => desktop.wait_for_text(first, more).await.map(|_| ()),
+            "shows" => self.screenshot(rest).await,
             _ => Err(format!("nobody {verb}").into()),
         }
+    }
+
+    async fn screenshot(&self, name: &str) -> TestResult {
+        let picture = self
+            .desktop
+            .screenshot(&format!("story-{name}-{}", self.language.tag()))
+            .await?;
+        if picture.metadata()?.len() < 20_000 {
+            return Err(format!("{} is blank", picture.display()).into());
+        }
+        Ok(())
     }
 
     /// Expands a relative date: `{-10}` is ten days ago.
