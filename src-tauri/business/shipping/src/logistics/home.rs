@@ -83,8 +83,10 @@ fn add_problems(derivation: &Derivation<'_>, view: &ShipmentView, found: &Pendin
                 .as_str()
                 .unwrap_or_default()
                 .to_owned();
-            let place = place.map(|place| place.name.clone()).unwrap_or_default();
-            let values = [("exception", code), ("note", exception.note.clone()), ("place", place)];
+            let name = place.map(|place| place.name.clone()).unwrap_or_default();
+            let mut values = vec![("exception", code), ("note", exception.note.clone()), ("place", name)];
+            // A partner may have named the place in another script.
+            values.extend(place.and_then(|place| Some(("locode", place.locode.clone()?))));
             let time = Some(exception.at.time.to_string());
             derivation.add_news(HomeColumn::Watch, home_entry("exception", None, time, &values));
         }

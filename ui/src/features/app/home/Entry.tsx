@@ -274,7 +274,9 @@ export function EntryItem({ entry, within }: { entry: HomeEntry; within?: HomeEn
       </span>
       <span className="sr-soft sr-todo-details">
         {hasNumber && <span>{row.number}</span>}
-        {entry.code === "exception" && entry.values.place && <span>{f.town({ name: entry.values.place })}</span>}
+        {entry.code === "exception" && entry.values.place && (
+          <span>{f.town({ name: entry.values.place, locode: entry.values.locode })}</span>
+        )}
         {entry.code.startsWith("concern-") && entry.row?.type === "finance" && <span>{t("concerns.whole-order")}</span>}
         {entry.draft && typed(entry.draft) && <span>{typed(entry.draft)}</span>}
         {entry.code === "rolled" && entry.values.vessel && <span>→ {entry.values.vessel}</span>}
