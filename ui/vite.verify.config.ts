@@ -3,6 +3,9 @@
 import { createHash } from "node:crypto";
 import { defineConfig, type Plugin, type UserConfig } from "vite";
 
+/** Those of 2020. Earlier versions of Safari have no `BigInt`, which checking a signature needs. */
+const OLDEST_BROWSERS = ["safari14", "chrome80", "firefox78"];
+
 /** The Content Security Policy hash source of an inline script or style. */
 function cspHashSource(text: string): string {
   return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
@@ -54,7 +57,7 @@ const PARCEL: UserConfig = {
   build: {
     emptyOutDir: false,
     copyPublicDir: false,
-    target: "es2022",
+    target: OLDEST_BROWSERS,
     lib: { entry: "src/verify/parcel/main.ts", formats: ["iife"], name: "parcel", fileName: () => "parcel.js" },
   },
 };
@@ -74,7 +77,7 @@ export default defineConfig(({ mode }) => {
           outDir: "dist",
           emptyOutDir: false,
           copyPublicDir: false,
-          target: "es2022",
+          target: OLDEST_BROWSERS,
           modulePreload: false,
           cssCodeSplit: false,
           rolldownOptions: { input: file },

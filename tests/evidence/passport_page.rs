@@ -242,6 +242,8 @@ async fn check_first_screen(phone: &Chromium, bytes: u64) -> TestResult {
     for (language, genuine, place) in [
         ("zh", "正品", "宁波"),
         ("de", "Echt", "Ningbo"),
+        ("nl", "Echt", "Ningbo"),
+        ("fr", "Authentique", "Chine"),
         ("en", "Genuine", "Ningbo"),
     ] {
         phone.choose_language(language).await?;
@@ -283,4 +285,47 @@ async fn check_mailed_file(factory: &Factory, phone: &Chromium, lot: &Subject) -
     }
     assert_eq!(phone.count(".summary").await?, 0);
     Ok(())
+}
+
+/// What Safari 14 or Chrome 80 lacks.
+const NEWER_FUNCTIONS: &str = "Array.prototype.at Object.getPrototypeOf(Uint8Array.prototype).at String.prototype.at \
+    Array.prototype.findLast Array.prototype.findLastIndex Array.prototype.toSorted Array.prototype.toReversed \
+    Array.prototype.with Object.hasOwn Object.groupBy Map.groupBy String.prototype.replaceAll \
+    String.prototype.isWellFormed Element.prototype.replaceChildren Intl.DisplayNames Intl.ListFormat Promise.any \
+    Promise.withResolvers window.structuredClone Uint8Array.fromHex Uint8Array.fromBase64 Uint8Array.prototype.toHex \
+    Uint8Array.prototype.toBase64 Set.prototype.union";
+
+#[tokio::test]
+async fn an_older_phone_shows_a_recall_or_says_that_it_cannot_check() -> TestResult {
+    let factory = Factory::new()?;
+    let lot = factory.make(json!({ "number": "L", "name": { "en": "Lamp" } }), "A1", None);
+    let text = json!({ "en": "Overheats" });
+    factory.sign(
+        "recalled",
+        json!({ "about": [lot], "hazard": "serious", "reason": text, "instruction": text }),
+    );
+    let file = factory.save(
+        &factory.call(json!({ "call": "passport-file", "subject": lot })),
+        "new.html",
+    )?;
+    let html = fs::read_to_string(&file)?;
+    let phone = Chromium::open_mobile(&file, &factory.folder.path().join("profile")).await?;
+    let without = |missing: &str| -> TestResult<String> {
+        // A script before the page's policy is not bound by it.
+        let deletions = String::from_iter(missing.split(' ').map(|name| format!("delete {name};")));
+        let page = file.with_file_name(format!("{}.html", missing.len()));
+        fs::write(
+            &page,
+            html.replacen("<head>", &format!("<head><script>{deletions}</script>"), 1),
+        )?;
+        Ok(file_url(&page))
+    };
+    assert_eq!(answer(&phone, &without(NEWER_FUNCTIONS)?).await?, "recalled/recalled");
+    assert_eq!(phone.run_script("return typeof [].toSorted").await?, "undefined");
+    assert_eq!(phone.count("#unchecked").await?, 0);
+
+    phone.visit(&without("Array.prototype.flatMap")?).await?;
+    assert!(phone.text("#unchecked").await?.contains("could not check"));
+    assert_eq!(phone.count("#verdict").await?, 0);
+    phone.close().await
 }

@@ -38,6 +38,7 @@ function findViolations(path: string, text: string): string[] {
     if (layer === "verify" && /^\.\.\/\.\.\/locales\/\w+\/goods\/(verifier|passport-page)\.json$/.test(target))
       continue;
     if (layer === "verify" && target === "../../assets/consumers/page.json") continue;
+    if (layer === "verify" && target.startsWith("../../assets/consumers/passport/")) continue;
     // Tests render the whole app and share fixtures, but those of the verifier stand alone as it does.
     if (isTestCode(path) && layer !== "verify" && (layer === "test" || to === "app" || isTestCode(target))) continue;
     if (isTestCode(target) || !ALLOWED_IMPORTS[layer]?.includes(to)) found.push(`${path}: ${from}`);

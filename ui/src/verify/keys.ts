@@ -68,7 +68,9 @@ function isPrimeOrderPoint(key: Uint8Array): boolean {
   try {
     const point = ed25519.Point.fromBytes(key, false);
     return !point.is0() && point.isTorsionFree();
-  } catch {
+  } catch (error) {
+    // That is a function which the browser lacks, and says nothing of the signature.
+    if (error instanceof TypeError) throw error;
     return false;
   }
 }

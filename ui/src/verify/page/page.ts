@@ -1,6 +1,7 @@
 // Entry point of the standalone verifier page: holds its state, accepts evidence and anchor files, and renders the
 // result.
 
+import "../older-browsers";
 import "../passport/passport.css";
 import "./page.css";
 import { verifyEvidence } from "../evidence";

@@ -1,5 +1,6 @@
 // Entry point of a parcel's page: loads what it shares with other pages, verifies the lots and renders it.
 
+import "../older-browsers";
 import { element } from "../page/dom";
 import type { FetchFile } from "../passport/data";
 import { confirmingDomain } from "../passport/trust";

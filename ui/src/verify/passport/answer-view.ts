@@ -56,7 +56,7 @@ function recallView(view: RecallContext, recall: Json): HTMLElement {
     paragraph(remedies && translator.text("recall.remedies", { remedies })),
     paragraph(contact && translator.text("recall.contact", { contact })),
     paragraph(valueAt(recall, "unconfirmed") === true && translator.text("recall.unconfirmed"), "soft"),
-    paragraph(instruction && !instruction[translator.language] && translator.text("recall.untranslated"), "soft"),
+    paragraph(instruction && !translator.own(instruction) && translator.text("recall.untranslated"), "soft"),
   );
 }
 
@@ -71,7 +71,9 @@ function pictureView({ translator, goods, data }: View): HTMLElement | null {
   if (source === null) return null;
   const image = element("img", { src: source, alt: translator.local(goods.name) ?? "" });
   const button = element("button", { type: "button", class: "picture", "aria-expanded": "false" }, image);
-  button.addEventListener("click", () => button.setAttribute("aria-expanded", String(button.ariaExpanded !== "true")));
+  button.addEventListener("click", () =>
+    button.setAttribute("aria-expanded", String(button.getAttribute("aria-expanded") !== "true")),
+  );
   return button;
 }
 

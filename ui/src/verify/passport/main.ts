@@ -1,8 +1,8 @@
 // Entry point of the passport page: verifies the embedded evidence, answers the label and renders the result.
 
+import "../older-browsers";
 import "./passport.css";
 import { element } from "../page/dom";
-import { type Language, preferredLanguage } from "../page/i18n";
 import { loadNetworks, readNetwork, saveNetworks } from "../page/networks";
 import { type Answer, answerLabel } from "./answer";
 import { codeView, timeZone } from "./answer-view";
@@ -10,10 +10,10 @@ import { checksView } from "./checks-view";
 import { type FetchFile, readPageData } from "./data";
 import { contactsView } from "./details-view";
 import { type Card, paragraph } from "./parts";
-import { Translator } from "./translator";
+import { type PageLanguage, readersLanguage, Translator } from "./translator";
 import { confirmingDomain, isConfirmed, type Trust } from "./trust";
 import { asksIfCovered, verdictHead } from "./verdict-view";
-import { goodsCards, languageSwitch, showPassport } from "./view";
+import { goodsCards, languageSwitch, moreLanguages, showPassport } from "./view";
 
 /** How long the first rendering waits for the DID document, in milliseconds. */
 const DOMAIN_WAIT = 700;
@@ -24,7 +24,7 @@ const dataText = document.getElementById("passport-data")?.textContent ?? "{}";
 const data = readPageData(dataText);
 const address = new URL(location.href);
 const root = document.body.appendChild(element("div", { id: "passport" }));
-let translator = new Translator(preferredLanguage(navigator.languages));
+let translator = new Translator(readersLanguage(navigator.languages));
 let networks = loadNetworks();
 let domain: string | null = null;
 
@@ -82,11 +82,12 @@ function render(answer: Answer): void {
     cards: sections(answer, trust),
     footer: [paragraph(data.server && translator.text("counted")), translator.text("footer")],
   };
-  const choose = (language: Language) => {
+  const choose = (language: PageLanguage) => {
     translator = new Translator(language);
     render(answer);
   };
-  showPassport(root, passport, languageSwitch(translator, choose));
+  showPassport(root, passport, languageSwitch(translator, choose, moreLanguages(translator, choose)));
+  document.getElementById("unchecked")?.remove();
 }
 
 /** A browser may show a static page from its cache for weeks, and so hide a recall. */
@@ -119,5 +120,5 @@ async function start(): Promise<void> {
   render(answer);
 }
 
-// Data of an unexpected shape must not leave a blank page.
-start().catch(() => render({ verdict: "unknown", why: "altered", goods: null, serial: null, also: [] }));
+// Only a failed check means that the page is altered. After any other error, the page's own text says that it is unchecked.
+void start();

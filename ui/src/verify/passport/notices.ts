@@ -4,6 +4,7 @@ import { utf8 } from "../bytes";
 import { type Json, MAX_DEPTH, parseCanonical } from "../canonical";
 import { ownerOf } from "../page/evidence-index";
 import { checkSignature, readRecord } from "../record";
+import { Refusal } from "../refusal";
 
 const RECALL_KIND = "supply-chain.recalled.1";
 const SHOWN_MEMBERS = ["contact", "hazard", "instruction", "reason", "remedies"];
@@ -32,7 +33,8 @@ export function checkNotice(notice: string, { network, goods, keys }: Grounds): 
       ["since", record.claimed],
       ["unconfirmed", true],
     ]);
-  } catch {
-    return null;
+  } catch (error) {
+    if (error instanceof Refusal) return null;
+    throw error;
   }
 }

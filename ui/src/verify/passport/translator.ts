@@ -1,21 +1,42 @@
 // The passport page's messages and formats in the reader's language.
 
+import es from "../../../../assets/consumers/passport/es.json";
+import fr from "../../../../assets/consumers/passport/fr.json";
+import it from "../../../../assets/consumers/passport/it.json";
+import nl from "../../../../assets/consumers/passport/nl.json";
+import pl from "../../../../assets/consumers/passport/pl.json";
 import de from "../../../../locales/de/goods/passport-page.json";
 import en from "../../../../locales/en/goods/passport-page.json";
 import zh from "../../../../locales/zh/goods/passport-page.json";
 import { DAY_MS, formatTime } from "../day";
-import type { Language } from "../page/i18n";
 import type { LocalText } from "../page/values";
 
-const MESSAGES: Readonly<Record<Language, Readonly<Record<string, string>>>> = { en, zh, de };
-const TAGS = { en: "en-GB", zh: "zh-Hans", de: "de" } as const;
+const TAGS = { en: "en-GB", zh: "zh-Hans", de: "de", fr: "fr", es: "es", it: "it", nl: "nl", pl: "pl" } as const;
+/** A consumer's page has more languages than the application, and than the texts that a firm signs. */
+export type PageLanguage = keyof typeof TAGS;
+export const MESSAGES: Readonly<Record<PageLanguage, Readonly<Record<string, string>>>> = {
+  en,
+  zh,
+  de,
+  fr,
+  es,
+  it,
+  nl,
+  pl,
+};
 const DAYS_PER_MONTH = 30.44;
 
+/** The first of the reader's languages that the page has. */
+export function readersLanguage(preferences: readonly string[]): PageLanguage {
+  const primary = preferences.map((tag) => tag.split("-")[0]?.toLowerCase() ?? "");
+  return primary.find((one): one is PageLanguage => Object.keys(TAGS).includes(one)) ?? "en";
+}
+
 export class Translator {
-  readonly language: Language;
+  readonly language: PageLanguage;
   readonly tag: string;
 
-  constructor(language: Language) {
+  constructor(language: PageLanguage) {
     this.language = language;
     this.tag = TAGS[language];
   }
@@ -27,7 +48,12 @@ export class Translator {
 
   /** The owner's text in the reader's language, or else in any. */
   local(text: LocalText | null | undefined): string | null {
-    return text?.[this.language] ?? text?.en ?? text?.de ?? text?.zh ?? null;
+    return this.own(text) ?? text?.en ?? text?.de ?? text?.zh ?? null;
+  }
+
+  /** The owner's text, if it is there in the reader's language. */
+  own(text: Partial<Record<PageLanguage, string | null>> | null | undefined): string | null {
+    return text?.[this.language] ?? null;
   }
 
   country(code: string | null): string | null {
@@ -59,7 +85,8 @@ export class Translator {
 
   /** A decimal number, which stays text. */
   decimal(text: string | null): string {
-    return this.language === "de" ? (text ?? "").replace(".", ",") : (text ?? "");
+    const hasPoint = this.language === "en" || this.language === "zh";
+    return hasPoint ? (text ?? "") : (text ?? "").replace(".", ",");
   }
 }
 

@@ -7,10 +7,11 @@ import { recallViews, summaryView } from "./answer-view";
 import { aboutView, certificatesView, claimsView, correctionsView, materialsView, warningsView } from "./details-view";
 import { journeyView } from "./journey-view";
 import type { Card, View } from "./parts";
-import type { Translator } from "./translator";
+import type { PageLanguage, Translator } from "./translator";
 import { type Head, headView } from "./verdict-view";
 
 const LANGUAGE_NAMES = { en: "EN", zh: "中文", de: "DE" } as const;
+const MORE_LANGUAGES = ["es", "fr", "it", "nl", "pl"] as const;
 
 export type Passport = {
   /** What the page is, above the verdict. */
@@ -42,7 +43,11 @@ export function goodsCards(view: View, answer: Answer, own: { before?: Card; aft
   ];
 }
 
-export function languageSwitch(translator: Translator, choose: (language: Language) => void): HTMLElement {
+export function languageSwitch(
+  translator: Translator,
+  choose: (language: Language) => void,
+  more: HTMLElement | null = null,
+): HTMLElement {
   const buttons = Object.entries(LANGUAGE_NAMES).map(([language, name]) => {
     const id = `language-${language}`;
     const isChosen = String(language === translator.language);
@@ -53,7 +58,22 @@ export function languageSwitch(translator: Translator, choose: (language: Langua
     });
     return button;
   });
-  return element("nav", { "aria-label": translator.text("language") }, ...buttons);
+  return element("nav", { "aria-label": translator.text("language") }, ...buttons, more);
+}
+
+/** The languages that only a consumer's page has. A phone has no room for a button each. */
+export function moreLanguages(translator: Translator, choose: (language: PageLanguage) => void): HTMLElement {
+  const options = MORE_LANGUAGES.map((one) =>
+    element("option", { id: `language-${one}`, value: one }, one.toUpperCase()),
+  );
+  const none = element("option", { value: "", disabled: "" }, "…");
+  const select = element("select", { id: "languages", "aria-label": translator.text("language") }, none, ...options);
+  select.value = MORE_LANGUAGES.find((one) => one === translator.language) ?? "";
+  select.addEventListener("change", () => {
+    choose(select.value as PageLanguage);
+    document.getElementById("languages")?.focus();
+  });
+  return select;
 }
 
 /** Replaces the content of `root`, the element `#passport`. `corner` stands opposite the kind. */
