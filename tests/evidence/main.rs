@@ -13,6 +13,7 @@ mod frozen_sets;
 mod migrated;
 #[cfg(unix)]
 mod partners;
+mod passport_facts;
 mod passport_page;
 mod trade;
 #[cfg(unix)]

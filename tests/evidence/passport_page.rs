@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use crate::browser::Chromium;
 use test_support::{ProcessGroup, TempFolder};
 
-type TestResult<T = ()> = Result<T, Box<dyn Error>>;
+pub type TestResult<T = ()> = Result<T, Box<dyn Error>>;
 
 pub const GTIN: &str = "06901234567892";
 /// Would end the data, run a script and break an attribute, if it were not text.
@@ -26,16 +26,16 @@ const PICTURE: &str =
     "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==";
 
 /// A firm alone, with a web host for its passports.
-struct Factory {
+pub struct Factory {
     app: App,
-    party: Party,
-    base_url: String,
+    pub party: Party,
+    pub base_url: String,
     _host: ProcessGroup,
-    folder: TempFolder,
+    pub folder: TempFolder,
 }
 
 impl Factory {
-    fn new() -> TestResult<Self> {
+    pub fn new() -> TestResult<Self> {
         let folder = TempFolder::new("passport");
         fs::create_dir_all(folder.path().join("site"))?;
         let mut command = Command::new("python3");
@@ -60,7 +60,7 @@ impl Factory {
     }
 
     #[track_caller]
-    fn call(&self, request: Value) -> Value {
+    pub fn call(&self, request: Value) -> Value {
         let reply = self.app.call(request.clone());
         reply.unwrap_or_else(|error| panic!("{request}: {error}"))
     }
@@ -69,14 +69,14 @@ impl Factory {
         Subject::owned(kind, &self.party, number).unwrap()
     }
 
-    fn sign(&self, kind: &str, body: Value) {
+    pub fn sign(&self, kind: &str, body: Value) {
         let payload = json!({ "kind": format!("supply-chain.{kind}.1"), "body": body });
         let review = self.call(json!({ "call": "review", "payloads": [payload] }));
         self.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     }
 
     /// A product and a lot of it, made in Ningbo from `input` if there is one.
-    fn make(&self, mut product: Value, number: &str, input: Option<&Subject>) -> Subject {
+    pub fn make(&self, mut product: Value, number: &str, input: Option<&Subject>) -> Subject {
         let subject = self.subject("product", product["number"].as_str().unwrap());
         product["unit"] = json!("H87");
         self.sign("product-defined", product);
@@ -98,7 +98,7 @@ impl Factory {
         self.subject("lot", number)
     }
 
-    fn publish(&self, subject: Option<&Subject>) {
+    pub fn publish(&self, subject: Option<&Subject>) {
         let out = self.folder.path().join("site");
         self.call(
             json!({ "call": "passport-publish", "subject": subject, "outdated": true,
@@ -106,7 +106,7 @@ impl Factory {
         );
     }
 
-    fn save(&self, file: &Value, name: &str) -> TestResult<PathBuf> {
+    pub fn save(&self, file: &Value, name: &str) -> TestResult<PathBuf> {
         let path = self.folder.path().join(name);
         fs::write(&path, decode_base64(file["content"].as_str().unwrap(), "").unwrap())?;
         Ok(path)
@@ -146,7 +146,7 @@ pub async fn answer(phone: &Chromium, address: &str) -> TestResult<String> {
     Ok(format!("{}/{}", verdict.unwrap_or_default(), why.unwrap_or_default()))
 }
 
-fn file_url(path: &Path) -> String {
+pub fn file_url(path: &Path) -> String {
     format!("file://{}", path.display())
 }
 

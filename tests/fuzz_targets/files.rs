@@ -51,6 +51,13 @@ pub fn fuzz_passport(bytes: &[u8]) {
     assert!(serial.chars().count() <= 64 && !serial.contains(char::is_control));
 }
 
+/// Reads the values of a data sheet. A stored value must read as itself, since a customer checks it again.
+pub fn fuzz_data_sheet(bytes: &[u8]) {
+    for [again, stored] in goods::data_sheets::spreadsheet::read_twice(bytes).unwrap_or_default() {
+        assert_eq!(again, stored);
+    }
+}
+
 /// Extracts the evidence of a PDF; nothing else that is attached passes for it.
 pub fn fuzz_pdf(bytes: &[u8]) {
     let file = EvidenceFile::read(bytes.to_vec()).ok();

@@ -81,6 +81,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "epcis" => super::epcis::document_seeds(),
         "epcis-query" => super::epcis::query_seeds(),
         "passport" => passport_seeds(),
+        "data-sheet" => data_sheet_seeds(),
         "pdf" => pdf_seeds(),
         "status" => super::statuses::seeds(),
         "dcsa" => dcsa_seeds(),
@@ -359,6 +360,14 @@ fn temperature_seeds() -> Vec<Vec<u8>> {
         "Zeitzone;UTC+01:00\nDatum;Uhrzeit;Temperatur [°F]\n04.03.2025;01:00;41,0\n05.03.2025;01:00;14,0",
         r#"{"eventTime":"2025-03-05T00:00:00Z","sensorElementList":[{"sensorReport":[{"type":"Temperature","value":5,"uom":"CEL"}]}]}"#,
         r#"<EPCIS><sensorMetadata time="2025-03-05T00:00:00Z"/><sensorReport type="Temperature" value="5" uom="CEL"/></EPCIS>"#,
+    ];
+    files.map(|file| file.as_bytes().to_vec()).to_vec()
+}
+
+fn data_sheet_seeds() -> Vec<Vec<u8>> {
+    let files = [
+        "Serial;Weight (kg);Battery status;Put into service on\nS1;2,9;Original;4.3.2026",
+        "Attribute,Value\nmaterials,Anode; Lithium; 7439-93-2; 20; yes\ntemperature_min,-20 °C",
     ];
     files.map(|file| file.as_bytes().to_vec()).to_vec()
 }

@@ -165,7 +165,7 @@ formats:
   Hash: ["*.record", Provenance.evidence, Provenance.network, Serials.root]
   Microdegrees: [Point.*]
   OffsetTime: [RecordsRequest.from, RecordsRequest.to, StatusEntry.eta, StatusEntry.time]
-  Party: [PartyRef.party, ListRequest.by]
+  Party: [PartyRef.party, ListRequest.by, AmendmentProductDefined.owner]
   Scale: ["*.scale"]
   Digits: [Quantity.value, SellingUnit.value]
   Days: [Instalment.days, OrderInput.withdrawal]

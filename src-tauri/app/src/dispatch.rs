@@ -60,6 +60,7 @@ route!(
     goods::conformity::calls,
     goods::events::calls,
     goods::labels::calls,
+    goods::data_sheets::calls,
     goods::passport::calls,
     goods::passport::storage::calls,
     goods::serials::calls,

@@ -8,6 +8,7 @@ use formats::gs1::Label;
 use formats::{epcis, serial_list, serial_ranges};
 use goods::conformity::query::rules;
 use goods::conformity::types::ConformityPack;
+use goods::passport::witnesses::statement::SignedStatement;
 use goods::sightings::ParsedRequest;
 use goods::sightings::verdict::PassportFile;
 use import::epcis_api;
@@ -216,7 +217,9 @@ pub fn parse_firm_data(bytes: &[u8]) -> Option<usize> {
 /// the serial number that the request names.
 #[must_use]
 pub fn parse_passport_request(bytes: &[u8]) -> Option<String> {
-    let _file = PassportFile::parse(bytes);
+    let _page = PassportFile::parse(bytes).map(|file| file.page_match());
+    let _statement =
+        serde_json::from_slice::<(SignedStatement, ledger::Subject)>(bytes).map(|(signed, lot)| signed.check(&lot));
     let text = String::from_utf8_lossy(bytes);
     let mut lines = text.splitn(3, '\n');
     let [path, query, body] = std::array::from_fn(|_| lines.next().unwrap_or_default());

@@ -117,6 +117,7 @@ pub(super) fn write_documents(
     )?;
     let request = json!({ "subject": item, "base_url": "https://passport.example", "language": language });
     let label = call(app, json!({ "call": "labels", "request": request }))?["file"].take();
+    sample::complete_passport(&*app.workspace()?)?;
     let passport = call(app, json!({ "call": "passport-file", "subject": item, "serial": null }))?;
     for ((name, _), file) in DOCUMENTS.into_iter().zip([paper, label, passport]) {
         let content = file["content"].as_str().ok_or(ErrorCode::BadReply)?;

@@ -14,7 +14,8 @@ use std::time::{Duration, Instant};
 const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample step-into unlock tariff places locate \
     letterhead-save \
     passport-save passport-journey passport-publish passport-responsible recall-report-decline merge-jobs \
-    tracking-link-set \
+    tracking-link-set passport-partner passport-partner-save passport-translate \
+    data-sheet-save data-sheet-import data-sheet-list-units \
     parcels-pages parcels-site parcels-site-save parcels-responsible parcel-request-set \
     feeds-check feed-folder feed-save feed-remove \
     printed-codes printed-codes-dismiss \
@@ -201,6 +202,10 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "temperature-preview", "input": { "subject": subject } }),
         json!({ "call": "audiences", "subject": subject }),
         json!({ "call": "passport", "subject": subject }),
+        json!({ "call": "passport-translations", "subject": subject }),
+        json!({ "call": "data-sheet", "subject": subject, "language": "en" }),
+        json!({ "call": "data-sheet-file", "subject": subject, "language": "en" }),
+        json!({ "call": "battery-pass", "subject": subject, "serial": "1" }),
         json!({ "call": "parcel-page", "order": subject }),
         json!({ "call": "parcel-goods", "order": subject }),
         json!({ "call": "parcel-events", "order": subject }),

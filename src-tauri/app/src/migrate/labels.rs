@@ -6,9 +6,11 @@ use super::{BATCH_SIZE, is_migrated, migration_refusal, rewrite};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::serial_ranges::runs_of;
+use goods::data_sheets::travel;
 use goods::labels::former::{FormerLabels, FormerNames, FormerRecall};
 use goods::passport::content::{Picture, PublishedContent};
 use goods::passport::former_pages::{self, Pages};
+use goods::passport::translations::Translations;
 use goods::passport::{did_web, left_behind, published};
 use goods::publications::{self, Publication};
 use goods::serials::query::Labelled;
@@ -228,6 +230,9 @@ impl<'a> Missing<'a> {
         }
         self.add_publications::<SerialWarnings>()?;
         self.add_publications::<LotNumber>()?;
+        self.add_publications::<Translations>()?;
+        self.changes
+            .extend(travel::copy((&source.ledger, self.old), (self.workspace, &self.new))?);
         if self.add_publications::<PublishedContent>()?
             && let Some(picture) = details::read::<Picture>(&source.ledger, self.old)?
         {

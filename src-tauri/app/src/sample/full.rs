@@ -56,6 +56,7 @@ pub(crate) fn full_story() -> Result<Story> {
     let mut story = sample_story()?.clone();
     story.parties.append(&mut story.more_parties);
     story.pictures = PICTURES;
+    story.has_witnesses = true;
     OPERATOR.clone_into(&mut story.operator);
     let founding_steps = story
         .steps

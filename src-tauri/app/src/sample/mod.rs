@@ -5,6 +5,7 @@
 
 mod clerk;
 mod full;
+mod passport;
 mod scenes;
 mod script;
 pub(crate) mod story;
@@ -12,6 +13,7 @@ mod tour;
 mod visibility;
 
 pub(crate) use full::full_story;
+pub use passport::complete_passport;
 pub use script::ScriptResolver;
 pub use story::{MINUTE_MS, Step, root_key_names, sample_story, start_of_day};
 pub(crate) use story::{Story, all_root_key_names};
@@ -85,6 +87,9 @@ pub(crate) fn replay(workspace: &Arc<Workspace>, story: &Story, today: Time) -> 
         }
     }
     workspace.switch_identity(initial_identity);
+    if story.has_witnesses {
+        complete_passport(workspace)?;
+    }
     let loaded = LoadState {
         height: workspace.node.head().map_or(0, |head| head.height),
         records: resolver.records().clone(),

@@ -92,6 +92,9 @@ pub struct Story {
     pub(crate) operator: String,
     /// The parties that only the full sample has.
     pub(super) more_parties: Vec<String>,
+    /// Whether the passport of its goods is completed on loading.
+    #[serde(skip)]
+    pub(super) has_witnesses: bool,
     /// The listings' pictures by name.
     #[serde(skip)]
     pub(super) pictures: &'static [(&'static str, &'static [u8])],

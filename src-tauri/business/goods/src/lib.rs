@@ -11,6 +11,7 @@ extern crate no_bindings as ts_rs;
 pub mod badges;
 pub mod concerns;
 pub mod conformity;
+pub mod data_sheets;
 pub mod events;
 mod history;
 pub mod labels;

@@ -6,7 +6,7 @@ use ledger::Subject;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::projection::AttestedPublication;
 use systems::supply_chain::records::Published;
 use systems::{KindId, Payload};
@@ -49,6 +49,18 @@ pub fn change<T: Publication>(about: &Subject, key: &str, value: Option<&T>) -> 
         travels: T::TRAVELS,
     };
     (Payload::Published(record), BTreeMap::new())
+}
+
+/// The records after which our goods have these values by key, and no others of their type.
+pub(crate) fn replace<T: Publication + PartialEq>(
+    workspace: &Workspace,
+    about: &Subject,
+    wanted: &BTreeMap<String, T>,
+) -> Result<Vec<Change>> {
+    let current = read::<T>(workspace, about)?;
+    let keys = BTreeSet::from_iter(current.keys().chain(wanted.keys()));
+    let changed = keys.into_iter().filter(|key| current.get(*key) != wanted.get(*key));
+    Ok(changed.map(|key| change(about, key, wanted.get(key))).collect())
 }
 
 fn parse<T: Publication>(topic: &str, value: &Value) -> Option<(String, T)> {

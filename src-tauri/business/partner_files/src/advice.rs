@@ -4,6 +4,8 @@
 
 use base::error::Result;
 use chrono::NaiveDate;
+use goods::data_sheets::travel::DeliveredSheet;
+use goods::passport::witnesses::statement::SignedStatement;
 use goods::supply_chain::receiving::suppliers::StatedRecall;
 use ledger::{Hash, PublicKey, Subject};
 use recall::cases::buyer_recalls::BuyerRecall;
@@ -63,6 +65,20 @@ pub struct Advice {
     /// The sender's own recall of goods that came from the recipient.
     #[serde(rename = "advice_report", skip_serializing_if = "Option::is_none")]
     pub report: Option<BuyerRecall>,
+    /// The data sheets of `lots`.
+    #[serde(rename = "advice_sheets", default, skip_serializing_if = "Vec::is_empty")]
+    pub sheets: Vec<DeliveredSheet>,
+    /// All that the sender vouches for about the shipment; none if the file says nothing of that.
+    #[serde(rename = "advice_statements", skip_serializing_if = "Option::is_none")]
+    pub statements: Option<Vec<Vouched>>,
+}
+
+/// A witness statement for the recipient's passports.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Vouched {
+    /// The lot that it is about, the sender's or the recipient's; none if it is about the whole shipment.
+    pub lot: Option<Subject>,
+    pub signed: SignedStatement,
 }
 
 #[derive(Debug, Default, Serialize, Deserialize)]

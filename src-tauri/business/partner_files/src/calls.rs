@@ -37,7 +37,7 @@ calls!(
             decode_base64(&file, "file")?,
             &choices.unwrap_or_default(),
         )?;
-        super::answers::follow_reports(workspace);
+        super::follow_up(workspace);
         Ok(report)
     }
 

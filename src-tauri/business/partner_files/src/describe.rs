@@ -152,6 +152,11 @@ impl<'a> Outgoing<'a> {
         names::subject_of(&self.to)
     }
 
+    /// The partner under which its links and its pin are stored.
+    pub(super) const fn key(&self) -> &Subject {
+        &self.key
+    }
+
     pub(super) fn introduce(&mut self, keys: ChannelKeys) -> Result<()> {
         let roles = profile(self.workspace, &PartyRef::Party(self.workspace.party()))?.roles;
         let role = roles.first().copied();

@@ -116,6 +116,8 @@ impl<'a> Intake<'a> {
             shipments::take(&mut intake, shipment, others, choices)?;
         }
         lots::take_all(&mut intake)?;
+        crate::data_sheets::take(&mut intake)?;
+        crate::witnesses::by_file::take(&mut intake)?;
         notices::take(&mut intake)?;
         if let Some(answer) = &advice.answer {
             answers::take(&mut intake, answer)?;
@@ -233,6 +235,15 @@ impl<'a> Intake<'a> {
         links.by.insert(self.partner.to_string(), link);
         links.thread = links.thread.or(thread);
         self.store(ours, &links)
+    }
+
+    /// Says in the report that something of our subject has changed, unless it says more already.
+    pub fn report_change(&mut self, ours: &Subject) {
+        let is_unchanged =
+            |entry: &&mut PartnerFileEntry| entry.id == ours.as_str() && entry.outcome == PartnerFileOutcome::Same;
+        for entry in self.report.entries.iter_mut().filter(is_unchanged) {
+            entry.outcome = PartnerFileOutcome::Changed;
+        }
     }
 
     /// Turns a change that our own records forbid into a warning, so that the rest of the file, such as a recall,

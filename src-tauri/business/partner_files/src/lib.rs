@@ -18,6 +18,7 @@ pub mod connections;
 pub mod contents;
 pub mod copies;
 mod customs_data;
+mod data_sheets;
 pub mod describe;
 mod documents;
 mod echo;
@@ -47,9 +48,11 @@ mod serials;
 mod shipments;
 mod third_firms;
 pub mod types;
+pub mod witnesses;
 
 use base::convert::{decode_base64, parse_anchor};
 use base::error::{ErrorCode, Result, UserError};
+use base::logging::warn_on_error;
 use file::PartnerFile;
 use formats::spelling::spelling_key;
 use intake::Intake;
@@ -193,6 +196,15 @@ pub fn take_unattended(
     let planned = preview(workspace, bytes.clone(), &choices)?;
     let is_clear = !needs_person(&planned) && (!confirmed_only || planned.warnings.is_empty());
     is_clear.then(|| take(workspace, name, bytes, &choices)).transpose()
+}
+
+/// Does what follows from the files that were taken, and from our own changes to their subjects.
+fn follow_up(workspace: &Workspace) {
+    answers::follow_reports(workspace);
+    warn_on_error(
+        "publish witness statements",
+        goods::passport::witnesses::publish_outdated(workspace),
+    );
 }
 
 /// Whether a file that nobody has chosen must wait for a person.

@@ -142,6 +142,8 @@ pub fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Su
         return Err(ErrorCode::DetailsNotHere.into());
     }
     let partner = outgoing.recipient();
+    crate::data_sheets::describe(workspace, &mut outgoing.advice, &partner)?;
+    crate::witnesses::by_file::describe(workspace, outgoing)?;
     add_recalls(workspace, &mut outgoing.advice, &partner)
 }
 

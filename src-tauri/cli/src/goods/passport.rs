@@ -5,9 +5,9 @@ use crate::client::Client;
 use crate::servers::passport_server;
 use crate::{CliContext, absolute_path, print_output};
 use app::Result;
-use base::convert::decode_base64;
+use base::convert::{decode_base64, in_language};
 use clap::Subcommand;
-use goods::passport::types::PassportSite;
+use goods::passport::types::{PassportSite, Untranslated};
 use serde_json::json;
 use std::path::PathBuf;
 
@@ -97,11 +97,29 @@ pub(crate) fn run(context: &CliContext, command: &PassportCommand) -> Result<u8>
             for url in site.other_sites.iter().flatten() {
                 context.eprint("passport.other-site", &[("url", url.as_str())]);
             }
+            if let Some(subject) = subject {
+                warn_of_untranslated(context, &client, subject);
+            }
             website::warn_of_lost_recalls(context, &client)?;
             print_output(&site, *json, |site| {
                 print_site(context, site, &out.display().to_string())
             })
         }
+    }
+}
+
+/// The pages are written by now, so a failure to list these texts is no failure of the command.
+fn warn_of_untranslated(context: &CliContext, client: &Client, subject: &str) {
+    let reply = client.call(json!({ "call": "passport-translations", "subject": subject }));
+    let groups: Option<Vec<Untranslated>> = reply
+        .ok()
+        .and_then(|mut reply| base::json::from_value(reply["untranslated"].take()).ok());
+    for Untranslated { languages, texts } in groups.unwrap_or_default() {
+        let texts = Vec::from_iter(texts.iter().map(|text| in_language(text, context.language)));
+        context.eprint(
+            "passport.untranslated",
+            &[("languages", &languages.join(", ")), ("texts", &texts.join(" · "))],
+        );
     }
 }
 

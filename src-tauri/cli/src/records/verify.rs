@@ -7,6 +7,7 @@ use app::Result;
 use base::convert::{in_language, parse_anchor};
 use goods::sightings::types::{LabelAnswer, LabelState};
 use goods::verify::evidence_file::{EvidenceFile, MAX_FILE_BYTES};
+use goods::verify::types::PageMatch;
 use goods::verify::{attested, corrections};
 use goods::verify::{attested_contract_view, contract_view, open_recalls, report_json, verified_evidence};
 use ledger::disclosure::Disclosure;
@@ -37,6 +38,7 @@ pub(crate) fn run(
     let verified = input.as_ref().zip(disclosure.as_ref());
     let recalls = verified.map(|(input, file)| input.recalls(file)).unwrap_or_default();
     let label = verified.and_then(|(input, _)| input.label(!recalls.is_empty()));
+    let page = verified.and_then(|(input, _)| input.page_match());
     let evidence = verified_evidence(&report, bytes);
     if json {
         let corrected = disclosure.as_ref().map(corrections::of_disclosure);
@@ -46,6 +48,7 @@ pub(crate) fn run(
             let corrected = corrected.filter(|found| !found.is_empty());
             members.extend(corrected.map(|found| ("corrections".to_owned(), json!(found))));
             members.extend(container.map(|name| ("embedded_in".to_owned(), json!(name))));
+            members.extend(page.map(|page| ("page".to_owned(), json!(page))));
             members.extend(label.map(|label| {
                 let answer = json!({ "state": label.state, "also": label.also, "serial": label.serial });
                 ("label".to_owned(), answer)
@@ -79,9 +82,11 @@ pub(crate) fn run(
             print_clauses(context, &json!(contract));
         }
     }
-    match container {
-        Some("pdf") => context.print("check.pdf.found", &[]),
-        Some(_) => context.print("verify.inside-passport", &[]),
+    match page {
+        Some(PageMatch::Same) => context.print("verify.page.same", &[]),
+        Some(PageMatch::Edited) => context.print("check.page.edited", &[]),
+        Some(PageMatch::OtherProgram) => context.print("check.page.other-program", &[]),
+        None if container == Some("pdf") => context.print("check.pdf.found", &[]),
         None => {}
     }
     Ok(report.verdict().exit_code())
@@ -131,7 +136,8 @@ fn print_attested(context: &CliContext, file: &Disclosure, recalls: &[(RecallVie
     if recalls.is_empty() && summary.goods.iter().any(|goods| is_lot_or_item(&goods.subject)) {
         context.print("disclosed.no-recall", &[("time", &file.head.time.to_string())]);
     }
-    for line in attested::summary_lines(&summary, context.language) {
+    let lines = attested::summary_lines(&summary, context.language).into_iter();
+    for line in lines.chain(attested::witness_lines(file, context.language)) {
         outln!("{line}");
     }
 }

@@ -121,6 +121,7 @@ const CATALOG_SOURCES: &[[Source; 3]] = &areas![
     "finance/lending",
     "goods/concerns",
     "goods/conformity",
+    "goods/data-sheets",
     "goods/labels",
     "goods/passport",
     "goods/serials",

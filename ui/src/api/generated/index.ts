@@ -655,6 +655,68 @@ claimants: number | null,
  */
 stage: Stage | null, };
 
+export type Attribute = { 
+/**
+ * It never changes. Empty for a new row of the firm's own.
+ */
+key: string, 
+/**
+ * Its name.
+ */
+label: LocalText, 
+/**
+ * A firm's own rows hold a number, text, day or web address.
+ */
+type: AttributeType, 
+/**
+ * The unit of a number.
+ */
+unit?: string, 
+/**
+ * Whether passports show it. Otherwise only the partners that are given restricted values get it.
+ */
+is_public?: boolean, 
+/**
+ * Whether a number may be negative.
+ */
+is_signed?: boolean, 
+/**
+ * The greatest number.
+ */
+max?: number, 
+/**
+ * The least number, for one that has a greatest.
+ */
+min?: number, 
+/**
+ * The key of a number that this one cannot exceed.
+ */
+not_above?: string, 
+/**
+ * The values of the row `category` for which it is required.
+ */
+required_for?: Array<string>, 
+/**
+ * Those of a choice.
+ */
+choices?: Array<AttributeChoice>, 
+/**
+ * Those of a list.
+ */
+columns?: Array<Attribute>, };
+
+export type AttributeChoice = { 
+/**
+ * What is stored and exported.
+ */
+value: string, 
+/**
+ * What people read.
+ */
+label: LocalText, };
+
+export type AttributeType = "number" | "text" | "day" | "url" | "mail" | "cas" | "choice" | "list";
+
 export type AudienceChoices = { 
 /**
  * The likely one: `public`, `full` or the `id` of one of `parties`.
@@ -882,6 +944,16 @@ difference?: number,
  * Set if it is no money, but a penalty or award that is set off.
  */
 set_off?: SetOffClause, };
+
+export type BatteryPassExport = { 
+/**
+ * A ZIP archive with a JSON file for each complete aspect, restricted values included; null if none is complete.
+ */
+file: GeneratedFile | null, 
+/**
+ * The other aspects.
+ */
+incomplete: Array<IncompleteAspect>, };
 
 export type BillableLine = { 
 /**
@@ -2757,6 +2829,72 @@ request: LabelRequest,
  * A serial number to show instead of the first.
  */
 sample?: string, }
+| { "call": "data-sheet", 
+/**
+ * A product, lot or item, or the number of our lot or product.
+ */
+subject: string, 
+/**
+ * One serial number of the lot.
+ */
+serial: string | null, 
+/**
+ * `en`, `zh` or `de`: how numbers and choices are written.
+ */
+language: string, }
+| { "call": "data-sheet-save", 
+/**
+ * Our product, lot or item.
+ */
+subject: string, 
+/**
+ * One serial number of the lot.
+ */
+serial: string | null, 
+/**
+ * What changes.
+ */
+change: DataSheetChange, 
+/**
+ * It decides how `1,500` is read.
+ */
+language: string, }
+| { "call": "data-sheet-import", 
+/**
+ * The goods of the rows that name none.
+ */
+subject: string, 
+/**
+ * The file, base64.
+ */
+file: string, 
+/**
+ * That of the errors.
+ */
+language: string, }
+| { "call": "data-sheet-file", 
+/**
+ * Our product or lot.
+ */
+subject: string, 
+/**
+ * That of the headings.
+ */
+language: string, }
+| { "call": "data-sheet-list-units", 
+/**
+ * The lot.
+ */
+subject: string, }
+| { "call": "battery-pass", 
+/**
+ * Our lot or item.
+ */
+subject: string, 
+/**
+ * One serial number of the lot.
+ */
+serial: string | null, }
 | { "call": "passport", 
 /**
  * The product or lot.
@@ -2784,6 +2922,38 @@ product: string,
  * A member or partner. None: nobody.
  */
 firm: PartyRef | null, }
+| { "call": "passport-partner", 
+/**
+ * The firm.
+ */
+firm: PartyRef, }
+| { "call": "passport-partner-save", 
+/**
+ * The firm.
+ */
+firm: PartyRef, 
+/**
+ * The choices that change.
+ */
+permissions: PassportPermissions, }
+| { "call": "passport-translations", 
+/**
+ * A product, lot or item.
+ */
+subject: string, }
+| { "call": "passport-translate", 
+/**
+ * The product, or a lot or item of it.
+ */
+subject: string, 
+/**
+ * An ISO 639 code, such as `sv`.
+ */
+language: string, 
+/**
+ * By the ids of the texts. An empty one is removed.
+ */
+texts: { [key in string]: string }, }
 | { "call": "passport-journey", 
 /**
  * The lot.
@@ -7195,7 +7365,11 @@ replaces: string | null,
 /**
  * Its scans, which become an internal note on the first of the goods.
  */
-attached: Array<string>, } | { "change": "withdraw", 
+attached: Array<string>, 
+/**
+ * Whether readers of the passport can open the scan: the attached one, or else the one that they can already.
+ */
+is_file_public?: boolean, } | { "change": "withdraw", 
 /**
  * The product or lot.
  */
@@ -7311,7 +7485,11 @@ standards: Array<string>,
 /**
  * The claim that it requires instead of a certificate.
  */
-claim: SupplierClaimKind | null, };
+claim: SupplierClaimKind | null, 
+/**
+ * The template of a data sheet that meets it too, once that is complete.
+ */
+data_sheet?: string, };
 
 export type ConformityRules = { 
 /**
@@ -8998,6 +9176,110 @@ compared: boolean,
  * What is missing or wrong.
  */
 problem: UserError | null, };
+
+export type DataSheet = { 
+/**
+ * The product, which has the template and the rows; null if it is another firm's.
+ */
+product: string | null, 
+/**
+ * The id of its template.
+ */
+template: string | null, 
+/**
+ * All templates.
+ */
+templates: Array<DataSheetTemplate>, 
+/**
+ * The rows that we have added.
+ */
+own_rows: Array<Attribute>, 
+/**
+ * All rows with their values.
+ */
+sections: Array<DataSheetSection>, 
+/**
+ * Whether the supplier's values stay out of our passports until we first save the sheet.
+ */
+awaits_adoption: boolean, 
+/**
+ * The units of the lot that have values of their own.
+ */
+units: number, 
+/**
+ * The units whose values did not fit into the supplier's file.
+ */
+omitted_units: number, 
+/**
+ * Whether the supplier has named serial numbers that have no page of ours yet.
+ */
+has_unlisted_units: boolean, };
+
+export type DataSheetChange = { 
+/**
+ * The product's template; empty for none.
+ */
+template?: string, 
+/**
+ * All of the product's own rows.
+ */
+rows?: Array<Attribute>, 
+/**
+ * By key. An empty value is removed, and `-` says that the attribute does not apply.
+ */
+values?: { [key in string]: string }, };
+
+export type DataSheetImport = { 
+/**
+ * The values that were read.
+ */
+values: number, 
+/**
+ * The products, lots and units that they describe.
+ */
+goods: number, };
+
+export type DataSheetLine = { 
+/**
+ * The row.
+ */
+attribute: Attribute, 
+/**
+ * What we have stated of these very goods; `-` if it does not apply to them.
+ */
+value: string | null, 
+/**
+ * What counts without that: the value of their lot or product, or the supplier's.
+ */
+inherited: string | null, 
+/**
+ * Whether it is required and has no value.
+ */
+is_missing: boolean, };
+
+export type DataSheetSection = { 
+/**
+ * Null for the rows that we or the supplier have added.
+ */
+title: LocalText | null, 
+/**
+ * Its rows.
+ */
+lines: Array<DataSheetLine>, };
+
+export type DataSheetTemplate = { 
+/**
+ * Its id.
+ */
+id: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * Whether it is meant for the product's HS code.
+ */
+is_proposed: boolean, };
 
 export type Day = string;
 
@@ -12322,7 +12604,11 @@ reason: string | null,
 /**
  * A valid certificate for it comes from an inspector that an operator vouches for.
  */
-vouched?: boolean, };
+vouched?: boolean, 
+/**
+ * If a data sheet of ours would meet it and no certificate does: the attributes that it lacks, or none.
+ */
+missing_attributes?: Array<LocalText>, };
 
 export type GoodsToShip = { 
 /**
@@ -13428,6 +13714,16 @@ rows: Array<ImportRow>,
  * The partners that will be created, each with its country or an empty text.
  */
 partners?: Array<[LocalText, string]>, };
+
+export type IncompleteAspect = { 
+/**
+ * Its name in the model.
+ */
+aspect: string, 
+/**
+ * The attributes that its schema requires, and that are missing or do not fit it.
+ */
+missing: Array<LocalText>, };
 
 export type Incoterm = "EXW" | "FCA" | "CPT" | "CIP" | "DAP" | "DPU" | "DDP" | "FAS" | "FOB" | "CFR" | "CIF";
 
@@ -18044,6 +18340,8 @@ price?: Money,
  */
 price_per?: number, };
 
+export type PageMatch = "same" | "edited" | "other-program";
+
 export type PageState = "online" | "outdated" | "unchecked" | "waiting" | "lacks-recall" | "not-published";
 
 export type Pallets = { 
@@ -19707,6 +20005,36 @@ maker: PassportContact,
  */
 responsible: PassportContact, };
 
+export type PassportPermissions = { 
+/**
+ * We sign statements for its passports, and show its statements in ours.
+ */
+witnesses?: boolean, 
+/**
+ * The data sheets of the goods that we ship to it include their restricted values.
+ */
+restricted_values?: boolean, };
+
+export type PassportPhrase = { 
+/**
+ * It changes with the text.
+ */
+id: string, 
+/**
+ * Where it stands.
+ */
+kind: PassportPhraseKind, 
+/**
+ * The text as it was signed.
+ */
+text: LocalText, 
+/**
+ * By language.
+ */
+translations: { [key in string]: string }, };
+
+export type PassportPhraseKind = "recall" | "warning" | "name" | "material" | "about" | "data-sheet";
+
 export type PassportShipment = { 
 /**
  * The subject.
@@ -19795,7 +20123,15 @@ published: PublishedPassport | null,
 /**
  * The shipments of a lot that its journey can show.
  */
-shipments: Array<PassportShipment>, };
+shipments: Array<PassportShipment>, 
+/**
+ * The firms that have signed statements about a lot or its shipments.
+ */
+witnesses?: Array<PassportWitness>, 
+/**
+ * The keys of the certificates whose files readers can open.
+ */
+public_files?: Array<string>, };
 
 export type PassportText = { 
 /**
@@ -19810,6 +20146,30 @@ zh: Array<string>,
  * German.
  */
 de: Array<string>, };
+
+export type PassportTranslations = { 
+/**
+ * All of them, the most important first.
+ */
+phrases: Array<PassportPhrase>, 
+/**
+ * What is missing in the page's languages, and in those with any translation.
+ */
+untranslated: Array<Untranslated>, };
+
+export type PassportWitness = { 
+/**
+ * The member or partner.
+ */
+firm: PartyRef, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * Whether we have agreed to show it.
+ */
+is_shown: boolean, };
 
 export type PastImport = { 
 /**
@@ -22540,9 +22900,19 @@ export type Replies = {
 "epc": EpcPage,
 "labels": LabelFile,
 "label-preview": LabelDrawing,
+"data-sheet": DataSheet,
+"data-sheet-save": Done,
+"data-sheet-import": DataSheetImport,
+"data-sheet-file": GeneratedFile,
+"data-sheet-list-units": Done,
+"battery-pass": BatteryPassExport,
 "passport": PassportStatus,
 "passport-save": SignResult,
 "passport-responsible": SignResult,
+"passport-partner": PassportPermissions,
+"passport-partner-save": SignResult,
+"passport-translations": PassportTranslations,
+"passport-translate": SignResult,
 "passport-journey": SignResult,
 "passport-file": GeneratedFile,
 "passport-publish": PassportSite,
@@ -27591,6 +27961,16 @@ export type UnshippedParcels = { unshipped: Array<string>, problems: Array<Parce
  */
 forceable: Array<string>, };
 
+export type Untranslated = { 
+/**
+ * The languages, as ISO 639 codes.
+ */
+languages: Array<string>, 
+/**
+ * The texts, the most important first.
+ */
+texts: Array<LocalText>, };
+
 export type UpdateBackup = { 
 /**
  * Its folder.
@@ -28046,7 +28426,11 @@ label?: LabelAnswer,
 /**
  * True if the file shows no recall, but its maker has since sent us one of these goods.
  */
-recalled_since?: boolean, };
+recalled_since?: boolean, 
+/**
+ * For a passport: whether its page is the one that its evidence gives.
+ */
+page?: PageMatch, };
 
 export type VerifyCheck = { name: string, passed: boolean, reason: string | null, };
 

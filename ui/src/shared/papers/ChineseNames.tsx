@@ -1,7 +1,6 @@
 // Warns of names that an English or German letter or label would print in Chinese.
 
 import type { LocalText } from "../../api/generated";
-import { useSubject } from "../../api/hooks";
 import { Warning } from "../../components/Blocks";
 import { useLocale } from "../format/format";
 import { useSession } from "../session/session";
@@ -24,13 +23,4 @@ export function ChineseNames({ goods }: { goods: Array<LocalText | undefined> })
       {t("papers.chinese-names", { names: f.list([...names].slice(0, MAX_NAMED)) })}
     </Warning>
   );
-}
-
-/** Checks the names that a passport shows: of the goods and their materials. */
-export function ChinesePassportNames({ subject }: { subject: string }) {
-  const detail = useSubject(subject).data;
-  if (!detail) return null;
-  const { view, names, row } = detail;
-  const materials = view.type === "lot" ? view.inputs.map((input) => names[input.subject]?.name) : [];
-  return <ChineseNames goods={[row.name, ...materials]} />;
 }

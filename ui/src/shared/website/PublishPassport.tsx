@@ -9,9 +9,9 @@ import { ButtonRow, Hint, Paragraph, Warning } from "../../components/Blocks";
 import { ErrorBanner } from "../errors/CallStatus";
 import { saveFiles, useIsSaved } from "../files/saving";
 import { useLocale } from "../format/format";
-import { ChinesePassportNames } from "../papers/ChineseNames";
 import { KeptPages } from "./LostRecalls";
 import { PageStatus, usePages } from "./PageStatus";
+import { UntranslatedTexts } from "./Translations";
 import { useWebsite } from "./useWebsite";
 
 function PublishFields({ subject, status }: { subject: string; status: PassportStatus }) {
@@ -104,7 +104,7 @@ export function PublishPassport({ subject }: { subject: string }) {
   const fields = <PublishFields subject={subject} status={status.data} />;
   return (
     <div className="sr-stack">
-      <ChinesePassportNames subject={subject} />
+      <UntranslatedTexts subject={subject} />
       <PageStatus subjects={[subject]} />
       {isConnected ? (
         <>

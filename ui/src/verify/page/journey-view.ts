@@ -12,7 +12,7 @@ import type { JourneyEvent } from "./journey";
 const MOVEMENTS = ["packed", "departed", "arrived", "delivered", "delivered-short"];
 
 const stopsOf = (events: readonly JourneyEvent[]) =>
-  events.flatMap(({ place }) => (place?.locode ? { locode: place.locode, text: "", isPlanned: false } : []));
+  events.flatMap(({ place }) => (place?.locode ? { locode: place.locode, isPlanned: false } : []));
 
 /** One route for each shipment, so that no leg joins two of them. */
 function routesOf(journey: readonly JourneyEvent[]) {

@@ -3,9 +3,10 @@
 import { findTradePlace } from "../../shared/format/places";
 import type { Answer } from "../passport/answer";
 import { recallViews } from "../passport/answer-view";
-import type { PageData } from "../passport/data";
+import type { Names, PageData } from "../passport/data";
 import { contactsView } from "../passport/details-view";
 import { textAt, VerifiedGoods } from "../passport/goods";
+import { journeyLocodes } from "../passport/journey-view";
 import { type Card, card, paragraph, type View } from "../passport/parts";
 import { joined, Translator as PassportTranslator } from "../passport/translator";
 import { type Context, verdictHead } from "../passport/verdict-view";
@@ -32,8 +33,10 @@ const DEMANDS = ["network", "freshness"];
 /** What the page that checked a file adds to it. */
 export type Extras = Context & {
   readonly pdf?: PdfProblem | "found" | null;
-  /** The picture of a passport file, and what the core knows of the places. */
+  /** What a passport file holds besides its evidence. */
   readonly data?: PageData;
+  /** What the core knows of the places. */
+  readonly names?: Names;
   readonly ledger?: LedgerKnowledge;
 };
 
@@ -55,14 +58,14 @@ function refusal(i18n: Translator, file: CheckedFile, pdf: Extras["pdf"]): Passp
 }
 
 /** A file of evidence has only the codes of places, or their names in one language. */
-function withPlaceNames(data: PageData, goods: VerifiedGoods, journey: readonly JourneyEvent[]): PageData {
+function withPlaceNames(names: Names, goods: VerifiedGoods, journey: readonly JourneyEvent[]): Names {
   const stated = journey.flatMap(({ place }) => (place?.locode ? [[place.locode, place.name] as const] : []));
-  const made = goods.making.locode;
-  const places = [...(made ? [[made, made] as const] : []), ...stated].map(([locode, written]) => {
-    const known = data.places?.[locode];
+  const coded = [goods.making.locode ?? [], journeyLocodes(goods)].flat().map((locode) => [locode, locode] as const);
+  const places = [...coded, ...stated].map(([locode, written]) => {
+    const known = names.places?.[locode];
     return [locode, { name: known?.name ?? findTradePlace(locode)?.name ?? { en: written }, point: known?.point }];
   });
-  return { ...data, places: { ...data.places, ...Object.fromEntries(places) } };
+  return { places: { ...names.places, ...Object.fromEntries(places) } };
 }
 
 /** Full evidence also tells which supplier made a lot, at which address, and how much of it. */
@@ -112,14 +115,14 @@ export function resultOf(i18n: Translator, file: CheckedFile, extras: Extras = {
   const { evidence, report } = file;
   if (report.verdict !== "accepted" && report.verdict !== "consistent") return refusal(i18n, file, extras.pdf);
   if (evidence === null) return withoutEvidence(i18n, extras.ledger ?? { recalls: [], isRecalledSince: false });
-  const translator = new PassportTranslator(i18n.language);
   const opened = withOpenedTexts(evidence);
   const goods = new VerifiedGoods(opened, report, factsOf(opened), extras.ledger?.recalls).withNotices(
     extras.data ?? {},
   );
   const journey = journeyOf(goods);
-  const data = withPlaceNames(extras.data ?? {}, goods, journey);
-  const view = { translator, goods, data, recorded: recordedFacts(i18n, goods, journey) };
+  const translator = new PassportTranslator(i18n.language, goods.publishedByKey("translations"));
+  const names = withPlaceNames(extras.names ?? {}, goods, journey);
+  const view = { translator, goods, data: extras.data ?? {}, names, recorded: recordedFacts(i18n, goods, journey) };
   const answer = answerFile(goods, extras.ledger);
   const isConfirmed = report.verdict === "accepted";
   const trust = { domain: null, network: isConfirmed ? (report.network ?? "") : null };
@@ -142,7 +145,7 @@ export function withoutEvidence(i18n: Translator, ledger: LedgerKnowledge): Pass
   return {
     kind: translator.text("title"),
     head: verdictHead(translator, answerUnshown(ledger), { domain: null, network: null }),
-    cards: recallViews({ translator, data: {} }, ledger.recalls),
+    cards: recallViews({ translator }, ledger.recalls),
     footer: [],
   };
 }

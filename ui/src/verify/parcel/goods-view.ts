@@ -36,12 +36,11 @@ export function recallView({ text, local, language }: Texts, { notices, goods }:
   return element("section", { class: "card recall" }, heading, product, ...paragraphs.map(noticeParagraph));
 }
 
-function factsView({ text, local, country, day }: Texts, lot: Lot, goods: VerifiedGoods): HTMLElement {
+function factsView({ text, local, country, day }: Texts, goods: VerifiedGoods): HTMLElement {
   const { at } = goods.making;
-  const town = local(lot.passport?.places?.[goods.making.locode ?? ""]?.name);
   const facts = Object.entries({
     origin: country(textAt(goods.lot, "origin")) ?? text("not-stated"),
-    lot: joined(lotNumber(goods.lot), town, at && day(at.time, at.offset)),
+    lot: joined(lotNumber(goods.lot), at && day(at.time, at.offset)),
     signer: local(goods.firmName(goods.owner)),
   });
   const rows = facts.flatMap(([name, value]) =>
@@ -69,7 +68,7 @@ export function lotView(texts: Texts, lot: Lot): HTMLElement {
     lot.isRecalled
       ? paragraph(text("recall.stop"), "tag bad")
       : paragraph(text("recall.none", { time: time(goods.evidence.head.time) }), "tag good"),
-    factsView(texts, lot, goods),
+    factsView(texts, goods),
     element(
       "p",
       { class: "source" },

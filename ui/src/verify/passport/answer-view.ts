@@ -19,7 +19,7 @@ const CODE_KEY = "sealroad-hidden-code";
 export const timeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
 
 /** A label without evidence has no goods. */
-type RecallContext = Pick<View, "translator" | "data"> & Partial<View>;
+type RecallContext = Pick<View, "translator"> & Partial<View>;
 
 /** Which goods are recalled, unless they are those of the passport. */
 function recalledGoods(view: RecallContext, recall: Json): string | null {
@@ -112,7 +112,7 @@ export function summaryView(view: View, { verdict, why, serial }: Answer): HTMLE
   const { translator, goods } = view;
   const numbers = [
     goods.lot === null ? ["article", ownNumber(goods.product)] : ["lot", lotNumber(goods.lot)],
-    ["former", formerLotNumbers(goods.lot, view.data).join(", ")],
+    ["former", formerLotNumbers(goods.lot).join(", ")],
     ["serial", serial?.slice(0, 40)],
     ["gtin", textAt(goods.product, "code")?.replace(/^(gs1:01\/)?0?/, "")],
   ].flatMap(([name, value]) =>

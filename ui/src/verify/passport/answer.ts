@@ -40,7 +40,7 @@ export async function answerLabel(data: PageData, address: URL, fetchFile: Fetch
   const shown = VerifiedGoods.verify(data.evidence)?.withNotices(data);
   if (!shown) return unknown("altered");
   // A host may answer with another lot's page, for example if it ignores case.
-  const numbers = [lotNumber(shown.lot), ...formerLotNumbers(shown.lot, data)];
+  const numbers = [lotNumber(shown.lot), ...formerLotNumbers(shown.lot), ...[data.former_numbers].flat()];
   if (label.lot !== null && !numbers.includes(label.lot)) return unknown("no-record");
   const goods = serial === null ? shown : await findUnit(shown, serial, data, fetchFile).catch(() => undefined);
   if (goods === undefined) return unknown("unreachable", shown);

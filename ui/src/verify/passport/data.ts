@@ -1,5 +1,5 @@
 // The data that the application puts into the passport page (protocol, section 37). None of it is trusted: the evidence
-// is verified, and notices, proofs and the picture are checked against it.
+// is verified, and notices, proofs, files and the picture are checked against it.
 
 import type { LocalText } from "../page/values";
 
@@ -22,17 +22,24 @@ export type ServerReport = {
   readonly first_day: string | null;
 };
 
+/** The verifier's own names of UN/LOCODEs and tariff headings. They are never read from a file's data. */
+export type Names = {
+  readonly places?: Readonly<Record<string, PagePlace>>;
+  readonly headings?: Readonly<Record<string, LocalText>>;
+  /** The labels of the templates of data sheets in further languages, by their English text. */
+  readonly labels?: Readonly<Record<string, LocalText>> | null;
+};
+
 export type PageData = {
   readonly evidence?: string | null;
   readonly notices?: readonly string[];
   readonly base_url?: string | null;
   readonly url?: string | null;
   readonly picture?: string;
-  readonly places?: Readonly<Record<string, PagePlace>>;
-  readonly headings?: Readonly<Record<string, LocalText>>;
   readonly former_numbers?: readonly string[];
   readonly serial?: string | null;
   readonly proofs?: readonly LeafProof[];
+  readonly unit_sheets?: string | null;
   readonly has_list_files?: boolean;
   readonly has_item_files?: boolean;
   readonly server?: ServerReport | null;

@@ -4,6 +4,7 @@ import type { Json } from "../canonical";
 import { element } from "../page/dom";
 import { ownerOf } from "../page/evidence-index";
 import { asLocalText, asMoment, asText, valueAt } from "../page/values";
+import { fileButton } from "./certificate-file";
 import { listAt, lotNumber, ownNumber, textAt } from "./goods";
 import { isMailAddress, mailView } from "./mail";
 import { card, materialName, paragraph, row, rows, tag, type View } from "./parts";
@@ -11,11 +12,13 @@ import { joined } from "./translator";
 
 const CONTACT_ROLES = ["maker", "responsible"];
 
-/** The owner's paragraphs in the reader's language, or else in any. */
+/** The owner's paragraphs in the reader's language, or else translated from the first language that has any. */
 function paragraphs({ translator, goods }: View, name: string): (HTMLElement | null)[] {
-  const language =
-    [translator.language, "en", "de", "zh"].find((one) => listAt(goods.content, name, one).length > 0) ?? "en";
-  return listAt(goods.content, name, language).map((text) => element("p", { lang: language }, asText(text)));
+  const written = (language: string) => listAt(goods.content, name, language).map((text) => asText(text) ?? "");
+  const source = ["en", "de", "zh"].find((language) => written(language).length > 0) ?? "en";
+  const own = source === translator.language ? [] : written(translator.language);
+  const texts = own.length > 0 ? own : written(source).map((text) => translator.local({ [source]: text }));
+  return texts.map((text) => paragraph(text));
 }
 
 export const warningsView = (view: View) => card(view.translator, "warnings", ...paragraphs(view, "warnings"));
@@ -100,7 +103,12 @@ export function certificatesView(view: View): HTMLElement | null {
     const isRevoked = revoked.some((one) => ownNumber(one) === number);
     return certificateRow(view, terms, joined(number, textAt(terms, "issuer"), source), isRevoked);
   };
-  const copies = goods.published("certificate").map((terms) => stated(terms, translator.text("certificate.copy")));
+  const files = goods.publishedByKey("certificate-file");
+  const copies = [...goods.publishedByKey("certificate")].map(([key, terms]) => {
+    const line = stated(terms, translator.text("certificate.copy"));
+    line.firstElementChild?.append(fileButton(view, files.get(key) ?? null) ?? "");
+    return line;
+  });
   const inspections = goods.all
     .flatMap((one) => listAt(one, "inspections"))
     .map((one) => {

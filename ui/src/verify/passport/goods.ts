@@ -188,6 +188,12 @@ export class VerifiedGoods {
     return own.map((one) => valueAt(one, "value"));
   }
 
+  /** The same by key. A lot's value takes the place of its product's. */
+  publishedByKey(topic: string): ReadonlyMap<string, Json> {
+    const own = this.publications(topic).filter((one) => valueAt(one, "material") === null);
+    return new Map(own.reverse().map((one) => [textAt(one, "topic")?.split("/")[1] ?? "", valueAt(one, "value")]));
+  }
+
   /** The owner's texts and contacts. */
   get content(): Json {
     return this.published("passport")[0] ?? null;
@@ -215,9 +221,7 @@ export function lotNumber(lot: Json): string | null {
   return number?.endsWith(suffix) ? number.slice(0, -suffix.length) : number;
 }
 
-/** The numbers that older labels of a lot show. */
-export function formerLotNumbers(lot: Json, data: PageData): string[] {
-  const stated = Array.isArray(data.former_numbers) ? data.former_numbers.map(String) : [];
-  const all = new Set([...formerNumbers(listAt(lot, "publications")), ...stated]);
-  return [...all].filter((number) => number !== lotNumber(lot));
+/** The numbers that older labels of a lot show, as far as its owner has signed them. */
+export function formerLotNumbers(lot: Json): string[] {
+  return [...new Set(formerNumbers(listAt(lot, "publications")))].filter((number) => number !== lotNumber(lot));
 }

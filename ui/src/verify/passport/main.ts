@@ -7,24 +7,34 @@ import { loadNetworks, readNetwork, saveNetworks } from "../page/networks";
 import { type Answer, answerLabel } from "./answer";
 import { codeView, timeZone } from "./answer-view";
 import { checksView } from "./checks-view";
-import { type FetchFile, readPageData } from "./data";
+import { type FetchFile, type Names, readPageData } from "./data";
 import { contactsView } from "./details-view";
-import { type Card, paragraph } from "./parts";
+import { type Card, type Online, paragraph } from "./parts";
+import { fetchUnitSheets } from "./sheet-view";
 import { type PageLanguage, readersLanguage, Translator } from "./translator";
-import { confirmingDomain, isConfirmed, type Trust } from "./trust";
+import { confirmingDomain, isConfirmed, pathOf, type Trust } from "./trust";
 import { asksIfCovered, verdictHead } from "./verdict-view";
 import { goodsCards, languageSwitch, moreLanguages, showPassport } from "./view";
 
+/** Declared by a script of its own, which the browser runs only if it has the hash in the page's policy. */
+declare const PASSPORT_NAMES: Names;
+
 /** How long the first rendering waits for the DID document, in milliseconds. */
 const DOMAIN_WAIT = 700;
+/** The same for the values of a unit, which must not keep a recall from being shown. */
+const SHEET_WAIT = 3000;
 /** A trust file is a few kilobytes. */
 const MAX_ANCHOR_BYTES = 1_048_576;
 
 const dataText = document.getElementById("passport-data")?.textContent ?? "{}";
-const data = readPageData(dataText);
 const address = new URL(location.href);
+const isHosted = address.protocol.startsWith("http");
+// In a file, a server's report would pass for today's.
+let data = isHosted ? readPageData(dataText) : { ...readPageData(dataText), server: null };
+const names = typeof PASSPORT_NAMES === "undefined" ? {} : PASSPORT_NAMES;
 const root = document.body.appendChild(element("div", { id: "passport" }));
-let translator = new Translator(readersLanguage(navigator.languages));
+let preferences = navigator.languages;
+let translator = new Translator(readersLanguage(preferences));
 let networks = loadNetworks();
 let domain: string | null = null;
 
@@ -36,6 +46,12 @@ const fetchFile: FetchFile = async (path) => {
   if (reply.status === 404 || reply.status === 403) return null;
   if (!reply.ok) throw new Error(`status ${reply.status}`);
   return reply.text();
+};
+
+const online: Online = {
+  // A server finds a file through the label's address.
+  siteFile: isHosted ? (path) => fetchFile(data.server ? path : `${pathOf(data.base_url ?? "")}/${path}`) : null,
+  websiteAnswers: new Map(),
 };
 
 function sections(answer: Answer, trust: Trust): Card[] {
@@ -52,7 +68,7 @@ function sections(answer: Answer, trust: Trust): Card[] {
       ),
     ];
   }
-  const view = { translator, goods, data };
+  const view = { translator, goods, data, names, online, isConfirmed: isConfirmed(trust) };
   const pin = async (file: File) => {
     const read = readNetwork(new Uint8Array(await file.slice(0, MAX_ANCHOR_BYTES).arrayBuffer()));
     if (read?.genesis.network !== goods.evidence.head.network) return false;
@@ -71,6 +87,7 @@ function sections(answer: Answer, trust: Trust): Card[] {
 }
 
 function render(answer: Answer): void {
+  translator = new Translator(readersLanguage(preferences), answer.goods?.publishedByKey("translations"), preferences);
   const pinned = networks.find((one) => one.genesis.network === answer.goods?.evidence.head.network);
   const trust = { domain, network: pinned?.genesis.name ?? null };
   document.documentElement.lang = translator.tag;
@@ -83,7 +100,7 @@ function render(answer: Answer): void {
     footer: [paragraph(data.server && translator.text("counted")), translator.text("footer")],
   };
   const choose = (language: PageLanguage) => {
-    translator = new Translator(language);
+    preferences = [language];
     render(answer);
   };
   showPassport(root, passport, languageSwitch(translator, choose, moreLanguages(translator, choose)));
@@ -93,11 +110,13 @@ function render(answer: Answer): void {
 /** A browser may show a static page from its cache for weeks, and so hide a recall. */
 async function reloadIfRenewed(): Promise<void> {
   const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-  if (data.server || !address.protocol.startsWith("http") || navigation?.type === "reload") return;
+  if (data.server || !isHosted || navigation?.type === "reload") return;
   // Not a conditional request: a host answers that by the file's date, which an upload may not have advanced.
   const reply = await fetch(address, { cache: "reload" });
   if (reply.ok && !(await reply.text()).includes(dataText)) location.reload();
 }
+
+const timeout = (milliseconds: number) => new Promise<null>((done) => setTimeout(done, milliseconds, null));
 
 async function start(): Promise<void> {
   // A host's error page is this page without evidence. The lot's own page may know the serial number.
@@ -111,7 +130,12 @@ async function start(): Promise<void> {
   }
   const answer = await answerLabel(data, address, fetchFile);
   const confirming = answer.goods && confirmingDomain(answer.goods, data.base_url ?? "", address, fetchFile);
-  domain = await Promise.race([confirming, new Promise<null>((done) => setTimeout(done, DOMAIN_WAIT, null))]);
+  if (answer.goods && answer.serial !== null && !data.unit_sheets)
+    data = {
+      ...data,
+      unit_sheets: await Promise.race([fetchUnitSheets(answer.goods, answer.serial, fetchFile), timeout(SHEET_WAIT)]),
+    };
+  domain = await Promise.race([confirming, timeout(DOMAIN_WAIT)]);
   render(answer);
   performance.mark("answered");
   reloadIfRenewed().catch(() => undefined);

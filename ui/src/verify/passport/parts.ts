@@ -4,15 +4,28 @@ import type { Json } from "../canonical";
 import { element } from "../page/dom";
 import { typeOf } from "../page/evidence-index";
 import { asLocalText, valueAt } from "../page/values";
-import type { PageData } from "./data";
+import type { Names, PageData } from "./data";
 import { lotNumber, ownNumber, serialOf, textAt, type VerifiedGoods } from "./goods";
 import { joined, type Translator } from "./translator";
+
+/** What a reader can ask for with a tap. */
+export type Online = {
+  /** The text of a file that belongs to the whole site; null if it is not there. */
+  readonly siteFile: ((path: string) => Promise<string | null>) | null;
+  /** What the websites of witnesses have answered, by statement. */
+  readonly websiteAnswers: Map<string, string>;
+};
 
 /** What the sections about verified goods are made from. */
 export type View = {
   readonly translator: Translator;
   readonly goods: VerifiedGoods;
   readonly data: PageData;
+  readonly names?: Names;
+  /** Whether a website or a pinned network confirms the source. */
+  readonly isConfirmed?: boolean;
+  /** Only a page that may reach the web has these. */
+  readonly online?: Online;
   /** What only full evidence tells of a lot, in the reader's language. */
   readonly recorded?: Readonly<Record<"maker" | "place" | "quantity", string | null>>;
 };
@@ -44,6 +57,7 @@ const ICONS = {
   certificates: "M12 3a6 6 0 1 0 0 12 6 6 0 0 0 0-12M8.5 14 7 21l5-2.5 5 2.5-1.5-7",
   claims: "M5 20c0-9 4-15 15-16 0 9-3 14-11 14H6M5 20c2-5 5-8 9-10",
   journey: "M12 21s7-6 7-11a7 7 0 0 0-14 0c0 5 7 11 7 11M12 7.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5",
+  "data-sheet": "M4 4h16v16H4zM4 9.5h16M4 15h16M11 4v16",
   contacts: "M3 6h18v12H3zM3 7l9 6 9-6",
   checks: "M6 11h12v9H6zM8.5 11V7.5a3.5 3.5 0 0 1 7 0V11",
   code: "M15 4a5 5 0 1 0 0 10 5 5 0 0 0 0-10M11.5 12.5 4 20M7 17l2.5 2.5",
@@ -102,8 +116,8 @@ export const tag = (text: string | null, tone = "") => (text ? element("span", {
 export const rows = (items: readonly HTMLElement[]) =>
   items.length > 0 ? element("ul", { class: "rows" }, ...items) : null;
 
-export const placeName = ({ translator, data }: View, locode: string) =>
-  translator.local(data.places?.[locode]?.name) ?? locode;
+export const placeName = ({ translator, names }: View, locode: string) =>
+  translator.local(names?.places?.[locode]?.name) ?? locode;
 
 /** `LED driver · Lot D-77`. */
 export function goodsLabel({ translator, goods }: Pick<View, "translator" | "goods">, subject: string): string {
@@ -120,10 +134,10 @@ export function goodsLabel({ translator, goods }: Pick<View, "translator" | "goo
 }
 
 /** Another firm's material has no name, since that could identify the supplier; its tariff heading stands in. */
-export function materialName({ translator, data }: Pick<View, "translator" | "data">, material: Json): string {
+export function materialName({ translator, names }: Pick<View, "translator" | "names">, material: Json): string {
   const hs = textAt(material, "hs");
   const heading = translator
-    .local(data.headings?.[hs ?? ""])
+    .local(names?.headings?.[hs ?? ""])
     ?.split(/[;(]/)[0]
     ?.replace(/^(.{40,}?),.*/, "$1")
     .trim();

@@ -8,8 +8,10 @@ import pl from "../../../../assets/consumers/passport/pl.json";
 import de from "../../../../locales/de/goods/passport-page.json";
 import en from "../../../../locales/en/goods/passport-page.json";
 import zh from "../../../../locales/zh/goods/passport-page.json";
+import { hash, toHex, utf8 } from "../bytes";
+import type { Json } from "../canonical";
 import { DAY_MS, formatTime } from "../day";
-import type { LocalText } from "../page/values";
+import { asText, type LocalText, valueAt } from "../page/values";
 
 const TAGS = { en: "en-GB", zh: "zh-Hans", de: "de", fr: "fr", es: "es", it: "it", nl: "nl", pl: "pl" } as const;
 /** A consumer's page has more languages than the application, and than the texts that a firm signs. */
@@ -26,19 +28,32 @@ export const MESSAGES: Readonly<Record<PageLanguage, Readonly<Record<string, str
 };
 const DAYS_PER_MONTH = 30.44;
 
+const primaryLanguages = (tags: readonly string[]) => tags.map((tag) => tag.split("-")[0]?.toLowerCase() ?? "");
+
 /** The first of the reader's languages that the page has. */
 export function readersLanguage(preferences: readonly string[]): PageLanguage {
-  const primary = preferences.map((tag) => tag.split("-")[0]?.toLowerCase() ?? "");
-  return primary.find((one): one is PageLanguage => Object.keys(TAGS).includes(one)) ?? "en";
+  return primaryLanguages(preferences).find((one): one is PageLanguage => Object.keys(TAGS).includes(one)) ?? "en";
 }
 
 export class Translator {
   readonly language: PageLanguage;
   readonly tag: string;
 
-  constructor(language: PageLanguage) {
+  private readonly translations: ReadonlyMap<string, Json>;
+  /** The owner may have texts in a language that the reader prefers to the page's. */
+  private readonly textLanguages: readonly string[];
+
+  /** `translations` are the owner's publications by language, and `preferences` the reader's languages. */
+  constructor(
+    language: PageLanguage,
+    translations: ReadonlyMap<string, Json> = new Map(),
+    preferences: readonly string[] = [],
+  ) {
     this.language = language;
     this.tag = TAGS[language];
+    this.translations = translations;
+    const preferred = [...primaryLanguages(preferences), language];
+    this.textLanguages = preferred.slice(0, preferred.indexOf(language) + 1);
   }
 
   /** A message with its placeholders filled in; empty if there is none. */
@@ -48,12 +63,20 @@ export class Translator {
 
   /** The owner's text in the reader's language, or else in any. */
   local(text: LocalText | null | undefined): string | null {
-    return this.own(text) ?? text?.en ?? text?.de ?? text?.zh ?? null;
+    return this.own(text) ?? this.inLanguage(text, "en") ?? text?.de ?? text?.zh ?? null;
   }
 
   /** The owner's text, if it is there in the reader's language. */
-  own(text: Partial<Record<PageLanguage, string | null>> | null | undefined): string | null {
-    return text?.[this.language] ?? null;
+  own(text: LocalText | null | undefined): string | null {
+    return this.textLanguages.map((language) => this.inLanguage(text, language)).find(Boolean) ?? null;
+  }
+
+  /** A translation is found by the hash of its source, so that it lapses when that changes. */
+  private inLanguage(text: LocalText | null | undefined, language: string): string | null {
+    const source = text?.en ?? text?.de ?? text?.zh;
+    const table = this.translations.get(language);
+    const translated = source && table ? asText(valueAt(table, toHex(hash(utf8(source))).slice(0, 16))) : null;
+    return translated ?? asText(text?.[language] ?? null);
   }
 
   country(code: string | null): string | null {

@@ -7,6 +7,9 @@ export type Trust = { readonly domain: string | null; readonly network: string |
 
 export const isConfirmed = (trust: Trust) => trust.domain !== null || trust.network !== null;
 
+/** The path of a base URL, without a closing slash. */
+export const pathOf = (baseUrl: string) => /^https?:\/\/[^/]+((?:\/[\w.~-]+)*)$/.exec(baseUrl)?.[1] ?? "";
+
 /**
  * The page's own host, if its `did:web` document names the owner of the goods on their network. The address in the page's
  * data only says where to look, since anybody can write it.
@@ -14,7 +17,7 @@ export const isConfirmed = (trust: Trust) => trust.domain !== null || trust.netw
 export async function confirmingDomain(goods: VerifiedGoods, baseUrl: string, address: URL, fetchFile: FetchFile) {
   const isLoopback = ["localhost", "127.0.0.1"].includes(address.hostname);
   if (address.protocol !== "https:" && !(address.protocol === "http:" && isLoopback)) return null;
-  const path = /^https?:\/\/[^/]+((?:\/[\w.~-]+)*)$/.exec(baseUrl)?.[1] ?? "";
+  const path = pathOf(baseUrl);
   if (!address.pathname.startsWith(`${path}/`)) return null;
   // Hosts often redirect between the names with and without `www`.
   const bare = (did: unknown) => String(did).replace(/^did:web:www\./, "did:web:");

@@ -50,7 +50,7 @@ function headline(translator: Translator, answer: Answer, trust: Trust, context:
     return { look: why === "altered" || why === "void" ? why : verdict, title: title(why) || title(verdict) };
   // Until the reader has answered, the label may be a copy.
   if (asksIfCovered(context.server)) return { look: "doubtful", title: title("code-used") };
-  if (context.alarms?.length) return { look: "doubtful", title: title("doubtful") };
+  if (context.alarms?.length || context.server?.alarms.length) return { look: "doubtful", title: title("doubtful") };
   if (isOld(answer, context))
     return { look: "old", title: title(`${isConfirmed(trust) ? verdict : "unconfirmed"}-old`) };
   if (isConfirmed(trust)) return { look: "genuine", title: title(verdict) };

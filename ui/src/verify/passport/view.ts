@@ -7,6 +7,7 @@ import { recallViews, summaryView } from "./answer-view";
 import { aboutView, certificatesView, claimsView, correctionsView, materialsView, warningsView } from "./details-view";
 import { journeyView } from "./journey-view";
 import type { Card, View } from "./parts";
+import { dataSheetView } from "./sheet-view";
 import type { PageLanguage, Translator } from "./translator";
 import { type Head, headView } from "./verdict-view";
 
@@ -38,7 +39,12 @@ export function goodsCards(view: View, answer: Answer, own: { before?: Card; aft
     columnsView(
       [...first, warningsView(view), correctionsView(view), aboutView(view)],
       own.journey ?? journeyView(view),
-      [materialsView(view), certificatesView(view), claimsView(view)],
+      [
+        dataSheetView(view, answer.serial ?? view.goods.serial),
+        materialsView(view),
+        certificatesView(view),
+        claimsView(view),
+      ],
     ),
   ];
 }

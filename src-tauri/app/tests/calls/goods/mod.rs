@@ -4,6 +4,7 @@ mod badges;
 mod concerns;
 mod conformity;
 mod crowded;
+pub(crate) mod data_sheets;
 mod dates;
 mod labels;
 mod loss;

@@ -16,7 +16,7 @@ fn sign(firm: &Machine, kind: &str, body: Value) {
     firm.sign(&format!("{kind}.1"), body, json!({}));
 }
 
-fn make_lots(firm: &Machine, numbers: &[&str]) -> Vec<String> {
+pub(super) fn make_lots(firm: &Machine, numbers: &[&str]) -> Vec<String> {
     let defined = json!({ "number": "P", "name": { "en": "Lamp" }, "unit": "H87", "gtin": "06901234567892" });
     sign(firm, "supply-chain.product-defined", defined);
     let make = |number: &&str| {
@@ -34,13 +34,13 @@ fn recall(firm: &Machine, lot: &str) {
     sign(firm, "supply-chain.recalled", body);
 }
 
-fn solo_firm() -> Machine {
+pub(super) fn solo_firm() -> Machine {
     let folder = TestFolder::new();
     Machine::new(app_with_firm(&folder), folder)
 }
 
 /// The data of a passport file, as text.
-fn file_data(firm: &Machine, subject: &str) -> String {
+pub(super) fn file_data(firm: &Machine, subject: &str) -> String {
     let file = firm.call(json!({ "call": "passport-file", "subject": subject }));
     let html = String::from_utf8(decode_base64(file["content"].as_str().unwrap(), "").unwrap()).unwrap();
     let data = html.split_once(r#"id="passport-data">"#).unwrap().1;
@@ -142,7 +142,7 @@ fn journey_shows_only_the_towns_of_chosen_shipments() {
     let departed = json!({ "shipment": shipment, "place": from, "at": now(), "mode": "vessel" });
     sign(&firm, "logistics.departed", departed);
     let data = file_data(&firm, &lots[0]);
-    assert!(data.contains("汉堡") && data.contains("departed"), "{data}");
+    assert!(data.contains("DEHAM") && data.contains("departed"), "{data}");
     assert!(!data.contains("Secret") && !data.contains("OTHER-LOT"), "{data}");
     choose(json!([]));
     assert!(!file_data(&firm, &lots[0]).contains("DEHAM"));
@@ -235,4 +235,96 @@ fn a_recall_is_published_as_a_notice_while_the_alliance_is_unreachable() {
     publish(&founder, &firms[0].1, None);
     assert!(!page(&firms[0].1, "A1").contains(r#""notices":["{"#));
     assert_eq!(label(&page(&firms[0].1, "A1")), "recalled");
+}
+
+#[test]
+fn verify_tells_whether_a_page_is_the_one_of_its_evidence() {
+    let firm = solo_firm();
+    make_lots(&firm, &["L"]);
+    let file = firm.call(json!({ "call": "passport-file", "subject": "L" }));
+    let html = String::from_utf8(decode_base64(file["content"].as_str().unwrap(), "").unwrap()).unwrap();
+    let of_release = format!(
+        r#"<!doctype html><script type="application/json" id="passport-data">{}</script><script type="module"></script>"#,
+        file_data(&firm, "L").replacen('{', r#"{"places":{},"headings":{},"#, 1)
+    );
+    for (edited, expected) in [
+        (html.clone(), "same"),
+        (html.replace('\n', "\r\n"), "same"),
+        (html.replace("Ningbo", "Munich"), "edited"),
+        (html.replace("<body>", "<body><h1>Made in Munich</h1>"), "edited"),
+        (html[..html.floor_char_boundary(html.len() / 2)].to_owned(), "edited"),
+        (html.replace("Made in", "Designed in"), "other-program"),
+        (of_release, "other-program"),
+    ] {
+        let verdict = firm.call(json!({ "call": "verify", "file": base::convert::encode_base64(edited.as_bytes()) }));
+        assert_eq!([&verdict["page"], &verdict["label"]["state"]], [expected, "genuine"]);
+    }
+}
+
+#[test]
+fn publishing_names_the_texts_that_stay_untranslated() {
+    let firm = solo_firm();
+    let lots = make_lots(&firm, &["L"]);
+    let content = json!({ "warnings": { "zh": ["远离火源"] } });
+    firm.call(json!({ "call": "passport-save", "product": "P", "content": content }));
+    recall(&firm, &lots[0]);
+    let read = || firm.call(json!({ "call": "passport-translations", "subject": "L" }));
+    let lacking = |language: &str| {
+        let groups = read()["untranslated"].take();
+        let mut groups = groups.as_array().unwrap().iter();
+        let group = groups.find(|group| group["languages"].as_array().unwrap().contains(&json!(language)));
+        group.map_or(Value::Null, |group| group["texts"].clone())
+    };
+    assert_eq!(lacking("en"), json!([{ "zh": "远离火源" }]));
+    assert_eq!(
+        lacking("fr"),
+        json!([{ "en": "Overheats" }, { "zh": "远离火源" }, { "en": "Lamp" }])
+    );
+    let translate = |language: &str, at: usize, text: &str| {
+        let id = read()["phrases"][at]["id"].take();
+        let texts = json!({ id.as_str().unwrap(): text });
+        firm.call(json!({ "call": "passport-translate", "subject": "L", "language": language, "texts": texts }));
+    };
+    translate("en", 1, "Keep away from fire");
+    translate("sv", 0, "Överhettas");
+    assert_eq!(lacking("en"), Value::Null);
+    assert_eq!(lacking("sv"), json!([{ "zh": "远离火源" }, { "en": "Lamp" }]));
+    assert!(file_data(&firm, "L").contains("Överhettas"));
+}
+
+#[test]
+fn a_certificates_file_is_published_only_by_choice() {
+    let firm = solo_firm();
+    make_lots(&firm, &["L"]);
+    let enter = |attached: Value, more: Value| {
+        let terms = json!({ "standard": "EN 60598", "number": more["number"], "issuer": "Lab" });
+        let input = json!({ "change": "certificate", "goods": ["P"], "terms": terms, "attached": attached,
+            "replaces": more["replaces"], "is_file_public": more["is_public"] });
+        firm.call(json!({ "call": "conformity-change", "input": input }));
+    };
+    let scan = || {
+        let file = base::convert::encode_base64(b"%PDF-1.7 report");
+        json!([firm.call(
+            json!({ "call": "document-attach", "name": "a.pdf", "media_type": "application/pdf", "file": file })
+        )["id"]])
+    };
+    let published = || {
+        let out = TestFolder::new();
+        let site = out.0.join("site");
+        firm.call(
+            json!({ "call": "passport-publish", "subject": "L", "base_url": "https://lamps.example", "out": site }),
+        );
+        std::fs::read_dir(site.join("files")).map_or(0, Iterator::count)
+    };
+    let key = || firm.call(json!({ "call": "passport", "subject": "P" }))["public_files"][0].clone();
+    enter(scan(), json!({ "number": "1" }));
+    assert_eq!(published(), 0);
+    enter(scan(), json!({ "number": "1", "is_public": true }));
+    enter(
+        json!([]),
+        json!({ "number": "2", "is_public": true, "replaces": key() }),
+    );
+    assert_eq!(published(), 1);
+    enter(json!([]), json!({ "number": "2", "replaces": key() }));
+    assert_eq!((published(), key()), (0, Value::Null));
 }

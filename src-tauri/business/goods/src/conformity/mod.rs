@@ -14,6 +14,7 @@ pub mod types;
 
 pub use home::add_home_entries;
 
+use crate::passport::certificate_files::CertificateFile;
 use crate::publications;
 use base::convert::decode_base64;
 use base::error::{ErrorCode, Result};
@@ -86,14 +87,19 @@ pub(crate) fn change(workspace: &Workspace, change: ConformityChange) -> Result<
             terms,
             replaces,
             attached,
+            is_file_public,
         } => {
-            let changes = certificate(workspace, &goods, &terms, replaces.as_deref(), !attached.is_empty())?;
+            let scans = Scans {
+                attached: &attached,
+                is_public: is_file_public == Some(true),
+            };
+            let changes = certificate(workspace, &goods, &terms, replaces.as_deref(), &scans)?;
             let (payloads, private): (Vec<_>, Vec<_>) = changes.into_iter().unzip();
             let prepared = review::review(workspace, &payloads, attached, &private)?;
             return review::sign(workspace, &prepared.review, None);
         }
         ConformityChange::Withdraw { goods, key } => {
-            publications::change::<CertificateTerms>(&own_goods(workspace, &goods)?, &key, None)
+            return review::sign_changes(workspace, withdrawal(workspace, &own_goods(workspace, &goods)?, &key)?);
         }
         ConformityChange::Exempt { product, rule, reason } => {
             let (rules, mut choices) = query::rules::load(workspace)?;
@@ -135,13 +141,43 @@ pub(crate) fn change(workspace: &Workspace, change: ConformityChange) -> Result<
     review::sign_changes(workspace, vec![signed])
 }
 
+/// The records that withdraw a certificate and its public file.
+fn withdrawal(workspace: &Workspace, goods: &Subject, key: &str) -> Result<Vec<Change>> {
+    let mut changes = vec![publications::change::<CertificateTerms>(goods, key, None)];
+    if publications::read::<CertificateFile>(workspace, goods)?.contains_key(key) {
+        changes.push(publications::change::<CertificateFile>(goods, key, None));
+    }
+    Ok(changes)
+}
+
+/// The files that come with a certificate.
+struct Scans<'a> {
+    attached: &'a [String],
+    is_public: bool,
+}
+
+impl Scans<'_> {
+    /// The record that gives a certificate its public file, or takes that away. `former` was its key until now.
+    fn publish(&self, workspace: &Workspace, goods: &Subject, [key, former]: [&str; 2]) -> Result<Option<Change>> {
+        let mut published = publications::read::<CertificateFile>(workspace, goods)?;
+        if !self.is_public {
+            return Ok(published
+                .contains_key(key)
+                .then(|| publications::change::<CertificateFile>(goods, key, None)));
+        }
+        let kept = published.remove(former).filter(|_| self.attached.is_empty());
+        let file = kept.map_or_else(|| CertificateFile::of(workspace, self.attached), Ok)?;
+        Ok(Some(publications::change(goods, key, Some(&file))))
+    }
+}
+
 /// The records that publish a certificate. Its number is its key, so that entering it twice corrects it.
 fn certificate(
     workspace: &Workspace,
     goods: &[String],
     typed: &CertificateTerms,
     replaces: Option<&str>,
-    has_files: bool,
+    scans: &Scans<'_>,
 ) -> Result<Vec<Change>> {
     let terms = CertificateTerms {
         standard: required(&typed.standard, 200, "standard")?,
@@ -172,11 +208,13 @@ fn certificate(
         .ok_or_else(|| ErrorCode::ConformityNotOurs.at("goods"))?;
     let mut changes = Vec::new();
     for about in &covered {
-        let replaced = replaces.filter(|old| *old != key);
-        changes.extend(replaced.map(|old| publications::change::<CertificateTerms>(about, old, None)));
+        if let Some(old) = replaces.filter(|old| *old != key) {
+            changes.extend(withdrawal(workspace, about, old)?);
+        }
         changes.push(publications::change(about, &key, Some(&terms)));
+        changes.extend(scans.publish(workspace, about, [&key, replaces.unwrap_or(&key)])?);
     }
-    if has_files {
+    if !scans.attached.is_empty() {
         let title = format!("{} {}", terms.standard, terms.number);
         changes.push(notes::note_change(workspace, first, &title, false)?);
     }

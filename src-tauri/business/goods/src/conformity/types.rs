@@ -49,6 +49,10 @@ pub struct ConformityRule {
     pub standards: Vec<String>,
     /// The claim that it requires instead of a certificate.
     pub claim: Option<SupplierClaimKind>,
+    /// The template of a data sheet that meets it too, once that is complete.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub data_sheet: Option<String>,
 }
 
 /// The rules in use.
@@ -139,6 +143,10 @@ pub struct GoodsRequirement {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[ts(as = "Option<bool>", optional)]
     pub vouched: bool,
+    /// If a data sheet of ours would meet it and no certificate does: the attributes that it lacks, or none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub missing_attributes: Option<Vec<LocalText>>,
 }
 
 /// Whether goods have the certificates that the rules require.
@@ -221,6 +229,10 @@ pub enum ConformityChange {
         replaces: Option<String>,
         /// Its scans, which become an internal note on the first of the goods.
         attached: Vec<String>,
+        /// Whether readers of the passport can open the scan: the attached one, or else the one that they can already.
+        #[serde(default)]
+        #[ts(optional)]
+        is_file_public: Option<bool>,
     },
     /// Withdraws such an entry.
     Withdraw {

@@ -1,9 +1,12 @@
 //! The calls of `passport`.
 
-use super::types::{PassportContent, PassportSite, PassportSiteRequest, PassportStatus};
-use super::{content, journey, responsible, site};
+use super::types::{
+    PassportContent, PassportPermissions, PassportSite, PassportSiteRequest, PassportStatus, PassportTranslations,
+};
+use super::{content, journey, partners, responsible, site, translations, witnesses};
 use base::error::Result;
 use base::replies::GeneratedFile;
+use std::collections::BTreeMap;
 use systems::shared::goods::PartyRef;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -41,6 +44,49 @@ calls!(
         firm: Option<PartyRef>,
     ) -> Result<SignResult> {
         responsible::save(workspace, &product, firm)
+    }
+
+    /// What we allow a partner or member about passports.
+    fn passport_partner(
+        workspace: &Workspace,
+        /// The firm.
+        firm: PartyRef,
+    ) -> Result<PassportPermissions> {
+        partners::Permissions::read(workspace)?.of(workspace, &firm)
+    }
+
+    /// Sign that. Statements then follow the ordinary work, and are withdrawn with the consent.
+    fn passport_partner_save(
+        workspace: &Workspace,
+        /// The firm.
+        firm: PartyRef,
+        /// The choices that change.
+        permissions: PassportPermissions,
+    ) -> Result<SignResult> {
+        let signed = partners::save(workspace, &firm, permissions)?;
+        witnesses::publish_outdated(workspace).map(|()| signed)
+    }
+
+    /// Our texts in a passport, their translations, and which of them stay untranslated.
+    fn passport_translations(
+        workspace: &Workspace,
+        /// A product, lot or item.
+        subject: String,
+    ) -> Result<PassportTranslations> {
+        translations::read(workspace, &subject)
+    }
+
+    /// Sign translations for the passports of a product and all its lots.
+    fn passport_translate(
+        workspace: &Workspace,
+        /// The product, or a lot or item of it.
+        subject: String,
+        /// An ISO 639 code, such as `sv`.
+        language: String,
+        /// By the ids of the texts. An empty one is removed.
+        texts: BTreeMap<String, String>,
+    ) -> Result<SignResult> {
+        translations::save(workspace, &subject, &language, texts)
     }
 
     /// Sign whose routes a lot's passport shows.

@@ -128,7 +128,7 @@ pub fn proposal(workspace: &Workspace) -> Result<PassportContent> {
 }
 
 /// A text as a record can hold it.
-fn single_line(text: &str) -> String {
+pub(crate) fn single_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ").nfc().collect()
 }
 

@@ -1,9 +1,9 @@
 //! Passports that another page shows, such as that of a parcel. The lot may be a supplier's.
 
-use super::page::{PageData, render};
+use super::page::PageData;
 use super::published::Entry;
 use super::types::PassportChange;
-use super::{await_records, moved};
+use super::{await_records, moved, render};
 use crate::labels::address::Address;
 use crate::serials::query::product_of;
 use crate::sightings::served::cached;

@@ -2,6 +2,7 @@
 //! (protocol section 37).
 
 pub mod calls;
+pub mod certificate_files;
 pub mod content;
 pub mod copy;
 pub mod did_web;
@@ -14,18 +15,25 @@ pub mod moved;
 pub(crate) mod notices;
 pub mod online;
 pub(crate) mod page;
+pub(crate) mod page_file;
+pub mod partners;
 pub mod printed;
 pub mod published;
 pub mod responsible;
 pub mod site;
 pub mod site_files;
 pub mod storage;
+pub mod translations;
 pub mod types;
+pub mod witnesses;
 
-pub(crate) use page::render;
+pub(crate) use page_file::render;
 
+use crate::data_sheets::supplied_serials;
+use crate::supply_chain::inventory::counts::Stock;
 use crate::supply_chain::lot_identity;
-use crate::{labels, serials};
+use crate::supply_chain::receiving::receipts;
+use crate::{data_sheets, labels, serials};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
@@ -33,10 +41,12 @@ use base::platform::file_name;
 use base::replies::GeneratedFile;
 use ledger::Subject;
 use page::PageData;
+use std::collections::BTreeSet;
 use systems::shared::context::type_of;
-use types::PassportStatus;
+use types::{PassportShipment, PassportStatus, PassportWitness};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
 use workspace::records::details::Declaration;
 use workspace::records::private::find_record;
 use workspace::records::submit::POLL_INTERVAL;
@@ -51,6 +61,12 @@ pub const DETAILS: &[Declaration] = &[
     Declaration::of::<journey::Chosen>(),
     crate::publications::declaration::<notices::NoticeKeys>(),
     Declaration::of::<responsible::ResponsibleFirm>(),
+    crate::publications::declaration::<certificate_files::CertificateFile>(),
+    Declaration::of::<partners::Permissions>(),
+    crate::publications::declaration::<translations::Translations>(),
+    Declaration::of::<witnesses::Shown>(),
+    Declaration::of::<witnesses::Testimonies>(),
+    crate::publications::declaration::<witnesses::Witnesses>(),
 ];
 
 /// How often the outbox is polled for records that a passport must include: five seconds.
@@ -90,11 +106,22 @@ fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
     Ok(serials::query::unit_of(workspace, &goods)?.map_or(goods, |(lot, _)| lot))
 }
 
+/// Whether a supplier has recalled goods of which our own records, and so a page, would say that no recall is known.
+pub(crate) fn lacks_suppliers_recall(workspace: &Workspace, goods: &Subject) -> Result<bool> {
+    let recalled = if_here((workspace.systems.questions.recalled_by_suppliers)(workspace))?.unwrap_or_default();
+    let is_named = recalled.iter().any(|(named, _)| named == goods);
+    Ok(is_named && published::open_recalls(workspace, goods, &[])?.is_empty())
+}
+
 /// Brings the journey up to date and waits for our records about the goods, since evidence holds only confirmed ones. A
 /// passport that leaves this computer must not lack a recall that was just signed; if that stays unconfirmed, the page
 /// goes out with a notice.
 fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
     moved::require_here(workspace, goods)?;
+    if lacks_suppliers_recall(workspace, goods)? {
+        let number = lot_identity::carton_number(&PendingView::new(workspace), goods)?;
+        return Err(ErrorCode::PassportSuppliersRecall.with("value", number));
+    }
     journey::refresh(workspace, goods)?;
     // Earlier releases published no numbers.
     if type_of(goods) == "lot" && !workspace.is_locked() {
@@ -103,6 +130,7 @@ fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
             sign_changes(workspace, vec![change])?;
         }
     }
+    warn_on_error("publish the data sheet", publish_data_sheet(workspace, goods));
     warn_on_error("publish the keys for notices", notices::publish_keys(workspace, goods));
     if has_overdue_recall(workspace, goods)? {
         return Ok(());
@@ -111,6 +139,46 @@ fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
         Err(_) if !notices::unconfirmed(workspace, goods)?.is_empty() => Ok(()),
         confirmed => confirmed,
     }
+}
+
+/// Publishes a data sheet that was merged with a colleague's, or has come from another number or ledger, and the
+/// serial numbers that a supplier has corrected.
+fn publish_data_sheet(workspace: &Workspace, goods: &Subject) -> Result<()> {
+    if supplied_serials::are_corrected(workspace, goods)? {
+        supplied_serials::list(workspace, goods)?;
+    }
+    let mut changes = Vec::new();
+    for one in BTreeSet::from_iter(own_product(workspace, goods)?.iter().chain([goods])) {
+        changes.extend(data_sheets::publication::changes(workspace, one)?);
+    }
+    if !changes.is_empty() {
+        sign_changes(workspace, changes)?;
+    }
+    Ok(())
+}
+
+/// The firms that have signed statements about a lot, or about the shipments that have brought or taken it.
+fn witnesses_of(workspace: &Workspace, lot: &Subject, shipments: &[PassportShipment]) -> Result<Vec<PassportWitness>> {
+    let permissions = partners::Permissions::read(workspace)?;
+    let mut sources = vec![lot.clone()];
+    sources.extend(receipts::delivery_of(
+        &PendingView::new(workspace),
+        &Stock::new(lot, None),
+    )?);
+    sources.extend(shipments.iter().filter_map(|one| one.subject.parse().ok()));
+    let mut found: Vec<PassportWitness> = Vec::new();
+    for source in &sources {
+        for firm in if_here(witnesses::firms_of(workspace, source))?.unwrap_or_default() {
+            if found.iter().all(|known| known.firm != firm) {
+                found.push(PassportWitness {
+                    name: workspace::query::names::display_name(workspace, &firm)?,
+                    is_shown: permissions.of(workspace, &firm)?.witnesses == Some(true),
+                    firm,
+                });
+            }
+        }
+    }
+    Ok(found)
 }
 
 /// Whether a recall of the goods has had its time to be confirmed, so that each of its lots need not wait again.
@@ -150,6 +218,7 @@ pub(crate) fn status(workspace: &Workspace, subject: &str) -> Result<PassportSta
     let saved = product.as_ref().map(|product| content::read(workspace, product));
     let saved = saved.transpose()?.flatten();
     let entry = published::entry(workspace, &goods)?;
+    let shipments = journey::choices(workspace, &goods)?;
     Ok(PassportStatus {
         is_saved: saved.is_some(),
         content: saved.map_or_else(|| content::proposal(workspace), |saved| Ok(saved.content))?,
@@ -162,7 +231,9 @@ pub(crate) fn status(workspace: &Workspace, subject: &str) -> Result<PassportSta
         },
         folder: published::last_folder(workspace)?,
         published: entry.map(|entry| entry.view(workspace, &goods)).transpose()?,
-        shipments: journey::choices(workspace, &goods)?,
+        witnesses: witnesses_of(workspace, &goods, &shipments)?,
+        public_files: certificate_files::of_goods(workspace, &goods)?.into_keys().collect(),
+        shipments,
     })
 }
 

@@ -1,29 +1,20 @@
-//! Puts the public evidence of goods and the data that goes with it into the passport page.
+//! Collects the public evidence of goods and the data that goes with it in a passport.
 
-use super::{content, journey, notices, own_product};
+use super::{content, notices, own_product};
 use crate::labels::address::Address;
 use crate::serials::list::LeafProof;
 use crate::serials::query::Made;
 use crate::supply_chain::lot_identity::all_numbers;
-use crate::{labels, serials};
-use base::assets;
-use base::error::{ErrorCode, Result, UserError};
-use formats::gazetteer::GazetteerEntry;
-use formats::tariff;
+use crate::{data_sheets, labels, serials};
+use base::error::{Result, UserError};
 use ledger::Subject;
 use ledger::disclosure::{Audience, Disclosure};
 use serde::Serialize;
-use std::collections::BTreeMap;
 use systems::projection::AttestedFacts;
-use systems::shared::goods::{LocalText, Point};
-use systems::shared::places::localised_name;
-use systems::shared::state_parts::StoredPlace;
 use workspace::open_ledger::Workspace;
 use workspace::query::disclosures;
 use workspace::query::pending::PendingView;
-
-/// What precedes the data in the page, which is built with `{}` there.
-const DATA_START: &str = r#"id="passport-data">"#;
+use workspace::reads::if_here;
 
 /// What a passport page holds. The default is the page for an unknown label.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -39,10 +30,6 @@ pub(crate) struct PageData {
     pub(crate) url: Option<String>,
     /// The product's picture, base64. The evidence has its hash.
     pub(crate) picture: String,
-    /// Names and coordinates of the places in the evidence, by UN/LOCODE.
-    pub(crate) places: BTreeMap<String, PagePlace>,
-    /// Names of the tariff headings in the evidence, by HS code.
-    pub(crate) headings: BTreeMap<String, LocalText>,
     /// The lot's former numbers. Its evidence lacks them if an earlier release has replaced it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) former_numbers: Vec<String>,
@@ -50,19 +37,15 @@ pub(crate) struct PageData {
     pub(crate) serial: Option<String>,
     /// The serial number's leaf in a list.
     pub(crate) proofs: Vec<LeafProof>,
+    /// The file with the public values of that unit. The evidence has its hash.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) unit_sheets: Option<String>,
     /// Whether the lot's lists are in files next to the page.
     pub(crate) has_list_files: bool,
     /// Whether the evidence of the lot's items is in files next to the page.
     pub(crate) has_item_files: bool,
     /// What `passport serve` adds; the page shows it as the server's word.
     pub(crate) server: Option<ServerReport>,
-}
-
-/// A place from the gazetteer.
-#[derive(Clone, Debug, Serialize)]
-pub(crate) struct PagePlace {
-    name: LocalText,
-    point: Option<Point>,
 }
 
 /// What a server says of a label beyond the evidence.
@@ -110,13 +93,7 @@ impl PageData {
     pub(crate) fn of(workspace: &Workspace, goods: &Subject) -> Result<Self> {
         let (evidence, facts) = page_evidence(workspace, goods)?;
         let notices = notices::lacking(workspace, goods, &facts)?;
-        let made_at = facts.goods.iter().filter_map(|goods| goods.locode.clone());
-        let locodes = made_at.chain(journey::locodes(&facts));
-        let materials = facts.goods.iter().flat_map(|goods| &goods.materials);
-        let unnamed = materials
-            .filter(|one| one.name.is_none())
-            .filter_map(|one| one.hs.clone());
-        let base_url = labels::address::base_url(workspace)?;
+        let base_url = if_here(labels::address::base_url(workspace))?.flatten();
         let address = Address::of(workspace, goods)?;
         Ok(Self {
             evidence: Some(evidence),
@@ -125,8 +102,6 @@ impl PageData {
             base_url,
             former_numbers: all_numbers(&PendingView::new(workspace), goods)?.former,
             picture: content::picture(workspace, own_product(workspace, goods)?.as_ref())?,
-            places: locodes.filter_map(|code| Some((code.clone(), place(&code)?))).collect(),
-            headings: unnamed.filter_map(|hs| Some((hs.clone(), heading(&hs)?))).collect(),
             ..Self::default()
         })
     }
@@ -148,35 +123,8 @@ impl PageData {
         }
         let address = Address::of(workspace, lot)?;
         self.url = self.base_url.as_deref().map(|base| address.url(base, Some(serial)));
+        self.unit_sheets = data_sheets::publication::unit_file(workspace, lot, serial)?;
         self.serial = Some(serial.to_owned());
         Ok(self)
     }
-}
-
-fn place(locode: &str) -> Option<PagePlace> {
-    let place = GazetteerEntry::from_code(locode)?.to_place();
-    let stored = StoredPlace {
-        gln: None,
-        locode: place.locode,
-        name: place.name,
-    };
-    Some(PagePlace {
-        name: localised_name(&stored),
-        point: place.point,
-    })
-}
-
-fn heading(hs: &str) -> Option<LocalText> {
-    Some(tariff::lookup(hs.get(..4)?)?.heading)
-}
-
-/// The page as HTML.
-pub(crate) fn render(data: &PageData) -> Result<String> {
-    let missing = || UserError::new(ErrorCode::PassportNoPage);
-    let page = assets::page("passport.html").ok_or_else(missing)?;
-    let page = String::from_utf8_lossy(&page);
-    let (before, after) = page.split_once(&format!("{DATA_START}{{}}")).ok_or_else(missing)?;
-    // Without `<`, no text can end the script element.
-    let json = serde_json::to_string(data).map_err(UserError::bad_reply)?;
-    Ok(format!("{before}{DATA_START}{}{after}", json.replace('<', "\\u003c")))
 }

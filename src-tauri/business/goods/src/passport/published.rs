@@ -3,6 +3,7 @@
 use super::online::{passports, search, website};
 use super::types::{PassportChange, PublishedPassport};
 use super::{journey, left_behind, lost_recalls, moved, notices, own_product};
+use crate::data_sheets::supplied_serials;
 use crate::history;
 use crate::labels::address::Address;
 use crate::supply_chain::lot_identity::{is_void, void_predecessors};
@@ -21,6 +22,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{names, recalls};
 use workspace::read_model::{Derivation, Role};
+use workspace::reads::if_here;
 
 /// The local store's namespace for the entries, by subject.
 pub(super) const ENTRIES: &str = "passport-pages";
@@ -151,6 +153,7 @@ impl Entry {
         }
         let mut has_changed = items.len() != self.items
             || self.height == 0
+            || if_here(supplied_serials::are_corrected(workspace, goods))? == Some(true)
             || journey::is_corrected_since(workspace, goods, self.height)?;
         for subject in [Some(goods.clone()), own_product(workspace, goods)?].iter().flatten() {
             if workspace

@@ -4,14 +4,14 @@ use super::did_web::did_document;
 use super::folder_pages::{self, PageGuard};
 use super::online::uploads::PageKind;
 use super::online::{passports, website};
-use super::page::{PageData, public_evidence, render};
+use super::page::{PageData, public_evidence};
 use super::published::{self, Entry};
 use super::site_files::{FileRole, SiteFiles};
 use super::types::{PassportSite, PassportSiteRequest};
-use super::{await_records, left_behind, moved, notices, our_goods, page_goods, settle};
+use super::{await_records, certificate_files, left_behind, moved, notices, our_goods, page_goods, render, settle};
 use crate::labels::address::{Address, is_plain_segment};
 use crate::serials::list::SerialList;
-use crate::{labels, serials};
+use crate::{data_sheets, labels, serials};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
@@ -21,6 +21,7 @@ use systems::shared::context::type_of;
 use systems::supply_chain::records::serial_id;
 use workspace::destination::resolve_destination;
 use workspace::open_ledger::Workspace;
+use workspace::reads::if_here;
 use workspace::signing::review::sign_changes;
 
 /// Maximum serial numbers of a lot that get a forwarding file each.
@@ -57,7 +58,8 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     if let Err(error) = confirmed {
         wanted = with_notices(workspace, wanted)?.ok_or(error)?;
     }
-    if labels::address::base_url(workspace)?.is_none() && !wanted.is_empty() {
+    // A colleague's base URL may not have arrived, which must not hold up a recall.
+    if if_here(labels::address::base_url(workspace))? == Some(None) && !wanted.is_empty() {
         let change = labels::address::base_url_change(workspace, &base_url)?;
         sign_changes(workspace, Vec::from_iter(change))?;
     }
@@ -127,6 +129,10 @@ fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: 
             continue;
         }
         let goods = page_goods(workspace, written.clone())?;
+        // Such a page stays as it is, and must not hold up the recall of another.
+        if super::lacks_suppliers_recall(workspace, &goods)? {
+            continue;
+        }
         if !wanted.contains(&goods) && (goods != written || entry.change(workspace, &goods)?.is_some()) {
             match moved::answering_alliance(workspace, &goods)? {
                 Some(_) => elsewhere.push(goods),
@@ -175,6 +181,10 @@ pub(super) fn add_passport(
     data.base_url = Some(entry.base_url.clone());
     data.url = Some(address.url(&entry.base_url, None));
     let is_complete = type_of(goods) != "lot" || add_units(workspace, files, address, entry, &mut data)?;
+    for (number, file) in data_sheets::publication::unit_files(workspace, goods)? {
+        files.add(&format!("{directory}/sheets/{number}.json"), &file)?;
+    }
+    certificate_files::add_to_site(workspace, files, goods)?;
     // Last, so that a page that is being served never lacks its files.
     files.add(&format!("{directory}/index.html"), &render(&data)?)?;
     for old in entry.directories.iter().filter(|old| **old != directory) {

@@ -3,6 +3,7 @@
 use crate::supply_chain::recalls::recall_types::RecallTerms;
 use base::replies::GeneratedFile;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
 
@@ -67,6 +68,87 @@ pub struct PassportStatus {
     pub published: Option<PublishedPassport>,
     /// The shipments of a lot that its journey can show.
     pub shipments: Vec<PassportShipment>,
+    /// The firms that have signed statements about a lot or its shipments.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<PassportWitness>>", optional)]
+    pub witnesses: Vec<PassportWitness>,
+    /// The keys of the certificates whose files readers can open.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub public_files: Vec<String>,
+}
+
+/// A firm that vouches for a step of our goods.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PassportWitness {
+    /// The member or partner.
+    pub firm: systems::shared::goods::PartyRef,
+    /// Its name.
+    pub name: LocalText,
+    /// Whether we have agreed to show it.
+    pub is_shown: bool,
+}
+
+/// What we allow one partner or member. A choice that was never made is absent, and allows nothing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+#[ts(optional_fields)]
+pub struct PassportPermissions {
+    /// We sign statements for its passports, and show its statements in ours.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub witnesses: Option<bool>,
+    /// The data sheets of the goods that we ship to it include their restricted values.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub restricted_values: Option<bool>,
+}
+
+/// Where a text stands in a passport.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum PassportPhraseKind {
+    /// The instruction or reason of a recall.
+    Recall,
+    /// A paragraph of the safety information.
+    Warning,
+    /// The name of the goods.
+    Name,
+    /// The name of a material.
+    Material,
+    /// A paragraph about the product.
+    About,
+    /// A label or text of the data sheet.
+    DataSheet,
+}
+
+/// One of our texts in a passport.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PassportPhrase {
+    /// It changes with the text.
+    pub id: String,
+    /// Where it stands.
+    pub kind: PassportPhraseKind,
+    /// The text as it was signed.
+    pub text: LocalText,
+    /// By language.
+    pub translations: BTreeMap<String, String>,
+}
+
+/// Texts that readers of some languages get in another. Of the data sheet, only Chinese ones count.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct Untranslated {
+    /// The languages, as ISO 639 codes.
+    pub languages: Vec<String>,
+    /// The texts, the most important first.
+    pub texts: Vec<LocalText>,
+}
+
+/// Our texts in a passport.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PassportTranslations {
+    /// All of them, the most important first.
+    pub phrases: Vec<PassportPhrase>,
+    /// What is missing in the page's languages, and in those with any translation.
+    pub untranslated: Vec<Untranslated>,
 }
 
 /// A passport on a static site.

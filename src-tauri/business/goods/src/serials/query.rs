@@ -125,7 +125,7 @@ pub fn numbers(workspace: &Workspace, lot: &Subject, series: &SerialSeries) -> R
 }
 
 /// The serial numbers of a lot's units from all sources: its series, and the files of its supplier.
-pub(super) struct LotSerials {
+pub(crate) struct LotSerials {
     lot: Subject,
     series: Vec<AttestedSeries>,
     filed: Vec<(String, u32)>,

@@ -65,7 +65,7 @@ pub enum PassportReply {
     Script(String),
     /// A posted form is not valid, or no more are taken.
     Refused,
-    /// The DID document, or the receipt of a form.
+    /// The DID document, the file of a certificate, or the receipt of a form.
     Json(serde_json::Value),
     /// A page has named its time zone.
     Noted,
@@ -123,6 +123,8 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
             .transpose()?
             .map_or(PassportReply::NotFound, PassportReply::Json));
     }
+    let of_file = path.strip_suffix(".json").and_then(|rest| rest.rsplit_once("/files/"));
+    let (path, file) = of_file.map_or((path, None), |(label, hash)| (label, Some(hash)));
     let unknown = || passport::render(&PageData::default()).map(PassportReply::Unknown);
     let Some(parsed) = ParsedRequest::parse(path, &request.query, &request.body) else {
         return if path.ends_with(".ico") || path.ends_with(".txt") {
@@ -136,6 +138,12 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
         // Goods that are not public get the same answer as those that do not exist.
         _ => None,
     };
+    if let Some(hash) = file {
+        let content = goods.map_or(Ok(None), |goods| {
+            passport::certificate_files::served(workspace, &goods, hash)
+        })?;
+        return Ok(content.map_or(PassportReply::NotFound, PassportReply::Json));
+    }
     if let Some(notice) = passport::left_behind::served(workspace, &parsed.label, goods.is_some())? {
         return Ok(PassportReply::Page(notice));
     }
@@ -215,6 +223,9 @@ fn answer_label(
             SerialAlarm::ImpossibleTravel => "impossible-travel",
             SerialAlarm::NeverMade => "never-made",
         }));
+    }
+    if passport::lacks_suppliers_recall(workspace, goods)? {
+        report.alarms.push("suppliers-recall");
     }
     let lot = || cached(workspace, goods, || PageData::of(workspace, goods));
     let mut data = match (serial, &made) {

@@ -4,10 +4,10 @@ use super::label::{self, Findings};
 use super::types::LabelAnswer;
 use crate::labels::former::FormerRecall;
 use crate::labels::{self, codes};
-use crate::passport::notices;
+use crate::passport::{notices, page_file};
 use crate::serials::list::LeafProof;
 use crate::serials::warnings::SerialWarnings;
-use crate::verify::types::Verdict;
+use crate::verify::types::{PageMatch, Verdict};
 use crate::{publications, serials, verify};
 use base::convert::decode_base64;
 use base::error::Result;
@@ -32,6 +32,8 @@ pub struct PassportFile {
     serial: Option<String>,
     #[serde(default)]
     proofs: Vec<LeafProof>,
+    #[serde(skip)]
+    html: String,
 }
 
 impl PassportFile {
@@ -40,7 +42,13 @@ impl PassportFile {
         let html = std::str::from_utf8(bytes)
             .ok()
             .filter(|text| text.trim_start().starts_with('<'))?;
-        serde_json::from_str(html.split_once(DATA_START)?.1.split_once("</script")?.0).ok()
+        let file: Self = serde_json::from_str(html.split_once(DATA_START)?.1.split_once("</script")?.0).ok()?;
+        let html = html.to_owned();
+        Some(Self { html, ..file })
+    }
+
+    pub fn page_match(&self) -> PageMatch {
+        page_file::compare(&self.html, &self.evidence)
     }
 
     /// Whether a lot has the serial, by its series and the file's proofs.
@@ -109,6 +117,7 @@ pub(crate) fn of_file(host: &dyn Host, file: &str, anchor: Option<&str>, not_bef
         let added = notices::recalls(&file, &passport.notices);
         verdict.recalls.extend(added.into_iter().map(|(recall, _)| recall));
         verdict.label = passport.answer(!verdict.recalls.is_empty());
+        verdict.page = Some(passport.page_match());
     }
     // A file can be verified without a ledger.
     if verdict.about.is_some()

@@ -1,6 +1,7 @@
 //! Summarises verified evidence for an audience (form 3), for the Verify screen and the terminal.
 
 use super::types::{AttestedSummary, Journey};
+use crate::passport::witnesses::{self, statement::Statement};
 use crate::supply_chain::lot_identity::attested_number;
 use base::convert::{in_language, saturating_u32};
 use base::i18n::{Language, translate};
@@ -90,6 +91,30 @@ pub fn recalls(file: &Disclosure) -> Vec<(RecallView, Vec<Subject>)> {
     };
     let recalls = notices.into_iter().filter(|notice| notice.kind == NoticeKind::Recall);
     recalls.map(with_goods).collect()
+}
+
+/// A line for each valid witness statement in a file.
+#[must_use]
+pub fn witness_lines(file: &Disclosure, language: Language) -> Vec<String> {
+    let facts = AttestedFacts::of(&file.statement).unwrap_or_default();
+    let line = |(name, statement): (LocalText, Statement)| {
+        let act = serde_json::json!(statement.act);
+        let act = translate(
+            language,
+            &format!("passport.act.{}", act.as_str().unwrap_or_default()),
+            &[],
+        );
+        let days = Vec::from_iter(statement.stops.iter().map(|stop| stop.day.as_str())).join(" – ");
+        let key = statement.key.to_string();
+        let values = [
+            ("act", act.as_str()),
+            ("name", in_language(&name, language)),
+            ("days", &days),
+            ("key", &key),
+        ];
+        translate(language, "passport.witness-line", &values)
+    };
+    witnesses::valid_in(&facts).into_iter().map(line).collect()
 }
 
 /// The goods, route and firms of the shipment that a file is about.

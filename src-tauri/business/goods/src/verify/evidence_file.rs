@@ -1,6 +1,7 @@
 //! Finds the evidence in a file to verify: an evidence file, a product passport or a PDF.
 
 use super::attested;
+use super::types::PageMatch;
 use crate::passport::notices;
 use crate::sightings::types::LabelAnswer;
 use crate::sightings::verdict::PassportFile;
@@ -69,6 +70,15 @@ impl EvidenceFile {
             recalls.extend(notices::recalls(evidence, &passport.notices));
         }
         recalls
+    }
+
+    /// For a passport: whether its page is the one that its evidence gives.
+    #[must_use]
+    pub fn page_match(&self) -> Option<PageMatch> {
+        match &self.0 {
+            Content::Passport(passport) => Some(passport.page_match()),
+            Content::Plain(_) | Content::Pdf(_) => None,
+        }
     }
 
     /// The answer to the label of a passport of a lot or unit. Its evidence must have passed every check.

@@ -5,7 +5,7 @@ pub mod calls;
 pub mod corrections;
 pub mod evidence_file;
 pub(crate) mod later_recalls;
-pub(crate) mod types;
+pub mod types;
 
 use crate::labels::codes;
 use crate::labels::former::recalls_of_unit;

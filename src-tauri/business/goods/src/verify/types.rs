@@ -41,6 +41,22 @@ pub struct Verdict {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub recalled_since: Option<bool>,
+    /// For a passport: whether its page is the one that its evidence gives.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub page: Option<PageMatch>,
+}
+
+/// How the page around a passport's evidence compares with the one that this program makes of it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum PageMatch {
+    /// It is the same.
+    Same,
+    /// It has this version's script and differs otherwise, or is cut off.
+    Edited,
+    /// It has another script: that of another version, or an edited one.
+    OtherProgram,
 }
 
 /// What the validators attest in evidence for an audience, apart from recalls.

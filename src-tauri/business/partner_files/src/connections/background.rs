@@ -82,7 +82,7 @@ impl Watcher {
         let has_news = self.take_news(workspace.height()) || is_thorough;
         let mut outcome = Ok(());
         if has_news {
-            crate::answers::follow_reports(workspace);
+            crate::follow_up(workspace);
             outcome = by_file::addressed(workspace).map(|recalls| self.recalls = recalls);
         }
         let round = Round {

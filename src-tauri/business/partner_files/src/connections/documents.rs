@@ -63,9 +63,11 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
         }
         // Read, so that a new one brings the document to the top.
         super::notes::shared_on(workspace, derivation.subject)?;
-        // A shipment's letter passes on what another partner has counted.
+        // A shipment's letter passes on what another partner has counted, data sheets and our statements.
         if derivation.subject.type_name() == "shipment" {
             if_here(ReportedCounts::read(workspace, derivation.subject))?;
+            if_here(crate::data_sheets::watch(derivation))?;
+            if_here(crate::witnesses::by_file::watch(derivation, &partner))?;
         }
         // A shipment's letter has the goods receipts, which are records of its orders.
         if let Some(State::Shipment(shipment)) = workspace.pending_state(derivation.subject)?.as_deref() {

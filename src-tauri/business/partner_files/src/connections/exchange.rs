@@ -309,7 +309,7 @@ pub(super) fn sync_now(workspace: &Workspace, partner: Option<&Subject>) -> Resu
             let mut is_first = is_first_pass;
             while sync_one(workspace, partner, &recalls, std::mem::take(&mut is_first))? {}
         }
-        crate::answers::follow_reports(workspace);
+        crate::follow_up(workspace);
         if workspace.height() == height {
             break;
         }

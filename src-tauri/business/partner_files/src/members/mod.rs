@@ -44,14 +44,14 @@ struct Progress {
     finished: BTreeMap<(Party, Subject), i64>,
 }
 
-fn is_done(workspace: &Workspace, mail: &node::Mail) -> Result<bool> {
+pub(crate) fn is_done(workspace: &Workspace, mail: &node::Mail) -> Result<bool> {
     Ok(workspace
         .local_store
         .get(DONE_NAMESPACE, &mail.id.to_string())?
         .is_some())
 }
 
-fn mark_done(workspace: &Workspace, mail: &node::Mail) -> Result<()> {
+pub(crate) fn mark_done(workspace: &Workspace, mail: &node::Mail) -> Result<()> {
     workspace
         .local_store
         .put(DONE_NAMESPACE, &mail.id.to_string(), &true.into())?;
@@ -72,6 +72,7 @@ fn round(workspace: &Workspace, network: &node::Network, progress: &mut Progress
     }
     if is_main {
         bookings::sign_outdated(workspace)?;
+        crate::witnesses::by_mail::exchange(workspace, network)?;
     }
     linked
 }

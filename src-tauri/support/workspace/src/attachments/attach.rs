@@ -86,6 +86,12 @@ pub fn attach(workspace: &Workspace, name: &str, media_type: &str, file: &str) -
     })
 }
 
+/// The content of a form's file.
+pub fn content_of(workspace: &Workspace, id: &str) -> Result<Vec<u8>> {
+    let stored = find_attachment(workspace, id)?;
+    Ok(crate::records::documents::decrypt(workspace, &stored.hash, &stored.name)?.to_vec())
+}
+
 /// Deletes an attachment of a form.
 pub(crate) fn detach(workspace: &Workspace, id: &str) -> Result<Done> {
     delete_attachment(&workspace.local_store, attachment_index(workspace)?, id)?;

@@ -53,6 +53,11 @@ const FIELDS: &[(Duty, &str)] = &[
         Duty::Common,
         "former_pages passport_picture passport_shipments responsible_firm",
     ),
+    (
+        Duty::Common,
+        "data_sheet data_sheet_units data_sheets_used listed_serials",
+    ),
+    (Duty::Common, "passport_partners witness_statements witnesses_shown"),
     // Goods receipts and stock.
     (
         Duty::Common,

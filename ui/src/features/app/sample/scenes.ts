@@ -99,18 +99,18 @@ async function reportArrival({ subject, actAs }: Sample): Promise<View> {
   return { url: shown ? recordUrl(shown.id) : subjectUrl(shipment), refusal };
 }
 
-/** The exporter makes the evidence, and the buyer verifies what `edit` makes of its text. */
-async function verifyEvidence(sample: Sample, edit = (text: string) => text): Promise<View> {
+/** The exporter makes the passport, and the buyer verifies what `edit` makes of its text. */
+async function verifyPassport(sample: Sample, edit = (text: string) => text): Promise<View> {
   const subject = sample.subject("lot", SHIPPED_LOT);
   await sample.actAs("exporter");
-  const { suggested } = await call({ call: "audiences", subject });
-  const { name, content } = await call({ call: "export", subject, record: null, as: "evidence", for: suggested });
+  const { name, content } = await call({ call: "passport-file", subject, serial: null });
   const text = new TextDecoder().decode(fromBase64(content));
   return { url: verificationUrl(new File([edit(text)], name)) };
 }
 
-const forgeOrigin = (evidence: string) =>
-  evidence.replace(/"origin":"([A-Z]{2})"/g, (_, country) => `"origin":"${country === "IT" ? "PT" : "IT"}"`);
+/** A passport holds its evidence as a JSON string. */
+const forgeOrigin = (passport: string) =>
+  passport.replace(/(origin\\":\\")([A-Z]{2})/g, (_, member, country) => member + (country === "IT" ? "PT" : "IT"));
 
 const showPage = (parts: string[]) => () => ({ url: routeUrl(parts) });
 const showSubject = (type: string, number: string) => (sample: Sample) => ({
@@ -130,7 +130,7 @@ export const SCENES: Scene[] = [
   { name: "market", stop: 4, firm: "buyer", prepare: showPage(["market"]) },
   { name: "credit", stop: 5, firm: "exporter", prepare: showPage(["credit"]) },
   { name: "customs", stop: 6, firm: "customs", prepare: showPage(["customs", "desk"]) },
-  { name: "verify", stop: 7, firm: "buyer", prepare: (sample) => verifyEvidence(sample) },
-  { name: "altered", stop: 7, firm: "buyer", prepare: (sample) => verifyEvidence(sample, forgeOrigin) },
+  { name: "verify", stop: 7, firm: "buyer", prepare: (sample) => verifyPassport(sample) },
+  { name: "altered", stop: 7, firm: "buyer", prepare: (sample) => verifyPassport(sample, forgeOrigin) },
   LAST_SCENE,
 ];

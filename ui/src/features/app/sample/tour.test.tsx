@@ -48,7 +48,7 @@ function sampleCore(gate: () => Promise<void> | void = () => undefined) {
       const own = signed.filter(({ payload }) => SUBJECT_OF_KIND[payload.kind] === subject);
       return { timeline: own.map(({ payload }) => ({ ...ENTRY, payload })) };
     },
-    export: () => ({ name: "lot.json", content: btoa('{"origin":"CN"}') }),
+    "passport-file": () => ({ name: "passport.html", content: btoa(JSON.stringify('{"origin":"CN"}')) }),
   };
   setTransport({
     listen: transport.listen,
@@ -137,8 +137,8 @@ it.each([1, 2, 3])("shows every scene after random presses, slow calls and failu
     "buyer market",
     "jilin credit",
     "customs customs/desk",
-    'buyer {"origin":"CN"}',
-    'buyer {"origin":"IT"}',
+    `buyer ${JSON.stringify('{"origin":"CN"}')}`,
+    `buyer ${JSON.stringify('{"origin":"IT"}')}`,
     "jilin ",
   ]);
   const records = signed.map(({ party, payload }) => `${party} ${payload.kind}`);

@@ -1,9 +1,10 @@
 // The certificates that a product or lot has and needs, and the dialog that enters one from paper.
 
+import { Checkbox } from "@mantine/core";
 import { type ReactNode, useState } from "react";
 import type { AttachedFile, GoodsCertificate, GoodsConformity, GoodsRequirement } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { Hint, QuietButton, SecondaryButton, Section } from "../../../components/Blocks";
+import { Hint, QuietButton, SecondaryButton, Section, Subline } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { FilePicker } from "../../../shared/form/Attachments";
 import { joinParts, useLocale } from "../../../shared/format/format";
@@ -33,6 +34,10 @@ export function CertificateDialog({ goods, standard, edited, close }: Certificat
   const { t, f } = useLocale();
   const { sample } = useSession();
   const [files, setFiles] = useState<AttachedFile[]>([]);
+  const passport = useCall({ call: "passport", subject: edited?.about ?? "" }, { enabled: Boolean(edited?.key) }).data;
+  const wasPublic = passport?.public_files?.includes(edited?.key ?? "") === true;
+  const [chosen, setPublic] = useState<boolean>();
+  const isPublic = chosen ?? wasPublic;
   const entry = (read: Reader): Entry => {
     const text = (path: string) => read.text(path) ?? "";
     const names = { standard: text("standard"), number: text("number"), issuer: text("issuer") };
@@ -42,6 +47,7 @@ export function CertificateDialog({ goods, standard, edited, close }: Certificat
       terms: { ...names, valid_from: read.day("valid_from"), valid_until: read.day("valid_until") },
       replaces: edited?.key ?? null,
       attached: files.map((file) => file.id),
+      is_file_public: isPublic || undefined,
     };
     return { call: "conformity-change", input };
   };
@@ -59,6 +65,15 @@ export function CertificateDialog({ goods, standard, edited, close }: Certificat
       {goods.length > 1 && <Hint>{f.pair(t("conformity.goods"), goods.map((one) => one.number).join(", "))}</Hint>}
       {!sample && edited && <Hint>{t("conformity.scan-again")}</Hint>}
       {!sample && <FilePicker attachments={files} set={setFiles} />}
+      {(files.length > 0 || wasPublic || isPublic) && (
+        <Checkbox
+          label={t("conformity.file-public")}
+          description={t("conformity.file-public-why")}
+          checked={isPublic}
+          onChange={() => setPublic(!isPublic)}
+          data-testid="certificate-file-public"
+        />
+      )}
     </EntryDialog>
   );
 }
@@ -67,6 +82,19 @@ interface RowProps {
   goods: GoodsConformity;
   /** Opens a dialog; absent if we may not change these goods. */
   open?(dialog: ReactNode): void;
+}
+
+/** For a rule that a data sheet can meet. */
+function MissingAttributes({ names }: { names: GoodsRequirement["missing_attributes"] }) {
+  const { t, f } = useLocale();
+  if (!names) return null;
+  if (names.length === 0) return <Subline>{t("data-sheet.complete")}</Subline>;
+  return (
+    <details data-testid="missing-attributes">
+      <summary>{t("data-sheet.missing", { count: names.length })}</summary>
+      <Subline>{names.map(f.local).join(" · ")}</Subline>
+    </details>
+  );
 }
 
 function RequirementRow({ goods, one, open }: RowProps & { one: GoodsRequirement }) {
@@ -91,6 +119,7 @@ function RequirementRow({ goods, one, open }: RowProps & { one: GoodsRequirement
         <small className={needsAttention(one) ? "sr-block sr-attention" : "sr-block sr-soft"}>
           {joinParts(text.state(one), one.reason)}
         </small>
+        <MissingAttributes names={one.missing_attributes} />
         <ErrorBanner error={restore.error} />
       </div>
       {open && (one.state === "missing" || one.state === "upcoming") && (

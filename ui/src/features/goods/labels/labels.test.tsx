@@ -4,7 +4,7 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
 import type { Detail, SerialsPage } from "../../../api/generated";
-import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
+import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderPage, requestsOf } from "../../../test/render";
 
 const SUBJECT = `product:${ME}:A-1`;
@@ -99,12 +99,11 @@ it("moves on to the next serial numbers only when the file is saved", async () =
 });
 
 it("warns of a material with only a Chinese name before it leads on to publishing", async () => {
-  const detail = lotDetail(lotRow(0).subject);
-  const material = { ...lotRow(1), name: { zh: "铝灯体" } };
-  if (detail.view.type === "lot")
-    detail.view.inputs = [{ subject: material.subject, quantity: detail.view.made, record: "" }];
-  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(detail.row.subject)}`, {
-    open: () => ({ ...detail, names: { ...detail.names, [material.subject]: material } }),
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(lotRow(0).subject)}`, {
+    "passport-translations": () => ({
+      phrases: [],
+      untranslated: [{ languages: ["en", "de"], texts: [{ zh: "铝灯体" }] }],
+    }),
     serials: () => ({ ...PAGE, base_url: "https://a.example" }),
     "label-preview": () => ({ size: [70, 37], bars: [], lines: [], content: "https://example.com" }),
     "serials-issue": () => ({ record: RECORD, count: 500, first: "SN000001", last: "SN000500", can_withdraw: true }),
@@ -118,5 +117,5 @@ it("warns of a material with only a Chinese name before it leads on to publishin
     }),
   });
   for (const id of ["labels", "labels-save"]) await userEvent.click(await screen.findByTestId(id));
-  expect(await screen.findByTestId("chinese-names")).toHaveTextContent("铝灯体");
+  expect(await screen.findByTestId("passport-untranslated")).toHaveTextContent("铝灯体");
 });

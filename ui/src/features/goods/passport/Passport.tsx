@@ -2,20 +2,21 @@
 
 import { Checkbox, Menu } from "@mantine/core";
 import { useState } from "react";
-import type { PassportShipment, PublishedPassport } from "../../../api/generated";
+import type { PassportShipment, PassportStatus, PassportWitness, PublishedPassport } from "../../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { SectionMenu } from "../../../components/ActionBar";
-import { ButtonRow, Hint, Paragraph, SecondaryButton, Section, Soft, Warning } from "../../../components/Blocks";
+import { ButtonRow, Hint, Link, Paragraph, SecondaryButton, Section, Soft, Warning } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { saveFiles, useIsSaved } from "../../../shared/files/saving";
 import { useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
-import { ChinesePassportNames } from "../../../shared/papers/ChineseNames";
+import { subjectUrl } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { PageStatus, usePages } from "../../../shared/website/PageStatus";
 import { PublishPassport } from "../../../shared/website/PublishPassport";
+import { TranslationForm, UntranslatedTexts } from "../../../shared/website/Translations";
 import { useWebsite } from "../../../shared/website/useWebsite";
 import { isMailAddress } from "../../../verify/passport/mail";
 import { PassportEditor } from "./PassportEditor";
@@ -50,6 +51,26 @@ function JourneyChoice({ lot, shipments }: { lot: string; shipments: PassportShi
   );
 }
 
+/** The consent is given on the firm's page, since it holds for all goods. */
+function Witnesses({ witnesses }: { witnesses: PassportWitness[] }) {
+  const { t, f } = useLocale();
+  const shown = witnesses.filter((one) => one.is_shown).map((one) => f.local(one.name));
+  const waiting = witnesses.filter((one) => !one.is_shown);
+  return (
+    <div data-testid="passport-witnesses">
+      {shown.length > 0 && <Paragraph>{f.pair(t("passport.witnesses"), f.list(shown))}</Paragraph>}
+      {waiting.map(({ firm, name }) => {
+        const subject = "party" in firm ? `party:${firm.party}` : firm.partner;
+        return (
+          <Paragraph key={subject}>
+            <Link href={subjectUrl(subject)}>{t("passport.witness-waits", { name: f.local(name) })}</Link>
+          </Paragraph>
+        );
+      })}
+    </div>
+  );
+}
+
 /** `published` is what this computer has written for a manual upload. */
 function Publication({ subject, published }: { subject: string; published: PublishedPassport | null }) {
   const { t, f } = useLocale();
@@ -72,6 +93,42 @@ function Publication({ subject, published }: { subject: string; published: Publi
   );
 }
 
+type DialogName = "edit" | "publish" | "translate" | null;
+
+function Dialogs(props: { dialog: DialogName; subject: string; status: PassportStatus; close(): void }) {
+  const { t } = useLocale();
+  const { dialog, subject, status, close } = props;
+  const { product } = status;
+  return (
+    <>
+      <Dialog opened={dialog === "publish"} onClose={close} title={t("passport.publish-title")} size="lg">
+        <PublishPassport subject={subject} />
+        <HelpTopic page="origin" />
+      </Dialog>
+      <Dialog
+        opened={dialog === "translate"}
+        onClose={close}
+        title={t("passport.translate")}
+        size="lg"
+        closeOnClickOutside={false}
+      >
+        <TranslationForm subject={subject} />
+        <HelpTopic page="reference/passports" />
+      </Dialog>
+      <Dialog
+        opened={dialog === "edit"}
+        onClose={close}
+        title={t("passport.edit-title")}
+        size="xl"
+        closeOnClickOutside={false}
+      >
+        {product && <PassportEditor product={product} status={status} close={close} />}
+        <HelpTopic page="origin" />
+      </Dialog>
+    </>
+  );
+}
+
 interface PassportProps {
   subject: string;
   owner: string;
@@ -81,7 +138,7 @@ export function PassportSection({ subject, owner }: PassportProps) {
   const { t } = useLocale();
   const { isConnected } = useWebsite();
   const isOurs = useSession().party === owner;
-  const [dialog, setDialog] = useState<"edit" | "publish" | null>(null);
+  const [dialog, setDialog] = useState<DialogName>(null);
   const status = useCall({ call: "passport", subject }, { enabled: isOurs }).data;
   const file = useCallMutation<"passport-file">((made) => saveFiles([made]));
   const isSaved = useIsSaved(file.data);
@@ -90,7 +147,6 @@ export function PassportSection({ subject, owner }: PassportProps) {
   const published = isConnected ? null : status.published;
   const { maker, responsible } = status.content;
   const hasMail = status.is_saved && [maker.online, responsible.online].some(isMailAddress);
-  const close = () => setDialog(null);
   const save = () => file.mutate({ call: "passport-file", subject, serial: null });
   const actions = (
     <ButtonRow>
@@ -110,6 +166,9 @@ export function PassportSection({ subject, owner }: PassportProps) {
             {t("passport.edit")}
           </Menu.Item>
         )}
+        <Menu.Item onClick={() => setDialog("translate")} data-testid="passport-translate-open">
+          {t("passport.translate")}
+        </Menu.Item>
       </SectionMenu>
     </ButtonRow>
   );
@@ -121,24 +180,12 @@ export function PassportSection({ subject, owner }: PassportProps) {
         <WhenUnlocked>
           {subject.startsWith("lot:") && shipments.length > 0 && <JourneyChoice lot={subject} shipments={shipments} />}
         </WhenUnlocked>
+        {status.witnesses && <Witnesses witnesses={status.witnesses} />}
         {isSaved && <Hint role="status">{t("passport.file-use")}</Hint>}
-        {file.data && <ChinesePassportNames subject={subject} />}
+        {file.data && <UntranslatedTexts subject={subject} />}
         <ErrorBanner error={file.error} />
       </div>
-      <Dialog opened={dialog === "publish"} onClose={close} title={t("passport.publish-title")} size="lg">
-        <PublishPassport subject={subject} />
-        <HelpTopic page="origin" />
-      </Dialog>
-      <Dialog
-        opened={dialog === "edit"}
-        onClose={close}
-        title={t("passport.edit-title")}
-        size="xl"
-        closeOnClickOutside={false}
-      >
-        {product && <PassportEditor product={product} status={status} close={close} />}
-        <HelpTopic page="origin" />
-      </Dialog>
+      <Dialogs {...{ dialog, subject, status }} close={() => setDialog(null)} />
     </Section>
   );
 }

@@ -6,7 +6,7 @@ import { expect, it, vi } from "vitest";
 import type { PassportStatus, Payload } from "../../../api/generated";
 import { kindKeys } from "../../../shared/records/payload";
 import { findAction } from "../../../test/actions";
-import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
+import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { renderPage, requestsOf } from "../../../test/render";
 
 const TEXT = { en: [], zh: [], de: [] };
@@ -21,6 +21,15 @@ const STATUS: PassportStatus = {
   folder: "/site",
   published: { url: "https://lamps.example/l/A/", time: "2026-11-02T08:00:00.000Z", outdated: "recall" },
   shipments: [],
+};
+const EMPTY_SHEET = {
+  product: STATUS.product,
+  templates: [],
+  own_rows: [],
+  awaits_adoption: false,
+  units: 0,
+  omitted_units: 0,
+  has_unlisted_units: false,
 };
 
 it("saves texts by language, and renews a site that lacks a recall", async () => {
@@ -61,15 +70,42 @@ it.each([
   expect(await screen.findByText(advice)).toBeInTheDocument();
 });
 
-it("warns before publishing a material that has only a Chinese name", async () => {
-  const detail = lotDetail(LOT);
-  const material = { ...lotRow(1), name: { zh: "铝灯体" } };
-  if (detail.view.type === "lot")
-    detail.view.inputs = [{ subject: material.subject, quantity: detail.view.made, record: "" }];
-  detail.names = { ...detail.names, [material.subject]: material };
-  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, { passport: () => STATUS, open: () => detail });
+it("names what stays untranslated before publishing, and signs a translation", async () => {
+  const text = { zh: "铝灯体" };
+  const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, {
+    passport: () => STATUS,
+    "passport-translations": () => ({
+      phrases: [{ id: "ab", kind: "material", text, translations: {} }],
+      untranslated: [{ languages: ["en", "nl"], texts: [text] }],
+    }),
+    "passport-translate": () => ({ records: [] }),
+  });
   await userEvent.click(await screen.findByTestId("passport-publish-open"));
-  expect(await screen.findByTestId("chinese-names")).toHaveTextContent("铝灯体");
+  expect(await screen.findByTestId("passport-untranslated")).toHaveTextContent("English and Dutch: 铝灯体");
+  await userEvent.click(screen.getByText("Translate your texts", { selector: "summary" }));
+  await userEvent.selectOptions(await screen.findByTestId("passport-translation-language"), "nl");
+  await userEvent.type(screen.getByTestId("passport-translation-material"), "Lamphuis");
+  await userEvent.click(screen.getByTestId("passport-translate"));
+  expect(requestsOf(transport, "passport-translate")).toMatchObject([{ language: "nl", texts: { ab: "Lamphuis" } }]);
+});
+
+it("sends only the values of a data sheet that were typed", async () => {
+  const line = (key: string, value: string | null) => ({
+    attribute: { key, label: { en: key }, type: "number" as const, unit: "V" },
+    value,
+    inherited: null,
+    is_missing: value === null,
+  });
+  const sections = [{ title: { en: "Performance" }, lines: [line("voltage", "36"), line("voltage_max", null)] }];
+  const transport = renderPage(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, {
+    "data-sheet": () => ({ ...EMPTY_SHEET, template: "battery", sections }),
+    "data-sheet-save": () => ({}),
+  });
+  expect(await screen.findByTestId("data-sheet")).toHaveTextContent(/36 V · Restricted.*lacks 1 required value/);
+  await userEvent.click(screen.getByTestId("data-sheet-edit"));
+  await userEvent.type(await screen.findByTestId("data-sheet-voltage_max"), "42");
+  await userEvent.click(screen.getByTestId("data-sheet-save"));
+  expect(requestsOf(transport, "data-sheet-save")[0]?.change).toEqual({ values: { voltage_max: "42" } });
 });
 
 it("names a publication by its topic", () => {

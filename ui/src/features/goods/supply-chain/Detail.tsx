@@ -20,6 +20,7 @@ import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
 import { LocalTime } from "../../../shared/time/LocalTime";
 import { ConformitySections } from "../conformity/Sections";
+import { DataSheetSection } from "../data-sheet/DataSheet";
 import { GoodsEvents } from "../events/Events";
 import { LabelsButton } from "../labels/Dialog";
 import { SeriesSection } from "../labels/Series";
@@ -188,6 +189,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       {view.type === "product" && <UsualPackingSection view={view} />}
       <PassportSection subject={row.subject} owner={view.owner} />
       {view.type !== "item" && <SightingsSection subject={row.subject} />}
+      <DataSheetSection key={`sheet ${row.subject}`} subject={row.subject} />
       <ConformitySections detail={detail} />
       {view.type !== "product" && <GoodsEvents subject={row.subject} />}
       <TimelineSection detail={detail} />

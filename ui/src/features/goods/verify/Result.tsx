@@ -17,7 +17,7 @@ import { utf8 } from "../../../verify/bytes";
 import { readEvidence } from "../../../verify/evidence-parser";
 import { resultOf, withoutEvidence } from "../../../verify/page/result-view";
 import { toJson } from "../../../verify/page/values";
-import { dataOfFile, type PageData } from "../../../verify/passport/data";
+import { dataOfFile, type Names } from "../../../verify/passport/data";
 import { PassportPanel, usePassportTranslator } from "./PassportPanel";
 
 /** Only goods, their events and their shipments can be recalled. */
@@ -36,13 +36,12 @@ function readContent(content: string) {
     const bytes = fromBase64(content);
     const data = dataOfFile(new TextDecoder().decode(bytes));
     const evidence = data ? utf8(data.evidence ?? "") : bytes;
-    const places = new TextDecoder().decode(evidence).matchAll(/"locode":"([A-Z0-9]{5})"/g);
+    const places = new TextDecoder().decode(evidence).matchAll(/"locode\\?":\\?"([A-Z0-9]{5})/g);
     const locodes = [...new Set([...places].map(([, locode = ""]) => locode))].slice(0, MAX_PLACES);
     return {
       evidence: readEvidence(evidence),
       size: evidence.length,
-      picture: data?.picture,
-      notices: data?.notices,
+      data: { picture: data?.picture, notices: data?.notices, unit_sheets: data?.unit_sheets },
       locodes,
     };
   } catch {
@@ -52,8 +51,8 @@ function readContent(content: string) {
 
 const firstPlaces = (replies: { data?: PlaceMatch[] }[]) => replies.flatMap(({ data }) => data?.[0]?.place ?? []);
 
-/** The names and coordinates in a passport are not signed, so the core's are shown. Its picture is checked by its hash. */
-function usePageData(read: ReturnType<typeof readContent>): PageData {
+/** The core's names and coordinates of the places in a file. */
+function usePlaceNames(read: ReturnType<typeof readContent>): Names {
   const locodes = useHasLedger() ? (read?.locodes ?? []) : [];
   const requests = locodes.map((text) => ({ call: "places", text, limit: 1 }) as const);
   const found = useQueries({
@@ -65,8 +64,8 @@ function usePageData(read: ReturnType<typeof readContent>): PageData {
       locode,
       { name: findTradePlace(locode)?.name ?? { en: name }, point },
     ]);
-    return { picture: read?.picture, notices: read?.notices, places: Object.fromEntries(places) };
-  }, [read, found]);
+    return { places: Object.fromEntries(places) };
+  }, [found]);
 }
 
 /** Whether our own ledger or a supplier's notice has a recall that the file lacks, as it is older. */
@@ -78,11 +77,15 @@ function useIsRecalledSince({ about, recalls, recalled_since }: Verdict): boolea
 }
 
 /** The texts that only the core can supply, as one string so that they compare by value. */
-function useCoreTexts({ label, named }: Verdict): string {
+function useCoreTexts({ label, named, page }: Verdict): string {
   const { t, f } = useLocale();
+  const alarms = label?.state === "unknown" ? [] : (label?.alarms ?? []).map((alarm) => t(`sightings.alarm.${alarm}`));
+  const notes = label?.sold ? [t("sightings.sold-on", { day: f.day(label.sold) })] : [];
+  if (page === "edited") alarms.push(t("check.page.edited"));
+  if (page === "other-program") notes.push(t("check.page.other-program"));
   return JSON.stringify({
-    alarms: label?.state === "unknown" ? [] : (label?.alarms ?? []).map((alarm) => t(`sightings.alarm.${alarm}`)),
-    notes: label?.sold ? [t("sightings.sold-on", { day: f.day(label.sold) })] : [],
+    alarms,
+    notes,
     refusedRecord: named && t("check.named", { what: t(`kinds.${named[0]}`, named[0]), time: f.stamp(named[1]) }),
   });
 }
@@ -102,7 +105,7 @@ export function VerificationResult({ verdict, name, content, source }: ResultPro
   const { report, about, label, timeline } = verdict;
   // Only a file that has passed every check has a subject.
   const read = useMemo(() => (about !== null && content ? readContent(content) : null), [about, content]);
-  const data = usePageData(read);
+  const names = usePlaceNames(read);
   const isRecalledSince = useIsRecalledSince(verdict);
   const texts = useCoreTexts(verdict);
   const passport = useMemo(() => {
@@ -114,8 +117,15 @@ export function VerificationResult({ verdict, name, content, source }: ResultPro
     const evidence = isReadable ? read.evidence : null;
     const file = { name, size: read?.size ?? 0, report, evidence, refusal: null, refusedRecord };
     const ledger = { label, recalls, isRecalledSince };
-    return resultOf(i18n, file, { ...context, isLive, data, ledger, pdf: source === "pdf" ? "found" : null });
-  }, [i18n, verdict, report, label, name, source, read, data, isRecalledSince, texts]);
+    return resultOf(i18n, file, {
+      ...context,
+      isLive,
+      data: read?.data,
+      names,
+      ledger,
+      pdf: source === "pdf" ? "found" : null,
+    });
+  }, [i18n, verdict, report, label, name, source, read, names, isRecalledSince, texts]);
   return (
     <>
       <PassportPanel passport={passport} name={name} verdict={report.verdict} />

@@ -9,6 +9,7 @@ import { connectUrl } from "../../../shared/connections/link";
 import { SanctionsHits } from "../../../shared/customs/SanctionsHits";
 import { ImportButton } from "../../../shared/files/ImportButton";
 import { useLocale } from "../../../shared/format/format";
+import { PassportPermissionsSection } from "../../../shared/goods/PassportPermissions";
 import { type ColumnName, SubjectList } from "../../../shared/list/List";
 import { MandateList } from "../../../shared/membership/Mandates";
 import { navigate } from "../../../shared/navigation/route";
@@ -121,6 +122,7 @@ export function PartyDetail({ detail }: DetailProps) {
         customer={view.party ? { party: view.party } : { partner: view.subject }}
         subject={view.subject}
       />
+      <PassportPermissionsSection firm={view.party ? { party: view.party } : { partner: view.subject }} />
       <Persons detail={detail} view={view} />
       {view.party && <PartyActivity party={view.party} />}
       {inNetwork && view.party && (

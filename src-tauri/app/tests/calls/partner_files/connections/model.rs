@@ -204,6 +204,11 @@ fn compare(seed: u64) -> usize {
         if step == Step::Receive {
             take(&by_file.seller, &send(&by_file.buyer, &about, &to_seller));
             run.recover();
+            let [ours, filed] = [&run.pair, &by_file]
+                .map(|pair| [rows(&pair.buyer, "orders").len(), rows(&pair.buyer, "shipments").len()]);
+            let states =
+                [&run.pair.seller, &run.pair.buyer].map(|firm| firm.call(json!({ "call": "partner-connections" })));
+            assert_eq!(ours, filed, "{:?} {}", run.log, json!(states));
         } else {
             take(&by_file.buyer, &send(&by_file.seller, &about, &by_file.to_buyer));
             to_seller = partners(&by_file.buyer)[0]["subject"].take();

@@ -8,6 +8,7 @@ use super::types::{
     ConformityQuery, ConformityReport, ConformityRule, ConformityRules, ConformityStatus, GoodsCertificate,
     GoodsConformity, GoodsRequirement, MarketConformity, RequirementState,
 };
+use crate::data_sheets::missing_attributes;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::day::Day;
@@ -121,16 +122,23 @@ pub(crate) fn assess_under(
                 .pack
                 .required_certificates(market, goods.hs.as_deref(), day)
                 .into_iter();
-            let requirements = covering.map(|rule| requirement(rule, &goods, &certificates, choices, day));
-            let requirements: Vec<GoodsRequirement> = requirements.collect();
-            MarketConformity {
+            let assess = |rule| {
+                with_data_sheet(
+                    workspace,
+                    rule,
+                    &goods,
+                    requirement(rule, &goods, &certificates, choices, day),
+                )
+            };
+            let requirements: Vec<GoodsRequirement> = covering.map(assess).collect::<Result<_>>()?;
+            Ok(MarketConformity {
                 market: market.clone(),
                 status: status(&requirements, goods.is_current),
                 requirements,
-            }
+            })
         };
         assessed.push(GoodsConformity {
-            markets: markets.iter().map(in_market).collect(),
+            markets: markets.iter().map(in_market).collect::<Result<_>>()?,
             subject: goods.subject.to_string(),
             number: goods.number.clone(),
             product: goods.product.to_string(),
@@ -231,5 +239,23 @@ fn requirement(
         day: stated_day,
         reason: exemption.map(|one| one.reason.clone()),
         vouched: matching.iter().flat_map(|one| &one.badge).any(|badge| badge.trusted),
+        missing_attributes: None,
     }
+}
+
+/// Lets a complete data sheet meet a rule that no certificate meets.
+fn with_data_sheet(
+    workspace: &Workspace,
+    rule: &ConformityRule,
+    goods: &Goods,
+    mut found: GoodsRequirement,
+) -> Result<GoodsRequirement> {
+    let is_open = matches!(found.state, RequirementState::Missing | RequirementState::Upcoming);
+    if let Some(template) = rule.data_sheet.as_deref().filter(|_| is_open) {
+        found.missing_attributes = missing_attributes(workspace, &goods.subject, template)?;
+        if found.missing_attributes.as_ref().is_some_and(Vec::is_empty) {
+            (found.state, found.day) = (RequirementState::Valid, None);
+        }
+    }
+    Ok(found)
 }

@@ -2,7 +2,10 @@
 
 use super::details::{blank, current_making};
 use super::{add, goods_of};
+use crate::data_sheets::publication::{self, UnitFiles};
+use crate::data_sheets::travel;
 use crate::history;
+use crate::passport::witnesses::Witnesses;
 use crate::publications::Publication as _;
 use crate::supply_chain::inventory::counts::{Stock, lot_state};
 use crate::supply_chain::lot_identity::{self, LotNumber, all_numbers, carton_number};
@@ -248,7 +251,7 @@ fn keep_origin(workspace: &Workspace, correction: &mut Correction, former: &Subj
     )
 }
 
-/// Moves our inspections, series and publications to a new number.
+/// Moves our inspections, series, publications and data sheet to a new number.
 fn move_descriptions(
     workspace: &Workspace,
     correction: &mut Correction,
@@ -278,12 +281,22 @@ fn move_descriptions(
             Payload::Inspected(inspection) if inspection.contract.is_some() => {}
             Payload::GoodsCorrected(_) => {}
             Payload::Published(published) if restated.contains(&published.topic) => {}
+            // These are bound to the lot's number, and are published again for the new one.
+            Payload::Published(published)
+                if published.topic.starts_with(Witnesses::TOPIC) || published.topic == UnitFiles::TOPIC => {}
             // The root of a list is bound to the lot's number.
             Payload::SeriesMade(made) if made.series.root.is_some() => {
                 return Err(step.in_the_way(workspace, ErrorCode::StockInUse.with("value", number_of(former)))?);
             }
             _ => enter_again(workspace, correction, &step, successors)?,
         }
+    }
+    if let Some(successor) = successors
+        .get(former)
+        .filter(|successor| successor.type_name() == "lot")
+    {
+        correction.add(workspace, travel::copy((workspace, former), (workspace, successor))?)?;
+        correction.add(workspace, publication::changes(workspace, successor)?)?;
     }
     Ok(())
 }

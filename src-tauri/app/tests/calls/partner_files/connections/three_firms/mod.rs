@@ -3,6 +3,7 @@
 mod arrival;
 mod booking;
 mod model;
+mod passports;
 mod recalls;
 
 use super::*;

@@ -153,6 +153,11 @@ impl Play {
         trade.until("the parts", || {
             has_both(&trade.buyer) && has_both(&trade.forwarders[self.forwarder])
         });
+        let forwarder = &trade.forwarders[self.forwarder];
+        let booked = |part: &Value| open(forwarder, part)["view"]["plan"]["cargo"]["packages"].as_u64();
+        trade.until("the bookings of the parts", || {
+            shipments(forwarder).iter().map(booked).sum::<Option<u64>>() == Some(10)
+        });
         self.agree("split");
         // The forwarder's sheet still has one job with both containers.
         let row = self.trade.job_row(&format!("J-{}", self.forwarder), 5);

@@ -1,0 +1,95 @@
+//! The calls of `data_sheets`.
+
+use super::types::{BatteryPassExport, DataSheet, DataSheetChange, DataSheetImport};
+use super::{editing, form, spreadsheet, supplied_serials};
+use base::convert::{decode_base64, parse_language};
+use base::error::Result;
+use base::replies::{Done, GeneratedFile};
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// The data sheet of a product, lot or unit.
+    fn data_sheet(
+        workspace: &Workspace,
+        /// A product, lot or item, or the number of our lot or product.
+        subject: String,
+        /// One serial number of the lot.
+        serial: Option<String>,
+        /// `en`, `zh` or `de`: how numbers and choices are written.
+        language: String,
+    ) -> Result<DataSheet> {
+        form::read(workspace, &subject, serial.as_deref(), parse_language(&language)?)
+    }
+
+    /// Sign changes to it, and publish its public values.
+    fn data_sheet_save(
+        workspace: &Workspace,
+        /// Our product, lot or item.
+        subject: String,
+        /// One serial number of the lot.
+        serial: Option<String>,
+        /// What changes.
+        change: DataSheetChange,
+        /// It decides how `1,500` is read.
+        language: String,
+    ) -> Result<Done> {
+        editing::save(
+            workspace,
+            &subject,
+            serial.as_deref(),
+            change,
+            parse_language(&language)?,
+        )
+        .map(|()| Done {})
+    }
+
+    /// Sign all values of a spreadsheet, or none.
+    fn data_sheet_import(
+        workspace: &Workspace,
+        /// The goods of the rows that name none.
+        subject: String,
+        /// The file, base64.
+        file: String,
+        /// That of the errors.
+        language: String,
+    ) -> Result<DataSheetImport> {
+        spreadsheet::import(
+            workspace,
+            &subject,
+            &decode_base64(&file, "file")?,
+            parse_language(&language)?,
+        )
+    }
+
+    /// A data sheet as XLSX, restricted values included.
+    fn data_sheet_file(
+        workspace: &Workspace,
+        /// Our product or lot.
+        subject: String,
+        /// That of the headings.
+        language: String,
+    ) -> Result<GeneratedFile> {
+        spreadsheet::export(workspace, &subject, parse_language(&language)?)
+    }
+
+    /// Sign the supplier's serial numbers as a series of our lot, so that each unit has a page.
+    fn data_sheet_list_units(
+        workspace: &Workspace,
+        /// The lot.
+        subject: String,
+    ) -> Result<Done> {
+        supplied_serials::list(workspace, &editing::resolve(workspace, &subject, None)?.0).map(|()| Done {})
+    }
+
+    /// A unit in the Battery Pass data model 1.2.
+    fn battery_pass(
+        workspace: &Workspace,
+        /// Our lot or item.
+        subject: String,
+        /// One serial number of the lot.
+        serial: Option<String>,
+    ) -> Result<BatteryPassExport> {
+        super::battery_pass::export(workspace, &subject, serial.as_deref())
+    }
+);

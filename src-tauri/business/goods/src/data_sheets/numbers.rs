@@ -1,0 +1,101 @@
+//! Reads a number into the unit of its attribute, and refuses one that is most likely in another.
+
+use super::types::Attribute;
+use base::error::ErrorCode;
+use formats::table::{Cell, Symbol};
+use formats::values::{Decimal, DecimalMark, parse_decimal, stored_decimal, to_half_width};
+
+/// A unit, that of an attribute, and the power of ten that turns the first into the second.
+const CONVERSIONS: &[(&str, &str, i8)] = &[
+    ("g", "kg", -3),
+    ("kg", "g", 3),
+    ("mAh", "Ah", -3),
+    ("Wh", "kWh", -3),
+    ("kW", "W", 3),
+    ("mV", "V", -3),
+    ("mΩ", "Ω", -3),
+    ("Ohm", "Ω", 0),
+    ("℃", "°C", 0),
+];
+/// Lots and units of one product differ by less than this factor. Grams taken for kilograms differ by more.
+const MAX_SPREAD: f64 = 100.0;
+
+/// What is known of a number besides its cell.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Surroundings<'a> {
+    /// The unit in its heading.
+    pub unit: Option<&'a str>,
+    /// The stored value of the product or lot that it replaces.
+    pub inherited: Option<&'a str>,
+}
+
+/// The power of ten that turns a stated unit into the attribute's. An attribute without one counts things.
+fn exponent(attribute: &Attribute, stated: &str) -> Option<i8> {
+    let unit = attribute.unit.as_deref().unwrap_or_default();
+    let conversion = CONVERSIONS.iter().find(|(from, to, _)| *from == stated && *to == unit);
+    let is_same = stated.is_empty() || stated.eq_ignore_ascii_case(unit) || matches!((stated, unit), ("次", ""));
+    conversion.map(|(.., exponent)| *exponent).or(is_same.then_some(0))
+}
+
+/// `None` if digits would be lost.
+fn shifted(number: Decimal, exponent: i8) -> Option<Decimal> {
+    let scale = i16::from(number.scale) - i16::from(exponent);
+    let zeros = "0".repeat(usize::try_from(-scale).unwrap_or(0));
+    let scale = u8::try_from(scale).unwrap_or(0);
+    parse_decimal(&(Decimal { scale, ..number }.to_text() + &zeros), DecimalMark::Dot)
+}
+
+/// Restricted values are left out, since those include counters, which grow in use.
+fn is_in_scale(attribute: &Attribute, number: Decimal, inherited: Option<&str>) -> Option<bool> {
+    let known: f64 = inherited.filter(|_| attribute.is_public)?.parse().ok()?;
+    let ratio = (number.to_text().parse::<f64>().ok()? / known).abs();
+    ratio
+        .is_normal()
+        .then(|| (1.0 / MAX_SPREAD..MAX_SPREAD).contains(&ratio))
+}
+
+/// The stored text of a number. Without a `mark`, only the inherited value can decide how `1,500` is read.
+pub(super) fn read(
+    attribute: &Attribute,
+    cell: &Cell,
+    mark: Option<DecimalMark>,
+    around: Surroundings<'_>,
+) -> Result<String, ErrorCode> {
+    let text = to_half_width(&cell.text).replace('−', "-");
+    let (is_negative, text) = text
+        .strip_prefix('-')
+        .map_or((false, text.as_str()), |rest| (true, rest));
+    let is_figure = |c: char| cell.is_numeric || c.is_ascii_digit() || ".,' ".contains(c);
+    let (digits, unit) = text.split_at(text.find(|c| !is_figure(c)).unwrap_or(text.len()));
+    let unit = Some(unit).filter(|unit| !unit.is_empty()).or(around.unit);
+    let exponent = exponent(attribute, unit.unwrap_or_default()).ok_or(ErrorCode::DataSheetNumber)?;
+    let convert = |number: Option<Decimal>| shifted(number?, exponent);
+    let [dot, comma] = [DecimalMark::Dot, DecimalMark::Comma].map(|mark| convert(parse_decimal(digits, mark)));
+    let fits = |number| is_in_scale(attribute, number, around.inherited);
+    let number = match (dot, comma, mark) {
+        _ if cell.symbol == Some(Symbol::Percent) => stored_decimal(&format!("{digits}e2")),
+        _ if cell.is_numeric => convert(stored_decimal(digits)),
+        (Some(dot), Some(comma), None) if dot != comma => {
+            let fitting = [dot, comma].into_iter().find(|number| fits(*number) == Some(true));
+            let is_clear = fits(dot) != fits(comma);
+            Some(fitting.filter(|_| is_clear).ok_or(ErrorCode::DataSheetAmbiguous)?)
+        }
+        (.., Some(DecimalMark::Comma)) => comma.or(dot),
+        _ => dot.or(comma),
+    };
+    let number = number.ok_or(ErrorCode::DataSheetNumber)?;
+    let scaled = |whole: u32| i64::from(whole) * 10_i64.pow(number.scale.into());
+    if is_negative && !attribute.is_signed {
+        return Err(ErrorCode::DataSheetNegative);
+    }
+    if attribute.max.is_some_and(|max| number.digits > scaled(max))
+        || attribute.min.is_some_and(|min| number.digits < scaled(min))
+    {
+        return Err(ErrorCode::DataSheetRange);
+    }
+    if fits(number) == Some(false) {
+        return Err(ErrorCode::DataSheetScale);
+    }
+    let sign = if is_negative && number.digits > 0 { "-" } else { "" };
+    Ok(format!("{sign}{}", number.to_text()))
+}

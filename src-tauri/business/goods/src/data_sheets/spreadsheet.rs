@@ -1,0 +1,327 @@
+//! Writes a data sheet as a spreadsheet, and reads such files.
+//!
+//! A file has either an attribute in each row with its value beside it, or an attribute in each column. Then columns
+//! for article, lot and serial number can say which goods a row describes.
+
+use super::editing::{self, Edit, known_serials, resolve};
+use super::numbers::Surroundings;
+use super::sheet::{Sheet, Values};
+use super::template::Template;
+use super::types::{Attribute, AttributeType, DataSheetImport};
+use super::units;
+use super::values::{Reader, as_typed};
+use crate::supply_chain::lot_identity::{LotIndex, carton_number};
+use base::convert::{in_language, saturating_u32};
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::{Language, translate};
+use base::platform::file_name;
+use base::replies::GeneratedFile;
+use formats::spelling::spelling_key;
+use formats::table::{Cell, raw};
+use formats::values::{DecimalMark, decimal_mark_of, to_half_width};
+use ledger::Subject;
+use rust_xlsxwriter::{Format, Workbook, Worksheet, XlsxError};
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+
+const ARTICLE_HEADERS: &[&str] = &["article", "articlenumber", "sku", "artikel", "artikelnummer", "货号"];
+const LOT_HEADERS: &[&str] = &["lot", "lotnumber", "batch", "charge", "chargennummer", "批号"];
+const SERIAL_HEADERS: &[&str] = &["serial", "serialno", "serialnumber", "sn", "seriennummer", "序列号"];
+const ATTRIBUTE_HEADERS: &[&str] = &["attribute", "parameter", "property", "merkmal", "属性", "参数", "项目"];
+const UNIT_HEADERS: &[&str] = &["unit", "einheit", "单位"];
+
+fn is_among(cell: &Cell, headers: &[&str]) -> bool {
+    headers.contains(&spelling_key(&cell.text).as_str())
+}
+
+fn heading(attribute: &Attribute, label: &str) -> String {
+    attribute
+        .unit
+        .as_ref()
+        .map_or_else(|| label.to_owned(), |unit| format!("{label} ({unit})"))
+}
+
+/// Attributes by the [`spelling_key`] of their keys and labels.
+fn by_name(attributes: Vec<Attribute>) -> BTreeMap<String, Attribute> {
+    let mut found = BTreeMap::new();
+    for attribute in attributes {
+        for label in [attribute.key.as_str()].into_iter().chain(attribute.label.texts()) {
+            found.insert(spelling_key(label), attribute.clone());
+        }
+    }
+    found
+}
+
+/// A value in a file.
+struct FiledValue {
+    /// Among the rows that are not empty, from 1.
+    row: usize,
+    article: Option<String>,
+    lot: Option<String>,
+    serial: Option<String>,
+    name: String,
+    /// From a column of units.
+    unit: Option<String>,
+    cell: Cell,
+}
+
+/// The values on the first sheet of a file.
+fn parse(bytes: &[u8]) -> Result<Vec<FiledValue>> {
+    let rows = raw::read_all_sheets(bytes)?.into_iter().find(|rows| !rows.is_empty());
+    let is_title = |cells: &Vec<Cell>| cells.iter().filter(|cell| !cell.text.is_empty()).count() == 1;
+    let rows = rows.unwrap_or_default();
+    // A file with a single column has no title.
+    let titles = rows.iter().position(|cells| !is_title(cells)).unwrap_or(0);
+    let mut rows = rows.into_iter().zip(1..).skip(titles);
+    let (header, _) = rows.next().unwrap_or_default();
+    let is_tall = header.first().is_some_and(|cell| is_among(cell, ATTRIBUTE_HEADERS));
+    let column_of = |headers| header.iter().position(|cell| is_among(cell, headers));
+    let naming = [ARTICLE_HEADERS, LOT_HEADERS, SERIAL_HEADERS].map(column_of);
+    let mut values = Vec::new();
+    for (cells, row) in rows {
+        let text = |column: Option<usize>| Some(cells.get(column?)?.text.clone()).filter(|text| !text.is_empty());
+        let [article, lot, serial] = naming.map(text);
+        let is_value = |column: usize| {
+            if is_tall {
+                column == 1
+            } else {
+                !naming.contains(&Some(column))
+            }
+        };
+        for (column, cell) in cells.iter().enumerate() {
+            if is_value(column) && (cell.broken || !cell.text.is_empty()) {
+                let name = if is_tall { cells.first() } else { header.get(column) };
+                values.push(FiledValue {
+                    row,
+                    article: article.clone(),
+                    lot: lot.clone(),
+                    serial: serial.clone(),
+                    name: name.map(|name| name.text.clone()).unwrap_or_default(),
+                    unit: text(column_of(UNIT_HEADERS).filter(|_| is_tall)),
+                    cell: cell.clone(),
+                });
+            }
+        }
+    }
+    Ok(values)
+}
+
+impl FiledValue {
+    /// The attribute that it names, and the unit that stands beside its name.
+    fn attribute<'a>(&self, by_name: &'a BTreeMap<String, Attribute>) -> Option<(&'a Attribute, Option<String>)> {
+        let name = to_half_width(&self.name);
+        let parts = name
+            .strip_suffix([')', ']'])
+            .and_then(|rest| rest.rsplit_once(['(', '[']));
+        let with_unit =
+            parts.and_then(|(label, unit)| Some((by_name.get(&spelling_key(label))?, Some(unit.trim().to_owned()))));
+        with_unit.or_else(|| Some((by_name.get(&spelling_key(&name))?, self.unit.clone())))
+    }
+}
+
+/// For fuzzing: what the attributes of all templates read from a file's values, each with its second reading.
+pub fn read_twice(bytes: &[u8]) -> Result<Vec<[String; 2]>> {
+    let values = parse(bytes)?;
+    let attributes = by_name(Template::all()?.iter().flat_map(Template::rows).cloned().collect());
+    let read = |value: &FiledValue| {
+        let (attribute, _) = value.attribute(&attributes)?;
+        let stored = Reader::STORED.read(attribute, &value.cell).ok()?;
+        Some([Reader::STORED.read(attribute, &Cell::from_text(&stored)).ok()?, stored])
+    };
+    Ok(values.iter().filter_map(read).collect())
+}
+
+/// The decimal mark that the file's own numbers show, if they agree.
+fn mark_of(values: &[FiledValue]) -> Option<DecimalMark> {
+    let typed = values.iter().filter(|value| !value.cell.is_numeric);
+    let mut marks = BTreeSet::from_iter(typed.filter_map(|value| decimal_mark_of(&value.cell.text)));
+    marks.pop_first().filter(|_| marks.is_empty())
+}
+
+/// The goods that a row names, or else those whose sheet is open.
+fn goods_of(workspace: &Workspace, value: &FiledValue, open: &Subject) -> Result<Subject> {
+    let unknown = |number: &str| ErrorCode::DataSheetGoods.with("value", number);
+    let product = value.article.as_deref().map(|article| {
+        let product = Subject::owned("product", &workspace.party(), article).map_err(|_| unknown(article))?;
+        workspace
+            .pending_state(&product)?
+            .map(|_| product)
+            .ok_or_else(|| unknown(article))
+    });
+    let product = product.transpose()?;
+    let of_open = Sheet::read(workspace, open)?.product;
+    let Some(number) = &value.lot else {
+        return Ok(product
+            .filter(|product| *product != of_open)
+            .unwrap_or_else(|| open.clone()));
+    };
+    let mut lots = LotIndex::open(workspace)?.own_lots(number, Some(&product.unwrap_or(of_open)))?;
+    if lots.contains(open) {
+        return Ok(open.clone());
+    }
+    lots.pop().filter(|_| lots.is_empty()).ok_or_else(|| unknown(number))
+}
+
+/// Signs all values of a file, or none. Empty cells change nothing.
+pub(super) fn import(
+    workspace: &Workspace,
+    subject: &str,
+    bytes: &[u8],
+    language: Language,
+) -> Result<DataSheetImport> {
+    let (open, open_serial) = resolve(workspace, subject, None)?;
+    let values = parse(bytes)?;
+    let reader = Reader {
+        mark: mark_of(&values),
+        language,
+    };
+    let mut named = BTreeMap::new();
+    let mut edits = BTreeMap::new();
+    let mut stated = BTreeMap::new();
+    for value in &values {
+        let in_row = |error: UserError| {
+            ErrorCode::DataSheetInRow
+                .with("row", value.row)
+                .with("what", error.message(language))
+        };
+        let goods = match named.entry((&value.article, &value.lot)) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(goods_of(workspace, value, &open).map_err(in_row)?),
+        };
+        let (edit, attributes) = match edits.entry(goods.clone()) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => {
+                let edit = Edit::begin(workspace, goods.clone())?;
+                let attributes = by_name(edit.sheet.attributes()?);
+                new.insert((edit, attributes))
+            }
+        };
+        let unknown = || in_row(ErrorCode::DataSheetUnknown.with("value", &value.name));
+        let (attribute, unit) = value.attribute(attributes).ok_or_else(unknown)?;
+        let serial = value.serial.as_deref().or(open_serial.as_deref());
+        if serial.is_some() && edit.sheet.of_lot.is_none() {
+            return Err(in_row(ErrorCode::SerialsNeedLot.into()));
+        }
+        let around = Surroundings {
+            unit: unit.as_deref(),
+            inherited: edit.inherited(serial.is_some(), &attribute.key),
+        };
+        let text = reader.read_among(attribute, &value.cell, around).map_err(in_row)?;
+        let of_goods: &mut Values = stated.entry((goods.clone(), serial)).or_default();
+        if of_goods
+            .insert(attribute.key.clone(), text.clone())
+            .is_some_and(|earlier| earlier != text)
+        {
+            return Err(in_row(ErrorCode::DataSheetTwice.with("name", &value.name)));
+        }
+        edit.set(serial, &attribute.key, Some(text));
+    }
+    if values.is_empty() {
+        return Err(ErrorCode::DataSheetEmpty.at("file"));
+    }
+    editing::sign(workspace, edits.into_values().map(|(edit, _)| edit).collect(), language)?;
+    Ok(DataSheetImport {
+        values: saturating_u32(values.len() as u64),
+        goods: saturating_u32(stated.len() as u64),
+    })
+}
+
+struct Writer<'a> {
+    page: &'a mut Worksheet,
+    language: Language,
+}
+
+impl Writer<'_> {
+    fn heading(&mut self, (row, column): (u32, u16), text: &str) -> std::result::Result<(), XlsxError> {
+        self.page.set_column_width(column, 40)?;
+        self.page
+            .write_string_with_format(row, column, text, &Format::new().set_bold())
+            .map(drop)
+    }
+
+    fn value(
+        &mut self,
+        (row, column): (u32, u16),
+        attribute: &Attribute,
+        values: &Values,
+    ) -> std::result::Result<(), XlsxError> {
+        let Some(value) = values.get(&attribute.key) else {
+            return Ok(());
+        };
+        match value.parse::<f64>() {
+            Ok(number) if attribute.r#type == AttributeType::Number => self.page.write_number(row, column, number),
+            _ => self
+                .page
+                .write_string(row, column, as_typed(attribute, value, self.language)),
+        }
+        .map(drop)
+    }
+
+    fn tall(&mut self, attributes: &[Attribute], values: &Values) -> std::result::Result<(), XlsxError> {
+        for (key, column) in ["data-sheet.attribute", "data-sheet.value"].into_iter().zip(0..) {
+            self.heading((0, column), &translate(self.language, key, &[]))?;
+        }
+        for (attribute, row) in attributes.iter().zip(1..) {
+            self.page
+                .write_string(row, 0, heading(attribute, in_language(&attribute.label, self.language)))?;
+            self.value((row, 1), attribute, values)?;
+        }
+        Ok(())
+    }
+
+    /// The lot has the row without a serial number.
+    fn wide(&mut self, attributes: &[Attribute], rows: &[(String, Values)]) -> std::result::Result<(), XlsxError> {
+        self.heading((0, 0), &translate(self.language, "data-sheet.serial-column", &[]))?;
+        for (attribute, column) in attributes.iter().zip(1..) {
+            self.heading(
+                (0, column),
+                &heading(attribute, in_language(&attribute.label, self.language)),
+            )?;
+        }
+        for ((serial, values), row) in rows.iter().zip(1..) {
+            self.page.write_string(row, 0, serial)?;
+            for (attribute, column) in attributes.iter().zip(1..) {
+                self.value((row, column), attribute, values)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The values that count, restricted ones included, in a form that [`import`] reads.
+pub(super) fn export(workspace: &Workspace, subject: &str, language: Language) -> Result<GeneratedFile> {
+    let (goods, _) = resolve(workspace, subject, None)?;
+    let sheet = Sheet::read(workspace, &goods)?;
+    let (attributes, of_goods) = (sheet.attributes()?, sheet.values(None));
+    let units = units::read_all(workspace, &goods, sheet.nearest())?;
+    let serials = sheet.of_lot.as_ref().map(|_| known_serials(workspace, &goods, &units));
+    let mut rows = vec![(String::new(), of_goods.clone())];
+    for serial in serials.transpose()?.unwrap_or_default() {
+        let mut differing = units
+            .get(&serial)
+            .map(|unit| sheet.values(Some(unit)))
+            .unwrap_or_default();
+        differing.retain(|key, value| of_goods.get(key) != Some(value));
+        rows.push((serial, differing));
+    }
+    let mut book = Workbook::new();
+    let mut writer = Writer {
+        page: book.add_worksheet(),
+        language,
+    };
+    let written = match rows.as_slice() {
+        [_] => writer.tall(&attributes, &of_goods),
+        _ => writer.wide(&attributes, &rows),
+    };
+    let bytes = written
+        .and_then(|()| book.save_to_buffer())
+        .map_err(UserError::bad_reply)?;
+    let name = file_name(
+        "data-sheet",
+        &carton_number(&PendingView::new(workspace), &goods)?,
+        "xlsx",
+    );
+    Ok(GeneratedFile::inline(name, &bytes))
+}

@@ -1,0 +1,86 @@
+//! Keeps the serial numbers that a supplier has named as a series of our lot, so that each unit has a page.
+
+use super::sheet::StoredSheet;
+use super::units;
+use crate::serials::{self, query, series};
+use crate::supply_chain::lot_identity::filed_serials;
+use base::error::Result;
+use base::i18n::{Language, translate};
+use formats::serial_ranges::expand;
+use ledger::{Hash, Subject};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::details::{self, Details, Merge};
+use workspace::signing::review::sign_changes;
+
+/// Details about our lot: the series that we have made of its supplier's serial numbers.
+#[derive(Serialize, Deserialize)]
+pub(super) struct ListedSerials {
+    /// Of those numbers.
+    digest: Hash,
+    series: Option<String>,
+}
+
+impl Details for ListedSerials {
+    const NAME: &'static str = "listed_serials";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
+}
+
+/// Those of its shipment, and those for which it has sent values.
+fn supplied(workspace: &Workspace, lot: &Subject) -> Result<BTreeSet<String>> {
+    let filed = filed_serials(&PendingView::new(workspace), lot)?;
+    let units = units::read_all(workspace, lot, &StoredSheet::read(workspace, lot)?)?;
+    let described = units.into_iter().filter(|(_, unit)| !unit.supplied.is_empty());
+    Ok(filed
+        .iter()
+        .flat_map(expand)
+        .chain(described.map(|(serial, _)| serial))
+        .collect())
+}
+
+fn digest_of(serials: &BTreeSet<String>) -> Hash {
+    Hash::of(serde_json::json!(serials).to_string().as_bytes())
+}
+
+/// Whether the supplier has corrected the numbers since we listed them.
+pub(crate) fn are_corrected(workspace: &Workspace, lot: &Subject) -> Result<bool> {
+    match details::read::<ListedSerials>(workspace, lot)? {
+        Some(listed) => Ok(listed.digest != digest_of(&supplied(workspace, lot)?)),
+        None => Ok(false),
+    }
+}
+
+/// Whether [`list`] would give any unit a page that it lacks, or take one away.
+pub(super) fn are_unlisted(workspace: &Workspace, lot: &Subject) -> Result<bool> {
+    let is_first = query::series(workspace, lot)?.is_empty() && !supplied(workspace, lot)?.is_empty();
+    Ok(is_first || are_corrected(workspace, lot)?)
+}
+
+/// Signs the series, in place of the one that was made of earlier numbers.
+pub(crate) fn list(workspace: &Workspace, lot: &Subject) -> Result<()> {
+    let standing = query::series(workspace, lot)?;
+    if let Some(former) = details::read::<ListedSerials>(workspace, lot)?.and_then(|listed| listed.series)
+        && standing.iter().any(|one| one.record.to_string() == former)
+    {
+        let reason = translate(Language::En, "data-sheet.serials-corrected", &[]);
+        serials::withdraw(workspace, lot.as_str(), &former, &reason)?;
+    }
+    let mut serials = supplied(workspace, lot)?;
+    let digest = digest_of(&serials);
+    // An item has a page of its own.
+    for item in query::item_numbers(workspace, lot)? {
+        serials.remove(&item);
+    }
+    let issued = (!serials.is_empty()).then(|| series::issue_list(workspace, lot, Vec::from_iter(serials)));
+    let series = issued.transpose()?.and_then(|line| line.record);
+    sign_changes(
+        workspace,
+        vec![details::change(workspace, lot, &ListedSerials { digest, series })?],
+    )
+    .map(drop)
+}

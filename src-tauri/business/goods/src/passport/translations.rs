@@ -1,0 +1,206 @@
+//! Translations of a firm's own texts into any language, and which texts a reader would not get in theirs.
+//!
+//! A translation is published with the product under the hash of its source text. It thus serves every lot with that
+//! text, and lapses when the text changes.
+
+use super::content::{PublishedContent, single_line};
+use super::page::public_evidence;
+use super::types::{PassportPhrase, PassportPhraseKind as Kind, PassportText, PassportTranslations, Untranslated};
+use super::{our_goods, own_product, page_goods};
+use crate::data_sheets::publication::PublicRows;
+use crate::data_sheets::types::AttributeType;
+use crate::publications::{self, Publication};
+use base::error::{ErrorCode, Result};
+use base::sort::IndirectSort;
+use formats::spelling::is_han;
+use ledger::{Hash, Subject};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::projection::{AttestedFacts, AttestedGoods};
+use systems::shared::goods::LocalText;
+use workspace::open_ledger::Workspace;
+use workspace::records::details::Merge;
+use workspace::records::shape::Shape;
+use workspace::signing::review::sign_changes;
+use workspace::signing::types::SignResult;
+
+/// The languages of the page's own words.
+const PAGE_LANGUAGES: [&str; 8] = ["en", "zh", "de", "fr", "es", "it", "nl", "pl"];
+/// What a publication holds.
+const MAX_BYTES: usize = 16_384;
+
+/// The translations into one language, by the ids of their sources.
+#[derive(Default, Serialize, Deserialize)]
+pub struct Translations(BTreeMap<String, String>);
+
+impl Publication for Translations {
+    const TOPIC: &'static str = "translations";
+    const MERGE: Merge = Merge::Fields(&Shape::Map(&Shape::Atomic));
+}
+
+/// The text in a language, unless that is only Chinese that was typed into another language's field.
+fn written_in<'a>(text: &'a LocalText, language: &str) -> Option<&'a str> {
+    let written = match language {
+        "en" => text.en.as_deref(),
+        "de" => text.de.as_deref(),
+        "zh" => return text.zh.as_deref(),
+        _ => None,
+    };
+    written.filter(|text| !text.contains(is_han))
+}
+
+/// A text whose language nobody has stated.
+fn plain(text: &str) -> LocalText {
+    LocalText {
+        en: Some(text.to_owned()),
+        ..LocalText::default()
+    }
+}
+
+/// The paragraphs that a reader of another language sees, each marked with the languages that have their own.
+fn paragraphs(text: &PassportText) -> Vec<LocalText> {
+    let shown = [&text.en, &text.de, &text.zh]
+        .into_iter()
+        .find(|paragraphs| !paragraphs.is_empty());
+    let at = |paragraphs: &[String], position: usize| paragraphs.get(position).or(paragraphs.last()).cloned();
+    let local = |position| LocalText {
+        en: at(&text.en, position),
+        zh: at(&text.zh, position),
+        de: at(&text.de, position),
+    };
+    (0..shown.map_or(0, Vec::len)).map(local).collect()
+}
+
+fn texts_of(goods: &AttestedGoods) -> Vec<(Kind, LocalText)> {
+    let mut texts = vec![(Kind::Name, goods.name.clone())];
+    texts.extend(goods.description.clone().map(|text| (Kind::About, text)));
+    texts.extend(
+        goods
+            .materials
+            .iter()
+            .filter_map(|one| Some((Kind::Material, one.name.clone()?))),
+    );
+    for publication in goods.publications.iter().filter(|one| one.material.is_none()) {
+        if let Some((_, PublishedContent { content, .. })) = publications::attested(publication) {
+            texts.extend(
+                paragraphs(&content.warnings)
+                    .into_iter()
+                    .map(|text| (Kind::Warning, text)),
+            );
+            texts.extend(paragraphs(&content.about).into_iter().map(|text| (Kind::About, text)));
+        }
+        for row in publications::attested::<PublicRows>(publication)
+            .into_iter()
+            .flat_map(|(_, rows)| rows.0.into_values())
+        {
+            let value = row
+                .value
+                .as_deref()
+                .filter(|_| row.r#type == AttributeType::Text)
+                .map(plain);
+            let all = [row.label].into_iter().chain(value).chain(row.choices.into_values());
+            texts.extend(all.map(|text| (Kind::DataSheet, text)));
+        }
+    }
+    texts
+}
+
+/// The texts of a passport, the most important first.
+fn phrases(facts: &AttestedFacts, tables: &BTreeMap<String, Translations>) -> Vec<PassportPhrase> {
+    let recalls = facts
+        .notices
+        .iter()
+        .flat_map(|notice| [&notice.instruction, &notice.reason]);
+    let mut texts = Vec::from_iter(recalls.flatten().map(|text| (Kind::Recall, text.clone())));
+    texts.extend(facts.goods.iter().flat_map(texts_of));
+    texts.order_by_key(|(kind, _)| *kind);
+    let mut seen = BTreeSet::new();
+    let phrase = |(kind, text): (Kind, LocalText)| {
+        let source = text.en.as_ref().or(text.de.as_ref()).or(text.zh.as_ref())?;
+        let id: String = Hash::of(source.as_bytes()).to_string().chars().take(16).collect();
+        let translations = tables
+            .iter()
+            .filter_map(|(language, table)| Some((language.clone(), table.0.get(&id)?.clone())));
+        seen.insert(id.clone()).then(|| PassportPhrase {
+            translations: translations.collect(),
+            id: id.clone(),
+            kind,
+            text: text.clone(),
+        })
+    };
+    texts.into_iter().filter_map(phrase).collect()
+}
+
+/// The languages with the texts that they lack; those that lack the same ones are named together.
+fn untranslated(phrases: &[PassportPhrase], tables: &BTreeMap<String, Translations>) -> Vec<Untranslated> {
+    let further = tables
+        .keys()
+        .map(String::as_str)
+        .filter(|language| !PAGE_LANGUAGES.contains(language));
+    let mut groups: Vec<Untranslated> = Vec::new();
+    for language in PAGE_LANGUAGES.into_iter().chain(further) {
+        let lacks = |phrase: &&PassportPhrase| {
+            let is_there = phrase.translations.contains_key(language) || written_in(&phrase.text, language).is_some();
+            // Templates come translated, and of the firm's other rows only Chinese is beyond a European reader.
+            let is_legible = language == "zh"
+                || ["en", "de"]
+                    .iter()
+                    .any(|other| written_in(&phrase.text, other).is_some());
+            !(is_there || (phrase.kind == Kind::DataSheet && is_legible))
+        };
+        let texts = Vec::from_iter(phrases.iter().filter(lacks).map(|phrase| phrase.text.clone()));
+        match groups.iter_mut().find(|group| group.texts == texts) {
+            Some(group) => group.languages.push(language.to_owned()),
+            None if texts.is_empty() => {}
+            None => groups.push(Untranslated {
+                languages: vec![language.to_owned()],
+                texts,
+            }),
+        }
+    }
+    groups
+}
+
+/// The goods whose page a subject has, and those that hold its translations.
+fn holder(workspace: &Workspace, subject: &str) -> Result<(Subject, Subject)> {
+    let goods = page_goods(workspace, our_goods(workspace, subject)?)?;
+    let holder = own_product(workspace, &goods)?.unwrap_or_else(|| goods.clone());
+    Ok((goods, holder))
+}
+
+pub(super) fn read(workspace: &Workspace, subject: &str) -> Result<PassportTranslations> {
+    let (goods, holder) = holder(workspace, subject)?;
+    let tables = publications::read::<Translations>(workspace, &holder)?;
+    let phrases = phrases(&public_evidence(workspace, &goods)?.1, &tables);
+    Ok(PassportTranslations {
+        untranslated: untranslated(&phrases, &tables),
+        phrases,
+    })
+}
+
+/// Signs translations by the ids of their sources. An empty one is removed, and the others stay.
+pub(super) fn save(
+    workspace: &Workspace,
+    subject: &str,
+    language: &str,
+    texts: BTreeMap<String, String>,
+) -> Result<SignResult> {
+    if !(2..=3).contains(&language.len()) || !language.bytes().all(|byte| byte.is_ascii_lowercase()) {
+        return Err(ErrorCode::PassportLanguage.at("language").with("value", language));
+    }
+    let (_, holder) = holder(workspace, subject)?;
+    let Translations(mut table) = publications::read(workspace, &holder)?
+        .remove(language)
+        .unwrap_or_default();
+    table.extend(texts.into_iter().map(|(id, text)| (id, single_line(&text))));
+    table.retain(|_, text| !text.is_empty());
+    let bytes =
+        ledger::canonical::to_bytes(&table).map_err(|error| ErrorCode::BadText.at("texts").with("what", error))?;
+    if bytes.len() > MAX_BYTES {
+        return Err(ErrorCode::PassportTranslationsLong
+            .at("texts")
+            .with("size", MAX_BYTES / 1024));
+    }
+    let table = (!table.is_empty()).then_some(Translations(table));
+    sign_changes(workspace, vec![publications::change(&holder, language, table.as_ref())])
+}

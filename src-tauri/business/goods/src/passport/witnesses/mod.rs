@@ -1,0 +1,231 @@
+//! Witnesses: other firms' signed statements of what they did with our goods, shown in our passports (protocol section
+//! 37). `partner_files::witnesses` makes ours for other firms, and carries them.
+
+pub mod statement;
+
+use super::partners::Permissions;
+use crate::publications::{self, Publication};
+use crate::serials::query::unit_of;
+use base::error::Result;
+use ledger::{Hash, Subject};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use statement::SignedStatement;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::projection::AttestedFacts;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::{LocalText, PartyRef};
+use systems::view::Stage;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::{names, shipments};
+use workspace::read_model::{Derivation, Role};
+use workspace::records::details::{self, Change, Details, Merge};
+use workspace::signing::review::sign_changes;
+
+/// Shipments whose witnesses the passport of one lot shows.
+const MAX_SHIPMENTS: usize = 5;
+/// Statements about one lot in one shipment, which keeps them within one publication.
+const MAX_STATEMENTS: usize = 8;
+/// A round waits for the block of each, and the thread has other work.
+const SOURCES_PER_ROUND: u32 = 50;
+
+/// Our shipments and lots whose statements are not published as they now stand, under the empty target.
+const OUTDATED: Role = Role::new("witnesses-outdated", &["shipment", "lot"]);
+
+/// A statement that has reached us.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct Received {
+    /// Our lot, unless it is about the whole shipment.
+    pub lot: Option<Subject>,
+    pub signed: SignedStatement,
+}
+
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+struct Testimony {
+    firm: PartyRef,
+    statements: Vec<Received>,
+}
+
+/// Details about our shipment or lot: the statements by the firm and its subject from which they follow.
+#[derive(Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Testimonies(BTreeMap<String, Testimony>);
+
+impl Details for Testimonies {
+    const NAME: &'static str = "witness_statements";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
+}
+
+/// Details about the same: what was last published of them, and for which lots.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Shown {
+    digest: Option<Hash>,
+    lots: BTreeSet<Subject>,
+}
+
+impl Details for Shown {
+    const NAME: &'static str = "witnesses_shown";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+    const MERGE: Merge = Merge::Latest;
+}
+
+/// A statement with the name that we give its signer.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct NamedStatement {
+    pub name: LocalText,
+    #[serde(flatten)]
+    pub signed: SignedStatement,
+}
+
+/// The publication of a lot, for one shipment or for the lot itself.
+#[derive(Default, PartialEq, Serialize, Deserialize)]
+pub struct Witnesses(Vec<NamedStatement>);
+
+impl Publication for Witnesses {
+    const TOPIC: &'static str = "witnesses";
+    const MERGE: Merge = Merge::Latest;
+}
+
+/// The statements in the public evidence of a lot or item that hold for it.
+pub(crate) fn valid_in(facts: &AttestedFacts) -> Vec<(LocalText, statement::Statement)> {
+    let mut found = Vec::new();
+    for lot in facts.goods.iter().filter(|goods| goods.subject.type_name() == "lot") {
+        let own = lot.publications.iter().filter(|one| one.material.is_none());
+        let named = own
+            .filter_map(publications::attested::<Witnesses>)
+            .flat_map(|(_, all)| all.0);
+        found.extend(named.filter_map(|one| Some((one.name, one.signed.check(&lot.subject)?))));
+    }
+    found
+}
+
+/// The record that replaces what a firm has stated about our shipment or lot on the ground of its subject `ground`.
+pub fn receive(
+    workspace: &Workspace,
+    source: &Subject,
+    (firm, ground): (&PartyRef, &Subject),
+    statements: Vec<Received>,
+) -> Result<Option<Change>> {
+    let mut all = details::read::<Testimonies>(workspace, source)?.unwrap_or_default();
+    let key = format!("{} {ground}", names::id_of(firm));
+    if all.0.get(&key).map_or(&[][..], |known| &known.statements) == statements {
+        return Ok(None);
+    }
+    let firm = firm.clone();
+    all.0.insert(key, Testimony { firm, statements });
+    details::change(workspace, source, &all).map(Some)
+}
+
+/// The firms that have stated something about our shipment or lot.
+pub(super) fn firms_of(workspace: &Workspace, source: &Subject) -> Result<Vec<PartyRef>> {
+    let all = details::read::<Testimonies>(workspace, source)?
+        .unwrap_or_default()
+        .0
+        .into_values();
+    Ok(all
+        .filter(|one| !one.statements.is_empty())
+        .map(|one| one.firm)
+        .collect())
+}
+
+/// Our lots that a shipment takes away or brings.
+pub fn lots_in(pending: &PendingView<'_>, shipment: &Subject) -> Result<BTreeSet<Subject>> {
+    let workspace = pending.workspace;
+    let stands = |state: &systems::State| matches!(state, systems::State::Shipment(it) if it.stage != Stage::Cancelled);
+    if !pending.state_with_outbox(shipment)?.is_some_and(|state| stands(&state)) {
+        return Ok(BTreeSet::new());
+    }
+    let mut lots = BTreeSet::from_iter((workspace.systems.questions.advised_lots)(workspace, shipment)?);
+    for package in shipments::shipment_view(pending, shipment)?.packages {
+        for content in package.contents {
+            match content.subject.type_name() {
+                "item" => lots.extend(unit_of(workspace, &content.subject)?.map(|(lot, _)| lot)),
+                _ => lots.extend([content.subject]),
+            }
+        }
+    }
+    lots.retain(|lot| lot.owner() == Some(workspace.party()));
+    Ok(lots)
+}
+
+/// What the passport of each lot should show of the statements about a shipment or lot.
+fn wanted(pending: &PendingView<'_>, source: &Subject, all: Testimonies) -> Result<BTreeMap<Subject, Witnesses>> {
+    let workspace = pending.workspace;
+    let permissions = Permissions::read(workspace)?;
+    let lots = match source.type_name() {
+        "lot" => BTreeSet::from([source.clone()]),
+        _ => lots_in(pending, source)?,
+    };
+    let mut wanted = BTreeMap::<Subject, Witnesses>::new();
+    for Testimony { firm, statements } in all.0.into_values() {
+        if permissions.of(workspace, &firm)?.witnesses != Some(true) {
+            continue;
+        }
+        let name = names::display_name(workspace, &names::survivor(workspace, &firm)?)?;
+        for Received { lot, signed } in statements {
+            for ours in lots.iter().filter(|ours| lot.as_ref().is_none_or(|lot| lot == *ours)) {
+                if signed.check(ours).is_some() {
+                    let (name, signed) = (name.clone(), signed.clone());
+                    let Witnesses(shown) = wanted.entry(ours.clone()).or_default();
+                    shown.push(NamedStatement { name, signed });
+                    shown.truncate(MAX_STATEMENTS);
+                }
+            }
+        }
+    }
+    Ok(wanted)
+}
+
+fn digest_of(wanted: &BTreeMap<Subject, Witnesses>) -> Option<Hash> {
+    (!wanted.is_empty()).then(|| Hash::of(json!(Vec::from_iter(wanted)).to_string().as_bytes()))
+}
+
+/// Lists our shipment or lot if a statement, a consent or its contents have changed since they were published.
+pub fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let Derivation { workspace, subject, .. } = *derivation;
+    if let Some(all) = details::read::<Testimonies>(workspace, subject)? {
+        let shown = details::read::<Shown>(workspace, subject)?.unwrap_or_default();
+        if shown.digest != digest_of(&wanted(derivation.pending, subject, all)?) {
+            derivation.relate(OUTDATED, "");
+        }
+    }
+    Ok(())
+}
+
+/// Brings the publications that follow from one shipment or lot up to date.
+pub fn publish(workspace: &Workspace, source: &Subject) -> Result<()> {
+    let pending = PendingView::new(workspace);
+    let all = details::read::<Testimonies>(workspace, source)?.unwrap_or_default();
+    let wanted = wanted(&pending, source, all)?;
+    let before = details::read::<Shown>(workspace, source)?.unwrap_or_default();
+    let shown = Shown {
+        digest: digest_of(&wanted),
+        lots: wanted.keys().cloned().collect(),
+    };
+    let key = hex::encode(&Hash::of(source.as_str().as_bytes()).as_bytes()[..8]);
+    let mut changes = vec![details::change(workspace, source, &shown)?];
+    for lot in before.lots.union(&shown.lots) {
+        let published = publications::read::<Witnesses>(workspace, lot)?;
+        let has_room = published.contains_key(&key) || published.len() < MAX_SHIPMENTS;
+        let is_void = crate::supply_chain::lot_identity::is_void(&pending, lot)?;
+        if has_room && !is_void && published.get(&key) != wanted.get(lot) {
+            changes.push(publications::change(lot, &key, wanted.get(lot)));
+        }
+    }
+    sign_changes(workspace, changes).map(drop)
+}
+
+/// Publishes what has changed, as far as one round goes. One source that fails does not hold up the others.
+pub fn publish_outdated(workspace: &Workspace) -> Result<()> {
+    // Other firms do not wait for the read model.
+    if workspace.is_locked() || Permissions::read(workspace)?.is_empty() {
+        return Ok(());
+    }
+    let mut outcome = Ok(());
+    for row in OUTDATED.page(workspace, "", 0, SOURCES_PER_ROUND)?.rows {
+        outcome = outcome.and(publish(workspace, &row.subject));
+    }
+    outcome
+}

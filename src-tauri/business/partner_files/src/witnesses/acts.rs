@@ -1,0 +1,191 @@
+//! Answers what we can vouch for ourselves. What another firm has told us is no ground for a statement of ours.
+
+use crate::echo::is_among;
+use crate::links::Links;
+use base::error::Result;
+use formats::status_words::StatusKind;
+use goods::passport::witnesses::statement::{Act, Stop};
+use goods::supply_chain::lots::lot_records::LotRecords;
+use goods::supply_chain::receiving::receipts;
+use ledger::Subject;
+use node::calendar::day_of_event;
+use serde::Serialize;
+use shipping::containers::events::event_time;
+use shipping::receiving::outcome::own_receipt;
+use shipping::tracking::types::StatusEvent;
+use systems::customs::records::Decision;
+use systems::logistics::view::{MovementView, ShipmentView};
+use systems::shared::goods::{EventTime, Outcome, PartyRef, Place};
+use systems::view::Stage;
+use systems::{KindId, Payload, State};
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::query::{corrected, names, timeline};
+
+/// Something that we did.
+#[derive(Serialize)]
+pub(super) struct Witnessed {
+    pub act: Act,
+    /// The lot, if we have seen which it was.
+    pub lot: Option<Subject>,
+    pub stops: Vec<Stop>,
+}
+
+fn stop(at: &EventTime, place: Option<&Place>) -> Stop {
+    Stop {
+        day: day_of_event(at).to_string(),
+        locode: place.and_then(|place| place.locode.clone()),
+        what: None,
+    }
+}
+
+fn single(act: Act, lot: Option<&Subject>, stop: Stop) -> Witnessed {
+    Witnessed {
+        act,
+        lot: lot.cloned(),
+        stops: vec![stop],
+    }
+}
+
+/// The movements that we have recorded, without those that we have copied from a partner's file.
+fn own_movements<'a>(
+    pending: &PendingView<'_>,
+    shipment: &Subject,
+    view: &'a ShipmentView,
+) -> Result<Vec<&'a MovementView>> {
+    let workspace = pending.workspace;
+    let links = Links::read(workspace, shipment)?;
+    let us = workspace.party().to_string();
+    let is_copied = |movement: &MovementView| {
+        let kinds: &[StatusKind] = match movement.event.as_str() {
+            "departed" => &[StatusKind::Departed, StatusKind::Loaded],
+            "arrived" => &[StatusKind::Arrived, StatusKind::Discharged],
+            _ => &[StatusKind::Delivered, StatusKind::GateOut],
+        };
+        let status = |kind: &StatusKind| StatusEvent {
+            kind: *kind,
+            time: event_time(&movement.at),
+            ..StatusEvent::default()
+        };
+        kinds
+            .iter()
+            .map(status)
+            .any(|status| links.by.values().any(|link| is_among(&link.events, &status)))
+    };
+    let own = view.movements.iter().filter(|movement| movement.author == us);
+    Ok(own.filter(|movement| !is_copied(movement)).collect())
+}
+
+/// As a forwarder or carrier: our first departure and our last arrival. The place of delivery would name the customer.
+fn carried(movements: &[&MovementView]) -> Option<Witnessed> {
+    let departure = movements.iter().find(|movement| movement.event == "departed");
+    let arrival = movements.iter().rfind(|movement| movement.event == "arrived");
+    let ends = departure.into_iter().chain(arrival);
+    let stops = Vec::from_iter(ends.map(|movement| Stop {
+        what: Some(movement.event.clone()),
+        ..stop(&movement.at, Some(&movement.place))
+    }));
+    (!stops.is_empty()).then_some(Witnessed {
+        act: Act::Carried,
+        lot: None,
+        stops,
+    })
+}
+
+/// As the consignee: each lot of which a goods receipt has accepted anything, or else our count or record of delivery.
+fn received(pending: &PendingView<'_>, shipment: &Subject, movements: &[&MovementView]) -> Result<Vec<Witnessed>> {
+    let receipts = receipts::read(pending, shipment)?;
+    let mut found: Vec<Witnessed> = Vec::new();
+    for receipt in &receipts {
+        for line in &receipt.lines {
+            let unit = line.received.unit;
+            let is_accepted = line.received.millionths_in(unit) > line.rejected.millionths_in(unit);
+            if is_accepted && found.iter().all(|known| known.lot.as_ref() != Some(&line.lot)) {
+                found.push(single(Act::Received, Some(&line.lot), stop(&receipt.at, None)));
+            }
+        }
+    }
+    if receipts.is_empty() {
+        let count = own_receipt(pending.workspace, shipment)?.filter(|count| count.counted > 0);
+        let delivery = movements.iter().find(|movement| movement.event == "delivered");
+        let at = count
+            .as_ref()
+            .map(|count| &count.at)
+            .or(delivery.map(|movement| &movement.at));
+        found.extend(at.map(|at| single(Act::Received, None, stop(at, None))));
+    }
+    Ok(found)
+}
+
+/// What we did with a shipment that another firm has consigned, or awaits.
+pub(super) fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Witnessed>> {
+    let workspace = pending.workspace;
+    let Some(View::Shipment(view)) = pending.view_with_outbox(shipment)? else {
+        return Ok(Vec::new());
+    };
+    let is_us = |firm| names::resolve(workspace, firm).map(|firm| firm == PartyRef::Party(workspace.party()));
+    if view.stage == Stage::Cancelled || is_us(&view.consignor)? {
+        return Ok(Vec::new());
+    }
+    let movements = own_movements(pending, shipment, &view)?;
+    if is_us(&view.consignee)? {
+        received(pending, shipment, &movements)
+    } else {
+        Ok(Vec::from_iter(carried(&movements)))
+    }
+}
+
+/// A lot that we have made ourselves on a known day.
+pub(super) fn made(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Witnessed>> {
+    let records = LotRecords::read(pending, lot)?.filter(|records| records.maker.is_none() && records.making.is_dated);
+    Ok(records.map(|records| {
+        single(
+            Act::Made,
+            Some(lot),
+            stop(&records.making.booked, records.making.place.as_ref()),
+        )
+    }))
+}
+
+/// Our last inspection of a lot, if the lot passed it and we did not only enter it for an inspector.
+pub(super) fn inspected(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Witnessed>> {
+    let workspace = pending.workspace;
+    let mut records = timeline::history_of_kinds(workspace, lot, &[KindId::Inspected])?;
+    records.retain(|decoded| *decoded.stored.record.party() == workspace.party());
+    let mut own = Vec::new();
+    for decoded in corrected::apply(workspace, records)? {
+        let is_for_others = !names::represented_parties(&workspace.party(), &decoded.payload).is_empty();
+        match decoded.payload {
+            Payload::Inspected(inspection) if inspection.about == *lot && !is_for_others => own.push(inspection),
+            _ => {}
+        }
+    }
+    let last = own.into_iter().max_by_key(|inspection| inspection.at.time);
+    let passed = last.filter(|inspection| inspection.outcome == Outcome::Passed);
+    Ok(passed.map(|passed| single(Act::Inspected, Some(lot), stop(&passed.at, passed.place.as_ref()))))
+}
+
+/// Our release of a declaration, while it is in force.
+pub(super) fn released(pending: &PendingView<'_>, filing: &Subject) -> Result<Option<Witnessed>> {
+    let state = pending.state_with_outbox(filing)?;
+    let Some(State::Filing(state)) = state.as_deref() else {
+        return Ok(None);
+    };
+    let in_force = state
+        .decision_in_force()
+        .filter(|entry| entry.decision == Decision::Release);
+    for decoded in pending.history(filing)? {
+        let record = &decoded.stored.record;
+        if let Payload::CustomsDecided(decided) = &decoded.payload
+            && in_force.is_some_and(|entry| entry.record == record.id())
+            && *record.party() == pending.workspace.party()
+        {
+            return Ok(Some(single(
+                Act::Released,
+                None,
+                stop(&decided.at, decided.place.as_ref()),
+            )));
+        }
+    }
+    Ok(None)
+}

@@ -1,0 +1,120 @@
+//! Statements between firms on different ledgers, which travel in the advice of their shipment.
+
+use super::acts::{self, Witnessed};
+use crate::describe::Outgoing;
+use crate::intake::Intake;
+use crate::links::Links;
+use crate::senders::Pin;
+use base::error::Result;
+use goods::passport::partners::Permissions;
+use goods::passport::witnesses::{self, Received, lots_in};
+use goods::supply_chain::receiving::suppliers::delivered_lot;
+use ledger::Subject;
+use systems::State;
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+use workspace::read_model::Derivation;
+
+/// What we did with a shipment that a partner sends or gets. A lot that came from the partner has its id.
+fn witnessed(pending: &PendingView<'_>, shipment: &Subject, partner: &Subject) -> Result<Vec<Witnessed>> {
+    let workspace = pending.workspace;
+    let state = pending.state_with_outbox(shipment)?;
+    let Some(State::Shipment(state)) = state.as_deref() else {
+        return Ok(Vec::new());
+    };
+    let firm = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
+    let is_customer = names::survivor(workspace, &state.consignee)? == firm;
+    if !is_customer && names::survivor(workspace, &state.consignor)? != firm {
+        return Ok(Vec::new());
+    }
+    let mut all = acts::of_shipment(pending, shipment)?;
+    for lot in lots_in(pending, shipment)? {
+        all.extend(if is_customer {
+            acts::made(pending, &lot)?
+        } else {
+            acts::inspected(pending, &lot)?
+        });
+    }
+    if is_customer {
+        return Ok(all);
+    }
+    let mut named = Vec::new();
+    for one in all {
+        let links = one.lot.as_ref().map(|ours| Links::read(workspace, ours)).transpose()?;
+        match links.map(|links| links.of(partner).and_then(|link| link.theirs.clone())) {
+            // A lot that only our receipt has named cannot be tied to one of the partner's.
+            Some(None) => {}
+            lot => named.push(Witnessed {
+                lot: lot.flatten(),
+                ..one
+            }),
+        }
+    }
+    Ok(named)
+}
+
+/// Adds our statements to the advice of a shipment. After a consent has ended, it says that there are none.
+pub(crate) fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>) -> Result<()> {
+    let firm = PartyRef::Partner(outgoing.recipient());
+    let consent = Permissions::read(workspace)?.of(workspace, &firm)?.witnesses;
+    let (Some(is_agreed), Some(shipment)) = (consent, &outgoing.advice.shipment) else {
+        return Ok(());
+    };
+    // A statement names the brand's party, which is known from its first file.
+    let Some(pin) = Pin::of_partner(workspace, &firm)? else {
+        return Ok(());
+    };
+    let all = is_agreed.then(|| witnessed(&PendingView::new(workspace), &shipment.ids.id, outgoing.key()));
+    let all = all.transpose()?.unwrap_or_default();
+    outgoing.advice.statements = Some(super::sign(workspace, pin.party, Some(shipment.thread), all)?);
+    Ok(())
+}
+
+/// Reads what [`describe`] depends on, so that a new statement makes a letter.
+pub(crate) fn watch(derivation: &Derivation<'_>, partner: &Subject) -> Result<()> {
+    let firm = PartyRef::Partner(partner.clone());
+    if Permissions::read(derivation.workspace)?
+        .of(derivation.workspace, &firm)?
+        .witnesses
+        == Some(true)
+    {
+        witnessed(derivation.pending, derivation.subject, partner)?;
+    }
+    Ok(())
+}
+
+/// Keeps the sender's statements. Whether they are shown is our own choice.
+pub(crate) fn take(intake: &mut Intake<'_>) -> Result<()> {
+    let (workspace, advice) = (intake.workspace, &intake.file.advice);
+    let Some((statements, theirs)) = advice.statements.as_ref().zip(advice.shipment.as_ref()) else {
+        return Ok(());
+    };
+    let Some(shipment) = intake.find(&theirs.ids)? else {
+        return Ok(());
+    };
+    let mut received = Vec::new();
+    for one in statements.iter().take(super::MAX_STATEMENTS) {
+        let signed = one.signed.clone();
+        match &one.lot {
+            Some(lot) if lot.owner() != Some(workspace.party()) => {
+                let ours = delivered_lot(workspace, &intake.partner, lot, &theirs.ids.id)?;
+                received.extend(ours.map(|ours| Received {
+                    lot: Some(ours),
+                    signed,
+                }));
+            }
+            lot => received.push(Received {
+                lot: lot.clone(),
+                signed,
+            }),
+        }
+    }
+    let firm = PartyRef::Partner(intake.partner.clone());
+    if let Some(change) = witnesses::receive(workspace, &shipment, (&firm, &theirs.ids.id), received)? {
+        intake.plan.add(workspace, vec![change])?;
+        intake.report_change(&shipment);
+    }
+    Ok(())
+}

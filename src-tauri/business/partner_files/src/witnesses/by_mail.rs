@@ -1,0 +1,192 @@
+//! Statements between members of an alliance, which travel through its mailbox.
+
+use super::acts::{self, Witnessed};
+use crate::advice::Vouched;
+use crate::members::{is_done, mark_done};
+use base::error::Result;
+use goods::labels::address::base_url;
+use goods::passport::partners::Permissions;
+use goods::passport::witnesses::{self, Received};
+use ledger::{Hash, Party, Subject};
+use node::Network;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::BTreeMap;
+use systems::State;
+use systems::shared::goods::PartyRef;
+use workspace::hooks::traits::DerivationHooks;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::read_model::{Derivation, Role};
+use workspace::reads::if_here;
+use workspace::signing::review::sign_changes;
+
+const TOPIC: &str = "supply-chain.witness";
+/// Local store namespace of the digest of the last mail, by our subject.
+const SENT_NAMESPACE: &str = "witness-mail-sent";
+const TYPES: &[&str] = &["shipment", "lot", "filing"];
+/// The subjects of members for which our statements have changed, under the empty target.
+const UNSENT: Role = Role::new("witness-unsent", TYPES);
+const MAILS_PER_ROUND: u32 = 50;
+
+/// All that the sender states on the ground of one subject.
+#[derive(Serialize, Deserialize)]
+pub struct WitnessMail {
+    /// A shipment, lot or declaration.
+    ground: Subject,
+    /// The recipient's shipment or lot.
+    about: Subject,
+    statements: Vec<Vouched>,
+}
+
+/// What we would state to a member, before it is signed.
+struct Draft {
+    brand: Party,
+    about: Subject,
+    acts: Vec<Witnessed>,
+    /// None if there is nothing to state.
+    digest: Option<Hash>,
+}
+
+impl Draft {
+    /// `None` unless we have ever decided about vouching for the member whose goods they are.
+    fn of(pending: &PendingView<'_>, ground: &Subject) -> Result<Option<Self>> {
+        let workspace = pending.workspace;
+        let permissions = Permissions::read(workspace)?;
+        if permissions.is_empty() {
+            return Ok(None);
+        }
+        let about = match pending.state_with_outbox(ground)?.as_deref() {
+            Some(State::Filing(filing)) => filing.shipment.clone(),
+            _ => ground.clone(),
+        };
+        let Some(brand) = about.owner().filter(|brand| *brand != workspace.party()) else {
+            return Ok(None);
+        };
+        let mut acts = match (
+            permissions.of(workspace, &PartyRef::Party(brand))?.witnesses,
+            ground.type_name(),
+        ) {
+            (None, _) => return Ok(None),
+            (Some(false), _) => Vec::new(),
+            (_, "lot") => Vec::from_iter(acts::inspected(pending, ground)?),
+            (_, "filing") => Vec::from_iter(acts::released(pending, ground)?),
+            _ => acts::of_shipment(pending, ground)?,
+        };
+        acts.retain(|act| act.lot.as_ref().is_none_or(|lot| lot.owner() == Some(brand)));
+        let digest = Hash::of(json!([acts, base_url(workspace)?]).to_string().as_bytes());
+        Ok(Some(Self {
+            digest: (!acts.is_empty()).then_some(digest),
+            brand,
+            about,
+            acts,
+        }))
+    }
+
+    fn sign(self, workspace: &Workspace, ground: &Subject) -> Result<WitnessMail> {
+        let shipment = (self.about.type_name() == "shipment").then(|| Hash::of(self.about.as_str().as_bytes()));
+        Ok(WitnessMail {
+            ground: ground.clone(),
+            statements: super::sign(workspace, self.brand, shipment, self.acts)?,
+            about: self.about,
+        })
+    }
+}
+
+impl WitnessMail {
+    /// What we now state on the ground of a member's shipment, lot or declaration.
+    pub fn of(workspace: &Workspace, ground: &Subject) -> Result<Option<Self>> {
+        let draft = Draft::of(&PendingView::new(workspace), ground)?;
+        draft.map(|draft| draft.sign(workspace, ground)).transpose()
+    }
+
+    /// Keeps the statements of a member, if they are about a shipment or lot of ours.
+    pub fn keep(self, workspace: &Workspace, from: Party) -> Result<()> {
+        let is_ours =
+            self.about.owner() == Some(workspace.party()) && matches!(self.about.type_name(), "shipment" | "lot");
+        if !is_ours || workspace.pending_state(&self.about)?.is_none() {
+            return Ok(());
+        }
+        let statements = self.statements.into_iter().take(super::MAX_STATEMENTS);
+        let received = statements
+            .map(|Vouched { lot, signed }| Received { lot, signed })
+            .collect();
+        if let Some(change) =
+            witnesses::receive(workspace, &self.about, (&PartyRef::Party(from), &self.ground), received)?
+        {
+            sign_changes(workspace, vec![change])?;
+        }
+        Ok(())
+    }
+}
+
+/// Finds the statements to send, and the received ones to publish.
+pub struct Statements;
+
+impl DerivationHooks for Statements {
+    fn derived_types(&self) -> &'static [&'static str] {
+        TYPES
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        let Derivation { workspace, subject, .. } = *derivation;
+        if derivation.is_ours() {
+            // Only members state anything about a lot by itself.
+            if subject.type_name() == "shipment" || workspace.is_alliance() {
+                if_here(witnesses::derive(derivation))?;
+            }
+        } else if let Some(draft) = if_here(Draft::of(derivation.pending, subject))?.flatten()
+            && workspace
+                .local_store
+                .get_as::<Option<Hash>>(SENT_NAMESPACE, subject.as_str())?
+                .flatten()
+                != draft.digest
+        {
+            derivation.relate(UNSENT, "");
+        }
+        Ok(())
+    }
+}
+
+fn send(workspace: &Workspace, network: &Network) -> Result<()> {
+    // Other firms do not wait for the read model.
+    if Permissions::read(workspace)?.is_empty() {
+        return Ok(());
+    }
+    for row in UNSENT.page(workspace, "", 0, MAILS_PER_ROUND)?.rows {
+        if let Some(draft) = Draft::of(&PendingView::new(workspace), &row.subject)? {
+            let (brand, digest) = (draft.brand, draft.digest);
+            network.send_mail(&[brand], TOPIC, json!(draft.sign(workspace, &row.subject)?))?;
+            workspace
+                .local_store
+                .put(SENT_NAMESPACE, row.subject.as_str(), &json!(digest))?;
+        }
+    }
+    Ok(())
+}
+
+fn receive(workspace: &Workspace) -> Result<()> {
+    let mut newest = BTreeMap::new();
+    for mail in node::read_mail(&workspace.local_store, TOPIC)? {
+        if mail.to == workspace.party() {
+            newest.insert((mail.from, mail.body["ground"].to_string()), mail);
+        }
+    }
+    for mail in newest.into_values() {
+        if is_done(workspace, &mail)? {
+            continue;
+        }
+        match WitnessMail::deserialize(&mail.body).map(|read| read.keep(workspace, mail.from)) {
+            Ok(Err(error)) if crate::is_passing(&error) => return Err(error),
+            // A malformed mail must not hold up the others.
+            _ => mark_done(workspace, &mail)?,
+        }
+    }
+    Ok(())
+}
+
+/// Sends our statements, keeps those that have come, and publishes them.
+pub(crate) fn exchange(workspace: &Workspace, network: &Network) -> Result<()> {
+    let exchanged = send(workspace, network).and(receive(workspace));
+    exchanged.and(witnesses::publish_outdated(workspace))
+}
