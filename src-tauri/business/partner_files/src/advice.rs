@@ -142,6 +142,21 @@ pub struct Ids {
     /// It stays when the document is corrected, and differs for another document with the same number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub document: Option<String>,
+    /// What the recipient has stated as the `document` of `yours`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub your_document: Option<String>,
+}
+
+impl Ids {
+    /// For a subject of which only the sender's name is known.
+    pub fn of(id: &Subject) -> Self {
+        Self {
+            id: id.clone(),
+            yours: None,
+            document: None,
+            your_document: None,
+        }
+    }
 }
 
 #[derive(Debug, Serialize, Deserialize)]

@@ -122,14 +122,6 @@ fn event(event: &AttestedEvent) -> Option<StatusEvent> {
     })
 }
 
-fn ids(id: &Subject) -> Ids {
-    Ids {
-        id: id.clone(),
-        yours: None,
-        document: None,
-    }
-}
-
 fn in_all_languages(key: &str) -> LocalText {
     let [en, zh, de] = [Language::En, Language::Zh, Language::De].map(|language| Some(translate(language, key, &[])));
     LocalText { en, zh, de }
@@ -237,7 +229,7 @@ impl Reader<'_> {
             .stage
             .as_deref();
         Some(Order {
-            ids: ids(about),
+            ids: Ids::of(about),
             thread: Some(Hash::of(about.as_str().as_bytes())),
             sender_sells,
             cancelled: stage != Some("agreed"),
@@ -274,7 +266,7 @@ impl Reader<'_> {
             );
         }
         (cancelled || plan.is_some()).then(|| Shipment {
-            ids: ids(&shown.subject),
+            ids: Ids::of(&shown.subject),
             thread: Hash::of(shown.subject.as_str().as_bytes()),
             cancelled,
             plan: plan.as_ref().map(advice::plan_fields).unwrap_or_default(),
@@ -289,7 +281,7 @@ impl Reader<'_> {
             orders: plan
                 .iter()
                 .flat_map(|plan| plan.orders.iter().flatten())
-                .map(ids)
+                .map(Ids::of)
                 .collect(),
             events: shown.events.iter().filter_map(event).collect(),
         })

@@ -182,13 +182,12 @@ impl<'a> Outgoing<'a> {
     }
 
     fn ids(&self, ours: &Subject) -> Result<Ids> {
-        let yours = Links::read(self.workspace, ours)?
-            .of(&self.key)
-            .and_then(|link| link.theirs.clone());
+        let links = Links::read(self.workspace, ours)?;
+        let link = links.of(&self.key);
         Ok(Ids {
-            id: ours.clone(),
-            yours,
-            document: None,
+            yours: link.and_then(|link| link.theirs.clone()),
+            your_document: link.and_then(|link| link.document.clone()),
+            ..Ids::of(ours)
         })
     }
 

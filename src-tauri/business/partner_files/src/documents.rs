@@ -38,6 +38,17 @@ pub(super) fn describe(workspace: &Workspace, advice: &mut Advice) -> Result<()>
     Ok(())
 }
 
+/// Our subject that the sender names as `yours`, unless a restore has since given its number to another document.
+pub(super) fn named_copy(workspace: &Workspace, ids: &Ids) -> Result<Option<Subject>> {
+    let Some(ours) = &ids.yours else { return Ok(None) };
+    Ok((!differ(&id_of(workspace, ours)?, &ids.your_document)).then(|| ours.clone()))
+}
+
+/// Whether two ids are known to be those of different documents.
+pub(super) fn differ(one: &Option<String>, other: &Option<String>) -> bool {
+    one.is_some() && other.is_some() && one != other
+}
+
 fn main_documents(advice: &Advice) -> impl Iterator<Item = &Ids> {
     let order = advice.order.iter().map(|order| &order.ids);
     order.chain(advice.shipment.iter().map(|shipment| &shipment.ids))
@@ -63,10 +74,7 @@ pub(super) fn reused_number(intake: &Intake<'_>) -> Result<Option<UserError>> {
     let mut reused = Vec::new();
     for ids in main_documents(advice) {
         let known = known_link(intake, ids)?.and_then(|link| link.document);
-        if known
-            .zip(ids.document.as_ref())
-            .is_some_and(|(known, stated)| known != *stated)
-        {
+        if differ(&known, &ids.document) {
             reused.push(number_of(&ids.id));
         }
     }

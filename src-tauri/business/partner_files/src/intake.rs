@@ -180,20 +180,26 @@ impl<'a> Intake<'a> {
     /// Our subject that came from the sender's, or that we have sent to it. No other can be named by a file.
     pub fn find(&self, ids: &Ids) -> Result<Option<Subject>> {
         let target = details::read::<Target>(self.workspace, &self.key(&ids.id)?)?.map(|target| target.0);
-        for ours in target
-            .iter()
-            .chain(&ids.yours)
-            .filter(|ours| ours.type_name() == ids.id.type_name())
-        {
-            let is_meant = |link: &Link| link.about(&ids.id).is_some() || ids.yours.as_ref() == Some(ours);
-            if Links::read(self.workspace, ours)?
+        let named = documents::named_copy(self.workspace, ids)?;
+        let mut with_reused_number = None;
+        for ours in target.iter().chain(&named) {
+            let links = Links::read(self.workspace, ours)?;
+            let Some(link) = links
                 .of(&self.partner)
-                .is_some_and(is_meant)
-            {
-                return Ok(Some(ours.clone()));
+                .filter(|_| ours.type_name() == ids.id.type_name())
+            else {
+                continue;
+            };
+            match link.about(&ids.id) {
+                Some(known) if documents::differ(&known.document, &ids.document) => {
+                    with_reused_number.get_or_insert_with(|| ours.clone());
+                }
+                Some(_) => return Ok(Some(ours.clone())),
+                None if named.as_ref() == Some(ours) => return Ok(Some(ours.clone())),
+                None => {}
             }
         }
-        Ok(None)
+        Ok(with_reused_number)
     }
 
     pub fn stored_link(&self, ours: &Subject) -> Result<Link> {

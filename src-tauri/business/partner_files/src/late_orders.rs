@@ -48,11 +48,7 @@ pub(super) fn note_missing(intake: &mut Intake<'_>, order: &Subject, shipment: &
 /// Finds the shipments that have waited for an order that this file brings for the first time.
 pub(super) fn plan(intake: &mut Intake<'_>, theirs: &Ids) -> Result<()> {
     for id in waiting_for(intake, &theirs.id)?.0 {
-        let Some((order, shipment)) = intake.find(theirs)?.zip(intake.find(&Ids {
-            id,
-            yours: None,
-            document: None,
-        })?) else {
+        let Some((order, shipment)) = intake.find(theirs)?.zip(intake.find(&Ids::of(&id))?) else {
             continue;
         };
         let state = intake.workspace.pending_state(&shipment)?;

@@ -179,11 +179,7 @@ pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
             let warning = ErrorCode::PartnerFileSerialsOmitted.with("number", lot.carton_number());
             intake.report.warnings.push(warning);
         }
-        let ids = Ids {
-            id: lot.shipment.clone(),
-            yours: None,
-            document: None,
-        };
+        let ids = Ids::of(&lot.shipment);
         let links = intake.find(&ids)?.map(|ours| Links::read(intake.workspace, &ours));
         let links = links.transpose()?.unwrap_or_default();
         if links.of(&intake.partner).is_none_or(|link| !link.is_late(lot)) {
