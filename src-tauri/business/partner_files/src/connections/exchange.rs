@@ -38,7 +38,7 @@ pub(super) struct Round<'a> {
 }
 
 /// Changes when a file with the same letters must be posted again: daily, which tells the partner that we are there;
-/// hourly while a file is missing; and with the addresses in it.
+/// hourly while a file is missing or a recall has no receipt; and with the addresses in it.
 pub(super) fn edition(workspace: &Workspace, is_urgent: bool, uploads: &[Upload]) -> Hash {
     let period = workspace.clock.now().millis() / if is_urgent { HOUR_MILLIS } else { DAY_MILLIS };
     Hash::of(json!([period, uploads]).to_string().as_bytes())
@@ -127,13 +127,18 @@ fn upload(post: &Post<'_>, own: Option<&Own>, channel: &Channel, bag: &Mailbag) 
     post.write(&address, &envelope::seal(bag, &channel.keys()?, &reader)?)
 }
 
+/// Whether either side has found no usable mailbag of the other.
+fn is_one_missing(channel: &Channel) -> bool {
+    channel.incoming.missing_since.is_some() || channel.incoming.misses_ours
+}
+
 /// Posts our mailbag, unless the storage has its present edition.
 fn deliver(post: &Post<'_>, own: Option<&Own>, channel: &mut Channel) -> Result<()> {
     let workspace = post.workspace;
     let name = channel.name()?;
     let uploads = own.map_or(Ok(Vec::new()), |own| own.uploads(&name, workspace.clock.now()))?;
-    let is_missing = channel.incoming.missing_since.is_some() || channel.incoming.misses_ours;
-    let edition = edition(workspace, is_missing, &uploads);
+    let is_urgent = is_one_missing(channel) || channel.outgoing.recall_since.is_some();
+    let edition = edition(workspace, is_urgent, &uploads);
     if channel.outgoing.posted == Some(edition) {
         return Ok(());
     }
@@ -205,7 +210,8 @@ impl Round<'_> {
         let own = own?;
         match (&channel.stage, &own) {
             (Stage::Connected, _) => {
-                if self.is_asked && (channel.incoming.missing_since.is_some() || channel.incoming.misses_ours) {
+                // The partner cannot tell silence from a storage that has gone back to the mailbag that it read last.
+                if self.is_asked && (is_one_missing(channel) || channel.outgoing.waiting > 0) {
                     channel.outgoing.posted = None;
                 }
                 deliver(post, own.as_ref(), channel)?;

@@ -27,6 +27,19 @@ fn a_forged_damaged_or_oversized_mailbag_changes_nothing_and_is_replaced() {
     assert_eq!(task_codes(&pair.buyer), json!([]));
 }
 
+/// The partner cannot tell that from silence, so it is for the writer to post again.
+#[test]
+fn a_mailbag_that_the_storage_rolls_back_to_the_last_one_read_is_posted_again() {
+    let pair = Pair::connected();
+    let key = pair.store.keys().into_iter().find(|key| key.contains("/out/")).unwrap();
+    let last_read = pair.store.file(&key).unwrap();
+    sell(&pair.seller, "SO-1", &pair.to_buyer, 1);
+    sync(&pair.seller);
+    pair.store.insert(&key, &last_read);
+    pair.settle();
+    assert_eq!(rows(&pair.buyer, "orders").len(), 1);
+}
+
 #[test]
 fn a_stuck_connection_names_its_cause_and_a_new_secret_mends_it() {
     let pair = Pair::connected();

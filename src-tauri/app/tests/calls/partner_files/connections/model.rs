@@ -3,7 +3,6 @@
 
 use super::*;
 use ledger::Hash;
-use std::collections::BTreeSet;
 
 /// A sale passes these in turn. The buyer does the receiving.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -123,8 +122,8 @@ fn books(firm: &Machine) -> Vec<String> {
 struct Run {
     pair: Pair,
     dice: Dice,
-    /// Every file that the storage has held.
-    seen: BTreeSet<(String, String)>,
+    /// Every file that the storage has held, oldest first. Their bytes differ from run to run, and their order does not.
+    seen: Vec<(String, String)>,
     /// Of the seller and the buyer, unless that firm has typed something since.
     backups: [Option<Value>; 2],
     log: Vec<String>,
@@ -141,13 +140,11 @@ impl Run {
     fn suffer(&mut self) {
         let side = self.dice.below(2);
         let store = &self.pair.store;
-        self.seen.extend(
-            store
-                .keys()
-                .into_iter()
-                .filter_map(|key| Some((key.clone(), store.file(&key)?))),
-        );
-        let (key, content) = self.seen.iter().nth(self.dice.below(self.seen.len())).unwrap();
+        for key in store.keys() {
+            let file = store.file(&key).map(|content| (key, content));
+            self.seen.extend(file.filter(|file| !self.seen.contains(file)));
+        }
+        let (key, content) = &self.seen[self.dice.below(self.seen.len())];
         let roll = self.dice.below(10);
         self.log.push(format!("mishap {roll} of side {side}"));
         match roll {
@@ -187,7 +184,7 @@ fn compare(seed: u64) -> usize {
     let mut run = Run {
         pair: Pair::connected(),
         dice: Dice(Hash::of(&seed.to_be_bytes())),
-        seen: BTreeSet::new(),
+        seen: Vec::new(),
         backups: [None, None],
         log: vec![format!("seed {seed}")],
     };
