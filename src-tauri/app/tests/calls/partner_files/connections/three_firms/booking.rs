@@ -3,20 +3,27 @@
 use super::*;
 
 #[test]
-fn a_forwarder_gets_the_packing_data_and_neither_lot_nor_price() {
+fn a_forwarders_job_has_the_packing_data_and_neither_lot_nor_price() {
     for tie in TIES {
         let trade = Trade::new(tie);
         let review = trade.ship().to_string();
         assert!(review.contains("consequence.dangerous-goods"), "{review}");
         assert!(!review.contains("CCC"), "{review}");
         let forwarder = &trade.forwarders[0];
+        // Validators disclose a shipment's lots to a member that forwards it. Its job must not name them even then.
+        if tie == Tie::Members {
+            let is_disclosed = |lot: &Value| lot["name"]["en"] == "Battery";
+            trade.until("the disclosure", || rows(forwarder, "lots").iter().any(is_disclosed));
+        } else {
+            assert_eq!(rows(forwarder, "lots"), Vec::<Value>::new());
+        }
         let job = page(forwarder);
         let cargo = json!({ "description": "Battery", "packages": 10, "gross_grams": 310_000 });
         assert_eq!(job["view"]["plan"]["cargo"], cargo, "{tie:?}");
         assert_eq!(job["freight"]["volume"], "0.600");
         assert_eq!(job["freight"]["seal"], "S1, S2");
         assert!(!job.to_string().contains("SECRET-LOT"), "{tie:?} {job}");
-        for table in ["lots", "orders", "products"] {
+        for table in ["orders", "products"] {
             assert_eq!(rows(forwarder, table), Vec::<Value>::new(), "{tie:?}");
         }
         assert!(home_codes(forwarder).contains(&"booking-request".to_owned()), "{tie:?}");
