@@ -272,13 +272,21 @@ impl Trade {
         self.until("the delivery", || page(&self.buyer)["view"]["stage"] == "delivered");
     }
 
+    /// The lot as the buyer knows it. A member learns of it by a disclosure, some time after the shipment.
+    fn lot_at_buyer(&self) -> Value {
+        let buyer = &self.buyer;
+        if self.tie == Tie::Connected {
+            return open(buyer, &shipments(buyer)[0])["bought_in"][0]["lot"].take();
+        }
+        let is_disclosed = |lot: &Value| lot["name"]["en"] == "Battery";
+        self.until("the disclosure", || rows(buyer, "lots").iter().any(is_disclosed));
+        json!(self.seller.subject("lot", "SECRET-LOT"))
+    }
+
     /// The buyer's own recall of the lot that it has got.
     fn recall_by_buyer(&self) -> Value {
         let buyer = &self.buyer;
-        let lot = match self.tie {
-            Tie::Connected => open(buyer, &shipments(buyer)[0])["bought_in"][0]["lot"].take(),
-            Tie::Members => json!(self.seller.subject("lot", "SECRET-LOT")),
-        };
+        let lot = self.lot_at_buyer();
         let terms =
             json!({ "hazard": "serious", "reason": { "en": "Fire" }, "instruction": { "en": "Stop" }, "contact": "" });
         let prepared = buyer.call(json!({ "call": "recall-review", "scope": { "subjects": [lot] }, "terms": terms }));
