@@ -164,6 +164,21 @@ pub fn reading<E>(
     })
 }
 
+/// Whether a firm reads a shipment only as its forwarder. It then gets no statement about the shipment, since that
+/// discloses the lots. `stakes` are those of the reader and of anybody.
+#[must_use]
+pub fn only_forwards(reader: &Reader, subject: &Subject, stakes: &[Stake], now: Time, lookup: &Lookup<'_>) -> bool {
+    let Some(state) = lookup(subject) else { return false };
+    let is_forwarder = participants(subject, &state, lookup).contains(&reader.party)
+        && !parties(subject, &state, lookup).contains(&reader.party);
+    let is_other_ground = |stake: &Stake| {
+        stake.role != Role::Forwarder
+            && stake.role.reading() == Reading::Whole
+            && counts(stake, Some(reader), now, lookup)
+    };
+    is_forwarder && !stakes.iter().any(is_other_ground)
+}
+
 /// The firms that a state may let read its subject without a stake.
 #[must_use]
 pub fn named_in(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> BTreeSet<Party> {

@@ -65,11 +65,31 @@ pub(super) fn restore_on_open(workspace: &Workspace) -> Result<()> {
     Refresher::default().update_rows(workspace, &withheld, &Audience::Party(workspace.party()))
 }
 
+/// Other firms' goods that concern us, and whose records we may not read.
 fn withheld_goods(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
-    let mut withheld = BTreeSet::from_iter(workspace.node.withheld_subjects()?);
+    let mut withheld = workspace.node.withheld_subjects()?;
     // Our own goods are withheld only while they do not exist.
     withheld.retain(|subject| is_lot_or_item(subject) && subject.owner() != Some(workspace.party()));
-    Ok(withheld)
+    // The views know which shipments hold the goods.
+    workspace.node.wait_for_views();
+    let mut goods = BTreeSet::new();
+    for subject in withheld {
+        if !is_forwarded_cargo(workspace, &subject)? {
+            goods.insert(subject);
+        }
+    }
+    Ok(goods)
+}
+
+/// Whether we know of goods only from shipments that we forward. A forwarder is shown no lots.
+fn is_forwarded_cargo(workspace: &Workspace, goods: &Subject) -> Result<bool> {
+    let holders = workspace.node.derived_from(goods)?;
+    for holder in &holders {
+        if !workspace.node.only_forwards(&workspace.party(), holder)? {
+            return Ok(false);
+        }
+    }
+    Ok(!holders.is_empty())
 }
 
 /// A disclosure that is held and not known to be out of date.
@@ -195,8 +215,6 @@ impl Refresher {
 
     /// Gives each of the `withheld` goods a row, and drops those of goods that have become readable.
     fn update_rows(&mut self, workspace: &Workspace, withheld: &BTreeSet<Subject>, audience: &Audience) -> Result<()> {
-        // The views know which shipments hold the goods.
-        workspace.node.wait_for_views();
         let shown = workspace.node.disclosed_subjects()?;
         let mut unknown = Vec::new();
         let mut readable = Vec::new();

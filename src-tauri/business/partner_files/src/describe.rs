@@ -106,7 +106,7 @@ pub(super) fn next_version(workspace: &Workspace, shipment: &Subject) -> Result<
     )
 }
 
-fn gravest_recall(workspace: &Workspace, shipment: &Subject) -> Result<Option<Hazard>> {
+pub(super) fn gravest_recall(workspace: &Workspace, shipment: &Subject) -> Result<Option<Hazard>> {
     let mut goods = super::contents::advised_goods(workspace, shipment)?;
     goods.push(shipment.clone());
     let open = recalls::collect_recalls(workspace, &goods)?;

@@ -18,6 +18,7 @@ use trade::payables::bookings::Booking;
 use trade::payables::types::StatedInvoice;
 use trade::purchases::advised_packing::AdvisedPacking;
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::query::{names, twins};
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge};
@@ -257,8 +258,12 @@ pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCop
         .collect()
 }
 
-/// The gravest recall that the files about a shipment state of its cargo as a whole.
+/// The gravest recall that a customer states of a shipment's cargo as a whole: a member in its booking, another firm
+/// in its files.
 pub fn stated_recall(workspace: &Workspace, shipment: &Subject) -> Result<Option<Hazard>> {
+    if shipment.owner() != Some(workspace.party()) {
+        return crate::members::bookings::stated_recall(&PendingView::new(workspace), shipment);
+    }
     let links = Links::read(workspace, shipment)?;
     let mut hazards = [Hazard::Serious, Hazard::Other, Hazard::Quality].into_iter();
     Ok(hazards.find(|hazard| links.by.values().any(|link| link.recalled == Some(*hazard))))

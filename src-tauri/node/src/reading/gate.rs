@@ -174,6 +174,14 @@ impl<'a> Gate<'a> {
         Ok(Some(access::reason(reader, subject, &stakes, self.now, &lookup)))
     }
 
+    /// Whether the reader has to do with a shipment only as its forwarder.
+    pub fn only_forwards(&self, subject: &Subject) -> Result<bool> {
+        let Some(reader) = &self.reader else { return Ok(false) };
+        let stakes = self.stakes.of(subject, Some(&reader.party))?;
+        let lookup = |subject: &Subject| self.state(subject);
+        Ok(access::only_forwards(reader, subject, &stakes, self.now, &lookup))
+    }
+
     /// Whether the reader may read a subject's state and records.
     pub fn is_whole(&self, subject: &Subject) -> Result<bool> {
         Ok(self.reading(subject)? == Reading::Whole)

@@ -8,6 +8,7 @@ use crate::runtime::node::Node;
 use crate::store::WithheldMark;
 use ledger::{Hash, Party, PublicKey, Subject, Time};
 use std::collections::BTreeSet;
+use systems::Entry;
 use systems::access::{Reading, ReadingReason};
 
 /// Blocks served at once to a former validator.
@@ -85,6 +86,18 @@ impl Node {
     pub fn may_read(&self, reader: Option<&Party>, subject: &Subject) -> Result<Reading> {
         let reading = self.with_gate(reader.copied(), |gate| gate.reading(subject))?;
         Ok(self.entry(subject)?.map_or(Reading::None, |_| reading))
+    }
+
+    /// Whether a party has to do with a shipment only as its forwarder, to which its goods are not disclosed.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn only_forwards(&self, party: &Party, shipment: &Subject) -> Result<bool> {
+        let has_forwarder = |entry: Entry| entry.state.shipment().is_some_and(|facts| facts.forwarder.is_some());
+        if !self.entry(shipment)?.is_some_and(has_forwarder) {
+            return Ok(false);
+        }
+        self.with_gate(Some(*party), |gate| gate.only_forwards(shipment))
     }
 
     /// Other firms' subjects in which a party has gained or lost a stake above a height, with what it may read of them.

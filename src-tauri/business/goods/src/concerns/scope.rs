@@ -3,8 +3,7 @@
 use super::certificates::Use;
 use super::findings::Findings;
 use super::holds;
-use super::recalls::Origins;
-use super::types::{Concern, ConcernKind};
+use super::types::ConcernKind;
 use crate::supply_chain::receiving::receipts;
 use base::convert::parse_subject;
 use base::error::Result;
@@ -245,6 +244,10 @@ impl<'a> Scope<'a> {
         if self.has_expired_grant(subject, shipment)? {
             self.findings.unknown.extend(ConcernKind::ALL);
         }
+        if is_only_forwarder(subject, shipment, self.pending.workspace.party()) {
+            self.findings.add_unseen_goods();
+            return self.add_stated_recall(subject);
+        }
         let expanded = expand(state, |part| self.pending.state_with_outbox(part))?;
         let mut contents = expanded.links;
         contents.retain(|link| matches!(link.type_name(), "lot" | "item"));
@@ -265,9 +268,6 @@ impl<'a> Scope<'a> {
             self.add_stated_recall(subject)?;
             return self.add_products_of_orders(shipment);
         }
-        if is_only_forwarder(subject, shipment, workspace.party()) {
-            return self.add_recalls_of_cargo(subject, &contents);
-        }
         // What expires after its delivery was delivered in order.
         let delivered = shipment.last.filter(|_| shipment.stage == Stage::Delivered);
         let day = day.or(delivered.map(days::day_of));
@@ -280,23 +280,6 @@ impl<'a> Scope<'a> {
         for goods in &contents {
             self.add_arrival(goods, arrival);
             self.add_goods(goods, country.as_deref(), day);
-        }
-        Ok(())
-    }
-
-    /// A member that forwards a shipment learns of the recalls of its cargo, and is told of no lot.
-    fn add_recalls_of_cargo(&mut self, shipment: &Subject, contents: &[Subject]) -> Result<()> {
-        let mut of_lots = Findings::default();
-        for goods in contents {
-            Origins::check(&self.pending, goods, &mut of_lots)?;
-        }
-        self.findings.unknown.extend(&of_lots.unknown);
-        for recall in of_lots.into_concerns().found {
-            self.findings.add(Concern {
-                subject: shipment.clone(),
-                number: names::shown_number(&self.pending, shipment)?,
-                ..recall
-            });
         }
         Ok(())
     }

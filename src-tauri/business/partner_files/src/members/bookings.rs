@@ -1,13 +1,15 @@
-//! Keeps the packing data current that our shipments give to forwarders in the alliance.
+//! Keeps the packing data and recalls current that our shipments give to forwarders in the alliance.
 
 use crate::advice::cargo_description;
-use crate::describe::{add_cargo, next_version};
+use crate::describe::{add_cargo, gravest_recall, next_version};
 use crate::plans;
 use base::error::Result;
 use ledger::Subject;
+use systems::State;
 use systems::logistics::records::{Cargo, Package};
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::PartyRef;
+use systems::supply_chain::records::Hazard;
 use systems::view::Stage;
 use trade::packing::query::packing_list;
 use workspace::open_ledger::Workspace;
@@ -15,7 +17,7 @@ use workspace::query::booking::{Booking, IN_USE};
 use workspace::query::pending::PendingView;
 use workspace::query::{names, shipments};
 use workspace::read_model::{Derivation, Role};
-use workspace::records::details;
+use workspace::records::details::{self, DetailsReader};
 use workspace::signing::review::sign_changes;
 
 /// Our shipments whose forwarder lacks their present packing data, under the empty target.
@@ -48,6 +50,7 @@ fn changed(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Booki
         forwarder: Some(forwarder),
         cargo: plan.cargo,
         fields: plans::of_packing(pending, &list)?,
+        recalled: gravest_recall(workspace, shipment)?,
     };
     let signed = details::read::<Booking>(workspace, shipment)?;
     Ok((signed.as_ref() != Some(&booking)).then_some(booking))
@@ -56,11 +59,36 @@ fn changed(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Booki
 pub(super) fn derive(derivation: &Derivation<'_>, state: &ShipmentState) -> Result<()> {
     let us = derivation.workspace.party();
     let is_booked_with_member = matches!(state.forwarder, Some(PartyRef::Party(firm)) if firm != us);
-    let is_open = !matches!(state.stage, Stage::Delivered | Stage::Cancelled);
-    if is_booked_with_member && is_open && changed(derivation.pending, derivation.subject)?.is_some() {
+    if !is_booked_with_member {
+        return Ok(());
+    }
+    let workspace = derivation.workspace;
+    let shipment = derivation.subject;
+    let is_outdated = match state.stage {
+        Stage::Cancelled => false,
+        // Of finished business only a recall is news.
+        Stage::Delivered => {
+            let signed = details::read::<Booking>(workspace, shipment)?.unwrap_or_default();
+            signed.recalled != gravest_recall(workspace, shipment)?
+        }
+        _ => changed(derivation.pending, shipment)?.is_some(),
+    };
+    if is_outdated {
         derivation.relate(OUTDATED, "");
     }
     Ok(())
+}
+
+/// The recall that a member has stated of a shipment that we forward for it.
+pub(crate) fn stated_recall(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Hazard>> {
+    let us = pending.workspace.party();
+    let state = pending.state_with_outbox(shipment)?;
+    let is_forwarded = matches!(state.as_deref(), Some(State::Shipment(state)) if state.is_forwarded_by(&us));
+    let Some(planner) = shipment.owner().filter(|_| is_forwarded) else {
+        return Ok(None);
+    };
+    let booking = DetailsReader::sharing(pending)?.read_of::<Booking>(&planner, shipment)?;
+    Ok(booking.and_then(|booking| booking.recalled))
 }
 
 pub(super) fn sign_outdated(workspace: &Workspace) -> Result<()> {

@@ -135,6 +135,15 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
     Ok(())
 }
 
+/// Lists a member's shipment that we forward as recalled, if its booking says so.
+fn derive_forwarded(derivation: &Derivation<'_>) -> Result<()> {
+    let stated = if_here(super::bookings::stated_recall(derivation.pending, derivation.subject))?;
+    if stated.flatten().is_some() && !derivation.row.recalled {
+        derivation.relate(FLAGGED, RECALLED);
+    }
+    Ok(())
+}
+
 impl DerivationHooks for Twins {
     fn derived_types(&self) -> &'static [&'static str] {
         &["order", "shipment", "invoice", "partner", "product"]
@@ -142,6 +151,7 @@ impl DerivationHooks for Twins {
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         match derivation.subject.type_name() {
+            "shipment" if !derivation.is_ours() => derive_forwarded(derivation),
             _ if !derivation.is_ours() => Ok(()),
             "product" => crate::customs_data::derive(derivation),
             "order" | "shipment" => derive_business(derivation),

@@ -211,9 +211,11 @@ impl Node {
         Ok(fits.then_some(projection.statement).ok_or(Declined::TooLarge))
     }
 
+    /// How much of a subject a statement may show to the asker.
     fn reading_of(&self, asker: Asker, subject: &Subject) -> Result<Reading> {
         match asker {
             Asker::Validator => Ok(Reading::Whole),
+            Asker::Reader(Some(party)) if self.only_forwards(&party, subject)? => Ok(Reading::None),
             Asker::Reader(party) => self.may_read(party.as_ref(), subject),
         }
     }

@@ -14,6 +14,7 @@ use systems::logistics::plan::plan_of;
 use systems::logistics::records::{Cargo, Package};
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
+use systems::supply_chain::records::Hazard;
 use systems::view::ShipmentView;
 
 /// Local store namespace and key of the mark that the firm has named a forwarder in its alliance.
@@ -27,6 +28,8 @@ pub struct Booking {
     pub cargo: Option<Cargo>,
     /// By the names of a plan's private fields.
     pub fields: BTreeMap<String, String>,
+    /// The gravest recall of any of its goods.
+    pub recalled: Option<Hazard>,
 }
 
 impl Details for Booking {

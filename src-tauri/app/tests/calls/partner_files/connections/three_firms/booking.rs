@@ -1,6 +1,8 @@
 //! The forwarder gets the packing data, and works on its customer's shipment under a number of its own.
 
 use super::*;
+use ledger::disclosure::Audience;
+use workspace::query::disclosures;
 
 #[test]
 fn a_forwarders_job_has_the_packing_data_and_neither_lot_nor_price() {
@@ -10,20 +12,13 @@ fn a_forwarders_job_has_the_packing_data_and_neither_lot_nor_price() {
         assert!(review.contains("consequence.dangerous-goods"), "{review}");
         assert!(!review.contains("CCC"), "{review}");
         let forwarder = &trade.forwarders[0];
-        // Validators disclose a shipment's lots to a member that forwards it. Its job must not name them even then.
-        if tie == Tie::Members {
-            let is_disclosed = |lot: &Value| lot["name"]["en"] == "Battery";
-            trade.until("the disclosure", || rows(forwarder, "lots").iter().any(is_disclosed));
-        } else {
-            assert_eq!(rows(forwarder, "lots"), Vec::<Value>::new());
-        }
         let job = page(forwarder);
         let cargo = json!({ "description": "Battery", "packages": 10, "gross_grams": 310_000 });
         assert_eq!(job["view"]["plan"]["cargo"], cargo, "{tie:?}");
         assert_eq!(job["freight"]["volume"], "0.600");
         assert_eq!(job["freight"]["seal"], "S1, S2");
         assert!(!job.to_string().contains("SECRET-LOT"), "{tie:?} {job}");
-        for table in ["orders", "products"] {
+        for table in ["lots", "orders", "products"] {
             assert_eq!(rows(forwarder, table), Vec::<Value>::new(), "{tie:?}");
         }
         assert!(home_codes(forwarder).contains(&"booking-request".to_owned()), "{tie:?}");
@@ -33,6 +28,25 @@ fn a_forwarders_job_has_the_packing_data_and_neither_lot_nor_price() {
             assert!(note.contains("FIETS\nROTTERDAM"), "{tie:?} {note}");
         }
         assert_eq!(shipments(&trade.forwarders[1]), Vec::<Value>::new());
+    }
+}
+
+#[test]
+fn validators_disclose_the_goods_to_the_buyer_and_not_to_the_forwarder() {
+    let trade = Trade::new(Tie::Members);
+    trade.ship();
+    let shipment = trade.seller.subject("shipment", "SH-1").parse().unwrap();
+    for (firm, is_served) in [(&trade.buyer, true), (&trade.forwarders[0], false)] {
+        let workspace = firm.app().workspace().unwrap();
+        for audience in [Audience::Party(workspace.party()), Audience::Public] {
+            let served = disclosures::fetch(&workspace, &shipment, &audience);
+            assert_eq!(served.is_ok(), is_served, "{audience}: {:?}", served.err());
+        }
+    }
+    trade.lot_at_buyer();
+    trade.change_forwarder(1);
+    for forwarder in &trade.forwarders {
+        assert_eq!(rows(forwarder, "lots"), Vec::<Value>::new());
     }
 }
 

@@ -93,5 +93,13 @@ fn a_forwarder_is_stopped_before_recalled_cargo_departs() {
             page(forwarder)
         );
         assert!(!seen.contains("SECRET-LOT"), "{tie:?} {seen}");
+        assert_eq!(rows(forwarder, "shipments")[0]["recalled"], true, "{tie:?}");
+        assert_eq!(rows(forwarder, "lots"), Vec::<Value>::new(), "{tie:?}");
+
+        let end = json!({ "call": "recall-end", "id": prepared["id"], "note": "Another cause", "withdrawn": true });
+        sign(&trade.seller, &trade.seller.call(end));
+        trade.until("the withdrawal", || {
+            !home_codes(forwarder).contains(&"concern-recall".to_owned())
+        });
     }
 }
