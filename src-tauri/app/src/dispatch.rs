@@ -92,7 +92,7 @@ route!(
     parcels::orders::calls,
     parcels::unknown_lots::calls,
     shipping::bulk::calls,
-    shipping::eta::calls,
+    shipping::outlook::calls,
     shipping::freight::calls,
     shipping::map::calls,
     shipping::receiving::calls,

@@ -24,7 +24,7 @@ use membership::alliance::decisions;
 use membership::mailbox;
 use membership::{direct_exchange, grants, parties};
 use recall::cases::page;
-use shipping::eta;
+use shipping::outlook;
 use shipping::tracking::problems;
 use shipping::working_status;
 use std::collections::BTreeMap;
@@ -81,7 +81,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
     let now = workspace.clock.now();
     let sections = [
         sanctions::add_home_entries(workspace, home),
-        eta::home::add_entries(workspace, now, home),
+        outlook::home::add_entries(workspace, home),
         trade::dispatches::unknown::add_home_entry(workspace, home),
         parcels::orders::add_home_entries(workspace, home),
         billing::add_home_entries(workspace, home),

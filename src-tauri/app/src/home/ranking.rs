@@ -120,7 +120,7 @@ const DUE: &[&str] = &[
     "parcels-to-ship",
     "shortage",
 ];
-const WATCH: &[&str] = &["recall-unknown", "deadline-at-risk", "run-likely-late", "likely-late"];
+const WATCH: &[&str] = &["recall-unknown", "deadline-at-risk"];
 
 /// The codes of each urgency, in their order. Any other has the urgency of its column, and follows these.
 const CODES: [(Urgency, &[&str]); 6] = [

@@ -1,4 +1,4 @@
-//! Goods on their way: tracking, forecasts, receiving, temperature and transport documents.
+//! Goods on their way: tracking, receiving, temperature and transport documents.
 
 #![allow(
     missing_docs,
@@ -11,10 +11,10 @@ extern crate no_bindings as ts_rs;
 pub mod bulk;
 pub mod containers;
 pub mod corrections;
-pub mod eta;
 pub mod freight;
 pub mod logistics;
 pub mod map;
+pub mod outlook;
 pub mod receiving;
 pub mod temperature;
 pub mod tracking;

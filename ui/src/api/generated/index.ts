@@ -295,28 +295,6 @@ own: OwnApplication | null,
  */
 pending: Array<PendingDecision>, };
 
-export type ArrivalEstimate = { 
-/**
- * The median.
- */
-likely: string, 
-/**
- * The 80 % prediction interval; none for the method `plan`.
- */
-interval: [string, string] | null, 
-/**
- * How it was calculated.
- */
-method: EstimateMethod, 
-/**
- * The completed trips that it rests on; for `plan`, the too few that there are.
- */
-trips: number, 
-/**
- * The whole interval has passed, so the history says nothing more.
- */
-overdue: boolean, };
-
 export type Arrived = { 
 /**
  * The shipment.
@@ -10334,11 +10312,7 @@ hours: number,
 /**
  * The hours after which the alert begins.
  */
-limit_hours: number, 
-/**
- * The trips that the limit rests on; 0 if it is the default.
- */
-trips: number, };
+limit_hours: number, };
 
 export type EarlierClaim = { 
 /**
@@ -10655,8 +10629,6 @@ retained: number,
  * The signed statement, as section 27 of the protocol specifies it.
  */
 signed: unknown, };
-
-export type EstimateMethod = "transit" | "lane" | "country" | "mode" | "plan";
 
 export type EtaSlip = { 
 /**
@@ -25448,15 +25420,11 @@ candidates: Array<EnteredShipment>, };
 
 export type ShipmentOutlook = { 
 /**
- * None once it has arrived, or if neither plan nor history gives a time.
- */
-estimate: ArrivalEstimate | null, 
-/**
  * Set while it has stood at a border for too long.
  */
 dwell: DwellAlert | null, 
 /**
- * The deadlines that it misses if it arrives at its ETA or at the estimate, whichever is later.
+ * The deadlines that it misses if it arrives at its ETA, or without one on its agreed date.
  */
 contracts: Array<ContractAtRisk>, 
 /**

@@ -1,4 +1,4 @@
-//! Tests that old shipments keep their tasks, forecasts and trains behind thousands of newer ones.
+//! Tests that old shipments keep their tasks, warnings and trains behind thousands of newer ones.
 
 use crate::testing::call_ok;
 use crate::testing::trade::{TradeFixture, create_goods, entered_order_body, place};
@@ -76,18 +76,16 @@ impl Shipper {
         ]);
     }
 
-    /// Nine trips that were five days late, and a shipment for each kind of task.
+    /// A shipment for each kind of task.
     fn plant(&self) {
         let trade = &self.0;
         let order = entered_order_body(trade, &create_goods(trade).0);
         trade.submit(&trade.seller, "marketplace.order-entered", order.clone(), json!({}));
         let dates = |eta, due| json!({ "eta": trade.days_from_now(eta), "due": trade.days_from_now(due) });
-        let past = |day: i64| self.trip(&format!("PAST{day}"), dates(day + 15, 9), madrid(), [day, day + 20]);
-        let mut records = Vec::from_iter((-39..-30).flat_map(past));
-        records.extend(self.trip("DWELL", json!({}), place("Manzhouli", "CNMLX"), [-9, -5]));
+        let mut records = Vec::from(self.trip("DWELL", json!({}), place("Manzhouli", "CNMLX"), [-9, -5]));
         records.extend(self.trip("SHORT", json!({}), madrid(), [-9, -2]));
         records.extend(self.trip("OFFER", json!({}), madrid(), [-9, -2]));
-        let ordered = json!({ "consignee": order["buyer"], "eta": trade.days_from_now(28),
+        let ordered = json!({ "consignee": order["buyer"], "eta": trade.days_from_now(33),
             "orders": [TradeFixture::subject("order", &trade.seller, "T-E")] });
         records.extend([
             self.event("SHORT", "delivered", -1, json!({ "packages": 9 })),
@@ -105,16 +103,9 @@ impl Shipper {
             ),
             self.plan("LATE", dates(-2, -1)),
             self.plan("ANNOUNCED", dates(12, 10)),
-            self.plan("LIKELY", dates(10, 12)),
             self.plan("ORDERED", ordered),
         ]);
-        let on_train = |due| {
-            with(
-                self.plan(&format!("RUN-{due}"), dates(10, due)),
-                json!({ "conveyance": "A1" }),
-            )
-        };
-        records.extend([11, 14, 16].map(on_train));
+        records.push(self.plan("ON-TRAIN", json!({ "conveyance": "A1" })));
         self.sign(&records);
     }
 }
@@ -151,22 +142,11 @@ fn old_shipments_are_found_behind_newer_ones() {
         ("shortage", "SHORT"),
         ("exception", "DWELL"),
         ("dwell", "DWELL"),
-        ("likely-late", "LIKELY"),
         ("deadline-at-risk", "ORDERED"),
     ] {
         assert_listed(&home["watch"], code, number);
     }
-    let run = find(&home["watch"], &|entry| entry["values"]["conveyance"] == "A1").unwrap();
-    assert_eq!([&run["code"], &run["values"]["count"]], ["run-likely-late", "2"]);
 
-    let outlook = call_ok(
-        app,
-        json!({ "call": "shipment-outlook", "shipment": firm.subject("LIKELY") }),
-    );
-    assert_eq!(
-        json!([outlook["estimate"]["method"], outlook["estimate"]["trips"]]),
-        json!(["lane", 9])
-    );
     let trains = call_ok(app, json!({ "call": "trains" }));
     let oldest = find(&trains, &|train| train["run"]["conveyance"] == "A1").unwrap();
     assert_eq!(oldest["destinations"][0]["name"], "Madrid");

@@ -2,10 +2,10 @@
 
 mod bulk;
 mod crowded;
-mod eta;
 mod freight;
 mod journey;
 mod logistics;
+mod outlook;
 mod receiving;
 mod temperature;
 pub(crate) mod waybills;

@@ -12,7 +12,7 @@ mod shipment;
 mod trains;
 pub mod types;
 
-use crate::eta::contracts::contracts_at_risk;
+use crate::outlook::contracts::contracts_at_risk;
 use base::convert::{parse_subject, saturating_u32, short_hash};
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;

@@ -1,6 +1,6 @@
 //! Types of the calls that change many shipments at once, and of the trains and voyages that group them.
 
-use crate::eta::types::ContractAtRisk;
+use crate::outlook::types::ContractAtRisk;
 use base::error::UserError;
 use ledger::Time;
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,8 @@
-//! Adds a shipment to the read model: its facts, its tasks, and the relations of forecasts, polling and reports.
+//! Adds a shipment to the read model: its facts, its tasks, and the relations of its outlook, polling and reports.
 
 use super::{facts, home, shared_jobs};
-use crate::eta;
 use crate::freight::{self, facts::Freight, numbers};
+use crate::outlook;
 use crate::tracking::{carried, origin};
 use crate::waybills::{customers, live_page};
 use crate::working_status::chips;
@@ -64,5 +64,5 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         derivation.or_mark(home::add_tasks(derivation, view, found, lateness))?;
     }
     let is_awaited = read.is_none_or(|read| !read.ends_delay_of(row));
-    eta::derive::derive(derivation, view, &found.records, is_awaited)
+    outlook::derive::derive(derivation, view, &found.records, is_awaited)
 }

@@ -6,7 +6,6 @@ mod derive;
 pub mod facts;
 pub mod former_readers;
 mod home;
-mod outlook;
 mod package_marks;
 pub mod repeated_jobs;
 pub mod shared_jobs;

@@ -1,6 +1,6 @@
 //! Previews the effects of signing a record about a shipment.
 
-use super::outlook;
+use crate::outlook::sign_preview::eta_effects;
 use base::error::Result;
 use systems::Payload;
 use systems::logistics::records::count_packages;
@@ -16,6 +16,6 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         Payload::Packed(packed) => {
             effect_message("consequence.amounts-taken", []).with_value("count", count_packages(&packed.packages))
         }
-        _ => return outlook::eta_effects(signing),
+        _ => return eta_effects(signing),
     }])
 }

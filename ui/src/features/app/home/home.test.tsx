@@ -187,7 +187,7 @@ it("lists the tasks of all columns by their rank", async () => {
 
 it("has three degrees of urgency, and keeps a subject's further matters within its task", async () => {
   const entry = (code: string, n: number) => ({ code, row: lotRow(n), values: {}, names: {} });
-  const further = ["late", "rolled", "likely-late", "shortage"].map((code) => entry(code, 0));
+  const further = ["late", "rolled", "will-be-late", "shortage"].map((code) => entry(code, 0));
   const urgencies = ["critical", "costly", "urgent", "late", "due", "watch", "waiting"];
   const now = urgencies.map((_, n) => (n ? entry("late", n) : { ...entry("recall", 0), further }));
   const groups = [{ key: "now", column: "now", total: 7, offset: 0, shown: 7, ranks: [], urgencies }];

@@ -7,7 +7,7 @@ import type { BulkChange, BulkLine, BulkValue, ContractAtRisk, Place } from "../
 import { Soft, TableHead, UnfoldButton } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format/format";
 import { useLocate } from "../../../shared/time/LocalTime";
-import { ContractsAtRisk } from "../eta/Outlook";
+import { ContractsAtRisk } from "../outlook/Outlook";
 
 /** Lines drawn at first; drawing thousands on every keystroke would slow the typing. */
 const FIRST_LINES = 100;

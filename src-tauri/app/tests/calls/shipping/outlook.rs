@@ -1,4 +1,4 @@
-//! Tests a shipment's outlook: the estimate, dwell alerts, deadlines at risk and the transfer of risk.
+//! Tests a shipment's outlook: dwell alerts, deadlines at risk and the transfer of risk.
 
 use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::trade::{TradeFixture, create_goods, entered_order_body, place};
@@ -113,15 +113,6 @@ impl Forwarder {
         ]
     }
 
-    /// Train `n` stands for one day at the border, the first for two, and is 1, 2 or 3 days late.
-    fn past_trip(&self, number: &str, n: i64) -> Vec<Value> {
-        let day = 20 * n - 300;
-        let mut records = self.to_the_border(number, day);
-        records.push(self.moved(number, "departed", &alashankou(), day + 5 + i64::from(n == 0)));
-        records.push(self.moved(number, "arrived", &duisburg(), day + 17 + n % 3));
-        records
-    }
-
     fn outlook(&self, number: &str) -> Value {
         call_ok(
             &self.app,
@@ -129,72 +120,65 @@ impl Forwarder {
         )
     }
 
-    /// Method, trips, and the earliest, likely and latest day.
-    fn estimate(&self, number: &str) -> Value {
-        let found = self.outlook(number)["estimate"].take();
-        let days = [&found["interval"][0], &found["likely"], &found["interval"][1]].map(|time| self.day(time));
-        json!([found["method"], found["trips"], days])
-    }
-
     fn dwell(&self, number: &str) -> Value {
         let found = self.outlook(number)["dwell"].take();
-        json!([found["hours"], found["limit_hours"], found["trips"]])
+        json!([found["hours"], found["limit_hours"]])
     }
 }
 
 #[test]
-fn estimate_and_dwell_limit_follow_the_history_of_the_lane() {
+fn a_long_stay_at_a_border_is_shown_until_the_shipment_leaves() {
     let firm = Forwarder::new();
     let none = json!({});
-    let mut records: Vec<Value> = (0..8).flat_map(|n| firm.past_trip(&format!("P{n}"), n)).collect();
-    records.extend(firm.past_trip("SAME-TRAIN", 7));
-    records.push(firm.plan("NEW", &by_rail(&json!({ "name": "杜伊斯堡" })), 20));
-    records.push(firm.plan("HAMBURG", &by_rail(&place("Hamburg", "DEHAM")), 20));
-    records.push(firm.plan("MADRID", &by_rail(&place("Madrid", "ESMAD")), 20));
-    records.extend(
-        ["W1", "W2"]
-            .into_iter()
-            .flat_map(|number| firm.to_the_border(number, -8)),
+    let trips = [("W1", -8), ("W2", -8), ("LATER", -6)];
+    firm.sign(
+        &trips.map(|(number, day)| firm.to_the_border(number, day)).concat(),
+        &none,
     );
-    firm.sign(&records, &none);
-    assert_eq!(firm.estimate("NEW"), json!(["plan", 8, [null, 20, null]]));
-    assert_eq!(firm.dwell("W1"), json!([96, 72, 0]));
-    assert!(watched(&firm.app, "likely-late").is_empty());
-
-    firm.sign(&firm.past_trip("P8", 8), &none);
-    assert_eq!(firm.outlook("P8")["estimate"], Value::Null);
-    assert_eq!(firm.estimate("NEW"), json!(["lane", 9, [21, 22, 23]]));
-    assert_eq!(firm.estimate("HAMBURG"), json!(["country", 9, [21, 22, 23]]));
-    assert_eq!(firm.estimate("MADRID"), json!(["mode", 9, [21, 22, 23]]));
-    // It still stands at the border, so the whole way from there counts from today.
-    assert_eq!(firm.estimate("W1"), json!(["transit", 9, [11, 13, 14]]));
-    assert_eq!(firm.dwell("W1"), json!([96, 48, 9]));
+    assert_eq!(firm.dwell("W1"), json!([96, 72]));
+    assert_eq!(firm.outlook("LATER")["dwell"], Value::Null);
     let [dwell] = <[Value; 1]>::try_from(watched(&firm.app, "dwell")).unwrap();
     assert_eq!(
-        json!([dwell["values"]["count"], dwell["names"]["place"]["zh"]]),
-        json!(["2", "阿拉山口"])
+        json!([
+            dwell["values"]["count"],
+            dwell["values"]["conveyance"],
+            dwell["names"]["place"]["zh"]
+        ]),
+        json!(["2", "X8153", "阿拉山口"])
     );
-    assert_eq!(watched(&firm.app, "likely-late").len(), 3);
-    let train = watched(&firm.app, "run-likely-late").remove(0);
-    assert_eq!(
-        json!([train["values"]["count"], train["values"]["conveyance"]]),
-        json!(["2", "X8153"])
-    );
-    assert_eq!(train["values"], dwell["values"], "both lead to the train");
 
-    let delay = json!({ "shipment": firm.subject("W1"), "code": "delay", "packages": [], "place": alashankou(),
-        "at": { "time": firm.time(0), "zone": "+08:00" }, "note": "No wagons", "expected": firm.time(30) });
-    let left = firm.moved("W2", "departed", &alashankou(), -1);
-    firm.sign(&[record("logistics.exception-raised", &delay), left], &none);
-    assert_eq!(firm.estimate("W1"), json!(["lane", 9, [31, 32, 33]]));
-    assert_eq!(firm.estimate("W2"), json!(["transit", 9, [10, 12, 13]]));
+    firm.sign(&[firm.moved("W2", "departed", &alashankou(), -1)], &none);
     assert_eq!(firm.outlook("W2")["dwell"], Value::Null);
     assert_eq!(watched(&firm.app, "dwell")[0]["values"]["count"], "1");
 
-    firm.sign(&[firm.plan("LOST", &by_rail(&duisburg()), -4)], &none);
-    assert_eq!(firm.outlook("LOST")["estimate"]["overdue"], true);
     let unknown = json!({ "call": "shipment-outlook", "shipment": firm.subject("NONE") });
     assert_eq!(call_error_code(&firm.app, unknown), "unknown-subject");
+}
+
+#[test]
+fn a_stay_becomes_too_long_without_a_new_record() {
+    let trade = TradeFixture::new();
+    let seller = &trade.seller;
+    let plan = json!({ "number": "T-W", "consignor": { "party": seller }, "consignee": { "party": trade.buyer },
+        "legs": by_rail(&duisburg()), "cargo": { "description": "Lamps", "packages": 10 } });
+    trade.submit(seller, "logistics.shipment-planned", plan, json!({}));
+    for (kind, place, day) in [
+        ("logistics.departed", xian(), -6),
+        ("logistics.arrived", place("Manzhouli", "CNMLX"), -2),
+    ] {
+        let body = json!({ "shipment": TradeFixture::subject("shipment", seller, "T-W"), "place": place, "mode": "rail",
+            "at": { "time": trade.days_from_now(day), "zone": "+08:00" } });
+        trade.submit(seller, kind, body, json!({}));
+    }
+    let is_listed = || {
+        watched(&trade.app, "dwell")
+            .iter()
+            .any(|entry| entry["row"]["number"] == "T-W")
+    };
+    assert!(!is_listed());
+    let workspace = trade.app.workspace().unwrap();
+    workspace.set_clock(workspace.clock.now().plus_millis(2 * DAY_MILLIS));
+    assert!(is_listed());
 }
 
 #[test]
@@ -339,4 +323,26 @@ fn a_deadline_is_judged_only_by_the_eta_of_its_own_place() {
     let mut at_end = plan("END");
     at_end["eta"] = late;
     assert_eq!(risk(at_end)["lacks_eta_at"]["locode"], "DEDUI");
+}
+
+#[test]
+fn without_an_eta_a_deadline_is_judged_by_the_agreed_date() {
+    let trade = TradeFixture::new();
+    let seller = &trade.seller;
+    let order = entered_order_body(&trade, &create_goods(&trade).0);
+    trade.submit(seller, "marketplace.order-entered", order.clone(), json!({}));
+    let deadline: Time = order["delivery"]["by"].as_str().unwrap().parse().unwrap();
+    for (number, days_late) in [("T-1", 2), ("T-2", 4), ("T-3", 3)] {
+        let plan = json!({ "number": number, "consignor": { "party": seller }, "consignee": order["buyer"],
+            "legs": by_rail(&duisburg()), "orders": [TradeFixture::subject("order", seller, "T-E")],
+            "due": deadline.plus_millis(days_late * DAY_MILLIS) });
+        trade.submit(seller, "logistics.shipment-planned", plan, json!({}));
+        let shipment = TradeFixture::subject("shipment", seller, number);
+        let outlook = call_ok(&trade.app, json!({ "call": "shipment-outlook", "shipment": shipment }));
+        assert_eq!(outlook["contracts"][0]["days_late"], days_late);
+    }
+    let mut entries = watched(&trade.app, "deadline-at-risk");
+    entries.retain(|entry| entry["values"]["contract"] == "T-E");
+    let [entry] = <[Value; 1]>::try_from(entries).unwrap();
+    assert_eq!(entry["row"]["number"], "T-2", "the last to arrive");
 }

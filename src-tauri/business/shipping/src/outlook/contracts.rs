@@ -51,13 +51,12 @@ pub(super) struct Deadline {
 }
 
 impl Deadline {
-    /// The last arrival at the destination that is sure to meet it.
-    pub(super) fn last_arrival_millis(&self) -> i64 {
+    /// Whether the goods come too late if the shipment reaches its destination at `arrival`.
+    pub(super) fn is_missed(&self, arrival: Option<Time>) -> bool {
         match self.timing {
-            Timing::Ahead(millis) => self.by.millis() + millis,
-            Timing::At(eta) if eta > self.by => 0,
-            Timing::At(_) => i64::MAX,
-            Timing::Unknown => self.by.millis(),
+            Timing::Ahead(millis) => arrival.is_some_and(|arrival| arrival > self.by.plus_millis(millis)),
+            Timing::At(eta) => eta > self.by,
+            Timing::Unknown => arrival.is_some_and(|arrival| arrival > self.by),
         }
     }
 }

@@ -1,18 +1,9 @@
-// Shows what lies ahead of a shipment: the forecast of its arrival, a long stay at a border, the deadlines at risk and
-// where risk passes.
+// Shows what lies ahead of a shipment: a long stay at a border, the deadlines at risk and where risk passes.
 
 import type { ComponentProps } from "react";
-import type {
-  ArrivalEstimate,
-  ContractAtRisk,
-  DwellAlert,
-  Incoterm,
-  Place,
-  RiskTransfer,
-  ShipmentView,
-} from "../../../api/generated";
+import type { ContractAtRisk, DwellAlert, Incoterm, Place, RiskTransfer, ShipmentView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { Banner, Link, Paragraph, Soft } from "../../../components/Blocks";
+import { Banner, Link } from "../../../components/Blocks";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { useTimeZone } from "../../../shared/time/LocalTime";
@@ -35,7 +26,7 @@ const RISK_EVENTS: Record<Incoterm, string> = {
 
 const Remark = (props: ComponentProps<"p">) => <p className="sr-soft sr-tight" {...props} />;
 
-/** Formats a time as its day at a place; an hour would claim more than a forecast knows. */
+/** Formats a time as its day at a place. */
 function useDayAt(place: Place | undefined): (iso: string) => string {
   const { f } = useLocale();
   const zone = useTimeZone(place);
@@ -43,26 +34,6 @@ function useDayAt(place: Place | undefined): (iso: string) => string {
     const localEpoch = Date.parse(`1970-01-01T00:00:00${utcOffset(new Date(iso), zone)}`);
     return asDateOnly(iso) ? f.day(iso) : f.date(new Date(Date.parse(iso) - localEpoch).toISOString());
   };
-}
-
-function Forecast({ estimate, view }: { estimate: ArrivalEstimate; view: ShipmentView }) {
-  const { t, f } = useLocale();
-  const day = useDayAt(view.legs.at(-1)?.to);
-  if (!estimate.interval) return null;
-  const latest = view.movements.findLast((move) => move.event !== "packed");
-  const method = t(`outlook.method.${estimate.method}`, {
-    trips: estimate.trips,
-    place: latest ? f.town(latest.place) : "",
-  });
-  const [from, to] = estimate.interval.map(day);
-  return (
-    <Paragraph data-testid="forecast">
-      <strong>{estimate.overdue ? t("outlook.overdue") : t("outlook.estimate", { day: day(estimate.likely) })}</strong>
-      {!estimate.overdue && ` · ${from === to ? t("outlook.same-day") : t("outlook.interval", { from, to })}`}
-      <br />
-      <Soft>{method}</Soft>
-    </Paragraph>
-  );
 }
 
 function DwellBanner({ dwell }: { dwell: DwellAlert }) {
@@ -73,10 +44,7 @@ function DwellBanner({ dwell }: { dwell: DwellAlert }) {
   });
   return (
     <Banner tone="late" id="dwell-banner" title={title}>
-      {t(dwell.trips > 0 ? "outlook.dwell.usual" : "outlook.dwell.default", {
-        trips: dwell.trips,
-        hours: f.number(dwell.limit_hours),
-      })}
+      {t("outlook.dwell.limit", { hours: f.number(dwell.limit_hours) })}
     </Banner>
   );
 }
@@ -124,7 +92,6 @@ export function ShipmentOutlookLines({ view }: { view: ShipmentView }) {
     <>
       {data.dwell && <DwellBanner dwell={data.dwell} />}
       <ContractsAtRisk contracts={data.contracts} />
-      {data.estimate && <Forecast estimate={data.estimate} view={view} />}
       {data.risk.map((risk, n) => (
         <RiskLine key={n} risk={risk} />
       ))}

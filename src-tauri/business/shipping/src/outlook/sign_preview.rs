@@ -1,7 +1,7 @@
 //! Warns of the deadlines that a new ETA misses, before it is signed.
 
-use crate::eta;
-use crate::eta::types::ContractAtRisk;
+use super::contracts::contracts_at_risk;
+use super::types::ContractAtRisk;
 use base::error::Result;
 use ledger::{Subject, Time};
 use print::values;
@@ -21,7 +21,7 @@ fn stated_eta(signing: &SigningContext<'_>) -> Option<(Subject, Time)> {
 }
 
 /// The deadlines that a new ETA misses.
-pub(super) fn eta_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+pub(crate) fn eta_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let Some((shipment, arrival)) = stated_eta(signing) else {
         return Ok(Vec::new());
     };
@@ -41,6 +41,6 @@ pub(super) fn eta_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEff
         };
         effect.with_value("number", risk.number).with_value("by", risk.by)
     };
-    let contracts = eta::contracts_at_risk(&pending, &shipment, arrival)?;
+    let contracts = contracts_at_risk(&pending, &shipment, arrival)?;
     Ok(contracts.into_iter().map(effect).collect())
 }

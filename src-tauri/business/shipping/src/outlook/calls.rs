@@ -1,4 +1,4 @@
-//! The calls of `eta`.
+//! The calls of `outlook`.
 
 use super::types::ShipmentOutlook;
 use base::error::Result;
@@ -6,7 +6,7 @@ use workspace::calls;
 use workspace::open_ledger::Workspace;
 
 calls!(
-    /// A shipment's estimated arrival, dwell alert, contracts at risk and transfer of risk.
+    /// A shipment's dwell alert, contracts at risk and transfer of risk.
     fn shipment_outlook(
         workspace: &Workspace,
         /// The shipment.

@@ -30,14 +30,7 @@ const VIEW: ShipmentView = {
   exceptions: [],
 };
 const OUTLOOK: ShipmentOutlook = {
-  estimate: {
-    likely: "2027-03-14T23:30:00.000Z",
-    interval: ["2027-03-13T12:00:00.000Z", "2027-03-19T12:00:00.000Z"],
-    method: "lane",
-    trips: 12,
-    overdue: false,
-  },
-  dwell: { place: { name: "Dostyk" }, gauge_break: true, since: "", hours: 96, limit_hours: 48, trips: 12 },
+  dwell: { place: { name: "Dostyk" }, gauge_break: true, since: "", hours: 96, limit_hours: 72 },
   contracts: [
     {
       subject: `contract:${ME}:V-1`,
@@ -53,16 +46,15 @@ const OUTLOOK: ShipmentOutlook = {
   risk: [{ incoterm: "DAP", place: DUISBURG, passed: null }],
 };
 
-it("states the forecast as days at the destination, with its method and what is at stake", async () => {
+it("shows a long stay, the deadlines at risk and where risk passes", async () => {
   const row = { ...lotRow(0), subject: SUBJECT, type: "shipment" };
   const open = () => ({ ...lotDetail(SUBJECT), row, view: { type: "shipment", ...VIEW }, timeline: [], actions: [] });
   const locate = () => [{ point: null, zone: "Europe/Berlin" }];
   const overrides = { open, locate, "shipment-outlook": () => OUTLOOK };
   renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, overrides);
-  await screen.findByText("Forecast arrival: 15 Mar 2027");
+  await screen.findByTestId("dwell-banner");
   const text = (id: string) => screen.getByTestId(id).textContent;
-  expect(text("forecast")).toMatch(/80% between 13 Mar 2027 and 19 Mar 2027.*last 12 trips on this lane/);
-  expect(text("dwell-banner")).toMatch(/break of gauge at Dostyk for 96 hours.*within 48 hours/);
+  expect(text("dwell-banner")).toMatch(/break of gauge at Dostyk for 96 hours.*after 72 hours/);
   expect(text("contracts-at-risk")).toMatch(/V-1 · Rhine · due 12 Mar 2027, expected 3 days late.*EUR\s150\.00$/);
   expect(text("risk-transfer")).toBe("DAP: risk passes to the buyer on arrival at Duisburg, ready for unloading.");
 });

@@ -1,4 +1,4 @@
-//! Reply types of a shipment's outlook: estimated arrival, dwell, contracts at risk and the transfer of risk.
+//! Reply types of a shipment's outlook: dwell, contracts at risk and the transfer of risk.
 
 use ledger::Time;
 use serde::Serialize;
@@ -10,47 +10,12 @@ use ts_rs::TS;
 /// What lies ahead of a shipment.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ShipmentOutlook {
-    /// None once it has arrived, or if neither plan nor history gives a time.
-    pub estimate: Option<ArrivalEstimate>,
     /// Set while it has stood at a border for too long.
     pub dwell: Option<DwellAlert>,
-    /// The deadlines that it misses if it arrives at its ETA or at the estimate, whichever is later.
+    /// The deadlines that it misses if it arrives at its ETA, or without one on its agreed date.
     pub contracts: Vec<ContractAtRisk>,
     /// One for each of its delivery terms.
     pub risk: Vec<RiskTransfer>,
-}
-
-/// When a shipment will reach its destination.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
-pub struct ArrivalEstimate {
-    /// The median.
-    #[ts(type = "string")]
-    pub likely: Time,
-    /// The 80 % prediction interval; none for the method `plan`.
-    #[ts(type = "[string, string] | null")]
-    pub interval: Option<(Time, Time)>,
-    /// How it was calculated.
-    pub method: EstimateMethod,
-    /// The completed trips that it rests on; for `plan`, the too few that there are.
-    pub trips: u32,
-    /// The whole interval has passed, so the history says nothing more.
-    pub overdue: bool,
-}
-
-/// The basis of an estimate.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
-#[serde(rename_all = "kebab-case")]
-pub enum EstimateMethod {
-    /// How long trips took from its latest movement to its destination.
-    Transit,
-    /// Its plan, and how far trips on the same lane were off theirs.
-    Lane,
-    /// The same, with trips of its mode into the country of its destination.
-    Country,
-    /// The same, with all trips of its mode.
-    Mode,
-    /// Its plan alone.
-    Plan,
 }
 
 /// A shipment that has stood at a border or a break of gauge for too long.
@@ -67,8 +32,6 @@ pub struct DwellAlert {
     pub hours: i64,
     /// The hours after which the alert begins.
     pub limit_hours: i64,
-    /// The trips that the limit rests on; 0 if it is the default.
-    pub trips: u32,
 }
 
 /// An order whose delivery deadline an arrival misses.

@@ -1,3 +1,0 @@
-//! Tests `shipping::eta`.
-
-mod outlook;

@@ -1,0 +1,71 @@
+//! Derives what Home has to watch on a shipment that is on its way.
+//!
+//! These are relations instead of tasks, because Home shows one entry for all shipments at a station or of an order.
+
+use super::contracts::deadlines;
+use super::dwell::long_stay;
+use super::journey::{Journey, place_key};
+use base::error::Result;
+use ledger::Time;
+use serde_json::json;
+use systems::shared::places::localised_name;
+use systems::shared::state_parts::StoredPlace;
+use systems::view::{Row, ShipmentView};
+use workspace::query::timeline::DecodedRecord;
+use workspace::read_model::{Derivation, Role};
+
+/// By station, its name and run, ranked by the arrival there.
+pub(super) const LONG_STAY: Role = Role::new("long-stay", &["shipment"]);
+/// By the order or contract whose deadline the shipment misses, the last to arrive first. The data is the deadline's
+/// number, party and time.
+pub(super) const MISSES_DEADLINE: Role = Role::new("misses-deadline", &["shipment"]);
+
+/// A train or voyage, and the day that tells its runs apart.
+pub(super) type Run = (String, String);
+
+fn run_of(row: &Row) -> Option<Run> {
+    let transport = row.transport.as_ref()?;
+    Some((transport.conveyance.clone()?, transport.run.clone().unwrap_or_default()))
+}
+
+pub(crate) fn derive(
+    derivation: &Derivation<'_>,
+    view: &ShipmentView,
+    records: &[DecodedRecord],
+    is_awaited: bool,
+) -> Result<()> {
+    let Some(journey) = Journey::unfinished(view, records) else {
+        return Ok(());
+    };
+    if derivation.is_open() && (is_awaited || view.due.is_none()) {
+        derive_missed_deadlines(derivation, &journey)?;
+        derive_long_stay(derivation, &journey)?;
+    }
+    Ok(())
+}
+
+fn derive_missed_deadlines(derivation: &Derivation<'_>, journey: &Journey) -> Result<()> {
+    let arrival = journey.planned_arrival;
+    // A deadline that has passed is listed with its order or contract.
+    for deadline in deadlines(derivation.pending, derivation.subject, |by| !derivation.is_past(by))? {
+        if deadline.is_missed(arrival) {
+            let rank = -arrival.map_or(0, Time::millis);
+            let data = json!([deadline.number, deadline.party, deadline.by]).to_string();
+            derivation.relate_ranked(MISSES_DEADLINE, &deadline.subject, rank, Some(data));
+        }
+    }
+    Ok(())
+}
+
+fn derive_long_stay(derivation: &Derivation<'_>, journey: &Journey) -> Result<()> {
+    if !journey.has_moved {
+        return Ok(());
+    }
+    let is_past = |time| derivation.is_past(time);
+    if let Some(stay) = long_stay(derivation.pending, derivation.subject, journey, is_past)? {
+        let name = localised_name(&StoredPlace::from_place(&stay.place));
+        let target = json!([place_key(&stay.place), name, run_of(derivation.row)]);
+        derivation.relate_ranked(LONG_STAY, &target.to_string(), stay.since.millis(), None);
+    }
+    Ok(())
+}
