@@ -5,11 +5,11 @@ import { useTranslation } from "react-i18next";
 import type { NetworkPage } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
 import { Link, Mono, SecondaryButton } from "../components/Blocks";
-import { useMainPages } from "../shared/customs/authority";
+import { useMainPages } from "../features/customs/worklist/authority";
+import { ApplicationStatus, useApplications } from "../features/membership/alliance/Applications";
+import { membershipStatus } from "../features/membership/alliance/networkStatus";
 import { ErrorBanner } from "../shared/errors/CallStatus";
 import { CopyTextButton } from "../shared/inputs/controls";
-import { ApplicationStatus, useApplications } from "../shared/membership/Applications";
-import { membershipStatus } from "../shared/membership/network";
 import { routeUrl } from "../shared/navigation/route";
 import { useSession } from "../shared/session/session";
 

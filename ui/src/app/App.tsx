@@ -33,11 +33,13 @@ import { VerifyPage } from "../features/goods/verify";
 import { RepairSummary, useRepairResult } from "../shared/backup/Repair";
 import { ErrorBoundary } from "../shared/errors/ErrorBoundary";
 import { lazyComponent } from "../shared/navigation/feature";
+import { PartsContext } from "../shared/navigation/parts";
 import { SessionProvider } from "../shared/session/session";
 import { SigningProvider } from "../shared/signing/signing";
 import { useWithoutBrowserDefaults } from "./browserDefaults";
 import { ClosingScreen } from "./ClosingScreen";
 import { Frame } from "./Frame";
+import { PARTS } from "./features";
 import { HelpProvider } from "./help/HelpProvider";
 import { i18next, LANGUAGES, type Language, languageFor, loadLanguage } from "./i18n";
 import "./inputMethod";
@@ -150,7 +152,9 @@ export function App(props: AppProps) {
       >
         <ErrorBoundary frame={wholeWindow} onRetry={() => window.location.reload()}>
           <HelpProvider>
-            <AppContent frame={props.frame ?? Frame} />
+            <PartsContext value={PARTS}>
+              <AppContent frame={props.frame ?? Frame} />
+            </PartsContext>
             <OversizedFileDialog />
           </HelpProvider>
         </ErrorBoundary>

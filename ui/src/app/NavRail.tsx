@@ -2,11 +2,11 @@
 
 import { IconDots } from "@tabler/icons-react";
 import { useState } from "react";
-import { useMainPages } from "../shared/customs/authority";
+import { useMainPages } from "../features/customs/worklist/authority";
 import { useLocale } from "../shared/format/format";
 import type { NavEntry } from "../shared/navigation/feature";
 import { routeUrl } from "../shared/navigation/route";
-import { useHasShops } from "../shared/sales/shops";
+import { useHasShops } from "../shared/session/shops";
 import { hasParent, useWhereabouts } from "./breadcrumbs";
 import { NAV_ENTRIES } from "./features";
 

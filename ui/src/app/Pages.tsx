@@ -7,7 +7,6 @@ import type { Detail, Settings } from "../api/generated";
 import { useCall, useHasLoaded } from "../api/hooks";
 import { EmptyState, PageFrame, PageHead } from "../components/Blocks";
 import { focusPage } from "../components/focus";
-import { CustomsList, ParcelDetail } from "../features/parcels";
 import { PagePlaceholder, QueryStatus } from "../shared/errors/CallStatus";
 import { ErrorBoundary } from "../shared/errors/ErrorBoundary";
 import type { StoredDraft } from "../shared/form/draft";
@@ -15,7 +14,6 @@ import { lazyComponent } from "../shared/navigation/feature";
 import { HelpTopic } from "../shared/navigation/help";
 import { navigate, type Route, useRoute } from "../shared/navigation/route";
 import { FormsContext } from "../shared/records/RecordBody";
-import { ConsumerOrderPage, ParcelCustomsList } from "../shared/sales/shops";
 import { LockedForm, WhenUnlocked } from "../shared/session/Unlock";
 import { SubjectLoader } from "../shared/subject/SubjectLoader";
 import { correctionForm } from "./corrections";
@@ -125,11 +123,7 @@ interface PagesProps {
 export function Pages(props: PagesProps) {
   return (
     <FormsContext.Provider value={FORMS}>
-      <ConsumerOrderPage value={ParcelDetail}>
-        <ParcelCustomsList value={CustomsList}>
-          <CurrentPage {...props} />
-        </ParcelCustomsList>
-      </ConsumerOrderPage>
+      <CurrentPage {...props} />
     </FormsContext.Provider>
   );
 }

@@ -6,14 +6,14 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useReducer } from "react";
 import type { Session } from "../api/generated";
 import { useCall } from "../api/hooks";
+import { UPLOAD_POLL_MS, WEBSITE_URL } from "../features/goods/website/useWebsite";
 import { useImportState } from "../shared/files/importStore";
 import { joinParts, shortId, useLocale } from "../shared/format/format";
-import { syncStatus } from "../shared/membership/network";
 import { routeUrl } from "../shared/navigation/route";
 import { useSession, useWorksAlone } from "../shared/session/session";
+import { syncStatus } from "../shared/session/syncStatus";
 import { DAY_MS } from "../shared/time/day";
 import { useDurationFormat } from "../shared/time/duration";
-import { UPLOAD_POLL_MS, WEBSITE_URL } from "../shared/website/useWebsite";
 
 /** Progress of an import that runs in the background. */
 function ImportStatus() {

@@ -2,8 +2,8 @@
 
 import type { View } from "../api/generated";
 import { useCall } from "../api/hooks";
+import { isConsumerOrder } from "../features/trade/sales/shops";
 import { type Route, routeUrl, useRoute } from "../shared/navigation/route";
-import { isConsumerOrder } from "../shared/sales/shops";
 import { useSession } from "../shared/session/session";
 import { FORMS, NAV_ENTRIES } from "./features";
 

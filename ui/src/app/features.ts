@@ -3,6 +3,7 @@
 import type { ComponentType } from "react";
 import { home } from "../features/app/home";
 import { ledger } from "../features/app/ledger";
+import { partners } from "../features/app/partners";
 import { settings } from "../features/app/settings";
 import { customs } from "../features/customs/cases";
 import { sanctions } from "../features/customs/sanctions";
@@ -26,6 +27,7 @@ import { marketplace } from "../features/trade/marketplace";
 import { orders } from "../features/trade/sales";
 import { withInternalNote } from "../shared/form/notes";
 import type { Feature } from "../shared/navigation/feature";
+import type { Parts } from "../shared/navigation/parts";
 import type { DetailProps } from "../shared/subject/SubjectLoader";
 
 /** In the order of the navigation rail and the command palette. */
@@ -41,6 +43,7 @@ const DECLARATIONS = [
   logistics,
   customs,
   credit,
+  partners,
   parties,
   sanctions,
   grants,
@@ -67,3 +70,11 @@ export const DETAIL_VIEWS: Record<
   SubjectTypesOf<(typeof DECLARATIONS)[number]>,
   ComponentType<DetailProps>
 > = Object.assign({}, ...FEATURES.map((feature) => feature.details));
+
+type PartNamesOf<F> = F extends { parts: infer Declared } ? keyof Declared : never;
+
+/** Typed by the declared keys, so that a part which no feature declares is a compile error where this is provided. */
+export const PARTS: Pick<Parts, PartNamesOf<(typeof DECLARATIONS)[number]>> = Object.assign(
+  {},
+  ...FEATURES.map((feature) => feature.parts),
+);

@@ -1,5 +1,5 @@
-// Enforces the UI's import rules of ARCHITECTURE.md: a layer imports only those below it, features are independent,
-// and the product never imports test code. Only api/tauri.ts imports @tauri-apps.
+// Enforces the UI's import rules of ARCHITECTURE.md: a layer imports only those below it, a feature only those before
+// it, and the product never imports test code. Only api/tauri.ts imports @tauri-apps.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
@@ -17,8 +17,38 @@ const ALLOWED_IMPORTS: Record<string, string[]> = {
   app: ["app", "features", "shared", "components", "api"],
 };
 
-/** The one other feature that a feature may import, as its crate does. */
-const BUILDS_ON: Record<string, string> = { shipping: "trade", recall: "goods", parcels: "customs" };
+/** The order of the crates. A feature may import those of earlier lines, and none of its own line. */
+const FEATURE_ORDER = [
+  ["goods", "membership"],
+  ["trade"],
+  ["shipping", "customs", "finance", "recall"],
+  ["parcels"],
+  ["import"],
+  ["app"],
+];
+
+/** None is about a line of business, whose code belongs to its feature however many others use it. */
+const SHARED_FOLDERS = [
+  "actions",
+  "backup",
+  "correction",
+  "errors",
+  "files",
+  "form",
+  "format",
+  "grid",
+  "inputs",
+  "list",
+  "navigation",
+  "records",
+  "session",
+  "signing",
+  "storage",
+  "subject",
+  "time",
+];
+
+const rankOf = (feature = "") => FEATURE_ORDER.findIndex((line) => line.includes(feature));
 
 const isTestCode = (path: string) => /^test\/|\.test(\.tsx?)?$|[./]fixtures(\.ts)?$/.test(path);
 
@@ -42,7 +72,7 @@ function findViolations(path: string, text: string): string[] {
     // Tests render the whole app and share fixtures, but those of the verifier stand alone as it does.
     if (isTestCode(path) && layer !== "verify" && (layer === "test" || to === "app" || isTestCode(target))) continue;
     if (isTestCode(target) || !ALLOWED_IMPORTS[layer]?.includes(to)) found.push(`${path}: ${from}`);
-    else if (layer === "features" && to === "features" && other !== feature && other !== BUILDS_ON[feature ?? ""])
+    else if (layer === "features" && to === "features" && other !== feature && rankOf(other) >= rankOf(feature))
       found.push(`${path}: ${from}`);
   }
   return found;
@@ -56,6 +86,11 @@ function listSourceFiles(folder: string): string[] {
   });
 }
 
+function listFolders(layer: string): string[] {
+  const entries = readdirSync(join(SRC, layer), { withFileTypes: true });
+  return entries.flatMap((entry) => (entry.isDirectory() ? entry.name : [])).sort();
+}
+
 describe("imports", () => {
   it("follow the layering rules", () => {
     const all = listSourceFiles(SRC)
@@ -63,6 +98,21 @@ describe("imports", () => {
       .filter((path) => path !== "main.tsx" && path !== "app/imports.test.ts");
     expect(all.length).toBeGreaterThan(50);
     expect(all.flatMap((path) => findViolations(path, readFileSync(join(SRC, path), "utf8")))).toEqual([]);
+  });
+
+  it("have a known folder to come from", () => {
+    expect(listFolders("features")).toEqual(FEATURE_ORDER.flat().sort());
+    expect(listFolders("shared")).toEqual(SHARED_FOLDERS);
+  });
+
+  it("between features run one way", () => {
+    const isAllowed = (from: string, to: string) =>
+      findViolations(`features/${from}/Page.tsx`, `import { x } from "../${to}/Page";`).length === 0;
+    expect(isAllowed("finance", "trade")).toBe(true);
+    expect(isAllowed("trade", "finance")).toBe(false);
+    expect(isAllowed("shipping", "customs")).toBe(false);
+    expect(isAllowed("customs", "shipping")).toBe(false);
+    expect(findViolations("shared/list/List.tsx", 'import { x } from "../../features/goods/Page";')).toHaveLength(1);
   });
 
   it("that break the rules are detected", () => {

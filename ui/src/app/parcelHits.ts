@@ -6,7 +6,7 @@ import { call } from "../api/host";
 import { joinParts, useLocale } from "../shared/format/format";
 import { holdText } from "../shared/navigation/heldText";
 import { navigate, subjectUrl } from "../shared/navigation/route";
-import { useHasShops } from "../shared/sales/shops";
+import { useHasShops } from "../shared/session/shops";
 import { HIT_DEFAULTS, type SearchHit } from "./searchHit";
 
 const MAX_HITS = 20;

@@ -1,4 +1,4 @@
-//! Runs the arithmetic cases that the UI runs too, in `ui/src/shared/sales/arithmetic.test.ts`.
+//! Runs the arithmetic cases that the UI runs too, in `ui/src/features/trade/sales/arithmetic.test.ts`.
 
 use formats::incoterms::{is_by_sea, names_origin};
 use formats::values::{DecimalMark, parse_decimal};

@@ -8,8 +8,8 @@ import { routeUrl } from "../../shared/navigation/route";
 const ParcelsPage = lazyComponent(async () => (await import("./orders/Page")).ParcelsPage);
 const ShopsPage = lazyComponent(async () => (await import("./orders/Shops")).ShopsPage);
 const UnknownLotsPage = lazyComponent(async () => (await import("./unknown-lots/Page")).UnknownLotsPage);
-export const ParcelDetail = lazyComponent(async () => (await import("./orders/Detail")).ParcelDetail);
-export const CustomsList = lazyComponent(async () => (await import("./declare/CustomsList")).CustomsList);
+const ParcelDetail = lazyComponent(async () => (await import("./orders/Detail")).ParcelDetail);
+const CustomsList = lazyComponent(async () => (await import("./declare/CustomsList")).CustomsList);
 
 export const parcels = {
   pages: {
@@ -19,4 +19,5 @@ export const parcels = {
   },
   nav: { name: "parcels", path: ["parcels"], icon: IconPackage },
   tabs: [{ key: "shops", labelKey: "parcels.shops.title", href: routeUrl(["parcels", "shops"]) }],
+  parts: { ConsumerOrderPage: ParcelDetail, ParcelCustomsList: CustomsList },
 } satisfies Feature;

@@ -8,10 +8,10 @@ import { joinParts, useLocale } from "../../shared/format/format";
 import { Dialog } from "../../shared/inputs/controls";
 import { routeUrl } from "../../shared/navigation/route";
 import { WhenUnlocked } from "../../shared/session/Unlock";
-import { CheckUpload } from "../../shared/website/CheckUpload";
-import { PublishPassport } from "../../shared/website/PublishPassport";
-import { UploadObstacles } from "../../shared/website/Uploads";
-import { UPLOAD_POLL_MS, useWebsite } from "../../shared/website/useWebsite";
+import { CheckUpload } from "../goods/website/CheckUpload";
+import { PublishPassport } from "../goods/website/PublishPassport";
+import { UploadObstacles } from "../goods/website/Uploads";
+import { UPLOAD_POLL_MS, useWebsite } from "../goods/website/useWebsite";
 
 export function PagesWithRecall({ id }: { id: string }) {
   const { t, f } = useLocale();

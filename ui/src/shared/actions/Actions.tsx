@@ -9,13 +9,10 @@ import type { Detail, PdfKind } from "../../api/generated";
 import { Action, ActionBar } from "../../components/ActionBar";
 import { Banner } from "../../components/Blocks";
 import { ExportMenu } from "../files/ExportMenu";
-import { PartnerCopies, SendSubject } from "../files/SendToPartner";
 import { openEditForm, openForm } from "../form/open";
 import { idOf } from "../format/format";
-import { GIVE_KIND, ShareButton, SubjectGrants } from "../membership/Grants";
+import { useParts } from "../navigation/parts";
 import { navigate } from "../navigation/route";
-import { PdfMenu } from "../papers/PdfMenu";
-import { TransportPapers } from "../papers/TransportPapers";
 import { nextStatus } from "../records/versions";
 import { useSession } from "../session/session";
 import { useActionLabel } from "./actionLabel";
@@ -124,6 +121,7 @@ function BlockedActions({ blocked }: { blocked: readonly BlockedAction[] }) {
 }
 
 export function Actions(props: ActionsProps) {
+  const { PartnerCopies, SubjectGrants } = useParts();
   const { t } = useTranslation();
   return (
     <>
@@ -159,6 +157,7 @@ function changeStatus(
 }
 
 function SubjectFiles({ detail, pdfs, mainPdf, isProofMain }: ActionsProps & { isProofMain: boolean }) {
+  const { PdfMenu, SendSubject, TransportPapers } = useParts();
   const { view, row } = detail;
   return (
     <>
@@ -175,6 +174,7 @@ function SubjectFiles({ detail, pdfs, mainPdf, isProofMain }: ActionsProps & { i
 }
 
 function SubjectActions(props: ActionsProps) {
+  const { ShareButton } = useParts();
   const { detail, later = [] } = props;
   const { subject } = detail.row;
   const nameOf = useActionLabel(detail);
@@ -185,7 +185,7 @@ function SubjectActions(props: ActionsProps) {
   const sortKey = (kind: string) => (kind === next ? -1 : defaultRank(kind));
   const sorted = (locked ? [] : [...detail.actions]).sort((a, b) => sortKey(a.kind) - sortKey(b.kind));
   const edit = sorted.find((a) => a.refused === null && `${a.kind}.1` === detail.amendment?.kind);
-  const share = sorted.find((a) => a.refused === null && a.kind === GIVE_KIND);
+  const share = sorted.find((a) => a.refused === null && a.kind === "grants.given");
   const allowed = sorted.filter((a) => a.refused === null && a !== edit && a !== share);
   const blocked = sorted.flatMap(({ kind, refused }) =>
     refused === null || MOOT_REFUSALS.includes(refused) ? [] : { label: nameOf(kind), refused },

@@ -8,7 +8,7 @@ import { ButtonRow, Facts, Hint, Paragraph, Section, Warning } from "../../compo
 import { ErrorBanner, LoadingSkeleton } from "../errors/CallStatus";
 import { isReadableNumber, useLocale } from "../format/format";
 import { Dialog } from "../inputs/controls";
-import { canRevise, PaperWarnings } from "../papers/PaperRevisions";
+import { canRevise, PaperWarnings } from "./PaperWarnings";
 import { type ExportCall, type ExportState, hiddenDisclosure, useExport } from "./useExport";
 
 /** These types come first. */

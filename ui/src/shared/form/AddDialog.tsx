@@ -9,7 +9,7 @@ import { ErrorBanner } from "../errors/CallStatus";
 import { useLocale } from "../format/format";
 import { Dialog } from "../inputs/controls";
 import { revealUnpicked } from "../inputs/SearchSelect";
-import { SimilarPartners } from "../membership/SimilarPartners";
+import { useParts } from "../navigation/parts";
 import { type Body, buildPayload } from "../records/payload";
 import { FormsContext } from "../records/RecordBody";
 import { useSigning } from "../signing/signing";
@@ -27,6 +27,7 @@ interface AddDialogProps {
 }
 
 export function AddDialog({ type, ...props }: AddDialogProps) {
+  const { SimilarPartners } = useParts();
   const { t } = useLocale();
   const kind = KINDS[type];
   const signing = useSigning();

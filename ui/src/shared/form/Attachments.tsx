@@ -11,8 +11,8 @@ import { Hint, SecondaryButton, Section, Warning } from "../../components/Blocks
 import { base64Of } from "../../components/FileDrop";
 import { FileTypeIcon } from "../files/Documents";
 import { useLocale } from "../format/format";
-import { FIRST_PAGES } from "../membership/exchangePages";
 import { useSession } from "../session/session";
+import { FIRST_PAGES } from "../signing/exchangePages";
 import { Foldable } from "./MoreFields";
 
 /** Limits on the bytes per file and the files per record. The core enforces them too. */

@@ -4,11 +4,10 @@ import { useLayoutEffect, useRef, useState } from "react";
 import type { Detail, Dimensions, JsonValue } from "../../api/generated";
 import { Banner, Facts } from "../../components/Blocks";
 import { joinParts, useLocale } from "../format/format";
-import { sizeText } from "../packing/cartonCells";
 import { MemberValue, type SubjectNames } from "../records/RecordBody";
 import { isAmendment, sortedJson } from "../records/versions";
 import { type Conflict, mergeEdits, type Shape } from "./merge";
-import { decimalToTrimmedInput } from "./numbers";
+import { decimalToTrimmedInput, sizeText } from "./numbers";
 
 /** A longer text is a picture. */
 const MAX_SHOWN_LENGTH = 4_000;

@@ -6,7 +6,7 @@ import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { call } from "../../api/host";
 import { QuietButton, Soft } from "../../components/Blocks";
-import { FIRST_PAGES } from "../membership/exchangePages";
+import { FIRST_PAGES } from "../signing/exchangePages";
 import type { Draft } from "./draft";
 import "./footer.css";
 

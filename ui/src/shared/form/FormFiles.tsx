@@ -6,10 +6,10 @@ import type { AttachedFile } from "../../api/generated";
 import { Hint, Section } from "../../components/Blocks";
 import { ErrorBanner } from "../errors/CallStatus";
 import { joinParts, useLocale } from "../format/format";
-import { useCertificateFiles } from "../goods/CertificateFiles";
 import type { Body } from "../records/payload";
 import { AttachmentsField, type AttachmentsProps, MAX_FILES } from "./Attachments";
 import type { Form, FormValues } from "./spec";
+import { useCertificateFiles } from "./useCertificateFiles";
 
 /** Lets a field attach a file to its form. */
 export const FormAttachments = createContext<AttachmentsProps>({ attachments: [], set: () => undefined });

@@ -4,9 +4,9 @@ import { useState } from "react";
 import type { LocalText, Row } from "../../api/generated";
 import { useLocale } from "../format/format";
 import { type Choice, SearchSelect } from "../inputs/SearchSelect";
-import { usePartySearch } from "../membership/partySearch";
 import type { Body } from "../records/payload";
 import { AddDialog } from "./AddDialog";
+import { usePartySearch } from "./partySearch";
 import { baseInputProps, type FieldControl } from "./pickers";
 import type { FormValues } from "./spec";
 

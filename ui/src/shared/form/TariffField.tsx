@@ -4,8 +4,8 @@ import { useDebouncedValue } from "@mantine/hooks";
 import type { TariffLine } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Autocomplete } from "../../components/Select";
-import { describeTariffLine, formatTariffCode } from "../customs/Tariff";
 import { useLocale } from "../format/format";
+import { describeTariffLine, formatTariffCode } from "../format/Tariff";
 import { baseInputProps, type FieldControl } from "./pickers";
 
 function TariffOption({ line }: { line: TariffLine }) {

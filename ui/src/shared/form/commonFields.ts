@@ -25,3 +25,5 @@ export const VISIBILITY: Field = {
   options: ["listed", "unlisted", "public"],
   wide: true,
 };
+
+export const FORWARDER_FIELD: Field = { path: "forwarder", type: "who", optional: true, folds: "never" };

@@ -1,8 +1,8 @@
 // Converts a record body into form values for prefilled forms. It is the inverse of `assemble`.
 
 import type { EventTime, JsonValue, Money, PartyRef, Prices, Quantity } from "../../api/generated";
-import { formatTariffCode } from "../customs/Tariff";
 import { toMoneyInput } from "../format/money";
+import { formatTariffCode } from "../format/Tariff";
 import type { Body } from "../records/payload";
 import { formatTimeInput, toTimeInput } from "./assemble";
 import { localiseDateInput } from "./dates";

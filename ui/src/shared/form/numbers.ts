@@ -1,7 +1,7 @@
 // Parses and formats typed numbers exactly, as digits and scale, without floating point.
 
 import i18next from "i18next";
-import type { Quantity, Unit } from "../../api/generated";
+import type { Dimensions, Quantity, Unit } from "../../api/generated";
 
 /** A number as its digits and decimal places. */
 export type Decimal = { value: number; scale: number };
@@ -86,3 +86,7 @@ export function subtractQuantity(amount: Quantity, other: Quantity): Quantity {
   const digits = (quantity: Quantity) => quantity.value * 10 ** (scale - quantity.scale);
   return { value: Math.max(digits(amount) - digits(other), 0), scale, unit: amount.unit };
 }
+
+/** Length, width and height in centimetres. */
+export const sizeText = (size: Dimensions | null | undefined): string =>
+  size ? [size.length_mm, size.width_mm, size.height_mm].map((side) => decimalToTrimmedInput(side, 1)).join("×") : "";

@@ -99,3 +99,6 @@ export function toPricesInput(prices: Prices, lines: PricedOrderLine[]): PricesI
   const totals = lines.map((line, n): [string, PriceInput] => [line.key, { whole: text(prices.lines[n] ?? 0) }]);
   return { currency, ...(freight && { freight: text(freight) }), lines: Object.fromEntries(totals) };
 }
+
+/** The total of all lines and the freight. */
+export const totalPrice = (prices: Prices): number => prices.lines.reduce((sum, line) => sum + line, prices.freight);

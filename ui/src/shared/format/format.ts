@@ -6,7 +6,7 @@ import type { EventTime, LocalText, Money, PartyRef, Place, Quantity, Row } from
 import { currentTime } from "../time/clock";
 import { DAY_MS } from "../time/day";
 import { asDateOnly, firmDay, firmWallTime, utcOffset } from "../time/zones";
-import { minorDigits } from "./money";
+import { applyBasisPoints, minorDigits } from "./money";
 import { findTradePlace } from "./places";
 import { isToken } from "./sealed";
 
@@ -309,4 +309,9 @@ export const joinParts = (...parts: unknown[]): string => parts.filter(Boolean).
 /** The translation function `t` and the formats `f` of the user's language. */
 export function useLocale() {
   return { t: useTranslation().t, f: useFormats() };
+}
+
+/** A share, with its amount if the contract's value is known. */
+export function shareText(f: Formats, share: number, value: Money | null | undefined): string {
+  return f.share(share) + (value && share > 0 ? ` (${f.money(applyBasisPoints(value, share))})` : "");
 }

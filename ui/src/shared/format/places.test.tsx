@@ -18,7 +18,6 @@ import { DateTimeField } from "../form/pickers";
 import type { Field, FormValues } from "../form/spec";
 import { Departure } from "../list/listColumns";
 import { MemberValue } from "../records/RecordBody";
-import { isSamePlace } from "../shipping/stops";
 import { offsetAtWallTime } from "../time/zones";
 import { useFormats } from "./format";
 
@@ -96,11 +95,6 @@ describe("the place field", () => {
     expect(options.join()).toMatch(/CNNBG.*港口.*CNNBO.*城市.*CNNGB.*机场/);
     const first = (["town", "airport", "rail"] as const).map((one) => likeliestFirst(matches, one)[0]?.place.locode);
     expect(first).toEqual(["CNNBO", "CNNGB", "CNNBO"]);
-  });
-
-  it("treats the codes of a town and its port as one stop", () => {
-    const at = (locode: string) => ({ name: "", locode });
-    expect([isSamePlace(at("CNSHA"), at("CNSHG")), isSamePlace(at("KEMBA"), at("KENBO"))]).toEqual([true, false]);
   });
 });
 

@@ -3,10 +3,10 @@
 import { Button, CloseButton, Popover, Textarea } from "@mantine/core";
 import { IconClipboardList } from "@tabler/icons-react";
 import { type ClipboardEvent, useState } from "react";
+import { usePartySearch } from "../form/partySearch";
 import { joinParts, useLocale } from "../format/format";
 import { CopyTextButton } from "../inputs/controls";
 import { SearchSelect } from "../inputs/SearchSelect";
-import { usePartySearch } from "../membership/partySearch";
 import type { ListChoices } from "./choices";
 import { SearchField } from "./Toolbar";
 

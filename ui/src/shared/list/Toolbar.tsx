@@ -7,7 +7,7 @@ import { FilterChip } from "../../components/Chip";
 import { useShortcuts } from "../../components/shortcuts";
 import { useOneRow } from "../../components/useOneRow";
 import { useLocale } from "../format/format";
-import { FREIGHT_CHIPS } from "../shipping/FreightCells";
+import { FREIGHT_CHIPS } from "./freightNames";
 import "./list.css";
 
 export interface ListChip {

@@ -7,7 +7,7 @@ import type { ListFilter, ListPeriod, ListQuery, OfferFilter, Table as TableName
 import { ascending, descending, type Sort } from "../../components/Table";
 import { heldText, holdText } from "../navigation/heldText";
 import { replaceRoute, setQueryParameter, useRoute } from "../navigation/route";
-import { useHasShops } from "../sales/shops";
+import { useHasShops } from "../session/shops";
 import { periodOf } from "./ListTools";
 
 export interface RowFilter {

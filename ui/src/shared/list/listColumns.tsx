@@ -4,14 +4,12 @@ import type { ReactNode } from "react";
 import { errorMessage } from "../../api/errors";
 import type { LocalText, NamesakeMarks, Row, Table as TableName, TradeFacts } from "../../api/generated";
 import type { Column } from "../../components/Table";
-import { ConnectionChip } from "../connections/ConnectionChip";
 import { displayNumber, type Formats, joinParts, useLocale } from "../format/format";
-import { ExpiryDate } from "../goods/ExpiryDate";
-import { BackedClaims, ListPrice, PicturedName, RatingAndFlags } from "../market/ListingCells";
+import { type Parts, useParts } from "../navigation/parts";
 import { useSession } from "../session/session";
-import { FREIGHT_COLUMNS, FreightCell, type FreightColumn, LineValue } from "../shipping/FreightCells";
 import { RowStates, StateChip } from "../subject/State";
 import { FIGURE_COLUMNS, FigureCell, type FigureColumn, type WithFigures } from "./FigureCells";
+import { FREIGHT_COLUMNS, type FreightColumn } from "./freightNames";
 
 /** A row with its date, amounts and references, in the tables that have them. */
 export type ListRow = Row & WithFigures & { trade?: TradeFacts; marks?: NamesakeMarks };
@@ -156,6 +154,7 @@ function MarkedName({ name, mark }: { name: LocalText | undefined; mark?: string
 
 /** The name of a row; for a shipment its route. */
 function Name({ row }: { row: ListRow }) {
+  const { ConnectionChip, PicturedName } = useParts();
   const { f } = useLocale();
   const { transport } = row;
   if (row.type === "listing") return <PicturedName row={row} />;
@@ -179,12 +178,14 @@ function Unreadable({ error }: { error: unknown }) {
   return <StateChip state="unreadable" title={errorMessage(t, error)} />;
 }
 
-function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean): ReactNode {
+function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean, parts: Parts): ReactNode {
+  const { BackedClaims, ExpiryDate, FreightCell, LineValue, ListPrice, RatingAndFlags } = parts;
   const facts = row.trade?.freight;
   if (isFreightColumn(name)) return <FreightCell name={name} facts={facts} />;
   // A shop's order has no such figure, and a dash would say that nothing is left.
   if (name === "outstanding" && row.status === "to-ship") return null;
   if (isFigureColumn(name)) return <FigureCell name={name} row={row} />;
+  if (name === "price") return <ListPrice row={row} />;
   if (name === "rating") return <RatingAndFlags row={row} />;
   if (name === "certified") return <BackedClaims row={row} />;
   if (name === "expires") return <ExpiryDate expires={row.trade?.expires} />;
@@ -198,7 +199,7 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
 
 type RowColumn = Exclude<
   ColumnName,
-  FreightColumn | FigureColumn | "rating" | "certified" | "expires" | "client" | "mrn"
+  FreightColumn | FigureColumn | "price" | "rating" | "certified" | "expires" | "client" | "mrn"
 >;
 
 function renderRowCell(name: RowColumn, row: ListRow, f: Formats, narrow: boolean): ReactNode {
@@ -216,8 +217,6 @@ function renderRowCell(name: RowColumn, row: ListRow, f: Formats, narrow: boolea
     case "conveyance":
     case "carrier":
       return <span title={row.transport?.[name]}>{row.transport?.[name]}</span>;
-    case "price":
-      return <ListPrice row={row} />;
     case "code":
       return <Codes row={row} />;
     case "place":
@@ -307,6 +306,7 @@ export function useColumns(
 ): Column<ListRow>[] {
   const { t, f } = useLocale();
   const { party } = useSession();
+  const parts = useParts();
   const figure = mainFigure(table, rows, chip);
   const [first, second] = names;
   const besidePage = [first, figure ?? second, NARROW_STATUS[table] ?? "status"];
@@ -317,7 +317,7 @@ export function useColumns(
   const cell = (name: ColumnName, row: ListRow) => {
     // Most orders that we enter ourselves are one-sided. Their page says so.
     const isOwnOrder = row.type === "order" && row.subject.includes(`:${party}:`);
-    const content = renderCell(name, isOwnOrder ? { ...row, single_sourced: false } : row, f, narrow);
+    const content = renderCell(name, isOwnOrder ? { ...row, single_sourced: false } : row, f, narrow, parts);
     if (name === figure) return <span className="sr-cell-figure">{content}</span>;
     if (name !== first) return content;
     const isAmongSales = row.figures?.is_purchase && !PURCHASE_CHIPS.includes(chip);
@@ -328,7 +328,7 @@ export function useColumns(
         {row.subject === `party:${party}:self` && (
           <small className="sr-soft sr-cell-mark">{t("lists.own-company")}</small>
         )}
-        {below && <span className="sr-cell-note">{renderCell(below, row, f, narrow)}</span>}
+        {below && <span className="sr-cell-note">{renderCell(below, row, f, narrow, parts)}</span>}
       </>
     );
   };

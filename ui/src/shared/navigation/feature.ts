@@ -6,6 +6,7 @@ import { type ComponentType, lazy, type ReactNode } from "react";
 import type { Session, Settings, TimelineEntry, View } from "../../api/generated";
 import type { Form } from "../form/spec";
 import type { DetailProps } from "../subject/SubjectLoader";
+import type { Parts } from "./parts";
 import type { Route, RouteTarget } from "./route";
 
 interface PageContext {
@@ -43,6 +44,8 @@ export interface Feature {
    * voided. By default a record that can be voided is entered again in the declared form of its kind.
    */
   correction?(entry: TimelineEntry, subject: string): RouteTarget | null | undefined;
+  /** What it shows on screens that cannot import it. */
+  parts?: Partial<Parts>;
   nav?: NavEntry;
   /** Tabs that the palette opens directly. */
   tabs?: PaletteLink[];

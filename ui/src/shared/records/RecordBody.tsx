@@ -18,16 +18,16 @@ import type {
 } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Digits, Facts, Link, Mono, Subline } from "../../components/Blocks";
-import { TariffCode } from "../customs/Tariff";
+import { useFirm } from "../form/partySearch";
 import type { Field, Form } from "../form/spec";
 import { displayNumber, type Formats, idOf, joinParts, nameOf, useFormats, useLocale } from "../format/format";
 import { isToken } from "../format/sealed";
-import { cartonMembers } from "../goods/cartonNumbers";
-import { useFirm } from "../membership/partySearch";
+import { TariffCode } from "../format/Tariff";
+import { useParts } from "../navigation/parts";
 import { recordUrl, subjectUrl } from "../navigation/route";
 import { useWorksAlone } from "../session/session";
-import { noteText } from "../shipping/findings";
 import { isWholeCountry, LocalTime, placeOfTime } from "../time/LocalTime";
+import { noteText } from "./noteText";
 import { type Body, bodyOf, kindName, kindOf } from "./payload";
 
 export type SubjectNames = { [key in string]?: Row };
@@ -392,6 +392,7 @@ export function RecordBody(props: {
   /** Members shown elsewhere, which are omitted here. */
   without?: readonly string[];
 }) {
+  const { cartonMembers } = useParts();
   const kind = kindOf(props.payload);
   const form = useContext(FormsContext).find((f) => f.kind === kind);
   const formats = useFormats();

@@ -49,3 +49,6 @@ export const kindName = (t: TFunction, record: Payload, privateFields?: object) 
 /** The payload that a void takes back. */
 export const voidedPayload = (record: Payload): Payload | undefined =>
   record.kind.endsWith(".voided.1") ? (bodyOf(record).original as unknown as Payload) : undefined;
+
+export const isShipmentPlan = (kind: string): boolean =>
+  kind === "logistics.shipment-planned" || kind === "logistics.shipment-amended";

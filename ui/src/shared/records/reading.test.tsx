@@ -6,9 +6,10 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
-import { FORMS } from "../../app/features";
+import { FORMS, PARTS } from "../../app/features";
 import { mockTransport, READY_SESSION } from "../../test/mock-core";
 import { renderPage, requestsOf } from "../../test/render";
+import { PartsContext } from "../navigation/parts";
 import { buildPayload } from "./payload";
 import { FormsContext, RecordBody } from "./RecordBody";
 
@@ -24,7 +25,9 @@ describe("a record body", () => {
     const page = render(
       <QueryClientProvider client={createQueryClient()}>
         <FormsContext.Provider value={FORMS}>
-          <RecordBody payload={record} names={{}} />
+          <PartsContext value={PARTS}>
+            <RecordBody payload={record} names={{}} />
+          </PartsContext>
         </FormsContext.Provider>
       </QueryClientProvider>,
     );

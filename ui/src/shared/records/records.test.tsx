@@ -7,10 +7,11 @@ import { beforeEach, describe, expect, it } from "vitest";
 import type { JsonValue, TimelineEntry } from "../../api/generated";
 import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
-import { FORMS } from "../../app/features";
+import { FORMS, PARTS } from "../../app/features";
 import { i18next, type Language } from "../../app/i18n";
 import { ENTRY, lotRow, mockTransport, READY_SESSION } from "../../test/mock-core";
 import { RECORDS } from "../../test/records";
+import { PartsContext } from "../navigation/parts";
 import { SessionProvider } from "../session/session";
 import { ReferencedRecords } from "../signing/ReferencedRecords";
 import { ReviewScreen } from "../signing/ReviewScreen";
@@ -29,9 +30,11 @@ function renderWithProviders(inside: React.ReactNode, overrides: object = {}): H
     <QueryClientProvider client={createQueryClient()}>
       <SessionProvider session={READY_SESSION}>
         <FormsContext.Provider value={FORMS}>
-          <MantineProvider withCssVariables={false} withGlobalClasses={false}>
-            {inside}
-          </MantineProvider>
+          <PartsContext value={PARTS}>
+            <MantineProvider withCssVariables={false} withGlobalClasses={false}>
+              {inside}
+            </MantineProvider>
+          </PartsContext>
         </FormsContext.Provider>
       </SessionProvider>
     </QueryClientProvider>,

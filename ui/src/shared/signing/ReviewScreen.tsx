@@ -18,35 +18,25 @@ import type {
 } from "../../api/generated";
 import { Banner, Hint, PageHead, PlainList, Section, Soft, UnfoldButton, Warning } from "../../components/Blocks";
 import { useShortcuts } from "../../components/shortcuts";
-import { InvoiceDifferences } from "../billing/InvoiceMatch";
 import { RestatedLink } from "../correction/RestatedLink";
-import { SanctionsWarnings } from "../customs/SanctionsHits";
 import { AttachmentPreview } from "../files/Documents";
 import { displayNumber, useLocale } from "../format/format";
-import { ConcernList } from "../goods/Concerns";
-import { withCartonNumbers } from "../goods/cartonNumbers";
-import { isAboutGoods, isConcernWarning, reviewConcerns } from "../goods/concernWarnings";
-import { UnknownLotWarnings } from "../goods/UnknownLotWarnings";
+import { useParts } from "../navigation/parts";
 import { replaceRoute } from "../navigation/route";
 import { AmendmentChanges } from "../records/AmendmentChanges";
-import { membersShownPrivately, PrivateFieldList, useAdoptedFields } from "../records/PrivateFields";
+import { PrivateFieldList, useAdoptedFields } from "../records/PrivateFields";
 import { kindName, voidedPayload } from "../records/payload";
 import { RecordBody, type SubjectNames, useCodeText } from "../records/RecordBody";
 import { titleKey } from "../records/versions";
 import { InNetwork, useIsShown } from "../session/alone";
 import { useSession } from "../session/session";
+import { isConcernWarning } from "./concernWarnings";
 import { ReferencedRecords } from "./ReferencedRecords";
 import {
-  awaitedShipments,
-  containerWarnings,
-  enclosureWarnings,
   isInvoiceDifference,
   isRecallWarning,
   isWordedAsWarning,
-  lotWarnings,
-  recallWarnings,
   SIGN_KEY_QUIET_MS,
-  saleWarnings,
   sanctionsWarnings,
   useSigning,
 } from "./signing";
@@ -173,6 +163,7 @@ function PrivateFieldsReview(props: { review: ReviewPrivateFields; payload: Payl
 const namesRecipients = ({ code }: SigningEffect) => code.endsWith("-to-connected");
 
 function RecordToSign(props: { record: ReviewRecord; names: SubjectNames; previous?: Payload | null }) {
+  const { membersShownPrivately } = useParts();
   const { t } = useLocale();
   const { record } = props;
   const isShown = useIsShown();
@@ -249,6 +240,7 @@ const counted = (titles: string[]): string[] =>
 
 /** The records that matter, and below them a count of the supporting ones, which unfolds. */
 function ReviewedRecords({ review, names: known, previous, summary }: ReviewProps) {
+  const { withCartonNumbers } = useParts();
   const { t, f } = useLocale();
   const [unfolded, setUnfolded] = useState(false);
   const all = withCartonNumbers(review.records);
@@ -278,17 +270,6 @@ function ReviewedRecords({ review, names: known, previous, summary }: ReviewProp
       {unfolded && cards(supporting)}
     </>
   );
-}
-
-function LotWarnings({ review }: { review: Review }) {
-  const { t, f } = useLocale();
-  return lotWarnings(review).map(({ code, values }, n) => {
-    const title = t(code.replace("consequence.", "consequences."), {
-      lot: values.lot,
-      date: values.date && f.date(values.date),
-    });
-    return <Banner key={n} tone="late" title={title} id="review-expired" />;
-  });
 }
 
 function Fingerprint({ review }: { review: Review }) {
@@ -340,6 +321,7 @@ function useSignAndLeave({ review, draft, kind, resubmits, after, query, onSigni
 }
 
 export function ReviewScreen(props: ReviewProps) {
+  const { ReviewWarnings } = useParts();
   const { t, f } = useLocale();
   const session = useSession();
   const { review } = props;
@@ -362,26 +344,7 @@ export function ReviewScreen(props: ReviewProps) {
           <RestatedLink problem={p} />
         </Banner>
       ))}
-      <SanctionsWarnings effects={sanctionsWarnings(review)} />
-      {isAboutGoods(review) && <ConcernList concerns={reviewConcerns(review)} except={props.isInSummary} />}
-      {recallWarnings(review).map((effect, n) => (
-        <Banner
-          key={n}
-          tone="refused"
-          title={t(effect.code.replace("consequence.", "consequences."), f.values(effect))}
-        />
-      ))}
-      {awaitedShipments(review).map((number) => (
-        <Banner key={number} tone="late" title={t("consequences.stock-under-way", { number })} id="review-under-way">
-          {t("stock.under-way-advice")}
-        </Banner>
-      ))}
-      {[...containerWarnings(review), ...saleWarnings(review), ...enclosureWarnings(review)].map((effect, n) => (
-        <Banner key={n} tone="late" title={t(effect.code.replace("consequence.", "consequences."), f.values(effect))} />
-      ))}
-      <InvoiceDifferences effects={review.records.flatMap((one) => one.consequences).filter(isInvoiceDifference)} />
-      <LotWarnings review={review} />
-      <UnknownLotWarnings review={review} />
+      <ReviewWarnings review={review} isInSummary={props.isInSummary} />
       {props.warning}
       <ReviewedRecords {...props} />
       <Fingerprint review={review} />

@@ -9,10 +9,10 @@ import type { Review, SignResult } from "../../api/generated";
 import { call } from "../../api/host";
 import { Link } from "../../components/Blocks";
 import { dismissSavedFiles, onSaveNotice } from "../files/saving";
-import { isRecall, reviewConcerns } from "../goods/concernWarnings";
-import { FIRST_PAGES } from "../membership/exchangePages";
 import { parseRoute, recordUrl } from "../navigation/route";
 import { voidedPayload } from "../records/payload";
+import { isRecall, reviewConcerns } from "./concernWarnings";
+import { FIRST_PAGES } from "./exchangePages";
 
 /** Milliseconds without input required after a signing key, so that a slow scanner cannot trigger it. */
 export const SIGN_KEY_QUIET_MS = 200;

@@ -34,8 +34,8 @@ import type { ReactNode } from "react";
 import type { Row, TimelineEntry, TradeFacts } from "../../api/generated";
 import { Chip, SourceRings, type Tone } from "../../components/Chip";
 import { useLocale } from "../format/format";
+import { useParts } from "../navigation/parts";
 import { useIsShown } from "../session/alone";
-import { EtaSlipChip, WorkingStatusChip } from "../shipping/WorkingStatus";
 import { currentTime } from "../time/clock";
 
 const STATE_STYLES: Record<string, [Tone, Icon]> = {
@@ -315,6 +315,7 @@ const isLeading = (code: string) => !["planned", "packed", "in-transit", "at-pla
 
 /** All status chips of a row. */
 export function RowStates({ row, brief, problemsFirst, status }: RowStatesProps) {
+  const { EtaSlipChip, WorkingStatusChip } = useParts();
   const { f } = useLocale();
   const findings = useProblemChips(row);
   const isShown = useIsShown();

@@ -5,15 +5,16 @@ import { useState } from "react";
 import type { Detail, EventTime, Money, Payload, Place, Prices, TimelineEntry } from "../../api/generated";
 import { ButtonRow, Link, Section, UnfoldButton } from "../../components/Blocks";
 import { CorrectEntry } from "../correction/CorrectButton";
+import { totalPrice } from "../form/prices";
 import { joinParts, shortId, type useFormats, useLocale } from "../format/format";
+import { useParts } from "../navigation/parts";
 import { recordUrl } from "../navigation/route";
 import { AmendmentChanges } from "../records/AmendmentChanges";
-import { PrivateFields, totalPrice } from "../records/PrivateFields";
+import { noteText } from "../records/noteText";
+import { PrivateFields } from "../records/PrivateFields";
 import { bodyOf, kindName, kindOf, voidedPayload } from "../records/payload";
 import { RecordBody, type SubjectNames } from "../records/RecordBody";
 import { type FieldChange, isAmendment, previousVersions, titleKey } from "../records/versions";
-import { noteText } from "../shipping/findings";
-import { changedShipmentFields } from "../shipping/shipmentFields";
 import { clockGap } from "../time/clock";
 import { placeOfTime, useEventZone } from "../time/LocalTime";
 import { firmZone } from "../time/zones";
@@ -231,6 +232,7 @@ export function Timeline({
   names: SubjectNames;
   awaited?: readonly string[];
 }) {
+  const { changedShipmentFields } = useParts();
   const { t } = useLocale();
   const [limit, setLimit] = useState(INITIAL_LINES);
   const isAwaited = (entry: TimelineEntry) => (awaited ? awaited.includes(entry.id) : awaitsConfirmation(entry));

@@ -15,9 +15,9 @@ import { VISIBILITY } from "../../../shared/form/commonFields";
 import { Fields } from "../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../shared/form/spec";
 import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../shared/inputs/controls";
-import { AddressReach } from "../../../shared/membership/AddressReach";
 import { holdText } from "../../../shared/navigation/heldText";
 import { routeUrl } from "../../../shared/navigation/route";
+import { AddressReach } from "../../membership/alliance/AddressReach";
 import type { Invitation } from "./invitation";
 
 const TRADE_ROLES = ["manufacturer", "exporter", "buyer", "carrier", "forwarder", "warehouse", "inspector", "lender"];

@@ -4,11 +4,11 @@ import { useQueries } from "@tanstack/react-query";
 import type { AccountSide, CustomerBalance, Money, SalesReport } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { call } from "../../../api/host";
-import { netBalance } from "../../../shared/billing/Money";
-import { useMainPages } from "../../../shared/customs/authority";
 import { useLocale } from "../../../shared/format/format";
+import { FREIGHT_CHIPS, POSITION_CHIPS } from "../../../shared/list/freightNames";
 import { routeUrl } from "../../../shared/navigation/route";
-import { FREIGHT_CHIPS, POSITION_CHIPS } from "../../../shared/shipping/FreightCells";
+import { useMainPages } from "../../customs/worklist/authority";
+import { netBalance } from "../../trade/billing/Money";
 import { FigureCard, type FigureLine } from "./FigureCard";
 
 const COUNTS_ONLY = { text: "", sort: "at", descending: true, offset: 0, limit: 1 };

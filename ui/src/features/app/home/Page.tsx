@@ -11,7 +11,7 @@ import { ImportButton } from "../../../shared/files/ImportButton";
 import { useLocale } from "../../../shared/format/format";
 import { replaceRoute, useRoute } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
-import { LostRecalls } from "../../../shared/website/LostRecalls";
+import { LostRecalls } from "../../goods/website/LostRecalls";
 import { ExposedFolderNotice } from "./ExposedFolder";
 import { Figures } from "./Figures";
 import { SynchronisedFolderNotice } from "./SynchronisedFolder";

@@ -7,9 +7,9 @@ import type { HomeEntry, OrderVersion, PartnerFileReport } from "../../../api/ge
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Hint, QuietButton, Warning } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
-import { ReturnQuestion } from "../../../shared/files/ReturnQuestion";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { ShipmentMatchSelect } from "../../../shared/shipping/ShipmentMatchSelect";
+import { ReturnQuestion } from "../../import/files/ReturnQuestion";
+import { ShipmentMatchSelect } from "../../shipping/logistics/ShipmentMatchSelect";
 
 function Version({ label, version: { goods, total, delivery } }: { label: string; version: OrderVersion }) {
   const { f } = useLocale();

@@ -11,12 +11,12 @@ import { hasSecondPlace } from "../../../shared/backup/DailyBackup";
 import { LossesBanner } from "../../../shared/backup/Losses";
 import { RepairButton } from "../../../shared/backup/Repair";
 import { isMainComputer } from "../../../shared/backup/takeover";
-import { useMainPages } from "../../../shared/customs/authority";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { rolesOf } from "../../../shared/navigation/roles";
 import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { RowStates } from "../../../shared/subject/State";
+import { useMainPages } from "../../customs/worklist/authority";
 import { FirstSale } from "./FirstSale";
 import { ReplacedComputerNotice } from "./ReplacedComputer";
 

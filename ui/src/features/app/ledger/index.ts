@@ -3,6 +3,8 @@
 import { IconLink } from "@tabler/icons-react";
 import { createElement } from "react";
 import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { PrivateFieldValue } from "./PrivateFieldValue";
+import { ReviewWarnings } from "./ReviewWarnings";
 
 const LedgerPage = lazyComponent(async () => (await import("./Page")).LedgerPage);
 const RecordPage = lazyComponent(async () => (await import("./RecordPage")).RecordPage);
@@ -10,4 +12,5 @@ const RecordPage = lazyComponent(async () => (await import("./RecordPage")).Reco
 export const ledger = {
   pages: { ledger: () => createElement(LedgerPage), record: ({ id }) => createElement(RecordPage, { key: id, id }) },
   nav: { name: "ledger", path: ["ledger"], icon: IconLink },
+  parts: { PrivateFieldValue, ReviewWarnings },
 } satisfies Feature;

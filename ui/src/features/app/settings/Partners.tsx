@@ -2,13 +2,13 @@
 
 import { useState } from "react";
 import { ButtonRow, Hint, Link, PlainList, SecondaryButton, Section, Soft } from "../../../components/Blocks";
-import { ConnectionChip } from "../../../shared/connections/ConnectionChip";
-import { StorageDialog } from "../../../shared/connections/StorageDialog";
-import { useConnections } from "../../../shared/connections/useConnections";
 import { QueryError } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { ConnectionChip } from "../../membership/parties/connections/ConnectionChip";
+import { StorageDialog } from "../../membership/parties/connections/StorageDialog";
+import { useConnections } from "../../membership/parties/connections/useConnections";
 
 export function PartnersSection() {
   const { t, f } = useLocale();

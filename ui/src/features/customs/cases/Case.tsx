@@ -5,12 +5,12 @@ import type { CaseFile, Detail, FilingVersionView, FilingView, Prices } from "..
 import { useCall } from "../../../api/hooks";
 import { Facts, Hint, Link, PlainList, Section, Subline, TableHead } from "../../../components/Blocks";
 import { Chip } from "../../../components/Chip";
-import { formatTariffCode, TariffCode } from "../../../shared/customs/Tariff";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { BadgeLine } from "../../../shared/goods/Badges";
-import { SerialWarnings } from "../../../shared/goods/SerialWarnings";
+import { formatTariffCode, TariffCode } from "../../../shared/format/Tariff";
 import { recordUrl } from "../../../shared/navigation/route";
 import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
+import { BadgeLine } from "../../goods/conformity/Badges";
+import { SerialWarnings } from "../../goods/sightings/SerialWarnings";
 import { translateCitation, useCellName, useFormatHours } from "./names";
 
 /** The goods as currently declared. */

@@ -8,19 +8,19 @@ import { DetailPage, DetailTop, Hint, PageHead, Section } from "../../../compone
 import { NoticeArea } from "../../../components/NoticeArea";
 import { Actions } from "../../../shared/actions/Actions";
 import { AwaitingAction } from "../../../shared/actions/AwaitingAction";
-import { OutdatedFiling } from "../../../shared/customs/OutdatedFiling";
-import { SanctionsHits } from "../../../shared/customs/SanctionsHits";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
-import { UnsentCertificateFiles } from "../../../shared/goods/CertificateFiles";
-import { ClearChecks, Concerns } from "../../../shared/goods/Concerns";
 import { viewOf } from "../../../shared/records/payload";
 import { SubjectLink } from "../../../shared/records/RecordBody";
 import { useSession } from "../../../shared/session/session";
 import { RowStates } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
+import { ClearChecks, Concerns } from "../../goods/concerns/Concerns";
+import { UnsentCertificateFiles } from "../../goods/conformity/CertificateFiles";
+import { OutdatedFiling } from "../filings/OutdatedFiling";
 import { FilingReceipts } from "../filings/Receipts";
 import { RulesDate } from "../filings/Rules";
+import { SanctionsHits } from "../sanctions/SanctionsHits";
 import { FilingAssessment } from "../worklist/Assessment";
 import { FilingNumbers } from "../worklist/Numbers";
 import {

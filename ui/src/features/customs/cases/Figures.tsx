@@ -3,9 +3,9 @@
 import type { CustomsCase, FilingView, Prices } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { KeyFigures } from "../../../components/Blocks";
-import { formatTariffCode } from "../../../shared/customs/Tariff";
+import { totalPrice } from "../../../shared/form/prices";
 import { useLocale } from "../../../shared/format/format";
-import { totalPrice } from "../../../shared/records/PrivateFields";
+import { formatTariffCode } from "../../../shared/format/Tariff";
 import { useSession } from "../../../shared/session/session";
 import { DOUBTFUL_POINTS } from "./Decide";
 

@@ -1,20 +1,21 @@
 // The customs page: the firm's declarations and, for an authority, the queue of cases awaiting a decision.
 
-import { Suspense, useContext } from "react";
+import { Suspense } from "react";
 import { useTranslation } from "react-i18next";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
 import { Hint, PageFrame, PageHead } from "../../../components/Blocks";
-import { useIsAuthority } from "../../../shared/customs/authority";
-import { ReceiptsButton, ReceiptsResult, useReceiptImport } from "../../../shared/customs/CustomsReceipts";
 import { type ColumnName, SubjectList } from "../../../shared/list/List";
 import { HelpTopic } from "../../../shared/navigation/help";
 import { PageTabs } from "../../../shared/navigation/PageTabs";
+import { useParts } from "../../../shared/navigation/parts";
 import { navigate, useRoute } from "../../../shared/navigation/route";
-import { ParcelCustomsList, useHasShops } from "../../../shared/sales/shops";
 import { useSession } from "../../../shared/session/session";
+import { useHasShops } from "../../../shared/session/shops";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { ReceiptsButton, ReceiptsResult, useReceiptImport } from "../filings/CustomsReceipts";
 import { RULES_PATH, RulesPage } from "../filings/Rules";
+import { useIsAuthority } from "../worklist/authority";
 import { RiskModel } from "../worklist/RiskModel";
 import { TableCase } from "../worklist/TableCase";
 import { Worklist } from "../worklist/Worklist";
@@ -81,7 +82,7 @@ export function CustomsPage(props: { tab: string }) {
   const { party_view: partyView } = useSession();
   const authority = useIsAuthority();
   const reader = useReceiptImport();
-  const ParcelList = useContext(ParcelCustomsList);
+  const { ParcelCustomsList } = useParts();
   const hasShops = useHasShops();
   const hasOnlyParcels = useHasNoFilings(hasShops);
   if (props.tab === "rules") return <RulesPage />;
@@ -113,7 +114,7 @@ export function CustomsPage(props: { tab: string }) {
         <PageTabs tabs={tabs} tab={tab} labelPrefix="customs.tabs" open={(next) => navigate(["customs", next])} />
       )}
       {tab === "filings" && <FilingList />}
-      <Suspense>{tab === "parcels" && ParcelList && <ParcelList />}</Suspense>
+      <Suspense>{tab === "parcels" && <ParcelCustomsList />}</Suspense>
       {tab === "desk" && <RecognitionHint />}
       {tab === "desk" && <Worklist />}
       {tab === "model" && <RiskModel />}

@@ -4,9 +4,9 @@ import { TextInput } from "@mantine/core";
 import { errorMessage } from "../../../api/errors";
 import type { CebExport, CebUnit, FilingView, StatutoryUnit, StatutoryUnits, UserError } from "../../../api/generated";
 import { Hint, PlainList } from "../../../components/Blocks";
-import { formatTariffCode } from "../../../shared/customs/Tariff";
 import { problemAt } from "../../../shared/form/Fields";
 import { useLocale } from "../../../shared/format/format";
+import { formatTariffCode } from "../../../shared/format/Tariff";
 import { SearchSelect } from "../../../shared/inputs/SearchSelect";
 import { formatDecimalInput, parseDecimalInput, parseDigits } from "./amounts";
 

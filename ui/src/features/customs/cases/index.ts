@@ -4,6 +4,7 @@ import { IconBuildingBank } from "@tabler/icons-react";
 import { createElement } from "react";
 import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
 import { routeUrl } from "../../../shared/navigation/route";
+import { FilingWarning } from "../filings/OutdatedFiling";
 import { forms } from "./forms";
 
 const CustomsPage = lazyComponent(async () => (await import("./Page")).CustomsPage);
@@ -25,4 +26,5 @@ export const customs = {
     session.locked
       ? []
       : [{ key: "declare", labelKey: "actions.customs.filed", href: routeUrl(["customs", "declare"]) }],
+  parts: { FilingWarning },
 } satisfies Feature;

@@ -2,15 +2,9 @@
 
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, Facts, Hint, Mono, SecondaryButton, Section } from "../../../components/Blocks";
-import {
-  ReceiptsButton,
-  ReceiptsResult,
-  ReceiptTable,
-  useReceiptImport,
-  useStatusText,
-} from "../../../shared/customs/CustomsReceipts";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
+import { ReceiptsButton, ReceiptsResult, ReceiptTable, useReceiptImport, useStatusText } from "./CustomsReceipts";
 
 export function FilingReceipts({ filing }: { filing: string }) {
   const { t } = useLocale();

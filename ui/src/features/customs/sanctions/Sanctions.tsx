@@ -17,11 +17,11 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { base64Of, FileDrop } from "../../../components/FileDrop";
-import { SanctionsHitList } from "../../../shared/customs/SanctionsHits";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { ExportButton } from "../../../shared/list/ListTools";
 import { firmDay } from "../../../shared/time/zones";
+import { SanctionsHitList } from "./SanctionsHits";
 
 /** A list that keeps less than this share of its entries may be a partial file. */
 const USUAL_SHARE_KEPT = 0.9;

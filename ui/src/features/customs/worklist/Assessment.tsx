@@ -3,10 +3,10 @@
 import type { OfficerCase, PriceComparison } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { PlainList, Section, SoftParagraph, TableHead } from "../../../components/Blocks";
-import { SanctionsHits } from "../../../shared/customs/SanctionsHits";
-import { formatTariffCode } from "../../../shared/customs/Tariff";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
+import { formatTariffCode } from "../../../shared/format/Tariff";
+import { SanctionsHits } from "../sanctions/SanctionsHits";
 
 function PriceTable({ prices }: { prices: PriceComparison[] }) {
   const { t, f } = useLocale();

@@ -5,8 +5,6 @@ import type { AccountBalanceRow, AccountSide, CustomerBalance } from "../../../a
 import { useCall } from "../../../api/hooks";
 import { EmptyState, Link, PageFrame, PageHead, Warning } from "../../../components/Blocks";
 import { ascending, descending } from "../../../components/Table";
-import { ageLabels, netBalance } from "../../../shared/billing/Money";
-import { amountText } from "../../../shared/billing/Tables";
 import { LoadingSkeleton, QueryStatus } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { ExportButton } from "../../../shared/list/ListTools";
@@ -17,6 +15,8 @@ import { OrderTabs } from "../../../shared/navigation/PageTabs";
 import { isSeller } from "../../../shared/navigation/roles";
 import { setQueryParameter, subjectUrl, useRoute } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
+import { ageLabels, netBalance } from "../../trade/billing/Money";
+import { amountText } from "../../trade/billing/Tables";
 
 const PAGE_SIZE = 500;
 const SIDES: AccountSide[] = ["customer", "supplier"];

@@ -5,8 +5,6 @@ import type { SalesQuery, SalesReport, SalesRow, SalesRows, SalesSums } from "..
 import { EmptyState, Hint, Link, PageFrame, PageHead, Soft, Warning } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
 import { descending } from "../../../components/Table";
-import { CustomerSelect } from "../../../shared/billing/CustomerSelect";
-import { amountText } from "../../../shared/billing/Tables";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { minorDigits } from "../../../shared/format/money";
@@ -17,6 +15,8 @@ import { usePages } from "../../../shared/list/usePages";
 import { OrderTabs } from "../../../shared/navigation/PageTabs";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { currentYear } from "../../../shared/time/clock";
+import { CustomerSelect } from "../../trade/billing/CustomerSelect";
+import { amountText } from "../../trade/billing/Tables";
 import "./sales.css";
 
 const PAGE_SIZE = 50;

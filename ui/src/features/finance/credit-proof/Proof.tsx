@@ -8,8 +8,6 @@ import type { InquiryView, Purpose, UserError } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, SecondaryButton, Section, SoftParagraph, SubmitForm } from "../../../components/Blocks";
 import { Autocomplete, Select } from "../../../components/Select";
-import { ProofOutcome } from "../../../shared/credit/CreditProof";
-import { useShownReport } from "../../../shared/credit/CreditScore";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { saveFiles, useIsSaved } from "../../../shared/files/saving";
 import { joinParts, shortId, useLocale } from "../../../shared/format/format";
@@ -18,6 +16,8 @@ import { HelpTopic } from "../../../shared/navigation/help";
 import { useSession } from "../../../shared/session/session";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { useGrants } from "../credit/Consent";
+import { useShownReport } from "../credit/CreditScore";
+import { ProofOutcome } from "./CreditProof";
 import { NO_THRESHOLD, pointsOf, type ThresholdInput } from "./proofTerms";
 
 const ROLES = ["overall", "seller", "buyer"] as const;

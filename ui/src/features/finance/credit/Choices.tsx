@@ -7,7 +7,6 @@ import { errorMessage } from "../../../api/errors";
 import type { GuaranteeView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Hint, Paragraph, Warning } from "../../../components/Blocks";
-import { CreditReportView } from "../../../shared/credit/CreditReport";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
 import type { CustomFieldProps } from "../../../shared/form/spec";
 import { joinParts, nameOf, useLocale } from "../../../shared/format/format";
@@ -17,6 +16,7 @@ import { ThresholdFields } from "../credit-proof/Proof";
 import { isThreshold, NO_THRESHOLD } from "../credit-proof/proofTerms";
 import { useContract, useInvoiceShareFormatter } from "./amounts";
 import { useGrants } from "./Consent";
+import { CreditReportView } from "./CreditReport";
 import type { CallableShare } from "./forms";
 
 interface ChoiceOption {

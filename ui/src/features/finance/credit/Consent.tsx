@@ -6,9 +6,9 @@ import { SecondaryButton, Section, SoftParagraph } from "../../../components/Blo
 import { openPrefilled } from "../../../shared/form/open";
 import type { CustomFieldProps } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format/format";
-import { GIVE_KIND, GrantLines } from "../../../shared/membership/Grants";
 import { useSession } from "../../../shared/session/session";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { GIVE_KIND, GrantLines } from "../../membership/grants/Grants";
 import { CONSENT_DAYS } from "./forms";
 
 /** Our grants, if this ledger has grants. */

@@ -5,12 +5,12 @@ import type { Detail, FinanceOfferView, FinanceView } from "../../../api/generat
 import { Banner, DetailTop, Facts, PageHead, PlainList, Section, SoftParagraph } from "../../../components/Blocks";
 import { Actions } from "../../../shared/actions/Actions";
 import { idOf, nameOf, useLocale } from "../../../shared/format/format";
-import { Concerns } from "../../../shared/goods/Concerns";
 import { kindOf } from "../../../shared/records/payload";
 import { SubjectLink, SubjectLinks } from "../../../shared/records/RecordBody";
 import { useSession } from "../../../shared/session/session";
 import { StateChip } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
+import { Concerns } from "../../goods/concerns/Concerns";
 import { Assessment } from "../lending/Assessment";
 import { invoiceAmountOf, useInvoiceShareFormatter } from "./amounts";
 import { Balance, isPaidOut } from "./FinanceAmounts";

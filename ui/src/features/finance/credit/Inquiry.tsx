@@ -4,13 +4,13 @@ import type { InquiryView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Banner, DetailTop, Facts, PageHead, Section, SoftParagraph } from "../../../components/Blocks";
 import { Actions } from "../../../shared/actions/Actions";
-import { CreditReportView, isCreditReport } from "../../../shared/credit/CreditReport";
 import { useLocale } from "../../../shared/format/format";
 import { SubjectLink } from "../../../shared/records/RecordBody";
 import { useSession } from "../../../shared/session/session";
 import { StateChip } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { InquiryProof } from "../credit-proof/Proof";
+import { CreditReportView, isCreditReport } from "./CreditReport";
 
 /** Compares a received report with one computed from our own records, or by the validators. */
 function ReportCheck(props: { inquiry: string }) {

@@ -7,9 +7,9 @@ import { Hint, PlainList, SecondaryButton, Section } from "../../../components/B
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { idOf, useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
-import { GIVE_KIND } from "../../../shared/membership/Grants";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
+import { GIVE_KIND } from "../../membership/grants/Grants";
 
 function CheckLine({ check }: { check: InvoiceCheck }) {
   const { t, f } = useLocale();

@@ -10,19 +10,19 @@ import type {
 } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Link, Section, SoftParagraph, Warning } from "../../../components/Blocks";
-import { CreditReportView } from "../../../shared/credit/CreditReport";
-import { Attestation, followsBooks, useShownReport } from "../../../shared/credit/CreditScore";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { subjectUrl } from "../../../shared/navigation/route";
-import { PdfMenu } from "../../../shared/papers/PdfMenu";
 import { viewOf } from "../../../shared/records/payload";
 import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
 import { InNetwork } from "../../../shared/session/alone";
 import { useSession } from "../../../shared/session/session";
 import { StateChip } from "../../../shared/subject/State";
+import { PdfMenu } from "../../trade/papers/PdfMenu";
 import { ProveButton } from "../credit-proof/Proof";
 import { ConsentList } from "./Consent";
+import { CreditReportView } from "./CreditReport";
+import { Attestation, followsBooks, useShownReport } from "./CreditScore";
 import { AdverseEntries } from "./Entries";
 
 /** Each partner counts for at most four obligations, so fewer partners than this limit the score. */

@@ -5,10 +5,12 @@ import { createElement } from "react";
 import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
 import { routeUrl } from "../../../shared/navigation/route";
 import { loanForms, STEP_KIND } from "../lending/forms";
+import { DepositProposer } from "./DepositProposer";
 import { forms, GUARANTEE_PAYMENT_KIND } from "./forms";
 
 const CreditPage = lazyComponent(async () => (await import("./Page")).CreditPage);
 const CreditDetail = lazyComponent(async () => (await import("./Detail")).CreditDetail);
+const CreditProofFile = lazyComponent(async () => (await import("../credit-proof/CreditProofFile")).CreditProofFile);
 
 export const credit = {
   pages: { credit: ({ id }) => createElement(CreditPage, { tab: id }) },
@@ -35,4 +37,5 @@ export const credit = {
     { key: "book", labelKey: "credit.tabs.book", href: routeUrl(["credit", "book"]) },
     { key: "promise", labelKey: "credit.tabs.promise", href: routeUrl(["credit", "promise"]) },
   ],
+  parts: { CreditProofFile, DepositProposer },
 } satisfies Feature;

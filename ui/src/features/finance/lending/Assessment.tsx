@@ -10,18 +10,11 @@ import type {
 } from "../../../api/generated";
 import { useCall, useLastError } from "../../../api/hooks";
 import { Facts, Hint, Link, Paragraph, Soft, StateRow, Subline, Warning } from "../../../components/Blocks";
-import {
-  countedFacts,
-  NoScore,
-  ScoreBacking,
-  ScorePoints,
-  UnpaidDebts,
-  useShownReport,
-} from "../../../shared/credit/CreditScore";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { formPageUrl } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format/format";
 import { subjectUrl } from "../../../shared/navigation/route";
+import { countedFacts, NoScore, ScoreBacking, ScorePoints, UnpaidDebts, useShownReport } from "../credit/CreditScore";
 import { AlertChips, UnderCorrection } from "./Figures";
 import { LimitButton, UncoveredChip } from "./LimitDialog";
 

@@ -8,9 +8,9 @@ import { Hint, QuietButton, SecondaryButton, Section, Subline } from "../../../c
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { FilePicker } from "../../../shared/form/Attachments";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { BadgeLine } from "../../../shared/goods/Badges";
-import { ConformityChip, needsAttention, useConformityText } from "../../../shared/goods/Conformity";
 import { useSession } from "../../../shared/session/session";
+import { BadgeLine } from "./Badges";
+import { ConformityChip, needsAttention, useConformityText } from "./Conformity";
 import { type Entry, EntryDialog, labelled, type Reader } from "./EntryDialog";
 import "./conformity.css";
 

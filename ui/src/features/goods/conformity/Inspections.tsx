@@ -4,8 +4,8 @@ import { PlainList, Section } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
-import { BadgeLine, useBadges } from "../../../shared/goods/Badges";
 import { useSession } from "../../../shared/session/session";
+import { BadgeLine, useBadges } from "./Badges";
 
 export function InspectionsSection({ subject }: { subject: string }) {
   const { t } = useLocale();

@@ -11,12 +11,12 @@ import { CreateFirstButton } from "../../../shared/actions/CreateButton";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { saveFile } from "../../../shared/files/saving";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { ConformityChip, isExpiring, useConformityText } from "../../../shared/goods/Conformity";
 import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
 import { ListToolbar } from "../../../shared/list/Toolbar";
 import { subjectUrl, useFilterParameter } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { CertificateDialog } from "./Certificates";
+import { ConformityChip, isExpiring, useConformityText } from "./Conformity";
 
 const FILTERS = ["all", "not-conforming", "expiring", "conforming", "not-assessed"];
 const passes = (goods: GoodsConformity, filter: string) =>

@@ -18,10 +18,10 @@ import {
 } from "../../../components/Blocks";
 import { Actions } from "../../../shared/actions/Actions";
 import { formatDecimal, useLocale } from "../../../shared/format/format";
-import { EpcisIdentifier, useVocabularyTerm } from "../../../shared/goods/Epcis";
 import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { Timeline } from "../../../shared/subject/Timeline";
+import { EpcisIdentifier, useVocabularyTerm } from "./Epcis";
 
 /** Formats a decimal amount exactly in the user's locale. */
 function useFormatAmount() {

@@ -16,9 +16,9 @@ import {
 } from "../../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
-import { EpcContents, EpcisIdentifier, useIdentifierText, useVocabularyTerm } from "../../../shared/goods/Epcis";
 import { Pager } from "../../../shared/list/Pager";
 import { subjectUrl } from "../../../shared/navigation/route";
+import { EpcContents, EpcisIdentifier, useIdentifierText, useVocabularyTerm } from "./Epcis";
 
 const FIRST_EVENTS = 5;
 const PAGE_EVENTS = 200;

@@ -14,11 +14,11 @@ import { HelpTopic } from "../../../shared/navigation/help";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
-import { PageStatus, usePages } from "../../../shared/website/PageStatus";
-import { PublishPassport } from "../../../shared/website/PublishPassport";
-import { TranslationForm, UntranslatedTexts } from "../../../shared/website/Translations";
-import { useWebsite } from "../../../shared/website/useWebsite";
 import { isMailAddress } from "../../../verify/passport/mail";
+import { PageStatus, usePages } from "../website/PageStatus";
+import { PublishPassport } from "../website/PublishPassport";
+import { TranslationForm, UntranslatedTexts } from "../website/Translations";
+import { useWebsite } from "../website/useWebsite";
 import { PassportEditor } from "./PassportEditor";
 
 function JourneyChoice({ lot, shipments }: { lot: string; shipments: PassportShipment[] }) {

@@ -3,9 +3,9 @@
 import type { PartyRef } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
+import { usePartySearch } from "../../../shared/form/partySearch";
 import { useLocale } from "../../../shared/format/format";
 import { SearchSelect } from "../../../shared/inputs/SearchSelect";
-import { usePartySearch } from "../../../shared/membership/partySearch";
 
 export function ResponsibleFirm({ product, firm }: { product: string; firm: PartyRef | undefined }) {
   const { t } = useLocale();

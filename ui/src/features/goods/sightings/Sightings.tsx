@@ -17,10 +17,10 @@ import {
 import { OptionalSection } from "../../../components/OptionalSection";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { hasWarnings, SerialWarnings } from "../../../shared/goods/SerialWarnings";
 import { Dialog } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
 import { useSession } from "../../../shared/session/session";
+import { hasWarnings, SerialWarnings } from "./SerialWarnings";
 
 /** Alarms shown one by one; the others can be dismissed together. */
 const MAX_SUSPECTS = 3;

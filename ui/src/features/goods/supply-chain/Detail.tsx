@@ -4,21 +4,20 @@ import type { Detail, LotView, ProductView, Row, SerialView } from "../../../api
 import { Action } from "../../../components/ActionBar";
 import { DetailPage, DetailTop, Facts, Hint, PageHead, Warning } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
-import { TariffCode } from "../../../shared/customs/Tariff";
 import { useLocale } from "../../../shared/format/format";
-import { Concerns } from "../../../shared/goods/Concerns";
-import { isLedgerRecall } from "../../../shared/goods/concernWarnings";
-import { hasExpired } from "../../../shared/goods/ExpiryDate";
-import { RecallBanners, RecallUnknown } from "../../../shared/goods/Recalls";
+import { TariffCode } from "../../../shared/format/Tariff";
+import { useParts } from "../../../shared/navigation/parts";
 import { navigate } from "../../../shared/navigation/route";
-import { UsualPackingSection } from "../../../shared/packing/UsualPacking";
 import { PartyLink, SubjectLink, SubjectLinks, type SubjectNames } from "../../../shared/records/RecordBody";
 import { InNetwork } from "../../../shared/session/alone";
 import { useSession } from "../../../shared/session/session";
+import { isLedgerRecall } from "../../../shared/signing/concernWarnings";
 import { RowStates } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
 import { LocalTime } from "../../../shared/time/LocalTime";
+import { Concerns } from "../concerns/Concerns";
+import { RecallBanners, RecallUnknown } from "../concerns/Recalls";
 import { ConformitySections } from "../conformity/Sections";
 import { DataSheetSection } from "../data-sheet/DataSheet";
 import { GoodsEvents } from "../events/Events";
@@ -29,6 +28,7 @@ import { SerialAlarms, SightingsSection } from "../sightings/Sightings";
 import { TraceView } from "../trace/Trace";
 import { ConsumerRecall } from "./ConsumerRecall";
 import { DisclosedDetail } from "./DisclosedDetail";
+import { hasExpired } from "./ExpiryDate";
 import { GoodsFigures } from "./Figures";
 import { GoodsActions } from "./GoodsActions";
 import { OtherDeliveries } from "./OtherDeliveries";
@@ -140,6 +140,7 @@ function CorrectMaking({ detail: { actions, row, timeline, view } }: { detail: D
 }
 
 export function GoodsDetail({ detail, full }: DetailProps) {
+  const { UsualPackingSection } = useParts();
   const { t, f } = useLocale();
   const { view, names, row } = detail;
   if (view.type === "disclosed") return <DisclosedDetail detail={detail} full={full} />;

@@ -4,8 +4,8 @@ import type { Detail, Quantity } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { type KeyFigure, KeyFigures } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format/format";
-import { ExpiryDate } from "../../../shared/goods/ExpiryDate";
 import { useSession } from "../../../shared/session/session";
+import { ExpiryDate } from "./ExpiryDate";
 
 export function GoodsFigures({ detail: { view, row, expires } }: { detail: Detail }) {
   const { t, f } = useLocale();

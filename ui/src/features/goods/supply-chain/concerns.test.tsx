@@ -4,7 +4,7 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { Concern, Review, SigningEffect } from "../../../api/generated";
-import { reviewConcerns } from "../../../shared/goods/concernWarnings";
+import { reviewConcerns } from "../../../shared/signing/concernWarnings";
 import { hasWarnings, recallWarnings } from "../../../shared/signing/signing";
 import { ENTRY, lotRow, READY_SESSION } from "../../../test/mock-core";
 import { renderPage } from "../../../test/render";

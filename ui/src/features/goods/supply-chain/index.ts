@@ -5,6 +5,8 @@ import { createElement } from "react";
 import type { TimelineEntry } from "../../../api/generated";
 import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
 import type { RouteTarget } from "../../../shared/navigation/route";
+import { cartonMembers, withCartonNumbers } from "./cartonNumbers";
+import { ExpiryDate } from "./ExpiryDate";
 import { forms } from "./forms";
 
 const GoodsPage = lazyComponent(async () => (await import("./Page")).GoodsPage);
@@ -33,4 +35,5 @@ export const supplyChain = {
   forms,
   correction,
   nav: { name: "goods", path: ["goods", "lots"], icon: IconBox },
+  parts: { ExpiryDate, cartonMembers, withCartonNumbers },
 } satisfies Feature;

@@ -2,8 +2,8 @@
 
 import type { Detail, Place, Trace, TraceNode } from "../../../api/generated";
 import type { MapLine, MapPoint } from "../../../components/WorldMap";
-import { disclosedPlace } from "../../../shared/goods/DisclosedGoods";
-import { lastReachedIndex, pointOf, shipmentStops } from "../../../shared/shipping/stops";
+import { disclosedPlace } from "../supply-chain/DisclosedGoods";
+import { lastReachedIndex, pointOf, shipmentStops } from "./stops";
 
 interface TraceGeometry {
   points: MapPoint[];

@@ -2,7 +2,7 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
-import { useCallback, useEffect, useState } from "react";
+import { Suspense, useCallback, useEffect, useState } from "react";
 import { asUserError } from "../../../api/errors";
 import type { PinnedNetwork, Verdict } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
@@ -21,9 +21,9 @@ import { base64Of, FileDrop } from "../../../components/FileDrop";
 import { GROUP_SEPARATOR, isSeparator } from "../../../components/scannerInput";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
-import { LabelBanner } from "../../../shared/goods/LabelAnswer";
-import { RecallBanners } from "../../../shared/goods/Recalls";
-import { CreditProofFile } from "./CreditProofFile";
+import { useParts } from "../../../shared/navigation/parts";
+import { RecallBanners } from "../concerns/Recalls";
+import { LabelBanner } from "../sightings/LabelAnswer";
 import { detectFileKind, type KnownFileKind, type PdfOutcome, readEvidence } from "./fileKind";
 import { PartnerFileVerdict } from "./PartnerFile";
 import { CodeResult, UnknownLabel, useHasLedger, VerificationResult } from "./Result";
@@ -96,11 +96,14 @@ function NonEvidenceFile({ known, file }: { known: KnownFileKind; file: File }) 
 type OtherFile = { known: KnownFileKind; file: File; proof?: string };
 
 function OtherFileResult({ known, file, proof }: OtherFile) {
+  const { CreditProofFile } = useParts();
   return (
     <>
       <p className="sr-checked-name">{file.name}</p>
       {proof ? (
-        <CreditProofFile key={proof} file={proof} />
+        <Suspense fallback={<LoadingSkeleton />}>
+          <CreditProofFile key={proof} file={proof} />
+        </Suspense>
       ) : (
         <NonEvidenceFile key={file.name} known={known} file={file} />
       )}

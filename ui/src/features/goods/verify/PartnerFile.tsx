@@ -7,8 +7,8 @@ import { useCallMutation } from "../../../api/hooks";
 import { Banner, Paragraph, PlainList } from "../../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { clearImport, useImportState } from "../../../shared/files/importStore";
+import { useFirm } from "../../../shared/form/partySearch";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { useFirm } from "../../../shared/membership/partySearch";
 import { navigate } from "../../../shared/navigation/route";
 
 /** `content` is evidence that has passed every check, in base64. */

@@ -6,16 +6,16 @@ import { errorMessage } from "../../../api/errors";
 import type { PartnerFileChoices, PartnerFileEntry, PartnerFileReport } from "../../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, Hint, Link, PlainList, Section, Subline, Warning } from "../../../components/Blocks";
-import { InvoiceDifferences } from "../../../shared/billing/InvoiceMatch";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { useImportState } from "../../../shared/files/importStore";
-import { ReturnQuestion } from "../../../shared/files/ReturnQuestion";
-import { PartnerSelect } from "../../../shared/files/SendToPartner";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { revealUnpicked } from "../../../shared/inputs/SearchSelect";
 import { HelpTopic } from "../../../shared/navigation/help";
 import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
-import { ShipmentMatchSelect } from "../../../shared/shipping/ShipmentMatchSelect";
+import { PartnerSelect } from "../../membership/parties/connections/SendToPartner";
+import { ShipmentMatchSelect } from "../../shipping/logistics/ShipmentMatchSelect";
+import { InvoiceDifferences } from "../../trade/payables/InvoiceMatch";
+import { ReturnQuestion } from "./ReturnQuestion";
 
 /** The conflicts that concern a document, and not its sender. */
 const DOCUMENT_CONFLICTS = ["partner-file.other-document", "partner-file.sender-restored"];

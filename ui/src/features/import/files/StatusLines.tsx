@@ -7,8 +7,8 @@ import type { ShipmentStatus, StatusLine } from "../../../api/generated";
 import { Link, Section, SoftParagraph, Subline, TableHead } from "../../../components/Blocks";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { subjectUrl } from "../../../shared/navigation/route";
-import { useStatusText } from "../../../shared/shipping/statusText";
-import { useSlipText } from "../../../shared/shipping/WorkingStatus";
+import { useStatusText } from "../../shipping/containers/statusText";
+import { useSlipText } from "../../shipping/logistics/WorkingStatus";
 
 /** Shipments named in one row. */
 const MAX_NAMED = 4;

@@ -5,9 +5,9 @@ import { useTranslation } from "react-i18next";
 import { useCallMutation } from "../../../api/hooks";
 import { ButtonRow, Paragraph, SecondaryButton, SoftParagraph } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
-import { PartnerSelect } from "../../../shared/files/SendToPartner";
 import { saveFile } from "../../../shared/files/saving";
 import { CopyTextButton, Dialog } from "../../../shared/inputs/controls";
+import { PartnerSelect } from "../parties/connections/SendToPartner";
 
 interface InviteProps {
   open: boolean;

@@ -4,7 +4,7 @@ import type { NetworkPage } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Banner } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format/format";
-import { membershipStatus } from "../../../shared/membership/network";
+import { membershipStatus } from "./networkStatus";
 import { RestoreTrustBanner } from "./Trust";
 
 const POLL_INTERVAL_MS = 3_000;

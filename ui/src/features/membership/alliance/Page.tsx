@@ -8,10 +8,10 @@ import { Banner, Facts, Hint, PageFrame, PageHead, Section } from "../../../comp
 import { useShortcuts } from "../../../components/shortcuts";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { PendingDecisions, useApplications } from "../../../shared/membership/Applications";
 import { navigate, replaceRoute, routeUrl, useRoute } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { useDurationFormat } from "../../../shared/time/duration";
+import { PendingDecisions, useApplications } from "./Applications";
 import { InviteDialog } from "./Invite";
 import { LinkForm } from "./LinkForm";
 import { hasOthers, NetworkNotices, useNetwork } from "./Notices";

@@ -6,9 +6,9 @@ import type { ConflictLine, PendingRecordLine } from "../../../api/generated";
 import { Hint, Note, SecondaryButton, Section, Soft, TableHead } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
-import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
 import { bodyOf } from "../../../shared/records/payload";
 import { RecordMember, useRecordMembers } from "../../../shared/records/RecordBody";
+import { FIRST_PAGES } from "../../../shared/signing/exchangePages";
 import { useExchangeMutation, useRecordTitles } from "../direct-exchange/exchangeHelpers";
 
 interface ComparisonRow {

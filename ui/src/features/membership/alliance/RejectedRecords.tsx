@@ -18,12 +18,12 @@ import {
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { openPrefilled } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format/format";
-import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
 import { recordUrl } from "../../../shared/navigation/route";
 import { PrivateFieldList } from "../../../shared/records/PrivateFields";
 import { type Body, bodyOf, kindOf } from "../../../shared/records/payload";
 import { FormsContext, RecordBody, SubjectLink } from "../../../shared/records/RecordBody";
 import { useSession } from "../../../shared/session/session";
+import { FIRST_PAGES } from "../../../shared/signing/exchangePages";
 import { isOnLedger, useExchangeMutation, useRecordTitles } from "../direct-exchange/exchangeHelpers";
 import { RejectedReturns } from "./RejectedReturns";
 

@@ -7,9 +7,9 @@ import { call } from "../../../api/host";
 import { Banner, ButtonRow, Link, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
-import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { bodyOf } from "../../../shared/records/payload";
+import { FIRST_PAGES } from "../../../shared/signing/exchangePages";
 
 const returnOf = (line: RejectedRecordLine) => line.private?.parcel_return as { records?: string[] } | undefined;
 

@@ -9,9 +9,9 @@ import { Banner, ButtonRow, Note, Paragraph, SecondaryButton, Section, SubmitFor
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { saveFile } from "../../../shared/files/saving";
 import { useLocale } from "../../../shared/format/format";
-import { AddressReach } from "../../../shared/membership/AddressReach";
-import { ApplicationStatus } from "../../../shared/membership/Applications";
 import { useSession } from "../../../shared/session/session";
+import { AddressReach } from "./AddressReach";
+import { ApplicationStatus } from "./Applications";
 
 /** Message keys for the consequences of opening a ledger. */
 const OPENING_CONSEQUENCES = ["listens", "validators", "kit", "stays"];

@@ -7,11 +7,10 @@ import { useCall, useCallMutation } from "../../../api/hooks";
 import { Banner, ButtonRow, Facts, PageHead, SecondaryButton, Section } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
-import { joinParts, useLocale } from "../../../shared/format/format";
+import { joinParts, shareText, useLocale } from "../../../shared/format/format";
 import { PrivateFields } from "../../../shared/records/PrivateFields";
 import { kindName, kindOf } from "../../../shared/records/payload";
 import { RecordBody } from "../../../shared/records/RecordBody";
-import { shareText } from "../../../shared/sales/orderValue";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 
 export function RequestPage({ request }: { request: string }) {

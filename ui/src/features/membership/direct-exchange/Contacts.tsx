@@ -22,7 +22,7 @@ import { QrCode } from "../../../components/QrCode";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { shortId, useLocale } from "../../../shared/format/format";
 import { CopyTextButton } from "../../../shared/inputs/controls";
-import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
+import { FIRST_PAGES } from "../../../shared/signing/exchangePages";
 import { StateChip } from "../../../shared/subject/State";
 import { useDurationFormat } from "../../../shared/time/duration";
 import { NetworkTable } from "../alliance/NetworkTable";

@@ -8,8 +8,8 @@ import { Hint, PageFrame, PageHead, Section, SoftParagraph } from "../../../comp
 import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { DocumentList } from "../../../shared/files/Documents";
 import { Pager } from "../../../shared/list/Pager";
-import { EXCHANGE_PAGE_SIZE, FIRST_PAGES } from "../../../shared/membership/exchangePages";
 import { routeUrl } from "../../../shared/navigation/route";
+import { EXCHANGE_PAGE_SIZE, FIRST_PAGES } from "../../../shared/signing/exchangePages";
 import { PendingRecords } from "../alliance/PendingRecords";
 import { RecordConflicts } from "../alliance/RecordConflicts";
 import { RejectedRecords } from "../alliance/RejectedRecords";

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { DirectExchangeOverview } from "../../../api/generated";
 import { i18next } from "../../../app/i18n";
-import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
+import { FIRST_PAGES } from "../../../shared/signing/exchangePages";
 import { READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, renderPage, requestsOf } from "../../../test/render";
 import { ALLIANCE_PAGE, OPERATORS, SOLO_PAGE } from "../alliance/fixtures";

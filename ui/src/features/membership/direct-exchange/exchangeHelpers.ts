@@ -4,8 +4,8 @@ import { useQueryClient } from "@tanstack/react-query";
 import type { DirectExchangeOverview, Payload, Row } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { shortId, useLocale } from "../../../shared/format/format";
-import { FIRST_PAGES } from "../../../shared/membership/exchangePages";
 import { kindName } from "../../../shared/records/payload";
+import { FIRST_PAGES } from "../../../shared/signing/exchangePages";
 
 /** The page's path, for forms that return to it. */
 export const DIRECT_EXCHANGE_ROUTE = "network/desks";

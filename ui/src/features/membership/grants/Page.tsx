@@ -9,7 +9,6 @@ import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { ListFrame, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
 import { ListToolbar, SearchField } from "../../../shared/list/Toolbar";
-import { EndGrantButton, GrantEnd, GrantStatusChip } from "../../../shared/membership/Grants";
 import { PageTabs } from "../../../shared/navigation/PageTabs";
 import { navigate, routeUrl, useFilterParameter } from "../../../shared/navigation/route";
 import { viewOf } from "../../../shared/records/payload";
@@ -18,6 +17,7 @@ import { useSession } from "../../../shared/session/session";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
 import { GrantedSubject } from "./GrantedSubject";
+import { EndGrantButton, GrantEnd, GrantStatusChip } from "./Grants";
 
 const TABS = ["given", "received"] as const;
 type Tab = (typeof TABS)[number];

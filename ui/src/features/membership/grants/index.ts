@@ -4,6 +4,7 @@ import { createElement } from "react";
 import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
 import { routeUrl } from "../../../shared/navigation/route";
 import { forms } from "./forms";
+import { ShareButton, SubjectGrants } from "./Grants";
 
 const GrantsPage = lazyComponent(async () => (await import("./Page")).GrantsPage);
 const GrantsDetail = lazyComponent(async () => (await import("./Page")).GrantsDetail);
@@ -19,4 +20,5 @@ export const grants = {
           { key: "shared-with-us", labelKey: "grants.tabs.received", href: routeUrl(["sharing", "received"]) },
         ]
       : [],
+  parts: { ShareButton, SubjectGrants },
 } satisfies Feature;

@@ -5,10 +5,10 @@ import { Link, Note } from "../../../components/Blocks";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { openPrefilled } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format/format";
-import { SimilarPartners } from "../../../shared/membership/SimilarPartners";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { MERGE_KIND } from "./forms";
+import { SimilarPartners } from "./SimilarPartners";
 
 export function Duplicates({ detail, view }: { detail: Detail; view: PartyView }) {
   const { t, f } = useLocale();

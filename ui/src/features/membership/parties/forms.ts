@@ -6,9 +6,9 @@ import { amendmentForm, applyEdits } from "../../../shared/form/amendment";
 import { assembleBody } from "../../../shared/form/assemble";
 import { NUMBER, REASON, VISIBILITY } from "../../../shared/form/commonFields";
 import { asStandalone, type Field, type Form, type FormContext, type FormValues } from "../../../shared/form/spec";
-import { SimilarPartners } from "../../../shared/membership/SimilarPartners";
 import type { Body } from "../../../shared/records/payload";
 import { OUR_KEY } from "./keys/KeyField";
+import { SimilarPartners } from "./SimilarPartners";
 
 const IDENTIFIER_SCHEMES = ["uscc", "lei", "eu-vat", "gln", "eori", "cn-customs"] as const;
 const ROLES = "manufacturer exporter buyer carrier forwarder warehouse inspector authority lender borrower".split(" ");

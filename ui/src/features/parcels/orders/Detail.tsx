@@ -17,12 +17,12 @@ import {
 } from "../../../components/Blocks";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { Concerns } from "../../../shared/goods/Concerns";
 import { HelpTopic } from "../../../shared/navigation/help";
 import { routeUrl, subjectUrl } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { StateChip } from "../../../shared/subject/State";
 import { type DetailProps, PanelControls, SubjectLoader } from "../../../shared/subject/SubjectLoader";
+import { Concerns } from "../../goods/concerns/Concerns";
 import { ParcelFigures, ParcelRoute } from "../tracking/Journey";
 import { EXTENSIONS, ParcelActions } from "./Actions";
 import { Conflicts } from "./Conflicts";

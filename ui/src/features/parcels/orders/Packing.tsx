@@ -9,11 +9,11 @@ import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { QueryStatus } from "../../../shared/errors/CallStatus";
 import { ExportMenu } from "../../../shared/files/ExportMenu";
 import { useLocale } from "../../../shared/format/format";
-import { ConformityWarning } from "../../../shared/goods/Conformity";
-import { RecallUnknown } from "../../../shared/goods/Recalls";
-import { PackageList } from "../../../shared/packing/Packages";
-import { ShippedSerials } from "../../../shared/packing/ShippedSerials";
 import { TimelineSection } from "../../../shared/subject/Timeline";
+import { RecallUnknown } from "../../goods/concerns/Recalls";
+import { ConformityWarning } from "../../goods/conformity/Conformity";
+import { PackageList } from "../../trade/packing/Packages";
+import { ShippedSerials } from "../../trade/packing/ShippedSerials";
 
 export function PackedLots({ shipment }: { shipment: string }) {
   const { t } = useLocale();

@@ -13,10 +13,10 @@ import { Dialog } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
 import { setQueryParameter, useRoute } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
-import { CheckUpload } from "../../../shared/website/CheckUpload";
-import { KeptPages } from "../../../shared/website/LostRecalls";
-import { Uploads } from "../../../shared/website/Uploads";
-import { useWebsite, WEBSITE_URL } from "../../../shared/website/useWebsite";
+import { CheckUpload } from "../../goods/website/CheckUpload";
+import { KeptPages } from "../../goods/website/LostRecalls";
+import { Uploads } from "../../goods/website/Uploads";
+import { useWebsite, WEBSITE_URL } from "../../goods/website/useWebsite";
 import { Gaps } from "./Gaps";
 
 function StaticFields({ baseUrl, folder }: { baseUrl: string; folder: string | null }) {

@@ -8,7 +8,7 @@ import { Banner, ButtonRow, Hint, Paragraph, SecondaryButton, Section, Warning }
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
-import { PageStatus } from "../../../shared/website/PageStatus";
+import { PageStatus } from "../../goods/website/PageStatus";
 import type { ParcelExtension } from "../extensions";
 import { Gaps } from "./Gaps";
 import { SiteButton } from "./Site";

@@ -2,8 +2,8 @@
 
 import { ButtonRow, Hint, Link } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format/format";
-import { PageStatus, usePages } from "../../../shared/website/PageStatus";
-import { useWebsite, WEBSITE_URL } from "../../../shared/website/useWebsite";
+import { PageStatus, usePages } from "../../goods/website/PageStatus";
+import { useWebsite, WEBSITE_URL } from "../../goods/website/useWebsite";
 import { SiteButton } from "../page/Site";
 
 export function SlipPages({ orders }: { orders: string[] }) {

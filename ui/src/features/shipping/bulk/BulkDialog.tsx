@@ -9,15 +9,15 @@ import type { BulkAction, BulkDraft, BulkPreview, TrainRun, UserError } from "..
 import { useCallMutation } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { FormFoot, Hint, QuietButton, Soft, SubmitForm } from "../../../components/Blocks";
-import { SanctionsWarnings } from "../../../shared/customs/SanctionsHits";
 import { LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { Fields } from "../../../shared/form/Fields";
 import { joinParts } from "../../../shared/format/format";
-import { ConcernList } from "../../../shared/goods/Concerns";
-import { concernsAmong } from "../../../shared/goods/concernWarnings";
 import { Dialog, FieldError } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
+import { useParts } from "../../../shared/navigation/parts";
+import { concernsAmong } from "../../../shared/signing/concernWarnings";
 import { useSigning } from "../../../shared/signing/signing";
+import { ConcernList } from "../../goods/concerns/Concerns";
 import { type ActionName, assemble, fieldsOf, initialValues, VESSEL_FIELDS } from "./actions";
 import { Preview } from "./Preview";
 import "./bulk.css";
@@ -89,6 +89,7 @@ function useBulk(props: DialogProps, draft: BulkDraft, typed: BulkAction | undef
 }
 
 function BulkForm(props: DialogProps & { draft: BulkDraft }) {
+  const { SanctionsWarnings } = useParts();
   const { t } = useTranslation();
   const { name, draft } = props;
   const [values, setValues] = useState(() => initialValues(name, draft));

@@ -3,7 +3,7 @@
 import type { BulkAction, BulkDraft, Place, StopChange, UserError } from "../../../api/generated";
 import { assembleBody, nowInput } from "../../../shared/form/assemble";
 import type { Field, FormValues } from "../../../shared/form/spec";
-import { FREIGHT_FIELDS } from "../../../shared/shipping/shipmentFields";
+import { FREIGHT_FIELDS } from "../logistics/shipmentFields";
 
 const optional = (path: string, type: Field["type"], label?: string): Field => ({ path, type, label, optional: true });
 const day = (path: string, label?: string): Field => ({ ...optional(path, "time", label), endOfDay: true });

@@ -6,7 +6,7 @@ import { Banner, ButtonRow, SecondaryButton, Soft } from "../../../components/Bl
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
-import { useSlipText } from "../../../shared/shipping/WorkingStatus";
+import { useSlipText } from "../logistics/WorkingStatus";
 
 function Rollovers({ shipment, progress }: { shipment: string; progress: ShipmentProgress }) {
   const { t } = useLocale();

@@ -28,12 +28,12 @@ import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { encodeNumber, subjectUrl } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
-import { useStatusText } from "../../../shared/shipping/statusText";
-import { useSlipText } from "../../../shared/shipping/WorkingStatus";
 import { useEventZone, useEventZones } from "../../../shared/time/LocalTime";
+import { useSlipText } from "../logistics/WorkingStatus";
 import { ReviewDialog } from "./ReviewDialog";
 import { SplitDialog } from "./SplitDialog";
 import { StatusDialog } from "./StatusDialog";
+import { useStatusText } from "./statusText";
 
 type Edit = { container: string | null; wrong?: ContainerEvent };
 const COLUMNS = ["container", "status", "conveyance", "eta"];

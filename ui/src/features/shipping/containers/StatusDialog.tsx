@@ -1,7 +1,7 @@
 // Enters the status, vessel or ETA of containers by hand, or corrects or removes a line of their history.
 
 import { DateField } from "../../../shared/form/DateField";
-import { Concerns } from "../../../shared/goods/Concerns";
+import { Concerns } from "../../goods/concerns/Concerns";
 import "./containers.css";
 import { Button, Checkbox, NativeSelect, TextInput } from "@mantine/core";
 import { useState } from "react";
@@ -14,9 +14,9 @@ import { parseDate } from "../../../shared/form/dates";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
 import { HelpTopic } from "../../../shared/navigation/help";
-import { useStatusText } from "../../../shared/shipping/statusText";
 import { useSigning } from "../../../shared/signing/signing";
 import { ReviewDialog } from "./ReviewDialog";
+import { useStatusText } from "./statusText";
 
 const KINDS: StatusKind[] = [
   "rolled",

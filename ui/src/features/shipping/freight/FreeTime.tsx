@@ -8,9 +8,9 @@ import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { setQueryParameter, useRoute } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
-import { DaysOver } from "../../../shared/shipping/FreightCells";
 import { BulkDialog } from "../bulk/BulkDialog";
 import { StatusDialog } from "../containers/StatusDialog";
+import { DaysOver } from "./FreightCells";
 
 function Period({ label, period }: { label: string; period: FreePeriod | null }) {
   const { t, f } = useLocale();

@@ -23,26 +23,15 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { Actions } from "../../../shared/actions/Actions";
-import { ShipmentInvoices } from "../../../shared/billing/Tables";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
-import { FilingWarning } from "../../../shared/customs/OutdatedFiling";
-import { SanctionsHits } from "../../../shared/customs/SanctionsHits";
 import { idOf, joinParts, useLocale } from "../../../shared/format/format";
-import { UnsentCertificateFiles } from "../../../shared/goods/CertificateFiles";
-import { Concerns } from "../../../shared/goods/Concerns";
-import { ConformityWarning } from "../../../shared/goods/Conformity";
-import { isLedgerRecall, isUnmetRequirement } from "../../../shared/goods/concernWarnings";
-import { RecallBanners, RecallUnknown } from "../../../shared/goods/Recalls";
 import { ProofLink } from "../../../shared/inputs/controls";
-import { ShippedSerials } from "../../../shared/packing/ShippedSerials";
+import { useParts } from "../../../shared/navigation/parts";
+import { noteText } from "../../../shared/records/noteText";
 import { bodyOf } from "../../../shared/records/payload";
 import { PartyLink } from "../../../shared/records/RecordBody";
-import { isOurShop } from "../../../shared/sales/shops";
 import { useSession } from "../../../shared/session/session";
-import { noteText } from "../../../shared/shipping/findings";
-import { ReceiveButton, ShipmentReceipts } from "../../../shared/shipping/Receipts";
-import { shipmentField } from "../../../shared/shipping/shipmentFields";
-import { isSamePlace } from "../../../shared/shipping/stops";
+import { isLedgerRecall, isUnmetRequirement } from "../../../shared/signing/concernWarnings";
 import { ConversationSection } from "../../../shared/subject/Conversation";
 import { RowStates, StateChip } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
@@ -50,11 +39,20 @@ import { TimelineSection } from "../../../shared/subject/Timeline";
 import { DAY_MS } from "../../../shared/time/day";
 import { useTimeZone } from "../../../shared/time/LocalTime";
 import { asDateOnly } from "../../../shared/time/zones";
+import { Concerns } from "../../goods/concerns/Concerns";
+import { RecallBanners, RecallUnknown } from "../../goods/concerns/Recalls";
+import { UnsentCertificateFiles } from "../../goods/conformity/CertificateFiles";
+import { ConformityWarning } from "../../goods/conformity/Conformity";
+import { isSamePlace } from "../../goods/trace/stops";
+import { ShipmentInvoices } from "../../trade/billing/Tables";
+import { ShippedSerials } from "../../trade/packing/ShippedSerials";
+import { isOurShop } from "../../trade/sales/shops";
 import { ContainerAlerts } from "../containers/Alerts";
 import { ContainersSection, SplitAction } from "../containers/Section";
 import { FreeTime } from "../freight/FreeTime";
 import { RouteMap } from "../map/RouteMap";
 import { ShipmentOutlookLines } from "../outlook/Outlook";
+import { ReceiveButton, ShipmentReceipts } from "../receiving/Receipts";
 import { TemperatureSection } from "../temperature/Section";
 import { BoughtIn } from "./BoughtIn";
 import { CargoLossAction, CargoLossBanner } from "./CargoLoss";
@@ -65,6 +63,7 @@ import { ShipmentFigures } from "./Figures";
 import { PackingSection } from "./PackingSection";
 import { ParcelShipment, ShopShipment } from "./ParcelShipment";
 import { RouteStrip } from "./Route";
+import { shipmentField } from "./shipmentFields";
 import { TrackingLinkAction } from "./TrackingLink";
 import { TwinJobsBanner } from "./TwinJobs";
 
@@ -358,6 +357,18 @@ function ShipmentHead({ detail, view }: Pick<DetailProps, "detail"> & { view: Sh
   );
 }
 
+function CustomsWarnings({ view }: { view: ShipmentView }) {
+  const { FilingWarning, SanctionsHits } = useParts();
+  return (
+    <>
+      <SanctionsHits subject={view.subject} />
+      {view.filings.map(({ filing }) => (
+        <FilingWarning key={filing} filing={filing} />
+      ))}
+    </>
+  );
+}
+
 function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView }) {
   const { t } = useLocale();
   const { names, row } = detail;
@@ -390,10 +401,7 @@ function FreightShipment({ detail, view }: DetailProps & { view: ShipmentView })
       />
       <ShipmentFigures view={view} row={row} />
       <DetailTop>
-        <SanctionsHits subject={view.subject} />
-        {view.filings.map(({ filing }) => (
-          <FilingWarning key={filing} filing={filing} />
-        ))}
+        <CustomsWarnings view={view} />
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
         {row.recall_unknown && <RecallUnknown />}
         <ShipmentConcerns view={view} hasRecallBanner={detail.inherited_recalls.length > 0} />

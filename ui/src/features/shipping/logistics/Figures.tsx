@@ -6,9 +6,9 @@ import { useCall } from "../../../api/hooks";
 import { type KeyFigure, KeyFigures, UnfoldButton } from "../../../components/Blocks";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { useSession } from "../../../shared/session/session";
-import { DaysOver, runningPeriods } from "../../../shared/shipping/FreightCells";
-import { isSamePlace } from "../../../shared/shipping/stops";
+import { isSamePlace } from "../../goods/trace/stops";
 import { StatusDialog } from "../containers/StatusDialog";
+import { DaysOver, runningPeriods } from "../freight/FreightCells";
 import { type Journey, journeyOf } from "./journey";
 
 function useLocation(

@@ -5,12 +5,12 @@ import type { Detail, PackingList, ShipmentView } from "../../../api/generated";
 import { ButtonRow, Link, SecondaryButton, Section, UnfoldButton } from "../../../components/Blocks";
 import { idOf, useLocale } from "../../../shared/format/format";
 import { navigate } from "../../../shared/navigation/route";
-import { PackageList } from "../../../shared/packing/Packages";
-import { countPackages } from "../../../shared/packing/packageRanges";
 import { useSession } from "../../../shared/session/session";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
-import { countUrl } from "../../../shared/shipping/Receipts";
+import { PackageList } from "../../trade/packing/Packages";
 import { PackingListView } from "../../trade/packing/PackingTable";
+import { countPackages } from "../../trade/packing/packageRanges";
+import { countUrl } from "../receiving/Receipts";
 
 /** Whether the list says more than the packages do. */
 const hasDetails = (list: PackingList, view: ShipmentView) =>

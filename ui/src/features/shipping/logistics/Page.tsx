@@ -5,17 +5,17 @@ import { useCall } from "../../../api/hooks";
 import { Link, PageFrame, PageHead } from "../../../components/Blocks";
 import { CreateButton, CreateFirstButton } from "../../../shared/actions/CreateButton";
 import { ImportButton } from "../../../shared/files/ImportButton";
+import { FREIGHT_CHIPS, FREIGHT_COLUMNS, POSITION_CHIPS } from "../../../shared/list/freightNames";
 import { type ColumnName, SubjectList } from "../../../shared/list/List";
 import { mainPages } from "../../../shared/navigation/roles";
 import { routeUrl } from "../../../shared/navigation/route";
-import { TransportPapers } from "../../../shared/papers/TransportPapers";
 import { useSession } from "../../../shared/session/session";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
-import { FREIGHT_CHIPS, FREIGHT_COLUMNS, POSITION_CHIPS } from "../../../shared/shipping/FreightCells";
-import { StatusReportButton } from "../../../shared/shipping/StatusReport";
 import { BulkActions } from "../bulk/BulkActions";
 import { Trains } from "../bulk/Trains";
 import { MapLink } from "../map/Link";
+import { StatusReportButton } from "../waybills/StatusReport";
+import { TransportPapers } from "../waybills/TransportPapers";
 import { ShipmentDetail } from "./Detail";
 
 /** Warnings come before positions, so that they are the last to fold. */

@@ -1,6 +1,5 @@
 // The shipments of a web shop. They have none of a container's actions.
 
-import { useContext } from "react";
 import type { ShipmentView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Action } from "../../../components/ActionBar";
@@ -8,16 +7,16 @@ import { DetailPage, PageHead, Section } from "../../../components/Blocks";
 import { LoadingSkeleton } from "../../../shared/errors/CallStatus";
 import { ExportMenu } from "../../../shared/files/ExportMenu";
 import { useLocale } from "../../../shared/format/format";
-import { Concerns } from "../../../shared/goods/Concerns";
-import { isLedgerRecall } from "../../../shared/goods/concernWarnings";
-import { RecallBanners, RecallUnknown } from "../../../shared/goods/Recalls";
+import { useParts } from "../../../shared/navigation/parts";
 import { subjectUrl } from "../../../shared/navigation/route";
-import { PackageList } from "../../../shared/packing/Packages";
-import { ShippedSerials } from "../../../shared/packing/ShippedSerials";
-import { ConsumerOrderPage } from "../../../shared/sales/shops";
+import { isLedgerRecall } from "../../../shared/signing/concernWarnings";
 import { RowStates } from "../../../shared/subject/State";
 import { type DetailProps, SubjectLoader } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
+import { Concerns } from "../../goods/concerns/Concerns";
+import { RecallBanners, RecallUnknown } from "../../goods/concerns/Recalls";
+import { PackageList } from "../../trade/packing/Packages";
+import { ShippedSerials } from "../../trade/packing/ShippedSerials";
 
 /** One that no order shows as its parcel, such as a return or a shipping that was undone. */
 export function ShopShipment({ detail, view, order }: DetailProps & { view: ShipmentView; order?: string }) {
@@ -51,9 +50,9 @@ export function ShopShipment({ detail, view, order }: DetailProps & { view: Ship
 /** A parcel has one page, that of its order, whichever of the two a link names. */
 export function ParcelShipment(props: DetailProps & { view: ShipmentView; order: string }) {
   const { order, view, full } = props;
-  const OrderPage = useContext(ConsumerOrderPage);
+  const { ConsumerOrderPage } = useParts();
   const sheet = useCall({ call: "parcel", order });
   if (!sheet.isFetched) return <LoadingSkeleton lines={8} />;
-  if (!OrderPage || sheet.data?.order.shipment !== view.subject) return <ShopShipment {...props} />;
-  return <SubjectLoader subject={order}>{(detail) => <OrderPage detail={detail} full={full} />}</SubjectLoader>;
+  if (sheet.data?.order.shipment !== view.subject) return <ShopShipment {...props} />;
+  return <SubjectLoader subject={order}>{(detail) => <ConsumerOrderPage detail={detail} full={full} />}</SubjectLoader>;
 }

@@ -4,11 +4,11 @@ import { Button } from "@mantine/core";
 import type { TwinJobs } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { Banner, ButtonRow } from "../../../components/Blocks";
-import { numberOf } from "../../../shared/billing/Tables";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { replaceRoute } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { numberOf } from "../../trade/billing/Tables";
 
 export function TwinJobsBanner({ twins }: { twins: TwinJobs }) {
   const { t } = useLocale();

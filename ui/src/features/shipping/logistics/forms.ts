@@ -3,16 +3,16 @@
 import { type Detail, INCOTERM_GROUPS, type Payload, type Place, type ShipmentView } from "../../../api/generated";
 import { amendmentForm, asTexts, withPrivateTexts } from "../../../shared/form/amendment";
 import { assembleBody, formatTimeInput, nowInput, toTimeInput } from "../../../shared/form/assemble";
-import { AT, NUMBER, QUANTITY, REASON } from "../../../shared/form/commonFields";
+import { AT, FORWARDER_FIELD, NUMBER, QUANTITY, REASON } from "../../../shared/form/commonFields";
 import { decimalToInput, subtractQuantity } from "../../../shared/form/numbers";
 import { asStandalone, type Field, type Form, type FormContext, type FormValues } from "../../../shared/form/spec";
 import { idOf } from "../../../shared/format/format";
 import { lazyComponent } from "../../../shared/navigation/feature";
 import type { RouteTarget } from "../../../shared/navigation/route";
-import { countPackages } from "../../../shared/packing/packageRanges";
 import { type Body, bodyOf, buildPayload, kindOf, viewOf } from "../../../shared/records/payload";
-import { EDITABLE_FIELDS, FORWARDER_FIELD, PLAN_FIELDS, shipmentField } from "../../../shared/shipping/shipmentFields";
-import { isSamePlace } from "../../../shared/shipping/stops";
+import { isSamePlace } from "../../goods/trace/stops";
+import { countPackages } from "../../trade/packing/packageRanges";
+import { EDITABLE_FIELDS, PLAN_FIELDS, shipmentField } from "./shipmentFields";
 
 const ShipPage = lazyComponent(async () => (await import("../../trade/packing/ShipPage")).ShipPage);
 

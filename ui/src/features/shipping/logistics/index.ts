@@ -3,7 +3,11 @@
 import { IconShip } from "@tabler/icons-react";
 import { createElement } from "react";
 import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
+import { FreightCell, LineValue } from "../freight/FreightCells";
+import { TransportPapers } from "../waybills/TransportPapers";
 import { forms } from "./forms";
+import { changedShipmentFields } from "./shipmentFields";
+import { EtaSlipChip, WorkingStatusChip } from "./WorkingStatus";
 
 const ShipmentsPage = lazyComponent(async () => (await import("./Page")).ShipmentsPage);
 const ShipmentMapPage = lazyComponent(async () => (await import("../map/Page")).ShipmentMapPage);
@@ -24,4 +28,5 @@ export const logistics = {
     return { parts, query };
   },
   nav: { name: "shipments", path: ["shipments"], icon: IconShip },
+  parts: { EtaSlipChip, WorkingStatusChip, FreightCell, LineValue, TransportPapers, changedShipmentFields },
 } satisfies Feature;

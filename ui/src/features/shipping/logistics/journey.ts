@@ -1,7 +1,7 @@
 // Joins a shipment's plan and movements with what the carrier reports of the container that is furthest behind.
 
 import type { ContainerProgress, EventTime, Place, ShipmentProgress, ShipmentView } from "../../../api/generated";
-import { isSamePlace, lastReachedIndex, type Stop, shipmentStops } from "../../../shared/shipping/stops";
+import { isSamePlace, lastReachedIndex, type Stop, shipmentStops } from "../../goods/trace/stops";
 
 export interface JourneyStop extends Stop {
   reported: Partial<Record<"arrived" | "departed" | "eta" | "etd", EventTime | null>>;

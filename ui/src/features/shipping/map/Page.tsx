@@ -13,9 +13,9 @@ import { joinParts, useLocale } from "../../../shared/format/format";
 import { Pager } from "../../../shared/list/Pager";
 import { ListToolbar, SearchField } from "../../../shared/list/Toolbar";
 import { navigate, subjectUrl } from "../../../shared/navigation/route";
-import { pointOf } from "../../../shared/shipping/stops";
 import { latenessOf, RowStates } from "../../../shared/subject/State";
 import { currentTime } from "../../../shared/time/clock";
+import { pointOf } from "../../goods/trace/stops";
 import { type Cluster, clusters, type Position, positionOf, waysAhead } from "./positions";
 import "./page.css";
 

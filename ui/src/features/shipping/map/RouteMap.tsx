@@ -8,10 +8,10 @@ import { MapKey } from "../../../components/map/MapFrame";
 import type { Coordinates } from "../../../components/map/ways";
 import { type MapLine, type MapPoint, WorldMap } from "../../../components/WorldMap";
 import { useLocale } from "../../../shared/format/format";
-import { isSamePlace, lastReachedIndex, pointOf, type Stop, shipmentStops } from "../../../shared/shipping/stops";
 import { DAY_MS } from "../../../shared/time/day";
 import { useLocate } from "../../../shared/time/LocalTime";
 import { asDateOnly, utcOffset } from "../../../shared/time/zones";
+import { isSamePlace, lastReachedIndex, pointOf, type Stop, shipmentStops } from "../../goods/trace/stops";
 
 type Locale = ReturnType<typeof useLocale>;
 

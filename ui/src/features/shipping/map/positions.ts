@@ -2,7 +2,7 @@
 
 import type { MappedShipment, Place, ShipmentMap } from "../../../api/generated";
 import { along, type Coordinates, type LonLat, type WayFinder } from "../../../components/map/ways";
-import { pointOf } from "../../../shared/shipping/stops";
+import { pointOf } from "../../goods/trace/stops";
 
 export interface Position extends Coordinates {
   shipment: MappedShipment;

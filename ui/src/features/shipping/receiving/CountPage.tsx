@@ -17,8 +17,8 @@ import type { FormPageProps } from "../../../shared/form/spec";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { Dialog } from "../../../shared/inputs/controls";
 import { replaceRoute, subjectUrl } from "../../../shared/navigation/route";
-import { countUrl } from "../../../shared/shipping/Receipts";
 import { ReceiptForm, RepackForm } from "./ReceiptForm";
+import { countUrl } from "./Receipts";
 import { ScanCounter, ScanField, ScanPanel } from "./ScanField";
 import { type Count, outcomeOf, useCount } from "./useCount";
 

@@ -7,11 +7,11 @@ import { Link, Soft } from "../../../components/Blocks";
 import { playScanSound } from "../../../components/scanSound";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { ScannedContents } from "../../../shared/goods/Epcis";
-import { LabelDetails, labelKey } from "../../../shared/goods/LabelAnswer";
-import { ScanWarnings } from "../../../shared/goods/ScanWarnings";
 import { subjectUrl } from "../../../shared/navigation/route";
-import { countUrl } from "../../../shared/shipping/Receipts";
+import { ScannedContents } from "../../goods/events/Epcis";
+import { LabelDetails, labelKey } from "../../goods/sightings/LabelAnswer";
+import { ScanWarnings } from "../../goods/sightings/ScanWarnings";
+import { countUrl } from "./Receipts";
 import { OUTCOME_ICONS, ScanCounter, ScanField, type ScanOutcome, ScanPanel } from "./ScanField";
 import { isRecorded, type SightingChoice, SightingOptions, useSightingChoice } from "./SightingOptions";
 

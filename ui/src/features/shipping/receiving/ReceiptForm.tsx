@@ -15,10 +15,10 @@ import { assembleBody } from "../../../shared/form/assemble";
 import { Fields } from "../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format/format";
-import { Concerns } from "../../../shared/goods/Concerns";
 import { useSession } from "../../../shared/session/session";
-import { ReceiptFacts } from "../../../shared/shipping/Receipts";
-import { isSamePlace, shipmentStops } from "../../../shared/shipping/stops";
+import { Concerns } from "../../goods/concerns/Concerns";
+import { isSamePlace, shipmentStops } from "../../goods/trace/stops";
+import { ReceiptFacts } from "./Receipts";
 import type { Count } from "./useCount";
 
 const optional = (path: string, type: Field["type"], label: string): Field => ({ path, type, label, optional: true });

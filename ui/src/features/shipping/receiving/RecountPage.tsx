@@ -16,8 +16,8 @@ import { useCallForm } from "../../../shared/form/useCallForm";
 import { useLocale } from "../../../shared/format/format";
 import { replaceRoute } from "../../../shared/navigation/route";
 import { bodyOf } from "../../../shared/records/payload";
-import { ReceiptFacts } from "../../../shared/shipping/Receipts";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
+import { ReceiptFacts } from "./Receipts";
 
 const FIELDS: Field[] = [
   { path: "unscanned", type: "count", label: "receiving.received" },

@@ -5,7 +5,6 @@ import { errorMessage } from "../../../api/errors";
 import type { Allocation, CashReceiptDraft, PayableItem, UserError } from "../../../api/generated";
 import { Hint, SecondaryButton, TableHead } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
-import { BillTable } from "../../../shared/billing/Tables";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { moneyText } from "./inputs";
 import {
@@ -17,6 +16,7 @@ import {
   tickedItems,
   wantedSum,
 } from "./receiptValues";
+import { BillTable } from "./Tables";
 
 export interface ReceiptProps {
   draft: CashReceiptDraft;

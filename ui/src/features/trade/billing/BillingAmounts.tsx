@@ -4,14 +4,14 @@ import { NativeSelect } from "@mantine/core";
 import { useMemo } from "react";
 import type { BillableLine, BillingDraft, Row } from "../../../api/generated";
 import { Hint } from "../../../components/Blocks";
-import { plainAmountOf } from "../../../shared/billing/stated";
-import { amountText } from "../../../shared/billing/Tables";
 import { Foldable } from "../../../shared/form/MoreFields";
 import { ProductField } from "../../../shared/form/ProductField";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { Grid, type GridColumn, type GridRow } from "../../../shared/grid/Grid";
-import { sellingUnitText } from "../../../shared/sales/sellingUnits";
+import { sellingUnitText } from "../sales/sellingUnits";
 import { moneyText, OptionalField, TextField } from "./inputs";
+import { plainAmountOf } from "./stated";
+import { amountText } from "./Tables";
 import { chargesOf, feeRows, hasNoOrder, lineRows, type PartProps, priceChangeOf, withQuantity } from "./values";
 
 function useLineColumns(draft: BillingDraft, credits: boolean): GridColumn[] {

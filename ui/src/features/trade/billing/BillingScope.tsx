@@ -2,12 +2,12 @@
 
 import { Checkbox, Group } from "@mantine/core";
 import type { BillingChoice } from "../../../api/generated";
-import { numberOf } from "../../../shared/billing/Tables";
 import { Foldable } from "../../../shared/form/MoreFields";
 import { PartyField } from "../../../shared/form/PartyField";
 import { SubjectField } from "../../../shared/form/pickers";
 import { useLocale } from "../../../shared/format/format";
 import { TextField } from "./inputs";
+import { numberOf } from "./Tables";
 import { hasNoOrder, type PartProps } from "./values";
 
 /** What other orders or shipments propose anew. */

@@ -1,8 +1,8 @@
 // Asks whether a credit is final and a waiver was a cash discount, and offers to deduct earlier reductions from it.
 
 import { Checkbox, Radio } from "@mantine/core";
-import { deductedOf } from "../../../shared/billing/stated";
 import { useLocale } from "../../../shared/format/format";
+import { deductedOf } from "./stated";
 import { finalityOf, freesGoods, type PartProps } from "./values";
 
 export function CreditChoices(part: PartProps) {

@@ -20,26 +20,26 @@ import {
 import { NoticeArea } from "../../../components/NoticeArea";
 import { Actions } from "../../../shared/actions/Actions";
 import { AwaitingAction } from "../../../shared/actions/AwaitingAction";
-import { BankWarning } from "../../../shared/billing/BankNotice";
-import { InvoiceMatch } from "../../../shared/billing/InvoiceMatch";
-import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
-import { numberOf, refinedState } from "../../../shared/billing/Tables";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
-import { SanctionsHits } from "../../../shared/customs/SanctionsHits";
 import { daysFromToday, idOf, joinParts, nameOf, useLocale } from "../../../shared/format/format";
-import { Concerns } from "../../../shared/goods/Concerns";
+import { useParts } from "../../../shared/navigation/parts";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { PartyLink, SubjectLink } from "../../../shared/records/RecordBody";
 import { useSession } from "../../../shared/session/session";
 import { RowStates } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
+import { Concerns } from "../../goods/concerns/Concerns";
+import { InvoiceMatch } from "../payables/InvoiceMatch";
 import { GoodsIssueSection } from "../sales/GoodsIssue";
 import { useAwaitsButtons } from "../sales/NextStep";
 import { privateField } from "../sales/prefill";
 import { InvoiceOrders, UnconfirmedNotice, useInvoiceAmount } from "../sales/Terms";
+import { BankWarning } from "./BankNotice";
 import { InvoiceMoney } from "./InvoiceMoney";
+import { RejectedNotice } from "./RejectedNotice";
 import { SetOffs } from "./SetOffs";
+import { numberOf, refinedState } from "./Tables";
 
 /** One payment as a lender sees it, who does not read the invoice's balance. */
 function PaymentItem({ payment, detail }: { detail: Detail; payment: PaymentView }) {
@@ -178,6 +178,7 @@ function PledgedNotice({ detail, view }: { detail: Detail; view: InvoiceView }) 
 }
 
 export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView }) {
+  const { SanctionsHits } = useParts();
   const { t, f } = useLocale();
   const { names, row } = detail;
   const { party } = useSession();

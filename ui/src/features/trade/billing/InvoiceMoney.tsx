@@ -2,14 +2,14 @@
 
 import type { Detail, InvoiceSheet, Payable } from "../../../api/generated";
 import { ButtonRow, Facts, Hint, Section } from "../../../components/Blocks";
-import { AccountFacts } from "../../../shared/billing/BankNotice";
-import { MoneyButton } from "../../../shared/billing/Money";
-import { BilledTable, PaymentTable } from "../../../shared/billing/Tables";
 import { CorrectButton } from "../../../shared/correction/CorrectButton";
 import { idOf, useLocale } from "../../../shared/format/format";
 import { InNetwork } from "../../../shared/session/alone";
 import { useSession } from "../../../shared/session/session";
 import { PayableMoney } from "../payables/Invoice";
+import { AccountFacts } from "./BankNotice";
+import { MoneyButton } from "./Money";
+import { BilledTable, PaymentTable } from "./Tables";
 
 function Payments({ sheet }: { sheet: InvoiceSheet }) {
   const { t, f } = useLocale();

@@ -3,17 +3,17 @@
 import type { OrderView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { ButtonRow, Facts, SecondaryButton, Section, Warning } from "../../../components/Blocks";
-import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
-import { MoneyButton } from "../../../shared/billing/Money";
-import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
-import { InvoiceTable, PaymentTable } from "../../../shared/billing/Tables";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { openForm } from "../../../shared/form/open";
 import { idOf, useLocale } from "../../../shared/format/format";
 import { useSession } from "../../../shared/session/session";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { PurchaseBilling, usePurchaseBook } from "../payables/Purchase";
+import { AccountFacts, BankWarning } from "./BankNotice";
 import { DEPOSIT_KIND } from "./kinds";
+import { MoneyButton } from "./Money";
+import { RejectedNotice } from "./RejectedNotice";
+import { InvoiceTable, PaymentTable } from "./Tables";
 
 function useOrderBilling(view: OrderView) {
   const page = useCall({ call: "billing", subject: view.subject }).data;

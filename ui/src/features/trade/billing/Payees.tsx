@@ -3,9 +3,9 @@
 import type { CashReceiptDraft } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Banner } from "../../../components/Blocks";
-import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
-import { InvoiceMatch } from "../../../shared/billing/InvoiceMatch";
 import { joinParts, nameOf, useLocale } from "../../../shared/format/format";
+import { InvoiceMatch } from "../payables/InvoiceMatch";
+import { AccountFacts, BankWarning } from "./BankNotice";
 
 function Payee({ subject, withAccount }: { subject: string; withAccount: boolean }) {
   const { t, f } = useLocale();

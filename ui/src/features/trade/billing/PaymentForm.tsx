@@ -20,8 +20,6 @@ import { Hint, PageHead } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { Select } from "../../../components/Select";
 import { useShortcuts } from "../../../components/shortcuts";
-import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
-import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { useReplaced } from "../../../shared/correction/context";
 import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/errors/CallStatus";
 import { dateInputInDays } from "../../../shared/form/assemble";
@@ -33,6 +31,7 @@ import { replaceRoute } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import { hasWarnings, useSigning } from "../../../shared/signing/signing";
+import { AccountFacts, BankWarning } from "./BankNotice";
 import {
   DayField,
   dayText,
@@ -46,6 +45,7 @@ import {
 } from "./inputs";
 import { DEPOSIT_KIND, REFUND_KIND } from "./kinds";
 import { ReceiptForm } from "./ReceiptForm";
+import { RejectedNotice } from "./RejectedNotice";
 
 interface PaymentValues {
   currency: string;

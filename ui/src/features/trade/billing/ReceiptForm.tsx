@@ -8,9 +8,6 @@ import { call } from "../../../api/host";
 import { Banner, Hint, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { useShortcuts } from "../../../components/shortcuts";
-import { CustomerSelect } from "../../../shared/billing/CustomerSelect";
-import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
-import { numberOf } from "../../../shared/billing/Tables";
 import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/errors/CallStatus";
 import { FormFooter } from "../../../shared/form/Footer";
 import { decimalToInput } from "../../../shared/form/numbers";
@@ -22,6 +19,7 @@ import { replaceRoute } from "../../../shared/navigation/route";
 import { ReviewScreen } from "../../../shared/signing/ReviewScreen";
 import { sanctionsWarnings, useSigning } from "../../../shared/signing/signing";
 import { Credits, Difference, ItemTable, isSent, type ReceiptProps } from "./Allocations";
+import { CustomerSelect } from "./CustomerSelect";
 import {
   DayField,
   dayText,
@@ -34,7 +32,9 @@ import {
 } from "./inputs";
 import { MOVE_KIND, PAYMENT_KIND, RECEIPT_KIND, SUPPLIER_MOVE_KIND } from "./kinds";
 import { Payees } from "./Payees";
+import { RejectedNotice } from "./RejectedNotice";
 import { assembleReceipt, type ReceiptValues, shownMoney, unitRatio, wantedSum } from "./receiptValues";
+import { numberOf } from "./Tables";
 
 const FIELD = /^(amount|charges|fee|day|returned|reference|worth|rate|inverse|allocations\.\d+)$/;
 const WARNINGS = [

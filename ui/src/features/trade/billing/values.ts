@@ -14,9 +14,9 @@ import type {
 } from "../../../api/generated";
 import { decimalToTrimmedInput } from "../../../shared/form/numbers";
 import type { GridRow } from "../../../shared/grid/Grid";
-import { packageCount, packedQuantity } from "../../../shared/sales/sellingUnits";
 import { discountText, isBlankFee, rateText } from "../sales/entry/charges";
 import { parseDiscount, parseNumber, parsePrice, parseRate, priceText } from "../sales/entry/lines";
+import { packageCount, packedQuantity } from "../sales/sellingUnits";
 import { moneyText, Parser } from "./inputs";
 
 export interface BillingValues {

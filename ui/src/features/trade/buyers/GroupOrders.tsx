@@ -5,10 +5,10 @@ import { Hint, Link, PlainList, SecondaryButton, Section, Soft } from "../../../
 import { openForm } from "../../../shared/form/open";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { useAllRows } from "../../../shared/list/allRows";
-import { useOpinions } from "../../../shared/market/Opinions";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
 import { currentTime } from "../../../shared/time/clock";
+import { useOpinions } from "../marketplace/Opinions";
 import { TENDER_KIND } from "./buyerForms";
 
 const LATEST_FIRST = { sort: "due", descending: true } as const;

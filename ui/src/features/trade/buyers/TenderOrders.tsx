@@ -7,9 +7,9 @@ import { Link, Subline, TableHead } from "../../../components/Blocks";
 import { openForm } from "../../../shared/form/open";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { subjectUrl } from "../../../shared/navigation/route";
-import { priceDigits } from "../../../shared/sales/terms";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { StateChip } from "../../../shared/subject/State";
+import { priceDigits } from "../sales/orderTerms";
 
 /** Offers are compared without VAT, which only a domestic seller charges. */
 const netOf = (total: Money, { calculation }: TenderOrder["sheet"]): Money => ({

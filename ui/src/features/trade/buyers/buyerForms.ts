@@ -4,9 +4,9 @@ import { createElement } from "react";
 import { dateInputInDays, localMinuteDigits, ownPrefix } from "../../../shared/form/assemble";
 import { INCOTERMS, NUMBER, QUANTITY, UNTIL } from "../../../shared/form/commonFields";
 import type { Form, FormContext, FormPageProps } from "../../../shared/form/spec";
-import { OPINION_KIND } from "../../../shared/market/Opinions";
 import { lazyComponent } from "../../../shared/navigation/feature";
 import { type Body, viewOf } from "../../../shared/records/payload";
+import { OPINION_KIND } from "../marketplace/Opinions";
 
 export const TENDER_KIND = "marketplace.tender-opened";
 export const PLEDGE_KIND = "buyers.pledge";

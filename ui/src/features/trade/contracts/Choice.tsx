@@ -7,8 +7,8 @@ import { Hint } from "../../../components/Blocks";
 import type { CustomField, CustomFieldProps, FormContext } from "../../../shared/form/spec";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { viewOf } from "../../../shared/records/payload";
-import { useOrderValue, useShareFormatter } from "../../../shared/sales/orderValue";
 import { useSession } from "../../../shared/session/session";
+import { useOrderValue, useShareFormatter } from "../sales/orderValue";
 import { availableActions, type ClauseAction } from "./actions";
 
 export const contractViewOf = (from: Pick<FormContext, "detail">): ContractView | null =>

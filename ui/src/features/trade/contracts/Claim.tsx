@@ -5,7 +5,7 @@ import { Link, Paragraph, Soft } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format/format";
 import { recordUrl } from "../../../shared/navigation/route";
 import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
-import { useShareFormatter } from "../../../shared/sales/orderValue";
+import { useShareFormatter } from "../sales/orderValue";
 import { PenaltyCalculation } from "./Calculation";
 
 /** Shows the originally claimed share next to the current one. */

@@ -11,10 +11,10 @@ import { Fields } from "../../../shared/form/Fields";
 import type { CustomFieldProps } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format/format";
 import { FieldError } from "../../../shared/inputs/controls";
+import { useParts } from "../../../shared/navigation/parts";
 import { useSession } from "../../../shared/session/session";
 import { ClauseText } from "./ClauseText";
 import { buildClause, type ClauseDraft, clauseFields, clauseProblems, draftFromTemplate } from "./clauses";
-import { DepositProposer } from "./Deposit";
 
 /** Clause types that may occur more than once, such as two certificates or two payments. */
 const REPEATABLE_CLAUSES = ["failed", "uncertified", "due"];
@@ -46,6 +46,7 @@ function ClauseErrors({ problems, path }: { path: string; problems: UserError[] 
 }
 
 function ClauseParameters({ row, path, detail, problems, set }: ClauseRowProps) {
+  const { DepositProposer } = useParts();
   const session = useSession();
   return (
     <>

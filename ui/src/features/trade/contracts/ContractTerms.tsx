@@ -5,7 +5,7 @@ import { Facts, KeyFigures } from "../../../components/Blocks";
 import type { FormLayoutProps } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format/format";
 import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
-import { useOrderValue } from "../../../shared/sales/orderValue";
+import { useOrderValue } from "../sales/orderValue";
 import { ThirdPartyName } from "./Amendment";
 
 export function ContractFigures({ view }: { view: ContractView }) {

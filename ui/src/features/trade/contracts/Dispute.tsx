@@ -9,12 +9,12 @@ import { nameOf, useLocale } from "../../../shared/format/format";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { viewOf } from "../../../shared/records/payload";
 import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
-import { useShareFormatter } from "../../../shared/sales/orderValue";
 import { useSession } from "../../../shared/session/session";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { StateChip } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
+import { useShareFormatter } from "../sales/orderValue";
 import { ClaimSection, EntryFacts, Statements, TradeSection } from "./DisputeCase";
 
 const MAIN_ANSWERS: DisputeAnswer[] = ["propose", "award"];

@@ -10,7 +10,7 @@ import { decimalToTrimmedInput } from "../../../shared/form/numbers";
 import type { Field, FormExtraProps } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format/format";
 import { applyBasisPoints, parseMinorUnits } from "../../../shared/format/money";
-import { useOrderValue } from "../../../shared/sales/orderValue";
+import { useOrderValue } from "../sales/orderValue";
 import { contractViewOf } from "./Choice";
 
 const SHARE_FIELD: Field = { path: "share", type: "share" };

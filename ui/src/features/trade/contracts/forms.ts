@@ -7,7 +7,7 @@ import { NOTE_FIELD } from "../../../shared/form/notes";
 import type { Form, FormContext } from "../../../shared/form/spec";
 import type { Body } from "../../../shared/records/payload";
 import { viewOf } from "../../../shared/records/payload";
-import { isProportional, orderPrices, withValueShares } from "../../../shared/sales/orderValue";
+import { isProportional, orderPrices, withValueShares } from "../sales/orderValue";
 import { claimableEvaluation } from "./actions";
 import { actionsOfKind, contractViewOf, targetField } from "./Choice";
 import { ClausesField } from "./ClausesField";

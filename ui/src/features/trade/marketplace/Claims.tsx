@@ -6,8 +6,8 @@ import { Hint, PlainList, Section, Soft, Subline } from "../../../components/Blo
 import { Chip, type Tone } from "../../../components/Chip";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
-import { BadgeList, useBadges } from "../../../shared/goods/Badges";
 import { SubjectLink, SubjectLinks, type SubjectNames } from "../../../shared/records/RecordBody";
+import { BadgeList, useBadges } from "../../goods/conformity/Badges";
 
 const CLAIM_STYLES: Record<Exclude<ClaimStatus, "backed">, [Tone, Icon]> = {
   "own-word": ["unverified", IconCircleDashed],

@@ -14,23 +14,23 @@ import {
   Warning,
 } from "../../../components/Blocks";
 import { Actions } from "../../../shared/actions/Actions";
-import { TariffCode } from "../../../shared/customs/Tariff";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { Concerns } from "../../../shared/goods/Concerns";
-import { isLedgerRecall } from "../../../shared/goods/concernWarnings";
-import { RecallBanners } from "../../../shared/goods/Recalls";
-import { useListPrice } from "../../../shared/market/ListingCells";
-import { JointOpinions, Opinions } from "../../../shared/market/Opinions";
-import { ListingRatings } from "../../../shared/market/Ratings";
+import { TariffCode } from "../../../shared/format/Tariff";
 import { SubjectLink, type SubjectNames } from "../../../shared/records/RecordBody";
 import { useSession } from "../../../shared/session/session";
+import { isLedgerRecall } from "../../../shared/signing/concernWarnings";
 import { RowStates } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
+import { Concerns } from "../../goods/concerns/Concerns";
+import { RecallBanners } from "../../goods/concerns/Recalls";
 import { GroupOrders } from "../buyers/GroupOrders";
 import { Reviews } from "../buyers/Reviews";
 import { ClaimList } from "./Claims";
+import { useListPrice } from "./ListingCells";
+import { JointOpinions, Opinions } from "./Opinions";
 import { ListingPicture } from "./Pictures";
+import { ListingRatings } from "./Ratings";
 
 /** Shows the recalls, which are stored on the product rather than the listing. */
 function ProductRecalls(props: { product: string }) {

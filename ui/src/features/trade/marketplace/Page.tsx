@@ -8,7 +8,6 @@ import type { OfferFilter } from "../../../api/generated";
 import { Hint, PageFrame, PageHead } from "../../../components/Blocks";
 import { CreateButton, CreateFirstButton } from "../../../shared/actions/CreateButton";
 import { type ColumnName, SubjectList } from "../../../shared/list/List";
-import { useHasMarket } from "../../../shared/market/Opinions";
 import { PageTabs } from "../../../shared/navigation/PageTabs";
 import { navigate } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
@@ -16,6 +15,7 @@ import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { TENDER_KIND } from "../buyers/buyerForms";
 import { MarketDetail } from "./Detail";
 import { ListingFilters } from "./Filters";
+import { useHasMarket } from "./Opinions";
 
 const TABS = ["listings", "tenders", "certificates"] as const;
 type Tab = (typeof TABS)[number];

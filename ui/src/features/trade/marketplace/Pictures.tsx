@@ -14,8 +14,8 @@ import { LocalTextField } from "../../../shared/form/pickers";
 import type { CustomField, CustomFieldProps, Field } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format/format";
 import { RemoveButton } from "../../../shared/inputs/controls";
-import { usePicture } from "../../../shared/market/ListingCells";
 import { useSession } from "../../../shared/session/session";
+import { usePicture } from "./ListingCells";
 import { shrinkPicture } from "./shrink";
 
 /** Maximum number of pictures per listing. */

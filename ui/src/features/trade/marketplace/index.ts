@@ -6,6 +6,7 @@ import { type Feature, lazyComponent } from "../../../shared/navigation/feature"
 import { routeUrl } from "../../../shared/navigation/route";
 import { buyerForms } from "../buyers/buyerForms";
 import { forms } from "./forms";
+import { BackedClaims, ListPrice, PicturedName, RatingAndFlags } from "./ListingCells";
 
 const MarketPage = lazyComponent(async () => (await import("./Page")).MarketPage);
 const MarketDetail = lazyComponent(async () => (await import("./Detail")).MarketDetail);
@@ -16,4 +17,5 @@ export const marketplace = {
   forms: [...forms, ...buyerForms],
   nav: { name: "market", path: ["market"], icon: IconBuildingStore },
   tabs: [{ key: "certificates", labelKey: "tables.certificates", href: routeUrl(["market", "certificates"]) }],
+  parts: { BackedClaims, ListPrice, PicturedName, RatingAndFlags },
 } satisfies Feature;

@@ -7,8 +7,8 @@ import { Fields } from "../../../shared/form/Fields";
 import { subtractQuantity } from "../../../shared/form/numbers";
 import { useLocale } from "../../../shared/format/format";
 import { Grid, type GridColumn, type GridRow } from "../../../shared/grid/Grid";
-import { CARTON_FIELDS } from "../../../shared/packing/UsualPacking";
 import { readSheet, weightsPerCarton } from "./sheet";
+import { CARTON_FIELDS } from "./UsualPacking";
 import { defaultCell, type productFinder, type ShipValues } from "./values";
 
 interface CartonGridProps {

@@ -3,8 +3,8 @@
 import { memo } from "react";
 import type { Measures, PackedRange, PackingList, Unit } from "../../../api/generated";
 import { Facts, Soft, Warning } from "../../../components/Blocks";
+import { sizeText } from "../../../shared/form/numbers";
 import { joinParts, useLocale } from "../../../shared/format/format";
-import { sizeText } from "../../../shared/packing/cartonCells";
 import "./packing.css";
 
 const joinEnds = (ends: string[]) => [...new Set(ends)].join("–");

@@ -4,8 +4,8 @@ import type { ConformityQuery, PackingDraft, PackingInput, PackingReview } from 
 import { useSubject } from "../../../api/hooks";
 import { Banner, Facts, Hint, Warning } from "../../../components/Blocks";
 import { shortId, useLocale } from "../../../shared/format/format";
-import { ConformityWarning } from "../../../shared/goods/Conformity";
 import { currentTime } from "../../../shared/time/clock";
+import { ConformityWarning } from "../../goods/conformity/Conformity";
 import { OrderBalance } from "./CartonGrid";
 import { PackingListView } from "./PackingTable";
 

@@ -2,7 +2,7 @@
 
 import { parseAmount, parseWholeNumber } from "../../../shared/form/numbers";
 import { type GridRow, splitBlock } from "../../../shared/grid/block";
-import { CellError, gramsText } from "../../../shared/packing/cartonCells";
+import { CellError, gramsText } from "./cartonCells";
 import { readRange, sharedGramsText } from "./values";
 
 const CARTON = "(?:ctns?|cartons?|kartons?|box(?:es)?|pkgs?|packages?|colli)";

@@ -2,22 +2,13 @@
 
 import type { GoodsToShip, PackingDraft, PackingInput, PackingRow, Pallets, UserError } from "../../../api/generated";
 import { assembleBody, nowInput } from "../../../shared/form/assemble";
+import { FORWARDER_FIELD } from "../../../shared/form/commonFields";
 import { toFormValues } from "../../../shared/form/fill";
-import { decimalToInput, parseDecimal, parseWholeNumber } from "../../../shared/form/numbers";
+import { decimalToInput, parseDecimal, parseWholeNumber, sizeText } from "../../../shared/form/numbers";
 import type { Field, FormValues } from "../../../shared/form/spec";
 import type { GridRow } from "../../../shared/grid/block";
-import {
-  CellError,
-  cellReader,
-  decimalText,
-  gramsText,
-  readAmount,
-  readGrams,
-  readSize,
-  sizeText,
-} from "../../../shared/packing/cartonCells";
 import type { Body } from "../../../shared/records/payload";
-import { FORWARDER_FIELD } from "../../../shared/shipping/shipmentFields";
+import { CellError, cellReader, decimalText, gramsText, readAmount, readGrams, readSize } from "./cartonCells";
 
 /** The typed form. A route of one leg is `from`, `to` and `mode`; any other is `legs`. */
 export interface ShipValues extends FormValues {

@@ -5,13 +5,13 @@ import { useState } from "react";
 import type { Payable, SupplierLine, UserError } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, SubmitForm } from "../../../components/Blocks";
-import { InvoiceMatch } from "../../../shared/billing/InvoiceMatch";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { dateInputInDays } from "../../../shared/form/assemble";
 import { parseDate } from "../../../shared/form/dates";
 import { useLocale } from "../../../shared/format/format";
 import { DayField, dayText, moneyText, Parser, TextField } from "../billing/inputs";
 import { EarlierYearWarning, EntryDialog, type EntryEvents, RemoveButton } from "./EntryDialog";
+import { InvoiceMatch } from "./InvoiceMatch";
 
 interface Props {
   invoice: Payable;

@@ -14,16 +14,16 @@ import {
   Section,
   Warning,
 } from "../../../components/Blocks";
-import { InvoiceMatch } from "../../../shared/billing/InvoiceMatch";
-import { MoneyButton } from "../../../shared/billing/Money";
-import { PayableState, PayButton, PurchaseLinks } from "../../../shared/billing/Payables";
 import { ErrorBanner, QueryStatus } from "../../../shared/errors/CallStatus";
 import { useLocale } from "../../../shared/format/format";
 import { replaceRoute, subjectUrl } from "../../../shared/navigation/route";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { MoneyButton } from "../billing/Money";
 import { CreditNoteButton } from "./CreditNoteForm";
 import { PayableHistory } from "./History";
+import { InvoiceMatch } from "./InvoiceMatch";
 import { OwnLines } from "./Lines";
+import { PayableState, PayButton, PurchaseLinks } from "./Payables";
 import { CorrectInvoiceButton } from "./SupplierChoice";
 
 function MoneyActions({ invoice }: { invoice: Payable }) {

@@ -8,7 +8,6 @@ import type { Payable, UserError } from "../../../api/generated";
 import { useCall, useRefreshingMutation, useSubject } from "../../../api/hooks";
 import { ButtonRow, Hint, SubmitForm } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
-import { PurchaseMatch } from "../../../shared/billing/InvoiceMatch";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { dateInputInDays } from "../../../shared/form/assemble";
 import { parseDate } from "../../../shared/form/dates";
@@ -18,6 +17,7 @@ import { DayField, dayText, moneyText, Parser, TextField } from "../billing/inpu
 import { partyRef } from "../sales/entry/values";
 import { orderOf, termsOf } from "../sales/prefill";
 import { EarlierYearWarning, EntryDialog, type EntryEvents, RemoveButton } from "./EntryDialog";
+import { PurchaseMatch } from "./InvoiceMatch";
 
 const FIELDS = ["number", "day", "due", "total", "deposit"] as const;
 const REQUIRED = ["number", "day", "due", "total", "currency"] as const;

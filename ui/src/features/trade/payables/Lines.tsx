@@ -2,11 +2,11 @@
 
 import type { Payable, SupplierAdvance, SupplierLine } from "../../../api/generated";
 import { TableHead } from "../../../components/Blocks";
-import { CorrectPaymentButton, PaymentNotes } from "../../../shared/billing/Money";
-import { ConflictNotice } from "../../../shared/billing/Payables";
-import { BillTable } from "../../../shared/billing/Tables";
 import { joinParts, useLocale } from "../../../shared/format/format";
+import { CorrectPaymentButton, PaymentNotes } from "../billing/Money";
+import { BillTable } from "../billing/Tables";
 import { CreditNoteButton } from "./CreditNoteForm";
+import { ConflictNotice } from "./Payables";
 
 export function OwnLines({ item, label }: { item: Payable | SupplierAdvance; label: string }) {
   const { t, f } = useLocale();

@@ -6,7 +6,18 @@ import { useCall } from "../../../api/hooks";
 import { EmptyState, Facts, Hint, Link, PageFrame, PageHead, Warning } from "../../../components/Blocks";
 import { ascending, descending } from "../../../components/Table";
 import { OpenFormButton } from "../../../shared/actions/CreateButton";
-import { netBalance } from "../../../shared/billing/Money";
+import { QueryStatus } from "../../../shared/errors/CallStatus";
+import { ImportButton } from "../../../shared/files/ImportButton";
+import { useFirm } from "../../../shared/form/partySearch";
+import { useLocale } from "../../../shared/format/format";
+import { ExportButton } from "../../../shared/list/ListTools";
+import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
+import { ListToolbar, SearchField } from "../../../shared/list/Toolbar";
+import { usePages } from "../../../shared/list/usePages";
+import { OrderTabs } from "../../../shared/navigation/PageTabs";
+import { replaceRoute, routeUrl, subjectUrl, useFilterParameter, useRoute } from "../../../shared/navigation/route";
+import { WhenUnlocked } from "../../../shared/session/Unlock";
+import { netBalance } from "../billing/Money";
 import {
   PayableAmount,
   PayableNumber,
@@ -15,18 +26,7 @@ import {
   PurchaseLinks,
   payableUrl,
   UnrecordedAdvice,
-} from "../../../shared/billing/Payables";
-import { QueryStatus } from "../../../shared/errors/CallStatus";
-import { ImportButton } from "../../../shared/files/ImportButton";
-import { useLocale } from "../../../shared/format/format";
-import { ExportButton } from "../../../shared/list/ListTools";
-import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../../shared/list/RowsTable";
-import { ListToolbar, SearchField } from "../../../shared/list/Toolbar";
-import { usePages } from "../../../shared/list/usePages";
-import { useFirm } from "../../../shared/membership/partySearch";
-import { OrderTabs } from "../../../shared/navigation/PageTabs";
-import { replaceRoute, routeUrl, subjectUrl, useFilterParameter, useRoute } from "../../../shared/navigation/route";
-import { WhenUnlocked } from "../../../shared/session/Unlock";
+} from "./Payables";
 import { AnySupplierInvoiceButton } from "./SupplierChoice";
 
 const PATH = ["orders", "supplier-invoices"];

@@ -3,15 +3,15 @@
 import type { BankNotice, OrderView, PayableBook, SupplierAdvance } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { ButtonRow, Facts, Hint, Link, Section } from "../../../components/Blocks";
-import { AccountFacts } from "../../../shared/billing/BankNotice";
-import { PurchaseMatch } from "../../../shared/billing/InvoiceMatch";
-import { MoneyButton } from "../../../shared/billing/Money";
-import { PayableTable } from "../../../shared/billing/Payables";
 import { idOf, useLocale } from "../../../shared/format/format";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { useSession } from "../../../shared/session/session";
+import { AccountFacts } from "../billing/BankNotice";
+import { MoneyButton } from "../billing/Money";
 import { SupplierInvoiceButton } from "./InvoiceForm";
+import { PurchaseMatch } from "./InvoiceMatch";
 import { OwnLines } from "./Lines";
+import { PayableTable } from "./Payables";
 
 /** `book` is absent unless we are the buyer and read prices. */
 export function usePurchaseBook(view: OrderView) {

@@ -5,12 +5,12 @@ import type { Payable } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Hint } from "../../../components/Blocks";
 import { Select } from "../../../components/Select";
-import { CustomerSelect } from "../../../shared/billing/CustomerSelect";
-import { numberOf } from "../../../shared/billing/Tables";
 import { ErrorBanner } from "../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format/format";
 import { nationalCurrency } from "../../../shared/format/money";
 import { useSession } from "../../../shared/session/session";
+import { CustomerSelect } from "../billing/CustomerSelect";
+import { numberOf } from "../billing/Tables";
 import { EntryDialog, type EntryEvents } from "./EntryDialog";
 import { InvoiceForm } from "./InvoiceForm";
 

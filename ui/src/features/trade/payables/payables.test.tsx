@@ -2,12 +2,12 @@
 
 import { act, fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { payableUrl } from "../../../shared/billing/Payables";
 import { subjectUrl } from "../../../shared/navigation/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
 import { renderPage, requestsOf } from "../../../test/render";
 import { dayText } from "../billing/inputs";
 import * as M from "../sales/fixtures";
+import { payableUrl } from "./Payables";
 
 const SUPPLIER = `partner:${ME}:S`;
 const INVOICE_URL = payableUrl({ subject: M.ORDER, number: "R-1" });

@@ -18,7 +18,6 @@ import { idOf, joinParts, useLocale } from "../../../shared/format/format";
 import { applyBasisPoints } from "../../../shared/format/money";
 import { navigate, subjectUrl } from "../../../shared/navigation/route";
 import { SubjectLink, SubjectLinks } from "../../../shared/records/RecordBody";
-import { orderValue } from "../../../shared/sales/orderValue";
 import { useSession } from "../../../shared/session/session";
 import { WhenUnlocked } from "../../../shared/session/Unlock";
 import { latenessOf, RowStates, StateChip } from "../../../shared/subject/State";
@@ -27,6 +26,7 @@ import { useReturns } from "../billing/OrderBilling";
 import { SupplierReturns } from "../returns/SupplierReturns";
 import { AfterRefund, BookReturn } from "./AfterRefund";
 import { isLost, isMoving, useViewWithReceipts } from "./Lines";
+import { orderValue } from "./orderValue";
 
 const RECEIPT_KIND = "marketplace.received";
 const DEPARTURE_KIND = "logistics.departed";

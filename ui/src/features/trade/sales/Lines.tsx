@@ -4,13 +4,13 @@ import type { Detail, OrderView, Prices, Quantity } from "../../../api/generated
 import { useCall } from "../../../api/hooks";
 import { Subline } from "../../../components/Blocks";
 import { subtractQuantity } from "../../../shared/form/numbers";
+import { totalPrice } from "../../../shared/form/prices";
 import { idOf, useLocale } from "../../../shared/format/format";
-import { totalPrice } from "../../../shared/records/PrivateFields";
 import { SubjectLink } from "../../../shared/records/RecordBody";
-import { CalculationTable, useCalculation } from "../../../shared/sales/CalculationTable";
-import { shownPrice } from "../../../shared/sales/terms";
 import { useSession } from "../../../shared/session/session";
 import { useReturns } from "../billing/OrderBilling";
+import { CalculationTable, useCalculation } from "./CalculationTable";
+import { shownPrice } from "./orderTerms";
 import { pricesOf, quantityToNumber, termsOf } from "./prefill";
 
 type LineView = OrderView["lines"][number];

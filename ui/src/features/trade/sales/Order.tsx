@@ -7,15 +7,15 @@ import { Actions } from "../../../shared/actions/Actions";
 import { AwaitingAction } from "../../../shared/actions/AwaitingAction";
 import { onlyReceives } from "../../../shared/actions/actionLabel";
 import { CorrectEntry } from "../../../shared/correction/CorrectButton";
-import { SanctionsHits } from "../../../shared/customs/SanctionsHits";
 import { idOf, nameOf, useLocale } from "../../../shared/format/format";
-import { Concerns } from "../../../shared/goods/Concerns";
+import { useParts } from "../../../shared/navigation/parts";
 import { PartyLink } from "../../../shared/records/RecordBody";
 import { useSession } from "../../../shared/session/session";
 import { ConversationSection } from "../../../shared/subject/Conversation";
 import { RowStates } from "../../../shared/subject/State";
 import type { DetailProps } from "../../../shared/subject/SubjectLoader";
 import { TimelineSection } from "../../../shared/subject/Timeline";
+import { Concerns } from "../../goods/concerns/Concerns";
 import {
   OrderBankNotice,
   OrderBilling,
@@ -166,6 +166,7 @@ const wasQuoted = ({ detail }: DetailProps) =>
   detail.timeline.some((entry) => QUOTATION_KINDS.includes(entry.payload.kind) && entry.height !== null);
 
 export function OrderPage(props: DetailProps & { view: OrderView }) {
+  const { SanctionsHits } = useParts();
   const { t, f } = useLocale();
   const { party } = useSession();
   const { detail, view } = props;

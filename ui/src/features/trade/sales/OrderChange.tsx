@@ -9,15 +9,15 @@ import { Fieldset, Paragraph, TableHead } from "../../../components/Blocks";
 import { assembleBody } from "../../../shared/form/assemble";
 import { Fields } from "../../../shared/form/Fields";
 import { toFormValues } from "../../../shared/form/fill";
+import { totalPrice } from "../../../shared/form/prices";
 import type { CustomField, CustomFieldProps, Field, FormValues, ParsedField } from "../../../shared/form/spec";
 import { type Formats, joinParts, useLocale } from "../../../shared/format/format";
-import { totalPrice } from "../../../shared/records/PrivateFields";
 import type { Body } from "../../../shared/records/payload";
 import { SubjectLink } from "../../../shared/records/RecordBody";
-import { sellingUnitText } from "../../../shared/sales/sellingUnits";
-import { instalmentText, readTerms } from "../../../shared/sales/terms";
 import { DELIVERY_FIELD } from "./fields";
+import { instalmentText, readTerms } from "./orderTerms";
 import { orderOf, pricesOf, privateField } from "./prefill";
+import { sellingUnitText } from "./sellingUnits";
 import { useFormatDelivery } from "./Terms";
 
 /** Lines are changed in the order form. */

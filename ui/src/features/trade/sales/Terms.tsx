@@ -4,16 +4,16 @@ import type { ReactNode } from "react";
 import type { Delivery, Detail, JsonValue, Money } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Banner, Facts, Hint, PlainList, Section } from "../../../components/Blocks";
-import { BankWarning } from "../../../shared/billing/BankNotice";
 import { pricedLines } from "../../../shared/form/prices";
 import type { FormLayoutProps } from "../../../shared/form/spec";
 import { idOf, useLocale } from "../../../shared/format/format";
-import { PriceTable } from "../../../shared/records/PrivateFields";
 import { PartyLink, SubjectLink } from "../../../shared/records/RecordBody";
-import { orderValue } from "../../../shared/sales/orderValue";
-import { useTermsFacts } from "../../../shared/sales/TermsFacts";
 import { LocalTime } from "../../../shared/time/LocalTime";
+import { BankWarning } from "../billing/BankNotice";
+import { orderValue } from "./orderValue";
+import { PriceTable } from "./PriceTable";
 import { invoiceOf, orderOf, pricesOf, privateField, termsOf } from "./prefill";
+import { useTermsFacts } from "./TermsFacts";
 
 /** Formats delivery terms: `DAP Duisburg (DEDUI)`. */
 export function useFormatDelivery(): (delivery: Delivery) => string {

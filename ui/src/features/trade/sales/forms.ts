@@ -8,13 +8,13 @@ import { NOTE_FIELD, PRINTED_NOTE_FIELD } from "../../../shared/form/notes";
 import { asStandalone, customField, type Field, type Form, type FormContext } from "../../../shared/form/spec";
 import { lazyComponent } from "../../../shared/navigation/feature";
 import type { Body } from "../../../shared/records/payload";
-import { CUSTOMER_TERMS_KIND } from "../../../shared/sales/TermsFacts";
 import { DELIVERY_FIELD, LINES_FIELD, PERIODS_FIELD, PRICE_LIST_KIND, PRICES_FIELD } from "./fields";
 import { amountText, countedProducts, type LineQuantities, receiptField } from "./LineQuantities";
 import { answerField, changeField, hasKeylessSide, initialAnswer } from "./OrderChange";
 import { fieldCommitment, orderOf, partyKeyOf, pricesOf, quantityToNumber } from "./prefill";
 import { settlementForms } from "./settlementForms";
 import { TermsFormLayout } from "./Terms";
+import { CUSTOMER_TERMS_KIND } from "./TermsFacts";
 
 const LIST_PATH = ["orders"];
 const orderRef = (from: FormContext): Body => ({ order: orderOf(from)?.subject });

@@ -6,8 +6,11 @@ import type { OrderStep } from "../../../api/generated";
 import { type Feature, lazyComponent } from "../../../shared/navigation/feature";
 import { routeUrl } from "../../../shared/navigation/route";
 import { billingCorrection } from "../billing/billingCorrection";
+import { UsualPackingSection } from "../packing/UsualPacking";
+import { PdfMenu } from "../papers/PdfMenu";
 import { forms } from "./forms";
 import { orderCorrection } from "./orderCorrection";
+import { membersShownPrivately } from "./PriceTable";
 
 const OrdersPage = lazyComponent(async () => (await import("./Page")).OrdersPage);
 const OrdersDetail = lazyComponent(async () => (await import("./Detail")).OrdersDetail);
@@ -48,4 +51,5 @@ export const orders = {
     { key: "supplier-invoices", labelKey: "tables.supplier-invoices", href: routeUrl(["orders", "supplier-invoices"]) },
     { key: "price-lists", labelKey: "tables.price-lists", href: routeUrl(["orders", "price-lists"]) },
   ],
+  parts: { PdfMenu, UsualPackingSection, membersShownPrivately },
 } satisfies Feature;

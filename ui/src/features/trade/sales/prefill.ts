@@ -12,7 +12,7 @@ import type {
 } from "../../../api/generated";
 import type { FormContext } from "../../../shared/form/spec";
 import { viewOf } from "../../../shared/records/payload";
-import { readTerms } from "../../../shared/sales/terms";
+import { readTerms } from "./orderTerms";
 
 export const orderOf = (from: { detail: Detail | null }): OrderView | null => viewOf(from.detail, "order");
 export const invoiceOf = (from: { detail: Detail | null }): InvoiceView | null => viewOf(from.detail, "invoice");

@@ -5,7 +5,7 @@ import { Banner, ButtonRow, Hint, Link, PlainList, SecondaryButton, Warning } fr
 import { ErrorBanner } from "../../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../../shared/format/format";
 import { routeUrl, subjectUrl } from "../../../../shared/navigation/route";
-import { CheckUpload } from "../../../../shared/website/CheckUpload";
+import { CheckUpload } from "../../../goods/website/CheckUpload";
 
 const MAX_LISTED = 10;
 

@@ -17,8 +17,8 @@ import { ErrorBanner } from "../../../../shared/errors/CallStatus";
 import { joinParts, useLocale } from "../../../../shared/format/format";
 import { Dialog } from "../../../../shared/inputs/controls";
 import { LockedForm, WhenUnlocked } from "../../../../shared/session/Unlock";
-import { Uploads } from "../../../../shared/website/Uploads";
-import { useWebsite } from "../../../../shared/website/useWebsite";
+import { Uploads } from "../../../goods/website/Uploads";
+import { useWebsite } from "../../../goods/website/useWebsite";
 import { PrintedCodes } from "./PrintedCodes";
 import { StorageForm, TestResult } from "./StorageForm";
 

@@ -5,14 +5,14 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
 import { useCall, useRefreshingMutation } from "../../../../api/hooks";
 import { ButtonRow, Hint, PageFrame, PageHead, Paragraph, Section, Warning } from "../../../../components/Blocks";
-import { useConnections } from "../../../../shared/connections/useConnections";
 import { ErrorBanner, QueryStatus } from "../../../../shared/errors/CallStatus";
-import { PartnerSelect } from "../../../../shared/files/SendToPartner";
 import { useLocale } from "../../../../shared/format/format";
 import { revealUnpicked } from "../../../../shared/inputs/SearchSelect";
 import { replaceRoute } from "../../../../shared/navigation/route";
 import { LockedForm, WhenUnlocked } from "../../../../shared/session/Unlock";
 import { Conflict } from "./Connection";
+import { PartnerSelect } from "./SendToPartner";
+import { useConnections } from "./useConnections";
 
 const TYPING_PAUSE_MS = 300;
 

@@ -6,11 +6,11 @@ import { errorMessage } from "../../../../api/errors";
 import type { PartnerConnection } from "../../../../api/generated";
 import { useRefreshingMutation } from "../../../../api/hooks";
 import { Banner, ButtonRow, Facts, Hint, Paragraph, SecondaryButton, Section } from "../../../../components/Blocks";
-import { useConnections } from "../../../../shared/connections/useConnections";
 import { ErrorBanner, QueryError } from "../../../../shared/errors/CallStatus";
 import { useLocale } from "../../../../shared/format/format";
 import { CopyTextButton, Dialog } from "../../../../shared/inputs/controls";
 import { useSession } from "../../../../shared/session/session";
+import { useConnections } from "./useConnections";
 import "./connections.css";
 
 /** Asks whether to go on although the sender contradicts the files that we have taken before. */

@@ -5,11 +5,11 @@ import { useTranslation } from "react-i18next";
 import { useRefreshingMutation } from "../../../../api/hooks";
 import { Action } from "../../../../components/ActionBar";
 import { Link, Paragraph } from "../../../../components/Blocks";
-import { StorageDialog } from "../../../../shared/connections/StorageDialog";
-import { useConnections } from "../../../../shared/connections/useConnections";
 import { ErrorBanner } from "../../../../shared/errors/CallStatus";
 import { Dialog } from "../../../../shared/inputs/controls";
 import { routeUrl } from "../../../../shared/navigation/route";
+import { StorageDialog } from "./StorageDialog";
+import { useConnections } from "./useConnections";
 
 /** Offered for a partner without a connection, or whose connection has lapsed. */
 export function InviteAction({ partner }: { partner: string }) {

@@ -3,10 +3,10 @@
 import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { PartnerConnection, Session } from "../../../../api/generated";
-import { hasPartnerLink } from "../../../../shared/connections/link";
 import { subjectUrl } from "../../../../shared/navigation/route";
 import { FIRST_RUN_SESSION, lotDetail, lotRow, READY_SESSION } from "../../../../test/mock-core";
 import { axeViolations, renderApp, renderPage, requestsOf } from "../../../../test/render";
+import { hasPartnerLink } from "./link";
 
 const OWN: Session = { ...READY_SESSION, sample: false };
 const PARTNER = `partner:${OWN.party}:C1`;

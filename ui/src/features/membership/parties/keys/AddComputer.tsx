@@ -9,9 +9,9 @@ import { ErrorBanner } from "../../../../shared/errors/CallStatus";
 import { saveFile } from "../../../../shared/files/saving";
 import { openForm } from "../../../../shared/form/open";
 import { joinParts, useLocale } from "../../../../shared/format/format";
-import { PendingDecisions, useApplications } from "../../../../shared/membership/Applications";
 import { navigate } from "../../../../shared/navigation/route";
 import { useSession } from "../../../../shared/session/session";
+import { PendingDecisions, useApplications } from "../../alliance/Applications";
 
 export function Colleagues({ page }: { page: KeysPage }) {
   const { t, f } = useLocale();

@@ -12,7 +12,7 @@ import { useLocale } from "../../../../shared/format/format";
 import { minorDigits } from "../../../../shared/format/money";
 import { Grid, type GridColumn, type GridRow } from "../../../../shared/grid/Grid";
 import { FieldError } from "../../../../shared/inputs/controls";
-import { SELLING_UNITS } from "../../../../shared/sales/sellingUnits";
+import { SELLING_UNITS } from "../sellingUnits";
 import { sellingKind, stockUnit, withKnownArticle, withoutProductDetails } from "./lineDetails";
 import {
   editLine,

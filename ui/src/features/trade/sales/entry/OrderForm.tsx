@@ -9,7 +9,6 @@ import { Banner, ButtonRow, PageHead, SecondaryButton, Warning } from "../../../
 import { focusFirstInvalid, useStepFocus } from "../../../../components/focus";
 import { useShortcuts } from "../../../../components/shortcuts";
 import { useActionLabel } from "../../../../shared/actions/actionLabel";
-import { BankAccountSelect } from "../../../../shared/billing/BankAccounts";
 import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../../shared/errors/CallStatus";
 import { ChangedMeanwhile } from "../../../../shared/form/ConcurrentEdits";
 import type { StoredDraft } from "../../../../shared/form/draft";
@@ -26,6 +25,7 @@ import type { SubjectNames } from "../../../../shared/records/RecordBody";
 import { useSession } from "../../../../shared/session/session";
 import { ReviewScreen } from "../../../../shared/signing/ReviewScreen";
 import { useSigning } from "../../../../shared/signing/signing";
+import { BankAccountSelect } from "../../billing/BankAccounts";
 import { hasKeylessSide } from "../OrderChange";
 import { OrderSteps, openStep, REPEAT } from "../OrderSteps";
 import { orderOf } from "../prefill";

@@ -21,9 +21,9 @@ import { useLocale } from "../../../../shared/format/format";
 import { preferredCurrency } from "../../../../shared/format/money";
 import { ListFrame, openUrl, type RowsColumn, RowsTable } from "../../../../shared/list/RowsTable";
 import { OrderTabs } from "../../../../shared/navigation/PageTabs";
-import { packedQuantity, stockPrice } from "../../../../shared/sales/sellingUnits";
 import { WhenUnlocked } from "../../../../shared/session/Unlock";
 import { PRICE_LIST_KIND } from "../fields";
+import { packedQuantity, stockPrice } from "../sellingUnits";
 import { LinesGrid } from "./LinesGrid";
 import { quantityCells, sellingKind, stockUnit } from "./lineDetails";
 import {

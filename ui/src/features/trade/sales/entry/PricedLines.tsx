@@ -11,7 +11,7 @@ import { Foldable, MoreFields } from "../../../../shared/form/MoreFields";
 import { useLocale } from "../../../../shared/format/format";
 import { Grid, type GridColumn } from "../../../../shared/grid/Grid";
 import { FieldError } from "../../../../shared/inputs/controls";
-import { CalculationTable } from "../../../../shared/sales/CalculationTable";
+import { CalculationTable } from "../CalculationTable";
 import { feeOfLine, hasCharges } from "./charges";
 import { LinesGrid } from "./LinesGrid";
 import { type LineRow, listIn } from "./lines";

@@ -11,7 +11,7 @@ import type {
 } from "../../../../api/generated";
 import { decimalToTrimmedInput } from "../../../../shared/form/numbers";
 import { toMoneyInput } from "../../../../shared/format/money";
-import { priceTimes } from "../../../../shared/sales/terms";
+import { priceTimes } from "../orderTerms";
 import { quantityCells } from "./lineDetails";
 import {
   type LineContext,

@@ -2,7 +2,7 @@
 
 import type { CustomerArticle, LineDetails, Quantity, SellingUnitKind } from "../../../../api/generated";
 import { decimalToInput } from "../../../../shared/form/numbers";
-import { packageCount, SELLING_UNITS } from "../../../../shared/sales/sellingUnits";
+import { packageCount, SELLING_UNITS } from "../sellingUnits";
 import type { LineRow } from "./lines";
 
 /** What pieces are proposed to come in. A carton's content is that of its product. */

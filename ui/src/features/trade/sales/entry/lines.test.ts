@@ -4,7 +4,7 @@ import { afterEach, expect, it } from "vitest";
 import type { PastedLine, UserError } from "../../../../api/generated";
 import { i18next, loadLanguage } from "../../../../app/i18n";
 import { lineTotal } from "../../../../shared/form/prices";
-import { readTerms } from "../../../../shared/sales/terms";
+import { readTerms } from "../orderTerms";
 import { pricingValues } from "./charges";
 import { type LineRow, listPriceOf, listPrices, parseLine, pastedRow } from "./lines";
 

@@ -16,8 +16,8 @@ import {
 import { ambiguousNumberError, decimalToInput, parseAmount, ungrouped } from "../../../../shared/form/numbers";
 import { parseMinorUnits } from "../../../../shared/format/money";
 import type { GridRow } from "../../../../shared/grid/Grid";
-import { packedQuantity, stockPrice } from "../../../../shared/sales/sellingUnits";
-import { priceDigits, priceTimes } from "../../../../shared/sales/terms";
+import { priceDigits, priceTimes } from "../orderTerms";
+import { packedQuantity, stockPrice } from "../sellingUnits";
 import { sellingKind, stockUnit, withUnit } from "./lineDetails";
 
 export const UNITS: Unit[] = ["H87", "SET", "PR", "KGM", "GRM", "TNE", "MTR", "MTK", "MTQ", "LTR"];

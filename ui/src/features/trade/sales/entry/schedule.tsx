@@ -9,7 +9,7 @@ import { decimalToTrimmedInput } from "../../../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, Field } from "../../../../shared/form/spec";
 import { useLocale } from "../../../../shared/format/format";
 import { Grid, type GridColumn, type GridRow } from "../../../../shared/grid/Grid";
-import { instalmentText, PAYMENT_TRIGGERS } from "../../../../shared/sales/terms";
+import { instalmentText, PAYMENT_TRIGGERS } from "../orderTerms";
 
 const part = (percent: number, due: PaymentTrigger, days = 0): Instalment => ({ share: percent * 100, due, days });
 

@@ -7,7 +7,7 @@ import type { CustomField, CustomFieldProps, Field, FormValues } from "../../../
 import { useLocale } from "../../../../shared/format/format";
 import { CURRENCY_CHOICES } from "../../../../shared/format/money";
 import { SearchSelect } from "../../../../shared/inputs/SearchSelect";
-import { languageText } from "../../../../shared/sales/terms";
+import { languageText } from "../orderTerms";
 import { scheduleField } from "./schedule";
 
 const LANGUAGES = ["en", "zh", "de", "en+zh", "en+de", "de+zh"];
