@@ -9,7 +9,7 @@ use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, timeline, voided};
 use workspace::records::subjects;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::{Correcting, TimelineEntry};
 
 /// The ways to correct a record.
@@ -47,7 +47,7 @@ fn options(workspace: &Workspace, record: String) -> Result<CorrectionOptions> {
         entry,
         about: names::row(workspace, &subjects::topic(&original.record)?)?,
         remedy: remedy.to_owned(),
-        problem: Correction::of(workspace, &Correcting { record, reason: None }, true).err(),
+        problem: Plan::replacing(workspace, Some(&Correcting { record, reason: None })).err(),
     })
 }
 

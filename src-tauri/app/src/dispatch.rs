@@ -9,13 +9,13 @@ use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 use std::time::Instant;
-use workspace::call::{Context, Handler, Handlers, Host, call_name};
+use workspace::call::{Answers, Context, Handler, Handlers, Host, call_name, take_flag};
 use workspace::local::trusted_networks::TrustStore;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::without_waiting;
 use workspace::records::checked_openings;
 use workspace::records::submit::reporting_stored_records;
-use workspace::signing::{grounds, late_entry};
+use workspace::signing::grounds;
 
 macro_rules! route {
     ($($($module:ident)::+),+ $(,)?) => {
@@ -174,7 +174,6 @@ pub(crate) fn repeat(app: &App, mut request: Value) -> Result<Value> {
 fn answer(app: &App, name: &str, handler: Handler, mut request: Value) -> Result<Value> {
     let started = Instant::now();
     let _kept = checked_openings::keep();
-    let in_count = take_flag(&mut request, "in_count")?;
     // Every call takes `strict`, but only an import has a choice to make.
     if !STRICT_CALLS.contains(&name) {
         take_flag(&mut request, "strict")?;
@@ -185,7 +184,7 @@ fn answer(app: &App, name: &str, handler: Handler, mut request: Value) -> Result
         handler(app, request).map_err(crate::removed_members::explain)
     };
     let call = || if waits { run() } else { without_waiting(run) };
-    let reply = reporting_stored_records(|| late_entry::answering(in_count, call));
+    let reply = reporting_stored_records(call);
     let elapsed = started.elapsed();
     match &reply {
         Ok(_) => tracing::debug!(call = name, ?elapsed, "call answered"),
@@ -193,12 +192,6 @@ fn answer(app: &App, name: &str, handler: Handler, mut request: Value) -> Result
         Err(error) => tracing::warn!(call = name, ?elapsed, code = error.code, "call failed"),
     }
     reply
-}
-
-/// Removes a flag that every call takes.
-fn take_flag(request: &mut Value, name: &str) -> Result<Option<bool>> {
-    let answer = request.as_object_mut().and_then(|members| members.remove(name));
-    base::json::from_value(answer.unwrap_or_default()).map_err(|error| ErrorCode::BadCall.at(name).with("what", error))
 }
 
 /// Removes the member `call` and finds what it names.
@@ -231,7 +224,7 @@ impl Host for App {
 }
 
 impl Context for App {
-    fn with(host: &dyn Host, handler: impl FnOnce(&Self) -> Result<Value>) -> Result<Value> {
+    fn with(host: &dyn Host, _: Answers, handler: impl FnOnce(&Self) -> Result<Value>) -> Result<Value> {
         let app = (host as &dyn Any).downcast_ref();
         handler(app.ok_or_else(|| UserError::bad_reply("the host is not the application"))?)
     }

@@ -99,7 +99,7 @@ pub use runtime::clock_check::ClockJump;
 pub use runtime::credit_reports::{CreditQuestion, CreditStatement};
 pub use runtime::light::client::LightStatus;
 pub use runtime::metrics::NodeMetrics;
-pub use runtime::node::{Node, Options};
+pub use runtime::node::{Node, Options, RunningNode};
 pub use runtime::profiles::RecordCursor;
 pub use runtime::readers::PinnedReader;
 pub use runtime::receipt::{BatchTicket, Receipt, Ticket};

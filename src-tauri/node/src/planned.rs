@@ -1,42 +1,29 @@
-//! Records that one thread plans to submit. To that thread's queries they are the end of the outbox, so that each step
-//! of a correction is built by the ordinary code, on the state that the steps before it leave. Nothing is stored.
+//! Records that are planned but not submitted. To the queries of a `Node` handle that carries them they are the end of
+//! the outbox, so that each step of a plan is built by the ordinary code, on the state that the steps before it leave.
+//! Nothing is stored.
 
 use crate::chain::execute::Candidate;
 use ledger::{Hash, Opening, Record, Subject};
-use std::cell::RefCell;
 use std::collections::BTreeMap;
-use std::marker::PhantomData;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use systems::{Entry, State};
 
-#[derive(Debug, Default)]
-struct Plan {
+/// The records that a handle of a node [plans](crate::Node::with_planned), oldest first.
+#[derive(Clone, Debug, Default)]
+pub struct PlannedRecords {
     records: Vec<Record>,
-    openings: BTreeMap<Hash, Vec<Opening>>,
+    openings: BTreeMap<Hash, Arc<[Opening]>>,
     assumed: BTreeMap<Subject, Entry>,
     /// The states after the outbox and these records, once they were asked for.
-    entries: Option<BTreeMap<Subject, Entry>>,
-}
-
-thread_local! {
-    static PLAN: RefCell<Plan> = RefCell::default();
-}
-
-/// This thread's plan. Dropping it restores the plan that was in force before.
-#[derive(Debug)]
-pub struct PlannedRecords {
-    outer: Plan,
-    not_send: PhantomData<*const ()>,
+    entries: OnceLock<Arc<BTreeMap<Subject, Entry>>>,
 }
 
 impl PlannedRecords {
-    /// Begins an empty plan. What stores the results of its queries does so too, to hide an outer plan.
-    #[must_use]
-    pub fn begin() -> Self {
-        Self {
-            outer: PLAN.take(),
-            not_send: PhantomData,
-        }
+    /// Adds a record with the openings of its private fields.
+    pub fn push(&mut self, record: Record, openings: Vec<Opening>) {
+        self.openings.insert(record.id(), openings.into());
+        self.records.push(record);
+        self.entries.take();
     }
 
     /// Lets the planned records read a subject that does not exist yet, to see what would follow if it did.
@@ -47,67 +34,51 @@ impl PlannedRecords {
             turn: 0,
             changed: 0,
         };
-        PLAN.with_borrow_mut(|plan| plan.assumed.insert(subject, entry));
+        self.assumed.insert(subject, entry);
     }
 
-    /// Whether this thread plans such a record.
-    pub fn any(is_wanted: impl Fn(&Record) -> bool) -> bool {
-        PLAN.with_borrow(|plan| plan.records.iter().any(is_wanted))
+    /// The records in their order.
+    #[must_use]
+    pub fn records(&self) -> &[Record] {
+        &self.records
     }
 
-    /// Adds a record with the openings of its private fields.
-    pub fn push(&mut self, record: Record, openings: Vec<Opening>) {
-        PLAN.with_borrow_mut(|plan| {
-            plan.openings.insert(record.id(), openings);
-            plan.records.push(record);
-            plan.entries = None;
-        });
+    /// Whether no record is planned.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.records.is_empty()
     }
-}
 
-impl Drop for PlannedRecords {
-    fn drop(&mut self) {
-        PLAN.set(std::mem::take(&mut self.outer));
+    pub(crate) fn record(&self, id: &Hash) -> Option<&Record> {
+        self.records.iter().rfind(|record| record.id() == *id)
     }
-}
 
-/// A record for a dry run, with the assumed states that it reads.
-pub(crate) fn candidate(record: Record) -> Candidate {
-    let assumed = PLAN.with_borrow(|plan| {
-        let reads = record.reads().iter();
-        reads
-            .filter_map(|read| Some((read.clone(), plan.assumed.get(read)?.clone())))
-            .collect()
-    });
-    Candidate {
-        assumed,
-        ..Candidate::parse(record)
+    pub(crate) fn openings(&self, record: &Hash) -> Option<&[Opening]> {
+        self.openings.get(record).map(Arc::as_ref)
     }
-}
 
-pub(crate) fn is_empty() -> bool {
-    PLAN.with_borrow(|plan| plan.records.is_empty())
-}
-
-pub(crate) fn records() -> Vec<Record> {
-    PLAN.with_borrow(|plan| plan.records.clone())
-}
-
-pub(crate) fn record(id: &Hash) -> Option<Record> {
-    PLAN.with_borrow(|plan| plan.records.iter().rfind(|record| record.id() == *id).cloned())
-}
-
-pub(crate) fn openings(record: &Hash) -> Option<Vec<Opening>> {
-    PLAN.with_borrow(|plan| plan.openings.get(record).cloned())
-}
-
-pub(crate) fn entries<E>(
-    replay: impl FnOnce(Vec<Record>) -> Result<BTreeMap<Subject, Entry>, E>,
-) -> Result<BTreeMap<Subject, Entry>, E> {
-    if let Some(known) = PLAN.with_borrow(|plan| plan.entries.clone()) {
-        return Ok(known);
+    /// These records and then `further` for a dry run, each with the assumed states that it reads.
+    pub(crate) fn candidates(&self, further: &[Record]) -> Vec<Candidate> {
+        let candidate = |record: &Record| {
+            let reads = record.reads().iter();
+            let assumed = reads.filter_map(|read| Some((read.clone(), self.assumed.get(read)?.clone())));
+            Candidate {
+                assumed: assumed.collect(),
+                ..Candidate::parse(record.clone())
+            }
+        };
+        self.records.iter().chain(further).map(candidate).collect()
     }
-    let entries = replay(records())?;
-    PLAN.with_borrow_mut(|plan| plan.entries = Some(entries.clone()));
-    Ok(entries)
+
+    /// The states that the records leave. `replay` calculates them on first use.
+    pub(crate) fn entries<E>(
+        &self,
+        replay: impl FnOnce(Vec<Candidate>) -> Result<BTreeMap<Subject, Entry>, E>,
+    ) -> Result<&BTreeMap<Subject, Entry>, E> {
+        if let Some(known) = self.entries.get() {
+            return Ok(known);
+        }
+        let entries = replay(self.candidates(&[]))?;
+        Ok(self.entries.get_or_init(|| Arc::new(entries)))
+    }
 }

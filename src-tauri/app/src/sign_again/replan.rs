@@ -11,8 +11,7 @@ use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::parties::is_shop;
 use workspace::records::private;
-use workspace::signing::correction::Correction;
-use workspace::signing::review;
+use workspace::signing::plan::Plan;
 
 /// Characters of a shipment's number that begin that of a second one.
 const STEM_CHARS: usize = 50;
@@ -35,7 +34,7 @@ pub(super) struct Replan<'a> {
 impl Replan<'_> {
     /// Returns false if the rules refuse it.
     fn sign_plan(&self, workspace: &Workspace) -> Result<bool> {
-        let mut steps = Correction::begin(None)?;
+        let mut steps = Plan::new(workspace);
         let mut plans = vec![self.plan.clone()];
         // The customer has the goods even if the order is void or full. A parcel is nothing without its order.
         if !matches!(&self.plan.consignee, PartyRef::Partner(partner) if is_shop(partner)) {
@@ -47,10 +46,10 @@ impl Replan<'_> {
         let fields = private::readable_fields(workspace, &self.first.id())?;
         for plan in plans {
             if steps
-                .add(workspace, vec![(Payload::ShipmentPlanned(plan), fields.clone())])
+                .add(vec![(Payload::ShipmentPlanned(plan), fields.clone())])
                 .is_ok()
             {
-                review::sign(workspace, &steps.review(workspace)?.review, None)?;
+                steps.sign()?;
                 return Ok(true);
             }
         }

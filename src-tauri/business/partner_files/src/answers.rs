@@ -13,9 +13,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
 pub(super) fn take(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
-    let workspace = intake.workspace;
     let id = body["recall"].as_str().unwrap_or_default();
-    let case = recall_cases::find(workspace, id)?.filter(|case| case.details.id == id);
+    let case = recall_cases::find(intake.plan.after(), id)?.filter(|case| case.details.id == id);
     let case = case.ok_or_else(|| ErrorCode::RecallUnknown.with("value", id))?;
     let answer = FiledAnswer {
         recall: id.to_owned(),
@@ -33,7 +32,7 @@ pub(super) fn take(intake: &mut Intake<'_>, body: &Value) -> Result<()> {
     if known.is_none_or(|known| known.as_of < answer.as_of) {
         intake
             .plan
-            .add(workspace, vec![recall_cases::change(workspace, &answer)?])?;
+            .add(vec![recall_cases::change(intake.plan.after(), &answer)?])?;
     }
     intake.report.entries.push(PartnerFileEntry {
         kind: "answer".to_owned(),
@@ -57,13 +56,12 @@ pub(crate) fn follow_reports(workspace: &Workspace) {
 
 /// Keeps a customer's own recall of our goods, which is a task until we recall them too.
 pub(super) fn take_report(intake: &mut Intake<'_>, recall: &BuyerRecall) -> Result<()> {
-    let workspace = intake.workspace;
     let report = Report {
         buyer: intake.sender.clone(),
         as_of: intake.file.as_of,
         recall: recall.clone(),
     };
-    let mut all = buyer_recalls::reports(workspace)?.into_iter();
+    let mut all = buyer_recalls::reports(intake.plan.after())?.into_iter();
     let known = all.find(|known| known.buyer == report.buyer && known.recall.recall == recall.recall);
     intake.require_newer(known.as_ref().map(|known| known.as_of), &recall.number)?;
     let outcome = match &known {
@@ -74,7 +72,7 @@ pub(super) fn take_report(intake: &mut Intake<'_>, recall: &BuyerRecall) -> Resu
     if known.is_none_or(|known| known.as_of < report.as_of) {
         intake
             .plan
-            .add(workspace, vec![recall_cases::change(workspace, &report)?])?;
+            .add(vec![recall_cases::change(intake.plan.after(), &report)?])?;
     }
     intake.report.entries.push(PartnerFileEntry {
         kind: "report".to_owned(),

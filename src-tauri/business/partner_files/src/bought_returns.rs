@@ -27,7 +27,7 @@ use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
 use workspace::records::details;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::Review;
 
 /// A bought-in lot with the number of one that we had shipped to its supplier.
@@ -86,37 +86,32 @@ fn claim_of(workspace: &Workspace, customer: &PartyRef, bought: &Bought) -> Resu
 }
 
 /// Voids the bought-in lots. Returns the packings and scraps that had taken from them.
-fn remove(workspace: &Workspace, steps: &mut Correction, bought: &[Bought]) -> Result<Vec<Step>> {
+fn remove(steps: &mut Plan, bought: &[Bought]) -> Result<Vec<Step>> {
     let mut seen = BTreeSet::new();
     let mut taking = Vec::new();
     for one in bought {
-        for decoded in PendingView::new(workspace).history(&one.lot)? {
+        for decoded in PendingView::new(steps.after()).history(&one.lot)? {
             let can_move = match &decoded.payload {
                 Payload::StockAdjusted(entry) => entry.reason == AdjustmentReason::Scrap,
                 payload => matches!(payload, Payload::Packed(_)),
             };
             let record = decoded.stored.record.id();
             if can_move && uses(&decoded.payload).iter().any(|used| *used.goods == one.lot) && seen.insert(record) {
-                taking.push(Step::read(workspace, &record)?);
+                taking.push(Step::read(steps.after(), &record)?);
             }
         }
     }
     for step in taking.iter().rev() {
-        steps.take_back(workspace, &step.record.id())?;
+        steps.take_back(&step.record.id())?;
     }
     for one in bought {
-        steps.take_back(workspace, &lot_state(workspace, &one.lot)?.founded)?;
+        steps.take_back(&lot_state(steps.after(), &one.lot)?.founded)?;
     }
     Ok(taking)
 }
 
 /// Enters a packing or scrap again, from the stocks that take the place of the bought-in lots.
-fn enter_again(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    step: &Step,
-    stocks: &BTreeMap<&Subject, Stock>,
-) -> Result<()> {
+fn enter_again(steps: &mut Plan, step: &Step, stocks: &BTreeMap<&Subject, Stock>) -> Result<()> {
     let mut change = (step.payload.clone(), step.private.clone());
     if let Payload::Packed(packed) = &mut change.0 {
         for content in packed.packages.iter_mut().flat_map(|package| &mut package.contents) {
@@ -129,25 +124,18 @@ fn enter_again(
         && let Some(stock) = stocks.get(&entry.lot)
     {
         let scrapped = Quantity::from_millionths(entry.taken(), entry.change.unit);
-        change.0 = write_off(workspace, stock, &scrapped, entry.at.clone())?.0;
+        change.0 = write_off(steps.after(), stock, &scrapped, entry.at.clone())?.0;
     }
-    match steps.add(workspace, vec![change]) {
+    match steps.add(vec![change]) {
         Ok(_) => Ok(()),
-        Err(error) => Err(step.in_the_way(workspace, error)?),
+        Err(error) => Err(step.in_the_way(steps.after(), error)?),
     }
 }
 
 /// Adds the claimed goods to what a shipment brings back.
-fn book(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    shipment: &Subject,
-    customer: &PartyRef,
-    claims: &[Claim],
-    at: EventTime,
-) -> Result<()> {
-    let mut goods = returned_in(workspace, shipment)?;
-    let mut held = held_of(workspace, customer, claims)?;
+fn book(steps: &mut Plan, shipment: &Subject, customer: &PartyRef, claims: &[Claim], at: EventTime) -> Result<()> {
+    let mut goods = returned_in(steps.after(), shipment)?;
+    let mut held = held_of(steps.after(), customer, claims)?;
     for claim in claims {
         let taken = claim.take_from(&mut held);
         let excess = claim.excess(&taken);
@@ -160,37 +148,36 @@ fn book(
             add_goods(&mut goods, content);
         }
     }
-    advised::book(workspace, steps, shipment, &goods, at).map(drop)
+    advised::book(steps, shipment, &goods, at).map(drop)
 }
 
 /// Replaces bought-in lots by the return that they are. One that a person has typed as well stands.
 fn put_right(
-    workspace: &Workspace,
-    steps: &mut Correction,
+    steps: &mut Plan,
     shipment: &Subject,
     partner: &Subject,
     link: &mut Link,
     bought: &[Bought],
 ) -> Result<()> {
     let customer = PartyRef::Partner(partner.clone());
-    let claims = bought.iter().map(|one| claim_of(workspace, &customer, one));
+    let claims = bought.iter().map(|one| claim_of(steps.after(), &customer, one));
     let claims = claims.collect::<Result<Vec<_>>>()?;
-    let mut typed = typed_returns(workspace, &customer, &claims)?.into_iter();
+    let mut typed = typed_returns(steps.after(), &customer, &claims)?.into_iter();
     let typed = typed
         .find(|one| is_claimed(&one.goods, &claims))
         .map(|one| one.shipment);
-    let taking = remove(workspace, steps, bought)?;
+    let taking = remove(steps, bought)?;
     if let Some(typed) = &typed {
-        let mut links = Links::read(workspace, typed)?;
+        let mut links = Links::read(steps.after(), typed)?;
         links.part_of = Some(shipment.clone());
         link.parts.push(typed.clone());
-        steps.add(workspace, vec![details::change(workspace, typed, &links)?])?;
+        steps.add(vec![details::change(steps.after(), typed, &links)?])?;
     } else {
         let at = start_of(day_of(link.as_of.ok_or(ErrorCode::BadRecord)?))?;
-        book(workspace, steps, shipment, &customer, &claims, at)?;
+        book(steps, shipment, &customer, &claims, at)?;
     }
     let holder = typed.as_ref().unwrap_or(shipment);
-    let goods = returned_in(workspace, holder)?;
+    let goods = returned_in(steps.after(), holder)?;
     let mut stocks = BTreeMap::new();
     for (one, claim) in bought.iter().zip(&claims) {
         let own = goods
@@ -200,8 +187,8 @@ fn put_right(
             &one.lot,
             Stock::new(&own.ok_or(ErrorCode::BadRecord)?.subject, Some(holder)),
         );
-        let (key, standing) = Deliveries::read(workspace, partner, &one.theirs)?;
-        steps.add(workspace, vec![details::change(workspace, &key, &standing)?])?;
+        let (key, standing) = Deliveries::read(steps.after(), partner, &one.theirs)?;
+        steps.add(vec![details::change(steps.after(), &key, &standing)?])?;
         link.lots.retain(|lot| *lot != one.theirs);
         let unit = claim.quantity.unit;
         let before = link
@@ -212,7 +199,7 @@ fn put_right(
         link.returned.insert(one.theirs.to_string(), all);
     }
     for step in &taking {
-        enter_again(workspace, steps, step, &stocks)?;
+        enter_again(steps, step, &stocks)?;
     }
     steps.explain(effect_message("consequence.bought-return", []).with_value("number", number_of(holder)));
     Ok(())
@@ -222,13 +209,13 @@ pub(super) fn review(workspace: &Workspace, shipment: &Subject, is_returned: boo
     workspace.node.wait_for_views();
     let mut links = Links::read(workspace, shipment)?;
     let before = links.clone();
-    let mut steps = Correction::begin(None)?;
+    let mut steps = Plan::new(workspace);
     for (partner, link) in &mut links.by {
         let partner = parse_subject(partner)?;
-        let bought = doubtful_lots(&PendingView::new(workspace), &partner, link)?;
+        let bought = doubtful_lots(&PendingView::new(steps.after()), &partner, link)?;
         match is_returned {
             _ if bought.is_empty() => {}
-            true => put_right(workspace, &mut steps, shipment, &partner, link, &bought)?,
+            true => put_right(&mut steps, shipment, &partner, link, &bought)?,
             false => link.is_purchase = true,
         }
     }
@@ -237,6 +224,6 @@ pub(super) fn review(workspace: &Workspace, shipment: &Subject, is_returned: boo
             .at("shipment")
             .with("number", number_of(shipment)));
     }
-    steps.add(workspace, vec![details::change(workspace, shipment, &links)?])?;
-    steps.review(workspace)
+    steps.add(vec![details::change(steps.after(), shipment, &links)?])?;
+    steps.review()
 }

@@ -51,13 +51,14 @@ impl CustomsData {
 
 /// Warns once of each differing statement, and keeps it for Home.
 pub(super) fn compare(intake: &mut Intake<'_>, theirs: &Product, number: &str) -> Result<()> {
-    let ours = own_subject(intake.workspace, "product", number)?;
+    let workspace = intake.plan.after();
+    let ours = own_subject(workspace, "product", number)?;
     let stated = CustomsData {
         hs: theirs.hs.clone(),
         net_grams: theirs.net_grams,
         unit: theirs.unit,
     };
-    let found = stated.differences(&ours, intake.workspace.pending_state(&ours)?.as_deref());
+    let found = stated.differences(&ours, workspace.pending_state(&ours)?.as_deref());
     let differing = (!found.is_empty()).then_some(stated);
     let mut link = intake.stored_link(&ours)?;
     if link.customs_data == differing {
@@ -65,7 +66,7 @@ pub(super) fn compare(intake: &mut Intake<'_>, theirs: &Product, number: &str) -
     }
     intake.report.warnings.extend(found);
     link.customs_data = differing;
-    link.as_of = Some(intake.workspace.clock.now());
+    link.as_of = Some(workspace.clock.now());
     intake.store_link(&ours, link, None)
 }
 

@@ -54,13 +54,13 @@ pub(super) fn watch(derivation: &Derivation<'_>) -> Result<()> {
 }
 
 pub(super) fn take(intake: &mut Intake<'_>) -> Result<()> {
-    let (workspace, advice) = (intake.workspace, &intake.file.advice);
+    let advice = &intake.file.advice;
     for sheet in &advice.sheets {
         let bought = intake.bought.iter().find(|lot| lot.id == sheet.lot);
-        let ours = bought.map(|lot| delivered_lot(workspace, &intake.partner, &lot.id, &lot.shipment));
+        let ours = bought.map(|lot| delivered_lot(intake.plan.after(), &intake.partner, &lot.id, &lot.shipment));
         if let Some(ours) = ours.transpose()?.flatten() {
             let steps = intake.plan.added.len();
-            let taken = travel::take(workspace, intake.plan, &ours, sheet);
+            let taken = travel::take(intake.plan, &ours, sheet);
             if intake.or_warn(&ours, taken)? && intake.plan.added.len() > steps {
                 intake.report_change(&ours);
             }

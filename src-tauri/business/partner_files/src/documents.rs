@@ -64,7 +64,7 @@ fn known_link(intake: &Intake<'_>, ids: &Ids) -> Result<Option<Link>> {
     let Some(ours) = intake.find(ids)? else {
         return Ok(None);
     };
-    let links = Links::read(intake.workspace, &ours)?;
+    let links = Links::read(intake.plan.after(), &ours)?;
     Ok(links.of(&intake.partner).and_then(|link| link.about(&ids.id)).cloned())
 }
 
@@ -79,7 +79,7 @@ pub(super) fn reused_number(intake: &Intake<'_>) -> Result<Option<UserError>> {
         }
     }
     for (number, stated) in advice.order.iter().flat_map(|order| &order.invoice_ids) {
-        let known = newest_statement(intake.workspace, &intake.partner, number)?;
+        let known = newest_statement(intake.plan.after(), &intake.partner, number)?;
         if known.is_some_and(|(_, link)| link.invoice_ids.get(number).is_some_and(|known| known != stated)) {
             reused.push(number.clone());
         }

@@ -17,14 +17,12 @@ use systems::Payload;
 use systems::marketplace::records::Received;
 use systems::shared::goods::PartyRef;
 use trade::purchases::invoice_match;
-use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Details};
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 pub(super) struct Intake<'a> {
-    pub workspace: &'a Workspace,
     pub file: &'a PartnerFile,
     /// The pinned partner, under which links are stored.
     pub partner: Subject,
@@ -34,7 +32,7 @@ pub(super) struct Intake<'a> {
     pub products: BTreeMap<Subject, Subject>,
     /// The file's lots without our own goods that come back.
     pub bought: Vec<Lot>,
-    pub plan: &'a mut Correction,
+    pub plan: &'a mut Plan,
     /// The sender's corrections of its own statuses, and all that it states; applied once the plan is signed.
     pub events: [Vec<StatusEvent>; 2],
     /// The sender's counts of our orders; signed after the statuses.
@@ -58,13 +56,9 @@ pub(super) fn entry(kind: &str, ours: &Subject, outcome: PartnerFileOutcome) -> 
 }
 
 impl<'a> Intake<'a> {
-    pub fn plan(
-        workspace: &'a Workspace,
-        plan: &'a mut Correction,
-        file: &'a PartnerFile,
-        choices: &PartnerFileChoices,
-    ) -> Result<Self> {
+    pub fn plan(plan: &'a mut Plan, file: &'a PartnerFile, choices: &PartnerFileChoices) -> Result<Self> {
         let advice = &file.advice;
+        let workspace = plan.after();
         // The tables and the read model must not see planned records, so they are read first.
         let namesake = senders::known_partner(workspace, &advice.head.sender)?;
         let mut others = [None, None];
@@ -85,10 +79,9 @@ impl<'a> Intake<'a> {
             as_of: file.as_of.to_string(),
             ..PartnerFileReport::default()
         };
-        let partner = senders::identify(workspace, plan, (file, choices), namesake, &mut report)?;
-        let sender = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
+        let partner = senders::identify(plan, (file, choices), namesake, &mut report)?;
+        let sender = names::survivor(plan.after(), &PartyRef::Partner(partner.clone()))?;
         let mut intake = Self {
-            workspace,
             file,
             partner,
             sender,
@@ -131,7 +124,8 @@ impl<'a> Intake<'a> {
         }
         // A file has one order.
         if let Some(invoice) = intake.report.entries.iter().find(|entry| entry.kind == "invoice") {
-            intake.report.invoice_differences = invoice_match::warnings(workspace, &parse_subject(&invoice.id)?)?;
+            intake.report.invoice_differences =
+                invoice_match::warnings(intake.plan.after(), &parse_subject(&invoice.id)?)?;
         }
         Ok(intake)
     }
@@ -146,14 +140,12 @@ impl<'a> Intake<'a> {
     }
 
     pub fn add(&mut self, payload: Payload) -> Result<()> {
-        self.plan
-            .add(self.workspace, vec![(payload, PrivateValues::new())])
-            .map(drop)
+        self.plan.add(vec![(payload, PrivateValues::new())]).map(drop)
     }
 
     pub fn store<T: Details>(&mut self, about: &Subject, value: &T) -> Result<()> {
         self.plan
-            .add(self.workspace, vec![details::change(self.workspace, about, value)?])
+            .add(vec![details::change(self.plan.after(), about, value)?])
             .map(drop)
     }
 
@@ -174,16 +166,17 @@ impl<'a> Intake<'a> {
     }
 
     pub fn key(&self, theirs: &Subject) -> Result<Subject> {
-        foreign_key(self.workspace, &format!("{} {theirs}", self.partner))
+        foreign_key(self.plan.after(), &format!("{} {theirs}", self.partner))
     }
 
     /// Our subject that came from the sender's, or that we have sent to it. No other can be named by a file.
     pub fn find(&self, ids: &Ids) -> Result<Option<Subject>> {
-        let target = details::read::<Target>(self.workspace, &self.key(&ids.id)?)?.map(|target| target.0);
-        let named = documents::named_copy(self.workspace, ids)?;
+        let workspace = self.plan.after();
+        let target = details::read::<Target>(workspace, &self.key(&ids.id)?)?.map(|target| target.0);
+        let named = documents::named_copy(workspace, ids)?;
         let mut with_reused_number = None;
         for ours in target.iter().chain(&named) {
-            let links = Links::read(self.workspace, ours)?;
+            let links = Links::read(workspace, ours)?;
             let Some(link) = links
                 .of(&self.partner)
                 .filter(|_| ours.type_name() == ids.id.type_name())
@@ -203,7 +196,7 @@ impl<'a> Intake<'a> {
     }
 
     pub fn stored_link(&self, ours: &Subject) -> Result<Link> {
-        let links = Links::read(self.workspace, ours)?;
+        let links = Links::read(self.plan.after(), ours)?;
         Ok(links.of(&self.partner).cloned().unwrap_or_default())
     }
 
@@ -228,13 +221,13 @@ impl<'a> Intake<'a> {
 
     /// Notes which of our shipments has the file that also covers `part`.
     pub fn set_part_of(&mut self, part: &Subject, whole: Option<&Subject>) -> Result<()> {
-        let mut links = Links::read(self.workspace, part)?;
+        let mut links = Links::read(self.plan.after(), part)?;
         links.part_of = whole.cloned();
         self.store(part, &links)
     }
 
     pub fn store_link(&mut self, ours: &Subject, link: Link, thread: Option<Hash>) -> Result<()> {
-        let mut links = Links::read(self.workspace, ours)?;
+        let mut links = Links::read(self.plan.after(), ours)?;
         if links.of(&self.partner) == Some(&link) {
             return Ok(());
         }

@@ -135,9 +135,9 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, order: &Order, link:
         }
     }
     for number in BTreeSet::from_iter(link.invoices.iter().chain(invoices).map(|invoice| &invoice.number)) {
-        let newest = newest_statement(intake.workspace, &intake.partner, number)?;
+        let newest = newest_statement(intake.plan.after(), &intake.partner, number)?;
         if newest.is_none_or(|(order, known)| order != *ours && known.as_of < Some(intake.file.as_of)) {
-            let key = statement_key(intake.workspace, &intake.partner, number)?;
+            let key = statement_key(intake.plan.after(), &intake.partner, number)?;
             intake.store(&key, &Target(ours.clone()))?;
         }
     }

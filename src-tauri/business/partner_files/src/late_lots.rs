@@ -185,7 +185,7 @@ fn contents<'a>(ours: &ReceivedLot, all: &[&ReceivedLot], sent: &[&'a Lot]) -> V
 
 /// Notes the supplier's numbers of our lot, and tells a person what differs.
 fn identify(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], numbers: &BTreeSet<String>) -> Result<()> {
-    let workspace = intake.workspace;
+    let workspace = intake.plan.after();
     let mut changes = vec![may_hold(workspace, &ours.lot, numbers.clone())?];
     let shown = carton_number(&PendingView::new(workspace), &ours.lot)?;
     if numbers.len() > 1 {
@@ -206,7 +206,7 @@ fn identify(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], number
         let warning = ErrorCode::PartnerFileLotOrigin.with("number", &shown);
         intake.report.warnings.push(warning.with("value", origin));
     }
-    intake.plan.add(workspace, changes).map(drop)
+    intake.plan.add(changes).map(drop)
 }
 
 /// What the file states of the lots in ours; nothing if that is what we have received.
@@ -229,7 +229,6 @@ fn adopt(
     before: &LateLots,
     cause: Cause,
 ) -> Result<String> {
-    let workspace = intake.workspace;
     let steps = intake.plan.added.len();
     let mut numbers = BTreeSet::from_iter(inside.iter().map(|theirs| theirs.carton_number()));
     if !inside.iter().any(|theirs| ours.bears_number_of(theirs)) {
@@ -248,11 +247,11 @@ fn adopt(
         .map(|theirs| theirs.expiry())
         .collect::<Result<Vec<_>>>()?;
     let earliest = days.into_iter().flatten().min();
-    let known = expiry::of(&PendingView::new(workspace), &ours.lot)?;
+    let known = expiry::of(&PendingView::new(intake.plan.after()), &ours.lot)?;
     // A date that is typed after the file corrects it.
     let may_date = cause == Cause::File || (is_new && known.is_none());
     if may_date && earliest.is_some() && known.is_none_or(|known| earliest < Some(known)) {
-        intake.plan.add(workspace, vec![expiry::change(&ours.lot, earliest)])?;
+        intake.plan.add(vec![expiry::change(&ours.lot, earliest)])?;
     }
     let outcome = if intake.plan.added.len() > steps {
         Outcome::Changed
@@ -260,7 +259,7 @@ fn adopt(
         Outcome::Same
     };
     intake.report.entries.push(PartnerFileEntry {
-        number: carton_number(&PendingView::new(workspace), &ours.lot)?,
+        number: carton_number(&PendingView::new(intake.plan.after()), &ours.lot)?,
         goods: vec![(number_of(&ours.product), ours.quantity.clone())],
         advised: advised_otherwise(ours, inside),
         ..entry("lot", &ours.lot, outcome)
@@ -284,9 +283,9 @@ pub(super) fn set_delivery(
     shipment: &Subject,
     ours: Option<&Subject>,
 ) -> Result<()> {
-    let (key, mut deliveries) = Deliveries::read(intake.workspace, &intake.partner, theirs)?;
+    let (key, mut deliveries) = Deliveries::read(intake.plan.after(), &intake.partner, theirs)?;
     // With void lots, whose subjects may go to other goods.
-    let stored: Deliveries = details::read(intake.workspace, &key)?.unwrap_or_default();
+    let stored: Deliveries = details::read(intake.plan.after(), &key)?.unwrap_or_default();
     if stored.0.get(shipment.as_str()) == ours {
         return Ok(());
     }
@@ -314,8 +313,8 @@ pub(super) fn keep_statement(intake: &mut Intake<'_>, link: &mut Link, shipment:
     if link.late.is_empty() {
         return Ok(());
     }
-    let key = foreign_key(intake.workspace, &format!("lots {} {shipment}", intake.partner))?;
-    if details::read::<Statement>(intake.workspace, &key)?.as_ref() != Some(&statement) {
+    let key = foreign_key(intake.plan.after(), &format!("lots {} {shipment}", intake.partner))?;
+    if details::read::<Statement>(intake.plan.after(), &key)?.as_ref() != Some(&statement) {
         intake.store(&key, &statement)?;
     }
     link.late.statement = Some(key);
@@ -324,11 +323,11 @@ pub(super) fn keep_statement(intake: &mut Intake<'_>, link: &mut Link, shipment:
 
 /// Ties the late lots of `link` to those that we have received with our shipment and its parts.
 pub(super) fn match_lots(intake: &mut Intake<'_>, shipment: &Subject, link: &mut Link, cause: Cause) -> Result<()> {
-    let workspace = intake.workspace;
     if link.with_further().all(|one| one.late.is_empty()) {
         link.late = LateLots::default();
         return Ok(());
     }
+    let workspace = intake.plan.after();
     let stated = stated_lots(workspace, link)?;
     let mut received = Vec::new();
     let mut goods = Vec::new();
@@ -370,7 +369,9 @@ pub(super) fn match_lots(intake: &mut Intake<'_>, shipment: &Subject, link: &mut
         let lacks_lots = goods
             .iter()
             .any(|one| one.lot.is_none() && one.our_product == theirs.product);
-        if !ours.is_empty() || (lacks_lots && same_numbered(workspace, &intake.partner, &theirs.id)?.is_some()) {
+        if !ours.is_empty()
+            || (lacks_lots && same_numbered(intake.plan.after(), &intake.partner, &theirs.id)?.is_some())
+        {
             continue;
         }
         if !before.absent.contains(&theirs.id) {

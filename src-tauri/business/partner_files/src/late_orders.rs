@@ -14,8 +14,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::records::details;
 use workspace::records::subjects::creating_record;
-use workspace::signing::correction::Correction;
-use workspace::signing::review;
+use workspace::signing::plan::Plan;
 
 /// Our shipment, and our order that it is to name.
 pub(super) struct LateOrder {
@@ -28,8 +27,8 @@ fn waiting_for(intake: &Intake<'_>, order: &Subject) -> Result<(Vec<Subject>, Su
     let mut shipments = Vec::new();
     loop {
         let id = format!("{} {order} awaited {}", intake.partner, shipments.len());
-        let key = foreign_key(intake.workspace, &id)?;
-        match details::read::<Target>(intake.workspace, &key)? {
+        let key = foreign_key(intake.plan.after(), &id)?;
+        match details::read::<Target>(intake.plan.after(), &key)? {
             Some(Target(shipment)) => shipments.push(shipment),
             None => return Ok((shipments, key)),
         }
@@ -51,7 +50,7 @@ pub(super) fn plan(intake: &mut Intake<'_>, theirs: &Ids) -> Result<()> {
         let Some((order, shipment)) = intake.find(theirs)?.zip(intake.find(&Ids::of(&id))?) else {
             continue;
         };
-        let state = intake.workspace.pending_state(&shipment)?;
+        let state = intake.plan.after().pending_state(&shipment)?;
         let Some(State::Shipment(state)) = state.as_deref() else {
             continue;
         };
@@ -84,10 +83,10 @@ pub(super) fn sign(workspace: &Workspace, late: LateOrder) -> Result<()> {
     orders.push(late.order);
     orders.sort();
     let freight = plans::freight(workspace, &late.shipment)?;
-    let mut correction = Correction::begin(None)?;
+    let mut correction = Plan::new(workspace);
     correction.target = Some(record);
     correction.is_replaced = true;
-    correction.take_back(workspace, &record)?;
-    correction.add(workspace, vec![(Payload::ShipmentPlanned(planned), freight)])?;
-    review::sign(workspace, &correction.review(workspace)?.review, None).map(drop)
+    correction.take_back(&record)?;
+    correction.add(vec![(Payload::ShipmentPlanned(planned), freight)])?;
+    correction.sign().map(drop)
 }

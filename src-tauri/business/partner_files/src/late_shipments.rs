@@ -27,7 +27,6 @@ use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::query::view_types::View;
 use workspace::read_model::{Derivation, Role};
-use workspace::signing::correction::Correction;
 
 /// Our shipments from partners to us with goods that no file of the consignor states, by consignor.
 const UNADVISED: Role = Role::new("unadvised", &["shipment"]);
@@ -167,12 +166,12 @@ fn deviation(goods: &[(Subject, Quantity)], others: &[(Subject, Quantity)]) -> O
 /// Whether one of these orders has a product of the file, and is not the copy of another of the sender's.
 fn may_be_ordered(intake: &Intake<'_>, stated: &Stated<'_>, orders: &[&Subject]) -> Result<bool> {
     for order in orders {
-        let links = Links::read(intake.workspace, order)?;
+        let links = Links::read(intake.plan.after(), order)?;
         let is_copy = links.of(&intake.partner).is_some_and(|link| link.theirs.is_some());
         if is_copy && !stated.shipment.orders.is_empty() {
             continue;
         }
-        let lines = order_sheet(intake.workspace, order)?.lines;
+        let lines = order_sheet(intake.plan.after(), order)?.lines;
         if lines
             .iter()
             .any(|line| stated.goods.iter().any(|(product, _)| *product == line.product))
@@ -191,7 +190,6 @@ fn compare(
     state: &ShipmentState,
     link: Link,
 ) -> Result<Option<Candidate>> {
-    let workspace = intake.workspace;
     let orders = Vec::from_iter(state.tells.iter().filter(|one| one.type_name() == "order"));
     let has_order = orders.iter().any(|order| stated.orders.contains(*order));
     let delivered = state.last.filter(|_| state.stage == Stage::Delivered);
@@ -199,9 +197,9 @@ fn compare(
     if !has_order && delivered.is_some_and(|time| (time.millis() - sent).abs() > WINDOW_MILLIS) {
         return Ok(None);
     }
-    let pending = PendingView::new(workspace);
+    let pending = PendingView::new(intake.plan.after());
     let has_file = link.theirs.is_some();
-    let received = goods_of(workspace, ours)?;
+    let received = goods_of(intake.plan.after(), ours)?;
     let mut goods = link.late.surplus;
     // With a file, its transport documents are those of the sender's other shipment.
     let mut plan = Value::Null;
@@ -260,17 +258,18 @@ fn compare(
 
 /// The likeliest first.
 fn candidates(intake: &Intake<'_>, stated: &Stated<'_>, known_consignor: Option<&Subject>) -> Result<Vec<Candidate>> {
-    let workspace = intake.workspace;
     let consignor = match (&intake.file.advice.head.sides, known_consignor) {
         (Some([Side::Sender, Side::Recipient]), _) => intake.sender.clone(),
-        (Some([_, Side::Recipient]), Some(known)) => names::survivor(workspace, &PartyRef::Partner(known.clone()))?,
+        (Some([_, Side::Recipient]), Some(known)) => {
+            names::survivor(intake.plan.after(), &PartyRef::Partner(known.clone()))?
+        }
         _ => return Ok(Vec::new()),
     };
     let mut found = Vec::new();
-    for ours in Correction::before(|| UNADVISED.subjects(workspace, &names::id_of(&consignor)))? {
+    for ours in UNADVISED.subjects(intake.plan.before(), &names::id_of(&consignor))? {
         let link = intake.stored_link(&ours)?;
         if (link.theirs.is_none() || (!link.late.surplus.is_empty() && !stated.goods.is_empty()))
-            && let Some(State::Shipment(state)) = workspace.pending_state(&ours)?.as_deref()
+            && let Some(State::Shipment(state)) = intake.plan.after().pending_state(&ours)?.as_deref()
         {
             found.extend(compare(intake, stated, &ours, state, link)?);
         }

@@ -64,7 +64,7 @@ use workspace::local::import_history;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
 use workspace::records::details::Declaration;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::review;
 
 /// The types of sealed details that are declared here.
@@ -110,8 +110,8 @@ fn preview(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) 
 }
 
 fn preview_file(workspace: &Workspace, file: &PartnerFile, choices: &PartnerFileChoices) -> Result<PartnerFileReport> {
-    let mut plan = Correction::begin(None)?;
-    let intake = Intake::plan(workspace, &mut plan, file, choices)?;
+    let mut plan = Plan::new(workspace);
+    let intake = Intake::plan(&mut plan, file, choices)?;
     Ok(intake.report)
 }
 
@@ -130,14 +130,14 @@ fn take_file(
 ) -> Result<PartnerFileReport> {
     let importing = workspace.extension::<Importing>();
     let _alone = importing.0.lock();
-    let mut plan = Correction::begin(None)?;
+    let mut plan = Plan::new(workspace);
     let Intake {
         mut report,
         events,
         receipts,
         late_orders,
         ..
-    } = Intake::plan(workspace, &mut plan, file, choices)?;
+    } = Intake::plan(&mut plan, file, choices)?;
     if let Some(conflict) = report.conflict.take().filter(|_| choices.replace != Some(true)) {
         return Err(conflict);
     }
@@ -150,9 +150,9 @@ fn take_file(
     }
     let prepared = Some(plan)
         .filter(|plan| !plan.added.is_empty())
-        .map(|plan| plan.review(workspace))
+        .map(|plan| plan.review())
         .transpose()?;
-    import_history::record(workspace, name, "evidence", None, || {
+    import_history::record(workspace, name, "evidence", None, |workspace| {
         if let Some(prepared) = prepared {
             review::sign(workspace, &prepared.review, None)?;
         }

@@ -41,8 +41,8 @@ impl Details for OwnLotNumbers {
 }
 
 pub(super) fn choose_numbers(intake: &mut Intake<'_>, chosen: Option<bool>) -> Result<()> {
-    let key = foreign_key(intake.workspace, intake.partner.as_str())?;
-    let before = details::read::<OwnLotNumbers>(intake.workspace, &key)?.is_some_and(|own| own.0);
+    let key = foreign_key(intake.plan.after(), intake.partner.as_str())?;
+    let before = details::read::<OwnLotNumbers>(intake.plan.after(), &key)?.is_some_and(|own| own.0);
     let is_own = chosen.unwrap_or(before);
     intake.report.own_lot_numbers = is_own.then_some(true);
     if is_own != before {
@@ -52,7 +52,7 @@ pub(super) fn choose_numbers(intake: &mut Intake<'_>, chosen: Option<bool>) -> R
 }
 
 fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Subject> {
-    let workspace = intake.workspace;
+    let workspace = intake.plan.after();
     let number = match intake.report.own_lot_numbers {
         Some(true) => numbers::document(workspace, "lot", "LOT", &format!("{} {}", lot.shipment, lot.id))?,
         _ => lot.carton_number(),
@@ -87,22 +87,22 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
         day: lot.counted == Some(true),
         place: true,
     };
-    intake.plan.add(workspace, unstated.lot_records(workspace, made)?)?;
+    intake.plan.add(unstated.lot_records(intake.plan.after(), made)?)?;
     if number != lot.carton_number() {
         new.changes
-            .push(may_hold(workspace, &new.lot, [lot.carton_number()].into())?);
+            .push(may_hold(intake.plan.after(), &new.lot, [lot.carton_number()].into())?);
     }
     // The subject may have been that of a void lot with an expiry date.
-    if expiry::of(&PendingView::new(workspace), &new.lot)? != lot.expiry()? {
+    if expiry::of(&PendingView::new(intake.plan.after()), &new.lot)? != lot.expiry()? {
         new.changes.push(expiry::change(&new.lot, lot.expiry()?));
     }
-    intake.plan.add(workspace, new.changes)?;
+    intake.plan.add(new.changes)?;
     Ok(new.lot)
 }
 
 /// Applies another carton number or expiry date. A number of our own stays.
 fn follow_labels(intake: &mut Intake<'_>, ours: &Subject, lot: &Lot, link: &mut Link) -> Result<()> {
-    let workspace = intake.workspace;
+    let workspace = intake.plan.after();
     let pending = PendingView::new(workspace);
     let mut changes = Vec::new();
     if let Some(before) = link.carton_number().filter(|before| *before != lot.carton_number()) {
@@ -118,7 +118,7 @@ fn follow_labels(intake: &mut Intake<'_>, ours: &Subject, lot: &Lot, link: &mut 
         }
         link.expires.clone_from(&lot.expires);
     }
-    intake.plan.add(workspace, changes).map(drop)
+    intake.plan.add(changes).map(drop)
 }
 
 /// The stated quantity, or what our receipts have found of the lot if that is more.
@@ -139,15 +139,16 @@ fn at_least_received(workspace: &Workspace, ours: &Subject, stated: &Quantity) -
 
 /// The lot that a person has entered for this delivery: one of this supplier, number and quantity.
 fn entered_by_hand(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject>) -> Result<Option<Subject>> {
-    let Some(ours) = suppliers::same_numbered(intake.workspace, &intake.partner, &lot.id)? else {
+    let workspace = intake.plan.after();
+    let Some(ours) = suppliers::same_numbered(workspace, &intake.partner, &lot.id)? else {
         return Ok(None);
     };
     // The receipt of another delivery has made it.
-    let delivery = receipts::delivery_of(&PendingView::new(intake.workspace), &Stock::new(&ours, None))?;
+    let delivery = receipts::delivery_of(&PendingView::new(workspace), &Stock::new(&ours, None))?;
     if delivery.is_some() && shipment.is_some() && intake.link(&ours)?.theirs.is_none() {
         return Ok(None);
     }
-    let state = intake.workspace.pending_state(&ours)?;
+    let state = workspace.pending_state(&ours)?;
     let is_equal =
         matches!(state.as_deref(), Some(State::Lot(state)) if state.made == lot.quantity.millionths_in(state.unit));
     if !is_equal && state.is_some_and(|state| !state.is_vacant()) && intake.link(&ours)?.theirs.is_none() {
@@ -162,7 +163,7 @@ fn note_shipment(intake: &mut Intake<'_>, ours: &Subject, shipment: Option<&Subj
     let Some(shipment) = shipment.cloned() else {
         return Ok(());
     };
-    let known = details::read::<ArrivesIn>(intake.workspace, ours)?;
+    let known = details::read::<ArrivesIn>(intake.plan.after(), ours)?;
     if known.map_or(outcome == Outcome::New, |known| known.0 != shipment) {
         intake.store(ours, &ArrivesIn(shipment))?;
     }
@@ -180,7 +181,7 @@ pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
             intake.report.warnings.push(warning);
         }
         let ids = Ids::of(&lot.shipment);
-        let links = intake.find(&ids)?.map(|ours| Links::read(intake.workspace, &ours));
+        let links = intake.find(&ids)?.map(|ours| Links::read(intake.plan.after(), &ours));
         let links = links.transpose()?.unwrap_or_default();
         if links.of(&intake.partner).is_none_or(|link| !link.is_late(lot)) {
             take(intake, lot, shipment.as_ref())?;
@@ -191,9 +192,8 @@ pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
 
 /// `shipment` is ours that brings the lot.
 pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject>) -> Result<()> {
-    let workspace = intake.workspace;
     let product = intake.product(&lot.product)?;
-    let unit = match workspace.pending_state(&product)?.as_deref() {
+    let unit = match intake.plan.after().pending_state(&product)?.as_deref() {
         Some(State::Product(ours)) if ours.unit.grams().and(lot.quantity.unit.grams()).is_some() => ours.unit,
         _ => lot.quantity.unit,
     };
@@ -202,17 +202,18 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
         ("quantity".to_owned(), json!(quantity)),
         ("origin".to_owned(), json!(lot.origin)),
     ]);
-    let (key, mut deliveries) = Deliveries::read(workspace, &intake.partner, &lot.id)?;
+    let (key, mut deliveries) = Deliveries::read(intake.plan.after(), &intake.partner, &lot.id)?;
     let (ours, mut link, outcome) = if let Some(ours) = deliveries.0.get(lot.shipment.as_str()).cloned() {
         let before = intake.link(&ours)?;
         let steps = intake.plan.added.len();
         let mut link = before.clone();
         let changed = link.restate(stated);
         let origin = Some(lot.origin.clone()).filter(|origin| changed.contains_key("origin") && !origin.is_empty());
-        let made = changed
-            .contains_key("quantity")
-            .then_some(at_least_received(workspace, &ours, &quantity)?);
-        let corrected = restate_lot(workspace, intake.plan, &ours, made, origin);
+        let made =
+            changed
+                .contains_key("quantity")
+                .then_some(at_least_received(intake.plan.after(), &ours, &quantity)?);
+        let corrected = restate_lot(intake.plan, &ours, made, origin);
         let corrected = corrected.and(follow_labels(intake, &ours, lot, &mut link));
         match intake.or_warn(&ours, corrected)? {
             true if intake.plan.added.len() > steps => (ours, link, Outcome::Changed),
@@ -243,7 +244,7 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
     note_shipment(intake, &ours, shipment, outcome)?;
     let goods = vec![(number_of(&product), quantity)];
     intake.report.entries.push(PartnerFileEntry {
-        number: carton_number(&PendingView::new(workspace), &ours)?,
+        number: carton_number(&PendingView::new(intake.plan.after()), &ours)?,
         goods,
         ..entry("lot", &ours, outcome)
     });
@@ -256,7 +257,7 @@ pub(super) fn follow_shipment(intake: &mut Intake<'_>, link: &Link, shipment: &S
         return Ok(());
     };
     for lot in link.lots.iter().chain(&link.late.lots) {
-        let (key, mut deliveries) = Deliveries::read(intake.workspace, &intake.partner, lot)?;
+        let (key, mut deliveries) = Deliveries::read(intake.plan.after(), &intake.partner, lot)?;
         if let Some(ours) = deliveries.0.remove(former.as_str()) {
             deliveries.0.insert(shipment.to_string(), ours);
             intake.store(&key, &deliveries)?;
@@ -271,7 +272,7 @@ fn relink(intake: &mut Intake<'_>, ours: &Subject, state: &LotState) -> Result<O
     for lot in &intake.bought {
         if state.made == lot.quantity.millionths_in(state.unit) && state.links.contains(&intake.product(&lot.product)?)
         {
-            let (key, mut deliveries) = Deliveries::read(intake.workspace, &intake.partner, &lot.id)?;
+            let (key, mut deliveries) = Deliveries::read(intake.plan.after(), &intake.partner, &lot.id)?;
             if deliveries.0.insert(lot.shipment.to_string(), ours.clone()).is_none() {
                 found.push((lot.id.clone(), key, deliveries));
             }
@@ -297,11 +298,11 @@ pub(super) fn follow_contents(
     }
     let mut kept = Vec::new();
     for lot in &link.lots {
-        let ours = suppliers::delivered_lot(intake.workspace, &intake.partner, lot, shipment)?;
+        let ours = suppliers::delivered_lot(intake.plan.after(), &intake.partner, lot, shipment)?;
         if stated.contains(lot) {
             kept.push(lot.clone());
         } else if let Some(ours) = ours.filter(|ours| received.is_some_and(|lots| lots.contains(ours))) {
-            if let Some(renumbered) = relink(intake, &ours, &lot_state(intake.workspace, &ours)?)? {
+            if let Some(renumbered) = relink(intake, &ours, &lot_state(intake.plan.after(), &ours)?)? {
                 set_delivery(intake, lot, shipment, None)?;
                 kept.push(renumbered);
                 continue;
@@ -325,16 +326,15 @@ pub(super) fn follow_contents(
 
 /// Voids our lot of goods that the shipment no longer holds, unless we have done anything with it.
 fn remove(intake: &mut Intake<'_>, lot: &Subject, shipment: &Subject) -> Result<()> {
-    let workspace = intake.workspace;
-    let (key, mut deliveries) = Deliveries::read(workspace, &intake.partner, lot)?;
+    let (key, mut deliveries) = Deliveries::read(intake.plan.after(), &intake.partner, lot)?;
     let Some(ours) = deliveries.0.remove(shipment.as_str()) else {
         return Ok(());
     };
-    match workspace.pending_state(&ours)?.as_deref() {
+    match intake.plan.after().pending_state(&ours)?.as_deref() {
         Some(State::Lot(state))
             if state.left == state.made && state.series.is_none() && state.standing.recalls.is_empty() =>
         {
-            intake.plan.take_back(workspace, &state.founded)?;
+            intake.plan.take_back(&state.founded)?;
             intake.store(&key, &deliveries)?;
             intake.report.entries.push(entry("lot", &ours, Outcome::Cancelled));
         }

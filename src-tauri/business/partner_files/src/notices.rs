@@ -36,7 +36,6 @@ fn joined(known: &StatedRecall, stated: &StatedRecall, status: RecallStatus) -> 
 }
 
 fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&SupplierNotice>) -> Result<()> {
-    let workspace = intake.workspace;
     let file = intake.file;
     let number = recall
         .number
@@ -73,7 +72,7 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
     };
     let mut unknown = Vec::new();
     for lot in &notice.recall.lots {
-        let ours = deliveries_of(workspace, &notice, lot)?;
+        let ours = deliveries_of(intake.plan.after(), &notice, lot)?;
         if ours.same.is_empty() && ours.possible.is_empty() {
             unknown.push(number_of(lot));
         }
@@ -98,14 +97,14 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
         intake.report.entries.insert(0, entry);
     }
     if outcome != Outcome::Same || known.is_some_and(|known| known.as_of < as_of) {
-        intake.plan.add(workspace, vec![notice.change(workspace)?])?;
+        intake.plan.add(vec![notice.change(intake.plan.after())?])?;
     }
     Ok(())
 }
 
 pub(super) fn take(intake: &mut Intake<'_>) -> Result<()> {
     let file = intake.file;
-    let mut known = SupplierNotice::all(intake.workspace)?;
+    let mut known = SupplierNotice::all(intake.plan.after())?;
     known.retain(|notice| notice.supplier == intake.partner);
     // A recall may have come before the file of its goods.
     for SupplierNotice { recall, .. } in &known {

@@ -15,7 +15,7 @@ use systems::shared::goods::LocalText;
 use workspace::open_ledger::Workspace;
 use workspace::query::numbering;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// Without vowels, so that they spell no word.
 const LETTERS: &[u8] = b"BCDFGHJKLMNPQRSTVWXZ";
@@ -58,19 +58,13 @@ fn partner_id(workspace: &Workspace, file: &PartnerFile, name: &LocalText) -> Re
     })
 }
 
-pub(super) fn add_partner(
-    workspace: &Workspace,
-    plan: &mut Correction,
-    file: &PartnerFile,
-    firm: &Firm,
-    role: Role,
-) -> Result<Subject> {
-    let id = partner_id(workspace, file, &firm.name)?;
-    let subject = own_subject(workspace, "partner", &id)?;
+pub(super) fn add_partner(plan: &mut Plan, file: &PartnerFile, firm: &Firm, role: Role) -> Result<Subject> {
+    let id = partner_id(plan.after(), file, &firm.name)?;
+    let subject = own_subject(plan.after(), "partner", &id)?;
     let mut named = new_partner(any_language(&firm.name), role, firm.country.clone());
     (named.id, named.profile.visibility) = (Some(id), Some(Visibility::Unlisted));
     (named.profile.name, named.profile.address) = (firm.name.clone(), firm.address.clone());
     named.profile.identifiers.clone_from(&firm.identifiers);
-    plan.add(workspace, vec![(Payload::PartnerNamed(named), PrivateValues::new())])?;
+    plan.add(vec![(Payload::PartnerNamed(named), PrivateValues::new())])?;
     Ok(subject)
 }

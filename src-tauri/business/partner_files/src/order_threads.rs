@@ -62,10 +62,7 @@ pub(super) fn register(workspace: &Workspace, order: &Subject, thread: &Hash) ->
 pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, thread: Option<Hash>, link: &mut Link) -> Result<()> {
     let Some(thread) = thread else { return Ok(()) };
     link.order_threads.insert(thread);
-    intake
-        .plan
-        .add(intake.workspace, register(intake.workspace, ours, &thread)?)
-        .map(drop)
+    intake.plan.add(register(intake.plan.after(), ours, &thread)?).map(drop)
 }
 
 /// Our agreed orders of these threads between a consignor and a consignee. A side that we do not know by the

@@ -83,7 +83,6 @@ fn input(purpose: OrderPurpose, pricing: Pricing, terms: OrderTerms) -> OrderInp
 
 /// Our order with the sender that is linked to this one, or else whose number it gives as its reference.
 fn find(intake: &Intake<'_>, order: &Order) -> Result<Option<Subject>> {
-    let workspace = intake.workspace;
     let linked = intake.find(&order.ids)?;
     let reference = intake
         .file
@@ -92,6 +91,7 @@ fn find(intake: &Intake<'_>, order: &Order) -> Result<Option<Subject>> {
         .terms
         .as_ref()
         .and_then(|terms| terms.reference.as_ref());
+    let workspace = intake.plan.after();
     let Some(ours) = linked
         .clone()
         .or_else(|| own_subject(workspace, "order", reference?).ok())
@@ -118,7 +118,6 @@ fn find(intake: &Intake<'_>, order: &Order) -> Result<Option<Subject>> {
 }
 
 fn create(intake: &mut Intake<'_>, order: &Order, pricing: Pricing) -> Result<Subject> {
-    let workspace = intake.workspace;
     let head = &intake.file.advice.head;
     let (purpose, prefix) = if order.sender_sells {
         (OrderPurpose::Purchase, "PO")
@@ -126,6 +125,7 @@ fn create(intake: &mut Intake<'_>, order: &Order, pricing: Pricing) -> Result<Su
         (OrderPurpose::Sale, "SO")
     };
     let stated = head.terms.clone().unwrap_or_default();
+    let workspace = intake.plan.after();
     let number = if numbers::is_only_computer(workspace)? {
         default_number(workspace, purpose, stated.ordered)?
     } else {
@@ -146,8 +146,8 @@ fn create(intake: &mut Intake<'_>, order: &Order, pricing: Pricing) -> Result<Su
         note: head.note.clone(),
         ..input(purpose, pricing, terms)
     };
-    intake.plan.add(workspace, order_changes(workspace, entered)?)?;
-    own_subject(workspace, "order", &number)
+    intake.plan.add(order_changes(intake.plan.after(), entered)?)?;
+    own_subject(intake.plan.after(), "order", &number)
 }
 
 /// Applies the `changed` parts.
@@ -157,19 +157,18 @@ fn update(
     (order, pricing): (&Order, Pricing),
     changed: &Map<String, Value>,
 ) -> Result<()> {
-    let workspace = intake.workspace;
     if changed.contains_key("cancelled") {
         let step = if order.cancelled {
             OrderStep::Cancel
         } else {
             OrderStep::Reopen
         };
-        add_step(workspace, intake.plan, &order_sheet(workspace, ours)?.view, step)?;
+        add_step(intake.plan, &order_sheet(intake.plan.after(), ours)?.view, step)?;
     }
     if order.cancelled {
         return Ok(());
     }
-    let sheet = order_sheet(workspace, ours)?;
+    let sheet = order_sheet(intake.plan.after(), ours)?;
     let has_lines = ["goods", "pricing", "line_details"]
         .into_iter()
         .any(|part| changed.contains_key(part));
@@ -212,7 +211,7 @@ fn update(
             terms,
         )
     };
-    add_changes(workspace, intake.plan, &sheet, next)
+    add_changes(intake.plan, &sheet, next)
 }
 
 fn stated_pricing(intake: &Intake<'_>, order: &Order) -> Pricing {
@@ -230,7 +229,6 @@ fn version_of(sheet: OrderSheet) -> OrderVersion {
 }
 
 pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
-    let workspace = intake.workspace;
     let mut pricing = stated_pricing(intake, order);
     for line in &mut pricing.lines {
         line.product = intake.product(&line.product)?;
@@ -253,13 +251,13 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
             Outcome::New,
         ),
     };
-    let before = order_sheet(workspace, &ours)?;
+    let before = order_sheet(intake.plan.after(), &ours)?;
     let own = values_of(&before)?;
     let number = names::number_of(&ours);
     let differs =
         |name: &String, value: &Value| own.get(name) != Some(value) && (outcome != Outcome::New || name == "cancelled");
     let different = stated.iter().filter(|(name, value)| differs(name, value)).count();
-    let mut changed = super::aliases::restate(workspace, &mut link, stated)?;
+    let mut changed = super::aliases::restate(intake.plan.after(), &mut link, stated)?;
     changed.retain(|name, value| differs(name, value));
     if different > changed.len() && !order.cancelled && link.as_of != Some(intake.file.as_of) {
         intake
@@ -284,7 +282,7 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
     } else if different == 0 && !link.is_source && link.theirs.is_none() {
         outcome = Outcome::Accepted;
     }
-    let after = version_of(order_sheet(workspace, &ours)?);
+    let after = version_of(order_sheet(intake.plan.after(), &ours)?);
     intake.report.entries.push(PartnerFileEntry {
         goods: after.goods.clone(),
         total: after.total.clone(),

@@ -68,13 +68,12 @@ pub(super) fn take(
     mut ours: Vec<CatalogProduct>,
     chosen: &BTreeMap<String, String>,
 ) -> Result<()> {
-    let workspace = intake.workspace;
     let file = intake.file;
-    let prefix = format!("product:{}:", workspace.party());
+    let prefix = format!("product:{}:", intake.plan.after().party());
     ours.retain(|product| product.subject.starts_with(&prefix));
     let catalog = Catalog::new(&ours);
     let mut defined = BTreeMap::new();
-    let before = BTreeMap::from_iter(Articles::read(workspace, &intake.partner)?.0);
+    let before = BTreeMap::from_iter(Articles::read(intake.plan.after(), &intake.partner)?.0);
     let mut articles = before.clone();
     let is_supplier =
         !file.advice.lots.is_empty() || file.advice.order.as_ref().is_some_and(|order| order.sender_sells);
@@ -97,14 +96,15 @@ pub(super) fn take(
         if known.is_none() {
             defined.insert(
                 number.clone(),
-                (definition(workspace, product, &number)?, PrivateValues::new()),
+                (definition(intake.plan.after(), product, &number)?, PrivateValues::new()),
             );
         } else if is_supplier {
             customs_data::compare(intake, product, &number)?;
         }
-        intake
-            .products
-            .insert(product.id.clone(), own_subject(workspace, "product", &number)?);
+        intake.products.insert(
+            product.id.clone(),
+            own_subject(intake.plan.after(), "product", &number)?,
+        );
         articles.insert(theirs.clone(), number.clone());
         let known_as = known.map(|known| known.name.clone());
         intake.report.products.push(PartnerFileProduct {
@@ -114,10 +114,10 @@ pub(super) fn take(
             known_as,
         });
     }
-    intake.plan.add(workspace, defined.into_values().collect())?;
+    intake.plan.add(defined.into_values().collect())?;
     if articles != before {
         intake.store(
-            &foreign_key(workspace, intake.partner.as_str())?,
+            &foreign_key(intake.plan.after(), intake.partner.as_str())?,
             &Articles(articles.into_iter().collect()),
         )?;
     }

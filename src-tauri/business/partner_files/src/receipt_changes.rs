@@ -19,21 +19,21 @@ use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::reads::if_here;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// Makes the books independent of whether the file or the receipt came first.
 pub struct LateFiles;
 
 impl CorrectionHooks for LateFiles {
-    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+    fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
         for changed in changed_receipts(correction) {
-            let Some(links) = if_here(Links::read(workspace, &changed))? else {
+            let Some(links) = if_here(Links::read(correction.after(), &changed))? else {
                 continue;
             };
             let shipment = links.part_of.unwrap_or(changed);
-            for (partner, link) in Links::read(workspace, &shipment)?.by {
+            for (partner, link) in Links::read(correction.after(), &shipment)?.by {
                 if link.with_further().any(|one| one.late.statement.is_some()) {
-                    apply_again(workspace, correction, &shipment, parse_subject(&partner)?, link)?;
+                    apply_again(correction, &shipment, parse_subject(&partner)?, link)?;
                 }
             }
         }
@@ -61,23 +61,16 @@ fn kept_file(workspace: &Workspace, partner: &Subject, link: &Link) -> Result<Pa
     })
 }
 
-fn apply_again(
-    workspace: &Workspace,
-    plan: &mut Correction,
-    shipment: &Subject,
-    partner: Subject,
-    mut link: Link,
-) -> Result<()> {
-    let file = kept_file(workspace, &partner, &link)?;
+fn apply_again(plan: &mut Plan, shipment: &Subject, partner: Subject, mut link: Link) -> Result<()> {
+    let file = kept_file(plan.after(), &partner, &link)?;
     let products = file
         .advice
         .lots
         .iter()
         .map(|lot| (lot.product.clone(), lot.product.clone()));
     let mut intake = Intake {
-        workspace,
         file: &file,
-        sender: names::survivor(workspace, &PartyRef::Partner(partner.clone()))?,
+        sender: names::survivor(plan.after(), &PartyRef::Partner(partner.clone()))?,
         partner,
         products: products.collect(),
         bought: file.advice.lots.clone(),
@@ -88,13 +81,13 @@ fn apply_again(
         report: PartnerFileReport::default(),
     };
     lots::choose_numbers(&mut intake, None)?;
-    if late_lots::received(workspace, shipment, &link)?.is_none() {
+    if late_lots::received(intake.plan.after(), shipment, &link)?.is_none() {
         advise(&mut intake, shipment, &mut link)?;
         notices::take(&mut intake)?;
-    } else if may_sign(workspace, KindId::PartiesAnnotated)? {
+    } else if may_sign(intake.plan.after(), KindId::PartiesAnnotated)? {
         late_lots::match_lots(&mut intake, shipment, &mut link, Cause::Receipt)?;
     }
-    for part in receipts::awaited_parts(workspace, shipment, &link)? {
+    for part in receipts::awaited_parts(intake.plan.after(), shipment, &link)? {
         let effect = effect_message("consequence.purchase-part-awaited", []);
         intake
             .plan
@@ -107,7 +100,7 @@ fn apply_again(
 fn advise(intake: &mut Intake<'_>, shipment: &Subject, link: &mut Link) -> Result<()> {
     for part in std::mem::take(&mut link.parts) {
         intake.set_part_of(&part, None)?;
-        drop_made_shipment(intake.workspace, intake.plan, &part)?;
+        drop_made_shipment(intake.plan, &part)?;
     }
     let file = intake.file;
     let late = Vec::from_iter(file.advice.lots.iter().filter(|lot| link.is_late(lot)));

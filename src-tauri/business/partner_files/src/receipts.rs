@@ -25,8 +25,7 @@ use workspace::query::shipments::shipment_view;
 use workspace::query::view_types::View;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details;
-use workspace::signing::correction::{Correction, Step};
-use workspace::signing::review;
+use workspace::signing::plan::{Plan, Step};
 
 /// Products named in one exception, whose note is limited.
 const MAX_NAMED: usize = 8;
@@ -199,7 +198,7 @@ fn as_ours(
     let Some(order) = intake.find(&count.order)? else {
         return Ok(Vec::new());
     };
-    let Some(view) = Correction::before(|| sale(intake.workspace, &order))? else {
+    let Some(view) = sale(intake.plan.before(), &order)? else {
         return Ok(Vec::new());
     };
     let mut lines = count.lines.clone();
@@ -231,7 +230,7 @@ fn as_ours(
             shipment,
             lines,
             instead: None,
-            at: not_ahead(intake.workspace, &count.at),
+            at: not_ahead(intake.plan.after(), &count.at),
             parts: None,
         });
     Ok(receipts.collect())
@@ -239,9 +238,8 @@ fn as_ours(
 
 /// Raises an exception for each new finding, and resolves those that the sender no longer states.
 fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[String], link: &mut Link) -> Result<()> {
-    let workspace = intake.workspace;
     let mut findings = Vec::new();
-    let language = settings::language(&workspace.local_store)?;
+    let language = settings::language(&intake.plan.after().local_store)?;
     if let Some(packages) = &receipt.packages {
         for (code, name, count) in [
             (ExceptionCode::Shortage, "short", packages.short),
@@ -265,7 +263,7 @@ fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[St
         findings.push((ExceptionCode::Shortage, note, &first.at));
     }
     let notes: Vec<String> = findings.iter().map(|(_, note, _)| note.clone()).collect();
-    let view = shipment_view(&PendingView::new(workspace), ours)?;
+    let view = shipment_view(&PendingView::new(intake.plan.after()), ours)?;
     for open in &view.exceptions {
         if link.findings.contains(&open.note) && !notes.contains(&open.note) {
             intake.add(Payload::ExceptionResolved(ExceptionResolved {
@@ -283,7 +281,7 @@ fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[St
                 code,
                 packages: Vec::new(),
                 place: receipt.packages.as_ref().map_or(&end.to, |one| &one.place).clone(),
-                at: not_ahead(workspace, at),
+                at: not_ahead(intake.plan.after(), at),
                 note,
                 expected: None,
             }))?;
@@ -317,19 +315,18 @@ fn withdraw(
     shipment: &Subject,
     standing: &[(Hash, Received)],
 ) -> Result<bool> {
-    let workspace = intake.workspace;
-    let mut links = Links::read(workspace, shipment)?;
+    let mut links = Links::read(intake.plan.after(), shipment)?;
     let Some(noted) = imported(&links, standing) else {
         return Ok(true);
     };
     let mut typed = Vec::new();
     for record in &noted.replaced {
-        if let Payload::GoodsReceived(receipt) = Step::read(workspace, record)?.payload {
+        if let Payload::GoodsReceived(receipt) = Step::read(intake.plan.after(), record)?.payload {
             typed.push((*record, receipt));
         }
     }
     for (record, _) in standing {
-        intake.plan.take_back(workspace, record)?;
+        intake.plan.take_back(record)?;
     }
     if let Some((at, lines)) = add_up(&typed) {
         intake.add(Payload::GoodsReceived(Received {
@@ -354,11 +351,10 @@ fn void_withdrawn(
     withdrawn: BTreeSet<(Subject, Subject)>,
     link: &mut Link,
 ) -> Result<()> {
-    let workspace = intake.workspace;
     for pair in withdrawn {
         let (order, shipment) = &pair;
         let has_own_file = shipment != ours && intake.stored_link(shipment)?.counted.contains(&pair);
-        let receipts = signed(workspace, order, shipment)?;
+        let receipts = signed(intake.plan.after(), order, shipment)?;
         if has_own_file || receipts.is_empty() {
             continue;
         }
@@ -378,11 +374,11 @@ fn void_withdrawn(
 
 /// Keeps the sender's count of packages for our papers, and for the shipment's other firms.
 fn note_count(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt) -> Result<()> {
-    let mut counts = ReportedCounts::read(intake.workspace, ours)?;
+    let mut counts = ReportedCounts::read(intake.plan.after(), ours)?;
     let partner = intake.partner.to_string();
     let before = counts.0.remove(&partner);
     let mut stated = receipt.packages.clone().filter(|_| receipt.further.is_empty());
-    let state = intake.workspace.pending_state(ours)?;
+    let state = intake.plan.after().pending_state(ours)?;
     if let (Some(count), Some(facts)) = (&mut stated, state.as_deref().and_then(State::shipment)) {
         // Only the consignee can say so, and the consignor that passes its count on.
         count.by_consignee &= [facts.consignee, facts.consignor].contains(&&intake.sender);
@@ -411,7 +407,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
     let mut shipments = vec![ours.clone()];
     for further in &receipt.further {
         // A file can name only what we have sent to its sender.
-        if !shipments.contains(further) && Links::read(intake.workspace, further)?.of(&intake.partner).is_some() {
+        if !shipments.contains(further) && Links::read(intake.plan.after(), further)?.of(&intake.partner).is_some() {
             shipments.push(further.clone());
         }
     }
@@ -420,7 +416,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
         for received in as_ours(intake, &shipments, count, &mut short)? {
             link.counted.insert((received.order.clone(), received.shipment.clone()));
             let known = counted(
-                intake.workspace,
+                intake.plan.after(),
                 &received.order,
                 std::slice::from_ref(&received.shipment),
             )?;
@@ -442,7 +438,7 @@ pub(super) fn take(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment,
 
 /// Signs a receipt in place of the earlier ones. The rules want the delivery first, so this follows the statuses.
 pub(super) fn sign(workspace: &Workspace, receipt: Received) -> Result<()> {
-    let mut plan = Correction::begin(None)?;
+    let mut plan = Plan::new(workspace);
     let standing = signed(workspace, &receipt.order, &receipt.shipment)?;
     let mut links = Links::read(workspace, &receipt.shipment)?;
     let replaced = match imported(&links, &standing) {
@@ -450,15 +446,15 @@ pub(super) fn sign(workspace: &Workspace, receipt: Received) -> Result<()> {
         None => standing.iter().map(|(record, _)| *record).collect(),
     };
     for (record, _) in standing.iter().rev() {
-        plan.take_back(workspace, record)?;
+        plan.take_back(record)?;
     }
     let noted = ImportedReceipt {
         digest: digest(&receipt),
         replaced,
     };
     links.receipts.insert(receipt.order.to_string(), noted);
-    plan.add(workspace, vec![details::change(workspace, &receipt.shipment, &links)?])?;
-    plan.add(workspace, vec![(Payload::GoodsReceived(receipt), PrivateValues::new())])?;
-    review::sign(workspace, &plan.review(workspace)?.review, None)?;
+    plan.add(vec![details::change(plan.after(), &receipt.shipment, &links)?])?;
+    plan.add(vec![(Payload::GoodsReceived(receipt), PrivateValues::new())])?;
+    plan.sign()?;
     Ok(())
 }

@@ -11,16 +11,17 @@ use trade::purchases::expected::advised_lots;
 use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{self, Change};
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 
 /// Keeps partners' files and recalls finding what was renumbered.
 pub struct Renumbering;
 
 impl CorrectionHooks for Renumbering {
-    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+    fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
         let Some(target) = correction.target.filter(|_| correction.is_replaced) else {
             return Ok(());
         };
+        let workspace = correction.after();
         let replaced = Step::read(workspace, &target)?.payload;
         let numbers = correction
             .added
@@ -38,21 +39,21 @@ impl CorrectionHooks for Renumbering {
         };
         let old = own_subject(workspace, type_name, old)?;
         let new = own_subject(workspace, type_name, new)?;
-        let links = Correction::before(|| Links::read(workspace, &old))?;
+        let links = Links::read(correction.before(), &old)?;
         if links.by.is_empty() {
             return Ok(());
         }
-        let mut changes = Correction::before(|| match type_name {
-            "lot" => move_lot(workspace, &old, &new, &links),
-            _ => move_shipment(workspace, &old, &new, links.clone()),
-        })?;
+        let mut changes = match type_name {
+            "lot" => move_lot(correction.before(), &old, &new, &links),
+            _ => move_shipment(correction.before(), &old, &new, links.clone()),
+        }?;
         // Whatever takes the old number is something else.
         let unlinked = Links {
             thread: Some(Hash::of(target.as_bytes())),
             ..Links::default()
         };
         changes.push(details::change(workspace, &old, &unlinked)?);
-        correction.add(workspace, changes).map(drop)
+        correction.add(changes).map(drop)
     }
 }
 

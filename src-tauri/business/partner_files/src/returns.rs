@@ -26,7 +26,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::signing::correction::Correction;
 
 /// A lot of a partner that may be our own goods.
 pub(super) struct Claim {
@@ -50,7 +49,7 @@ pub(super) fn sold_under(
     quantity: &Quantity,
 ) -> Result<Vec<Subject>> {
     let mut by_product = BTreeMap::<Option<Subject>, Vec<Subject>>::new();
-    for lot in Correction::before(|| LotIndex::open(workspace)?.sold_under(number, customer))? {
+    for lot in LotIndex::open(&workspace.without_plan())?.sold_under(number, customer)? {
         if units_fit(lot_state(workspace, &lot)?.unit, quantity.unit) {
             by_product.entry(product_of(workspace, &lot)?).or_default().push(lot);
         }
@@ -61,8 +60,7 @@ pub(super) fn sold_under(
 
 impl Claim {
     fn read(intake: &Intake<'_>, lot: &Lot) -> Result<Option<Self>> {
-        let workspace = intake.workspace;
-        let pending = PendingView::new(workspace);
+        let pending = PendingView::new(intake.plan.after());
         let mut ours = Vec::new();
         if let Some(named) = &lot.yours
             && let Some(State::Lot(state)) = pending.state_with_outbox(named)?.as_deref()
@@ -76,7 +74,7 @@ impl Claim {
         let number = lot.carton_number();
         if !is_named {
             let product = intake.products.get(&lot.product);
-            ours = sold_under(workspace, &intake.sender, &number, product, &lot.quantity)?;
+            ours = sold_under(intake.plan.after(), &intake.sender, &number, product, &lot.quantity)?;
         }
         Ok((!ours.is_empty()).then(|| Self {
             theirs: lot.id.clone(),
@@ -177,7 +175,7 @@ fn by_article(workspace: &Workspace, goods: &Content) -> Result<(String, Quantit
 
 /// When the goods left the sender: its first status, or else the time of its file.
 fn left_at(intake: &Intake<'_>, shipment: &Shipment) -> EventTime {
-    let as_of = intake.file.as_of.min(intake.workspace.clock.now());
+    let as_of = intake.file.as_of.min(intake.plan.after().clock.now());
     let events = shipment.events.iter().filter(|event| !event.kind.is_forecast());
     let first = events
         .filter_map(|event| DateTime::parse_from_rfc3339(&event.time).ok())
@@ -197,10 +195,9 @@ fn match_typed(
     claims: &[Claim],
     choice: Option<&str>,
 ) -> Result<Option<Vec<Subject>>> {
-    let workspace = intake.workspace;
     let earliest = left_at(intake, shipment).time.plus_millis(-TOLERANCE_MILLIS);
     let is_recent = |one: &TypedReturn| one.last_event >= Some(earliest);
-    let mut all = typed_returns(workspace, &intake.sender, claims)?;
+    let mut all = typed_returns(intake.plan.after(), &intake.sender, claims)?;
     all.retain(|one| is_recent(one) || is_claimed(&one.goods, claims));
     let Some(newest) = all.first() else { return Ok(None) };
     let mut chosen = Vec::new();
@@ -229,7 +226,7 @@ fn match_typed(
     }
     let mut candidates = Vec::new();
     for one in &all {
-        let goods = one.goods.iter().map(|goods| by_article(workspace, goods));
+        let goods = one.goods.iter().map(|goods| by_article(intake.plan.after(), goods));
         candidates.push(EnteredShipment {
             shipment: one.shipment.to_string(),
             number: number_of(&one.shipment),
@@ -273,7 +270,7 @@ fn claims(intake: &Intake<'_>, link: &Link) -> Result<Vec<Claim>> {
     if advice.head.sides != Some([Side::Sender, Side::Recipient]) {
         return Ok(found);
     }
-    intake.workspace.node.wait_for_views();
+    intake.plan.after().node.wait_for_views();
     for lot in &advice.lots {
         let is_bought = link.lots.contains(&lot.id) || link.late.lots.contains(&lot.id);
         if !is_bought || link.returned.contains_key(lot.id.as_str()) {
@@ -290,16 +287,15 @@ pub(super) fn divide(
     known: Option<(&Subject, &Link)>,
     choices: &PartnerFileChoices,
 ) -> Result<Returned> {
-    let workspace = intake.workspace;
     let unlinked = Link::default();
     let link = known.map_or(&unlinked, |(_, link)| link);
     let claims = claims(intake, link)?;
     let mut returned = Returned::default();
-    let mut held = held_of(workspace, &intake.sender, &claims)?;
+    let mut held = held_of(intake.plan.after(), &intake.sender, &claims)?;
     if let Some((ours, link)) = known {
-        returned.is_counted = is_counted(workspace, ours, link)?;
+        returned.is_counted = is_counted(intake.plan.after(), ours, link)?;
         if !link.returned.is_empty() {
-            for booked in returned_in(workspace, ours)? {
+            for booked in returned_in(intake.plan.after(), ours)? {
                 add_goods(&mut held, booked);
             }
         }
@@ -372,16 +368,15 @@ impl Returned {
 
     /// Packs the goods into our shipment, if the sender has changed them and nobody here has counted them.
     pub fn book(self, intake: &mut Intake<'_>, shipment: &Shipment, ours: &Subject, link: &mut Link) -> Result<()> {
-        let workspace = intake.workspace;
         link.is_purchase |= self.is_purchase;
         let before = std::mem::replace(&mut link.returned, self.quantities.clone());
         if shipment.cancelled || (before.is_empty() && link.returned.is_empty()) {
             return Ok(());
         }
         let mut outcome = Outcome::Same;
-        if before != link.returned && !self.is_counted && !is_received(workspace, ours)? {
+        if before != link.returned && !self.is_counted && !is_received(intake.plan.after(), ours)? {
             let at = left_at(intake, shipment);
-            for delivery in advised::book(workspace, intake.plan, ours, &self.goods, at)? {
+            for delivery in advised::book(intake.plan, ours, &self.goods, at)? {
                 let warning = ErrorCode::PartnerFileReturnDelivered.with("number", number_of(&delivery));
                 intake.report.warnings.push(warning);
             }
@@ -393,7 +388,7 @@ impl Returned {
         }
         let mut booked = Vec::new();
         for part in std::iter::once(ours).chain(&link.parts) {
-            for mut goods in returned_in(workspace, part)? {
+            for mut goods in returned_in(intake.plan.after(), part)? {
                 goods.received_in = None;
                 add_goods(&mut booked, goods);
             }
@@ -405,8 +400,8 @@ impl Returned {
                 .iter()
                 .filter(|claim| differs && claim.ours.contains(&goods.subject));
             intake.report.entries.push(PartnerFileEntry {
-                number: carton_number(&PendingView::new(workspace), &goods.subject)?,
-                goods: vec![by_article(workspace, &goods)?],
+                number: carton_number(&PendingView::new(intake.plan.after()), &goods.subject)?,
+                goods: vec![by_article(intake.plan.after(), &goods)?],
                 advised: stated
                     .map(|claim| (claim.number.clone(), claim.quantity.clone()))
                     .collect(),

@@ -21,7 +21,7 @@ use workspace::query::{names, parties, timeline};
 use workspace::read_model;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::private::read_private_field;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// The id under which every pin is stored once more, so that they can be listed.
 const REGISTER: &str = "senders";
@@ -144,35 +144,31 @@ fn role_of(file: &PartnerFile) -> Role {
 
 /// Returns the sender's partner, and plans its pin unless it has that one. `namesake` is the partner of its name.
 pub(super) fn identify(
-    workspace: &Workspace,
-    plan: &mut Correction,
+    plan: &mut Plan,
     (file, choices): (&PartnerFile, &PartnerFileChoices),
     namesake: Option<Subject>,
     report: &mut PartnerFileReport,
 ) -> Result<Subject> {
-    let mut of_party = Pin::read(workspace, &file.party.to_string())?;
+    let mut of_party = Pin::read(plan.after(), &file.party.to_string())?;
     // Anybody can claim a former party, so this sender is confirmed like any other that replaces one.
     if let Some(former) = file.advice.head.former.filter(|_| of_party.is_none()) {
-        of_party = Pin::read(workspace, &former.to_string())?;
-        plan.add(workspace, vec![first_party_change(workspace, &file.party, former)?])?;
+        of_party = Pin::read(plan.after(), &former.to_string())?;
+        plan.add(vec![first_party_change(plan.after(), &file.party, former)?])?;
     }
     let known = match (&choices.partner, &of_party, &file.advice.head.yours) {
-        (Some(chosen), ..) if is_our_partner(workspace, chosen)? => Some(chosen.clone()),
+        (Some(chosen), ..) if is_our_partner(plan.after(), chosen)? => Some(chosen.clone()),
         (Some(chosen), ..) => return Err(ErrorCode::UnknownSubject.at("partner").with("value", chosen)),
         (_, Some(pin), _) => Some(pin.partner.clone()),
-        (.., Some(named)) if is_our_partner(workspace, named)? => Some(named.clone()),
+        (.., Some(named)) if is_our_partner(plan.after(), named)? => Some(named.clone()),
         _ => namesake,
     };
     report.partner = known.as_ref().map(Subject::to_string);
     let (of_partner, partner) = match known {
         Some(partner) => (
-            Pin::of_partner(workspace, &PartyRef::Partner(partner.clone()))?,
+            Pin::of_partner(plan.after(), &PartyRef::Partner(partner.clone()))?,
             partner,
         ),
-        None => (
-            None,
-            add_partner(workspace, plan, file, &file.advice.head.sender, role_of(file))?,
-        ),
+        None => (None, add_partner(plan, file, &file.advice.head.sender, role_of(file))?),
     };
     let is_same = |pin: &Pin| pin.party == file.party;
     let same = of_partner.clone().filter(is_same);
@@ -190,7 +186,7 @@ pub(super) fn identify(
     let has_moved = std::mem::replace(&mut pin.network, file.network) != file.network;
     if pin.audiences.contains(&file.audience.to_string()) {
         if has_moved {
-            plan.add(workspace, pin.changes(workspace)?)?;
+            plan.add(pin.changes(plan.after())?)?;
         }
         return Ok(pin.partner);
     }
@@ -200,10 +196,10 @@ pub(super) fn identify(
             (_, true) => ErrorCode::PartnerFileOtherPartner,
             _ => ErrorCode::PartnerFileOtherSender,
         };
-        let name = names::display_name(workspace, &PartyRef::Partner(earlier.partner))?;
+        let name = names::display_name(plan.after(), &PartyRef::Partner(earlier.partner))?;
         report.conflict = Some(code.with("name", any_language(&name)));
     }
     pin.audiences.push(file.audience.to_string());
-    plan.add(workspace, pin.changes(workspace)?)?;
+    plan.add(pin.changes(plan.after())?)?;
     Ok(pin.partner)
 }

@@ -25,8 +25,7 @@ use workspace::query::{disclosures, recalls};
 use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::records::private;
 use workspace::records::submit::POLL_INTERVAL;
-use workspace::signing::correction::Correction;
-use workspace::signing::review;
+use workspace::signing::plan::Plan;
 
 /// How long an alliance may take to confirm the advice.
 pub(crate) const CONFIRMATION_TIMEOUT: Duration = Duration::from_secs(20);
@@ -71,17 +70,14 @@ pub fn sign(workspace: &Workspace, outgoing: Outgoing<'_>) -> Result<Vec<u8>> {
         _ => Payload::SupplyChainAnnotated(annotation),
     };
     let fields = base::json::from_value(json!(outgoing.advice)).map_err(UserError::bad_reply)?;
-    let mut plan = Correction::begin(None)?;
+    let mut plan = Plan::new(workspace);
     let mut changes = outgoing.changes;
-    let record = plan
-        .add(workspace, vec![(payload, fields)])?
-        .pop()
-        .ok_or(ErrorCode::BadRecord)?;
+    let record = plan.add(vec![(payload, fields)])?.pop().ok_or(ErrorCode::BadRecord)?;
     for named in &outgoing.named {
-        changes.push(details::change(workspace, named, &SentAdvice(record))?);
+        changes.push(details::change(plan.after(), named, &SentAdvice(record))?);
     }
-    plan.add(workspace, changes)?;
-    review::sign(workspace, &plan.review(workspace)?.review, None)?;
+    plan.add(changes)?;
+    plan.sign()?;
     let started = Instant::now();
     while workspace.node.record(&record)?.is_none() {
         if started.elapsed() > CONFIRMATION_TIMEOUT {

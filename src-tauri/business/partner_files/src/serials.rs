@@ -88,10 +88,9 @@ pub(super) fn single_out(intake: &mut Intake<'_>, recall: &StatedRecall) -> Resu
     if count > MAX_ITEMS || recall.status == RecallStatus::Withdrawn {
         return Ok(());
     }
-    let workspace = intake.workspace;
     for items in &recall.items {
-        if let Some(ours) = delivered_lot(workspace, &intake.partner, &items.lot, &items.shipment)?
-            && let Err(error) = intake.plan.add(workspace, new_items(workspace, &ours, &items.serials)?)
+        if let Some(ours) = delivered_lot(intake.plan.after(), &intake.partner, &items.lot, &items.shipment)?
+            && let Err(error) = intake.plan.add(new_items(intake.plan.after(), &ours, &items.serials)?)
             && error.is_storage_failure()
         {
             return Err(error);

@@ -47,10 +47,10 @@ fn patched(mut plan: Value, members: Map<String, Value>) -> Result<ShipmentPlann
 
 /// Our shipment that the sender knows, or else the one that another partner has sent us of the same goods.
 fn find(intake: &mut Intake<'_>, shipment: &Shipment) -> Result<Option<Subject>> {
-    let workspace = intake.workspace;
     if let Some(ours) = intake.find(&shipment.ids)? {
         return Ok(Some(ours));
     }
+    let workspace = intake.plan.after();
     match details::read::<Target>(workspace, &foreign_key(workspace, &shipment.thread.to_string())?)? {
         Some(Target(ours)) if Links::read(workspace, &ours)?.thread == Some(shipment.thread) => {
             if Links::read(workspace, &ours)?.of(&intake.partner).is_none() {
@@ -66,7 +66,7 @@ fn find(intake: &mut Intake<'_>, shipment: &Shipment) -> Result<Option<Subject>>
 }
 
 fn adopt(intake: &mut Intake<'_>, shipment: &Shipment, values: &Map<String, Value>) -> Result<()> {
-    let (key, mut adopted) = Adopted::read(intake.workspace, &intake.partner, &shipment.thread)?;
+    let (key, mut adopted) = Adopted::read(intake.plan.after(), &intake.partner, &shipment.thread)?;
     adopted.add(values);
     intake.store(&key, &adopted)
 }
@@ -77,21 +77,20 @@ fn sides_and_orders(
     shipment: &Shipment,
     others: [Option<Subject>; 2],
 ) -> Result<([Option<PartyRef>; 2], BTreeSet<Subject>)> {
-    let workspace = intake.workspace;
     let file = intake.file;
     let stated = file.advice.head.sides.iter().flatten();
     let mut sides = others.map(|known| known.map(PartyRef::Partner));
     for (side, ours) in stated.clone().zip(&mut sides) {
         match side {
             Side::Sender => *ours = Some(intake.sender.clone()),
-            Side::Recipient => *ours = Some(PartyRef::Party(workspace.party())),
+            Side::Recipient => *ours = Some(PartyRef::Party(intake.plan.after().party())),
             Side::Other(_) => {}
         }
     }
-    let orders = order_threads::find(workspace, &shipment.order_threads, &mut sides)?;
+    let orders = order_threads::find(intake.plan.after(), &shipment.order_threads, &mut sides)?;
     for ((side, ours), role) in stated.zip(&mut sides).zip([Role::Exporter, Role::Buyer]) {
         if let (Side::Other(firm), None) = (side, &*ours) {
-            let added = numbers::add_partner(workspace, intake.plan, file, firm, role)?;
+            let added = numbers::add_partner(intake.plan, file, firm, role)?;
             *ours = Some(PartyRef::Partner(added));
         }
     }
@@ -104,15 +103,14 @@ fn create(
     others: [Option<Subject>; 2],
     returned: &Returned,
 ) -> Result<Subject> {
-    let workspace = intake.workspace;
     let (mut sides, mut orders) = sides_and_orders(intake, shipment, others)?;
-    if let Some(customer) = returned.customer(workspace)? {
+    if let Some(customer) = returned.customer(intake.plan.after())? {
         sides[0] = Some(customer);
     }
     for order in &shipment.orders {
         match intake.find(order)? {
             Some(ours) => orders.extend([ours]),
-            None if sides.contains(&Some(PartyRef::Party(workspace.party()))) => {
+            None if sides.contains(&Some(PartyRef::Party(intake.plan.after().party()))) => {
                 intake
                     .report
                     .warnings
@@ -122,23 +120,21 @@ fn create(
             None => {}
         }
     }
-    let number = numbers::document(workspace, "shipment", "IN", &shipment.thread.to_string())?;
+    let number = numbers::document(intake.plan.after(), "shipment", "IN", &shipment.thread.to_string())?;
     let plan = json!({
         "number": number,
         "consignor": sides.first(),
         "consignee": sides.last(),
-        "forwarder": shipment.is_booking.then(|| PartyRef::Party(workspace.party())),
+        "forwarder": shipment.is_booking.then(|| PartyRef::Party(intake.plan.after().party())),
         "orders": Some(&orders).filter(|orders| !orders.is_empty()),
         "reference": shipment.reference.clone().unwrap_or_else(|| names::number_of(&shipment.ids.id)),
     });
     let planned = Payload::ShipmentPlanned(patched(plan, shipment.plan.clone())?);
-    intake
-        .plan
-        .add(workspace, vec![(planned, plans::freight_in(&shipment.plan))])?;
+    intake.plan.add(vec![(planned, plans::freight_in(&shipment.plan))])?;
     adopt(intake, shipment, &shipment.plan)?;
-    let ours = own_subject(workspace, "shipment", &number)?;
+    let ours = own_subject(intake.plan.after(), "shipment", &number)?;
     intake.store(
-        &foreign_key(workspace, &shipment.thread.to_string())?,
+        &foreign_key(intake.plan.after(), &shipment.thread.to_string())?,
         &Target(ours.clone()),
     )?;
     Ok(ours)
@@ -146,8 +142,8 @@ fn create(
 
 /// Applies what the sender has changed of the plan.
 fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<Outcome> {
-    let workspace = intake.workspace;
     let before = link.stated.clone();
+    let workspace = intake.plan.after();
     let Some(mut next) = next_version(workspace, ours)? else {
         return Ok(Outcome::Same);
     };
@@ -182,7 +178,7 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
     next.details = plan;
     let amended = intake
         .plan
-        .add(workspace, vec![(Payload::ShipmentAmended(next), private)])
+        .add(vec![(Payload::ShipmentAmended(next), private)])
         .map(drop);
     let is_amended = intake.or_warn(ours, amended)?;
     if is_amended {
@@ -194,10 +190,9 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
 
 /// A forwarder that drops its job does not cancel our shipment, nor a customer the return that we have counted.
 fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcome> {
-    let workspace = intake.workspace;
     let number = names::number_of(ours);
-    let history = PendingView::new(workspace).history(ours)?;
-    let may_cancel = link.is_source && !returns::is_counted(workspace, ours, link)?;
+    let history = PendingView::new(intake.plan.after()).history(ours)?;
+    let may_cancel = link.is_source && !returns::is_counted(intake.plan.after(), ours, link)?;
     let Some(plan) = history.first().filter(|_| may_cancel) else {
         intake
             .report
@@ -205,7 +200,7 @@ fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcom
             .push(ErrorCode::PartnerFileCancelledThere.with("number", number));
         return Ok(Outcome::Same);
     };
-    intake.plan.take_back(workspace, &plan.stored.record.id())?;
+    intake.plan.take_back(&plan.stored.record.id())?;
     intake
         .report
         .warnings
@@ -215,13 +210,12 @@ fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcom
 
 /// A delivery can only be voided, which no status does. One that we have counted ourselves stays.
 fn take_back_delivery(intake: &mut Intake<'_>, ours: &Subject) -> Result<()> {
-    let workspace = intake.workspace;
-    let view = shipments::shipment_view(&PendingView::new(workspace), ours)?;
+    let view = shipments::shipment_view(&PendingView::new(intake.plan.after()), ours)?;
     let delivery = view.movements.iter().find(|moved| moved.event == "delivered");
     if let Some(record) = delivery.and_then(|moved| moved.record.parse().ok())
-        && shipping::receiving::outcome::own_receipt(workspace, ours)?.is_none()
+        && shipping::receiving::outcome::own_receipt(intake.plan.after(), ours)?.is_none()
     {
-        let voided = intake.plan.take_back(workspace, &record);
+        let voided = intake.plan.take_back(&record);
         intake.or_warn(ours, voided)?;
     }
     Ok(())
@@ -239,7 +233,7 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
         withdrawn,
         ..StatusEvent::default()
     };
-    let held = shipping::containers::events::as_events(&PendingView::new(intake.workspace), ours)?;
+    let held = shipping::containers::events::as_events(&PendingView::new(intake.plan.after()), ours)?;
     let is_new = |event: &&StatusEvent| !is_among(&link.events, event);
     intake.report.events = saturating_u32(shipment.events.iter().filter(is_new).count() as u64);
     // An estimate that is merely repeated must not replace a later one.
@@ -256,7 +250,7 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
         // Another partner may have taken it back first.
         .filter(|event| held.iter().any(|one| one.kind == event.kind));
     // The statuses of a container that was split off have gone with it.
-    let plan = next_version(intake.workspace, ours)?.map(|next| next.details);
+    let plan = next_version(intake.plan.after(), ours)?.map(|next| next.details);
     let has_container = |number: &String| {
         plan.iter()
             .flat_map(ShipmentPlanned::containers)
@@ -293,23 +287,23 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
 }
 
 fn is_cancelled(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
-    let state = intake.workspace.pending_state(ours)?;
+    let state = intake.plan.after().pending_state(ours)?;
     Ok(!matches!(state.as_deref(), Some(State::Shipment(state)) if state.stage != Stage::Cancelled))
 }
 
 fn is_forwarder(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
-    let state = intake.workspace.pending_state(ours)?;
+    let state = intake.plan.after().pending_state(ours)?;
     let forwarder = state
         .as_deref()
         .and_then(State::shipment)
         .and_then(|facts| facts.forwarder);
-    let survivor = forwarder.map(|firm| names::survivor(intake.workspace, firm));
+    let survivor = forwarder.map(|firm| names::survivor(intake.plan.after(), firm));
     Ok(survivor.transpose()?.as_ref() == Some(&intake.sender))
 }
 
 /// Takes the lots of a shipment that we have received together with another. Plan and statuses stay the other's.
 fn take_further(intake: &mut Intake<'_>, ours: &Subject, theirs: &Subject, mut link: Link) -> Result<()> {
-    let received = late_lots::received(intake.workspace, ours, &link)?;
+    let received = late_lots::received(intake.plan.after(), ours, &link)?;
     let mut further = link.about(theirs).cloned().unwrap_or_default();
     intake.require_newer(further.as_of, &names::number_of(ours))?;
     if further.theirs.is_none() {
@@ -373,7 +367,7 @@ pub(super) fn take(
     if link.theirs.is_some() && returned.typed.is_none() {
         return take_further(intake, ours, theirs, link);
     }
-    let thread = foreign_key(intake.workspace, &shipment.thread.to_string())?;
+    let thread = foreign_key(intake.plan.after(), &shipment.thread.to_string())?;
     intake.store(&thread, &Target(ours.clone()))?;
     follow(intake, shipment, others, Some((ours.clone(), link)), returned)
 }
@@ -416,7 +410,7 @@ fn follow(
     };
     let mut received = None;
     if !matches!(outcome, Outcome::New | Outcome::Cancelled) {
-        received = late_lots::received(intake.workspace, &ours, &link)?;
+        received = late_lots::received(intake.plan.after(), &ours, &link)?;
     }
     // A delivery that we have typed has a route of its own, which the sender's statuses would only contradict.
     let is_typed = !link.is_source && link.events.is_empty() && (received.is_some() || returned.is_counted);

@@ -40,7 +40,7 @@ pub(super) fn follow(
     let Some(before) = link.third_firms.replace(stated).filter(|before| *before != stated) else {
         return Ok(false);
     };
-    let Some(mut next) = next_version(intake.workspace, ours)? else {
+    let Some(mut next) = next_version(intake.plan.after(), ours)? else {
         return Ok(false);
     };
     let current = next.details.clone();
@@ -55,7 +55,7 @@ pub(super) fn follow(
         {
             *firm = PartyRef::Partner(match &known[index] {
                 Some(partner) => partner.clone(),
-                None => numbers::add_partner(intake.workspace, intake.plan, file, named, role)?,
+                None => numbers::add_partner(intake.plan, file, named, role)?,
             });
         }
     }

@@ -128,8 +128,8 @@ impl PrivateFields {
     /// # Errors
     /// [`NodeError::Damaged`] if one is not what was signed.
     pub fn checked_openings(&self, node: &Node, record: &Hash) -> Result<Vec<Opening>> {
-        if let Some(planned) = crate::planned::openings(record) {
-            return Ok(planned);
+        if let Some(planned) = node.planned().openings(record) {
+            return Ok(planned.to_vec());
         }
         let Some(stored) = self.local_store.get(OPENINGS_SPACE, &record.to_string())? else {
             return Ok(Vec::new());

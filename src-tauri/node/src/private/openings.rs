@@ -82,7 +82,10 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn known_record(&self, id: &Hash) -> Result<Option<Record>> {
-        crate::planned::record(id).map_or_else(|| find_record(self, id), |record| Ok(Some(record)))
+        match self.planned().record(id) {
+            Some(planned) => Ok(Some(planned.clone())),
+            None => find_record(self, id),
+        }
     }
 
     /// [`check_openings`] for a confirmed, pending or rejected record. Openings are stored just before their record,

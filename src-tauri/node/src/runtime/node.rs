@@ -6,6 +6,7 @@ use crate::error::{Halt, NodeError, Result};
 use crate::failpoint::Failpoint;
 use crate::folder::DataFolder;
 use crate::light::evidence_cache::EvidenceCache;
+use crate::planned::PlannedRecords;
 use crate::reading::ReaderIndex;
 use crate::runtime::clock_check::ClockCheck;
 use crate::runtime::credit_reports::CreditCache;
@@ -26,6 +27,7 @@ use ledger::{Anchor, Genesis, Hash, PublicKey, Record, SecretKey, Subject};
 use parking_lot::Mutex;
 use rand::SeedableRng;
 use rand::rngs::StdRng;
+use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -80,8 +82,22 @@ impl Options {
 /// Maximum records awaiting signature verification; further remote ones are refused.
 const MAX_BACKLOG: usize = 32_768;
 
-/// An open ledger with its worker threads. It can be shared between threads; closing it waits for work in progress.
+/// A handle onto an open ledger. It can be shared between threads; closing it waits for work in progress.
 pub struct Node {
+    running: Arc<RunningNode>,
+    planned: PlannedRecords,
+}
+
+impl Deref for Node {
+    type Target = RunningNode;
+
+    fn deref(&self) -> &RunningNode {
+        &self.running
+    }
+}
+
+/// What all handles of a [`Node`] share: the ledger's stores and worker threads.
+pub struct RunningNode {
     pub(crate) folder: PathBuf,
     genesis: Genesis,
     /// The hash of the genesis, which every new record needs.
@@ -176,7 +192,7 @@ impl Node {
             let views = Arc::clone(&views);
             threads.push(spawn_named("views", move || views.run_indexer())?);
         }
-        Ok(Self {
+        Ok(Self::from(RunningNode {
             folder: path,
             network: genesis.network(),
             genesis,
@@ -194,7 +210,22 @@ impl Node {
             clock_check,
             backlog,
             threads: Mutex::new(threads),
-        })
+        }))
+    }
+
+    /// Another handle, to whose queries these records are the end of the outbox.
+    #[must_use]
+    pub fn with_planned(&self, planned: PlannedRecords) -> Self {
+        Self {
+            running: Arc::clone(&self.running),
+            planned,
+        }
+    }
+
+    /// The records that this handle plans.
+    #[must_use]
+    pub const fn planned(&self) -> &PlannedRecords {
+        &self.planned
     }
 
     /// The height and round being decided; `None` when idle or in solo mode.
@@ -238,7 +269,7 @@ impl Node {
     }
 
     /// The cache of evidence for offline use.
-    pub(crate) const fn evidence_cache(&self) -> &EvidenceCache {
+    pub(crate) fn evidence_cache(&self) -> &EvidenceCache {
         &self.evidence_cache
     }
 
@@ -360,7 +391,7 @@ impl Node {
 
     /// The genesis document.
     #[must_use]
-    pub const fn genesis(&self) -> &Genesis {
+    pub fn genesis(&self) -> &Genesis {
         &self.genesis
     }
 
@@ -485,7 +516,9 @@ impl Node {
     pub fn stop(self) {
         drop(self);
     }
+}
 
+impl RunningNode {
     /// As [`Node::stop`], for a shared node: reads still work, and all other calls return [`NodeError::Stopped`]. The
     /// ledger can then be reopened.
     pub fn close(&self) {
@@ -505,7 +538,16 @@ impl Node {
     }
 }
 
-impl Drop for Node {
+impl From<RunningNode> for Node {
+    fn from(running: RunningNode) -> Self {
+        Self {
+            running: Arc::new(running),
+            planned: PlannedRecords::default(),
+        }
+    }
+}
+
+impl Drop for RunningNode {
     fn drop(&mut self) {
         self.close();
     }

@@ -5,7 +5,6 @@ use crate::chain::evidence::EvidenceDraft;
 use crate::error::{NodeError, Result, warn_on_error};
 use crate::inputs::{self, Input};
 use crate::model::ReadModel;
-use crate::planned;
 use crate::runtime::node::Node;
 use crate::stamp::StampTerms;
 use crate::store::{Store, StoredBlock, StoredRecord};
@@ -33,10 +32,9 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn check(&self, records: &[Record]) -> Result<Vec<Result<(), Violation>>> {
-        let planned = planned::records();
-        let candidates = Vec::from_iter(planned.iter().chain(records).cloned().map(planned::candidate));
+        let candidates = self.planned().candidates(records);
         let outcomes = self.with_driver(move |driver| driver.check(&candidates))?;
-        let outcomes = outcomes.into_iter().skip(planned.len()).zip(records);
+        let outcomes = outcomes.into_iter().skip(self.planned().records().len()).zip(records);
         outcomes
             .map(|(outcome, record)| Ok(outcome.and(self.check_deals(record)?)))
             .collect()
@@ -74,8 +72,8 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn pending_entry(&self, subject: &Subject) -> Result<Option<Entry>> {
-        if !planned::is_empty() {
-            let changed = self.pending_entries()?.remove(subject);
+        if !self.planned().is_empty() {
+            let changed = self.planned_entries()?.get(subject).cloned();
             return Ok(self
                 .entry(subject)?
                 .into_iter()
@@ -96,14 +94,8 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn pending_entries(&self) -> Result<BTreeMap<Subject, Entry>> {
-        if !planned::is_empty() {
-            return planned::entries(|records| {
-                let candidates = Vec::from_iter(records.into_iter().map(planned::candidate));
-                self.with_driver(move |driver| {
-                    let now = driver.wall_time();
-                    driver.chain.planned_entries(now, &candidates)
-                })
-            });
+        if !self.planned().is_empty() {
+            return self.planned_entries().cloned();
         }
         if self.read(Store::pending_count)? == 0 {
             return Ok(BTreeMap::new());
@@ -111,6 +103,15 @@ impl Node {
         self.with_driver(|driver| {
             let now = driver.wall_time();
             driver.chain.pending_entries(now)
+        })
+    }
+
+    fn planned_entries(&self) -> Result<&BTreeMap<Subject, Entry>> {
+        self.planned().entries(|candidates| {
+            self.with_driver(move |driver| {
+                let now = driver.wall_time();
+                driver.chain.planned_entries(now, &candidates)
+            })
         })
     }
 
@@ -384,13 +385,13 @@ impl Node {
         self.read(|store| store.governance_subjects(limit))
     }
 
-    /// The pending records, oldest first, and then those that this thread [plans](crate::PlannedRecords).
+    /// The pending records, oldest first, and then those that this handle [plans](Self::with_planned).
     ///
     /// # Errors
     /// On storage errors.
     pub fn outbox(&self) -> Result<Vec<Record>> {
         let mut records = self.read(Store::pending_records)?;
-        records.extend(planned::records());
+        records.extend_from_slice(self.planned().records());
         Ok(records)
     }
 

@@ -1,7 +1,7 @@
 //! Lends the read connections of the ledger to threads.
 
 use crate::error::Result;
-use crate::runtime::node::Node;
+use crate::runtime::node::{Node, RunningNode};
 use crate::store::Store;
 use std::cell::RefCell;
 use std::marker::PhantomData;
@@ -50,7 +50,7 @@ impl Node {
 
     /// Tells two open ledgers apart.
     fn address(&self) -> usize {
-        std::ptr::from_ref(self).addr()
+        std::ptr::from_ref::<RunningNode>(self).addr()
     }
 
     /// Runs a closure on this thread's pinned connection, or else on one of the pool.

@@ -3,7 +3,8 @@
 use crate::call_times;
 use crate::local::trusted_networks::TrustStore;
 use crate::open_ledger::Workspace;
-use base::error::{Result, UserError};
+use crate::signing::late_entry;
+use base::error::{ErrorCode, Result, UserError};
 use node::LocalStore;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -20,25 +21,32 @@ pub trait Host: Any {
     fn trust_store(&self) -> TrustStore<'_>;
 }
 
-/// What a handler can take as its first parameter.
+/// What the caller has answered to the questions that any use case can ask.
+#[derive(Clone, Copy)]
+pub struct Answers {
+    /// See [`late_entry`].
+    in_count: Option<bool>,
+}
+
+/// What a handler can take as its first parameter. Only a [`Workspace`] carries the answers.
 pub trait Context {
-    fn with(host: &dyn Host, handler: impl FnOnce(&Self) -> Result<Value>) -> Result<Value>;
+    fn with(host: &dyn Host, answers: Answers, handler: impl FnOnce(&Self) -> Result<Value>) -> Result<Value>;
 }
 
 impl Context for dyn Host {
-    fn with(host: &dyn Host, handler: impl FnOnce(&Self) -> Result<Value>) -> Result<Value> {
+    fn with(host: &dyn Host, _: Answers, handler: impl FnOnce(&Self) -> Result<Value>) -> Result<Value> {
         handler(host)
     }
 }
 
 impl Context for Workspace {
-    fn with(host: &dyn Host, handler: impl FnOnce(&Self) -> Result<Value>) -> Result<Value> {
-        handler(&*host.workspace()?)
+    fn with(host: &dyn Host, answers: Answers, handler: impl FnOnce(&Self) -> Result<Value>) -> Result<Value> {
+        late_entry::answering(&*host.workspace()?, answers.in_count, handler)
     }
 }
 
 impl Context for Arc<Workspace> {
-    fn with(host: &dyn Host, handler: impl FnOnce(&Self) -> Result<Value>) -> Result<Value> {
+    fn with(host: &dyn Host, _: Answers, handler: impl FnOnce(&Self) -> Result<Value>) -> Result<Value> {
         handler(&host.workspace()?)
     }
 }
@@ -59,14 +67,23 @@ pub fn read<T: DeserializeOwned>(request: Value) -> Result<T> {
     base::json::from_value(request).map_err(base::json::bad_call)
 }
 
+/// Removes a flag that every call takes.
+pub fn take_flag(request: &mut Value, name: &str) -> Result<Option<bool>> {
+    let answer = request.as_object_mut().and_then(|members| members.remove(name));
+    base::json::from_value(answer.unwrap_or_default()).map_err(|error| ErrorCode::BadCall.at(name).with("what", error))
+}
+
 /// Parses first, so that a malformed request is reported as such even without a ledger.
 pub fn answer<C: Context + ?Sized, Request: DeserializeOwned, Reply: Serialize>(
     host: &dyn Host,
-    members: Value,
+    mut members: Value,
     handler: fn(&C, Request) -> Result<Reply>,
 ) -> Result<Value> {
+    let answers = Answers {
+        in_count: take_flag(&mut members, "in_count")?,
+    };
     let request = read(members)?;
-    C::with(host, |context| {
+    C::with(host, answers, |context| {
         serde_json::to_value(handler(context, request)?).map_err(UserError::bad_reply)
     })
 }

@@ -13,7 +13,6 @@ pub mod attachments;
 pub mod backup;
 pub mod call;
 mod call_times;
-pub mod context;
 pub mod destination;
 pub mod device;
 pub mod firm_data;

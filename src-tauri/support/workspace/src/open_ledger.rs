@@ -2,14 +2,16 @@
 
 use crate::hooks::Systems;
 use crate::listeners::Listeners;
+use crate::local::import_history::Recording;
 use crate::records::texts;
+use crate::signing::late_entry::CountQuestion;
 use crate::{keys, shifted_clock};
 use base::background::BackgroundTask;
 use base::error::Result;
 use ledger::{Party, PublicKey, SecretKey, Subject, Time};
 use node::{
-    AttachmentIndex, Clock, CommitEvent, DataFolder, Keystore, LocalStore, Network, Node, PrivateFields,
-    SimulatedClock, SystemClock,
+    AttachmentIndex, Clock, CommitEvent, DataFolder, Keystore, LocalStore, Network, Node, PlannedRecords,
+    PrivateFields, SimulatedClock, SystemClock,
 };
 use parking_lot::{Mutex, MutexGuard, RwLock};
 use serde_json::json;
@@ -19,7 +21,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use systems::parties::sealed;
 
-/// An open ledger with its keystore, local store and caches.
+/// A handle onto an open ledger with its keystore, local store and caches.
+///
+/// Handles are cheap, and differ only in what they carry for the work that they are passed to: the steps of a
+/// [`Plan`](crate::signing::plan::Plan), the caller's answer, and the import under way.
+#[derive(Clone)]
 pub struct Workspace {
     /// The node that stores the ledger.
     pub node: Arc<Node>,
@@ -33,6 +39,15 @@ pub struct Workspace {
     pub listeners: Listeners,
     /// The business systems, which live in the crates above this one.
     pub systems: &'static Systems,
+    /// None if there is no caller to ask, as in background work.
+    pub(crate) count_question: Option<Arc<CountQuestion>>,
+    /// The import to which submitted records belong.
+    pub(crate) import: Option<Arc<Mutex<Recording>>>,
+    shared: Arc<Shared>,
+}
+
+/// What all handles of a workspace share and change.
+struct Shared {
     /// State that higher layers keep while the ledger is open, by type.
     extensions: Mutex<BTreeMap<TypeId, Arc<dyn Any + Send + Sync>>>,
     background: Mutex<Vec<BackgroundTask>>,
@@ -89,34 +104,59 @@ impl Workspace {
                 "subjects": committed.subjects.iter().map(Subject::as_str).collect::<Vec<_>>(),
             }));
         }));
+        let path = place.folder().path().to_path_buf();
+        let clock = place.clock();
+        let kind = match (opened.alliance, place) {
+            (Some(network), _) => LedgerKind::Alliance {
+                network,
+                attachments: opened.attachments,
+            },
+            (None, LedgerFolder::Own(..)) => LedgerKind::Solo {
+                attachments: opened.attachments,
+            },
+            (None, LedgerFolder::Sample(folder, clock)) => LedgerKind::Sample { clock, folder },
+        };
         Self {
             node: opened.node,
-            path: place.folder().path().to_path_buf(),
+            path,
             private: Arc::new(PrivateFields::new(identity.party, Arc::clone(&local_store))),
             local_store,
-            clock: place.clock(),
-            extensions: Mutex::default(),
-            background: Mutex::default(),
+            clock,
             listeners: listeners.clone(),
             systems,
-            keys: Mutex::new(opened.keys),
-            identity: RwLock::new(identity),
-            kind: match (opened.alliance, place) {
-                (Some(network), _) => LedgerKind::Alliance {
-                    network,
-                    attachments: opened.attachments,
-                },
-                (None, LedgerFolder::Own(..)) => LedgerKind::Solo {
-                    attachments: opened.attachments,
-                },
-                (None, LedgerFolder::Sample(folder, clock)) => LedgerKind::Sample { clock, folder },
-            },
+            count_question: None,
+            import: None,
+            shared: Arc::new(Shared {
+                extensions: Mutex::default(),
+                background: Mutex::default(),
+                keys: Mutex::new(opened.keys),
+                identity: RwLock::new(identity),
+                kind,
+            }),
         }
+    }
+
+    /// A handle to whose queries these records are the end of the outbox.
+    pub(crate) fn with_planned(&self, planned: PlannedRecords) -> Self {
+        Self {
+            node: Arc::new(self.node.with_planned(planned)),
+            ..self.clone()
+        }
+    }
+
+    /// A handle that reads the state before any planned step: to compare the two, or to store what it reads.
+    pub fn without_plan(&self) -> Self {
+        self.with_planned(PlannedRecords::default())
+    }
+
+    /// Tells two open ledgers apart.
+    pub(crate) fn address(&self) -> usize {
+        Arc::as_ptr(&self.shared).addr()
     }
 
     /// The workspace's one value of this type, such as a cache; created on first use.
     pub fn extension<T: Any + Default + Send + Sync>(&self) -> Arc<T> {
-        let mut extensions = self.extensions.lock();
+        let mut extensions = self.shared.extensions.lock();
         let stored = extensions
             .entry(TypeId::of::<T>())
             .or_insert_with(|| Arc::new(T::default()));
@@ -125,7 +165,7 @@ impl Workspace {
 
     /// Takes over a background task, which runs until the ledger is closed.
     pub fn add_background(&self, task: BackgroundTask) {
-        self.background.lock().push(task);
+        self.shared.background.lock().push(task);
     }
 
     /// The application's data folder; the sample's folder lies inside it.
@@ -135,12 +175,12 @@ impl Workspace {
 
     /// Whether this is an alliance ledger.
     pub fn is_alliance(&self) -> bool {
-        matches!(self.kind, LedgerKind::Alliance { .. })
+        matches!(self.shared.kind, LedgerKind::Alliance { .. })
     }
 
     /// The peer-to-peer network; `None` on a solo ledger and while the keystore is locked.
     pub fn network(&self) -> Option<&Network> {
-        match &self.kind {
+        match &self.shared.kind {
             LedgerKind::Alliance { network, .. } => network.as_ref(),
             LedgerKind::Solo { .. } | LedgerKind::Sample { .. } => None,
         }
@@ -157,7 +197,7 @@ impl Workspace {
 
     /// The index of attached documents; `None` in the sample, whose parties share one store.
     pub fn attachments(&self) -> Option<&Arc<AttachmentIndex>> {
-        match &self.kind {
+        match &self.shared.kind {
             LedgerKind::Alliance { attachments, .. } | LedgerKind::Solo { attachments } => Some(attachments),
             LedgerKind::Sample { .. } => None,
         }
@@ -165,7 +205,7 @@ impl Workspace {
 
     /// The current identity, with a local key that has a valid mandate if there is one.
     pub fn identity(&self) -> Identity {
-        let mut identity = self.identity.read().clone();
+        let mut identity = self.shared.identity.read().clone();
         if !self.is_sample() {
             // A read error is ignored here; every other query reports it.
             let state = keys::party_state(self, &identity.party).ok().flatten();
@@ -178,7 +218,7 @@ impl Workspace {
 
     /// The party that currently signs.
     pub fn party(&self) -> Party {
-        self.identity.read().party
+        self.shared.identity.read().party
     }
 
     /// The attachments of a record. A damaged entry is an error.
@@ -232,12 +272,12 @@ impl Workspace {
 
     /// Switches the signing identity (sample only).
     pub fn switch_identity(&self, identity: Identity) {
-        *self.identity.write() = identity;
+        *self.shared.identity.write() = identity;
     }
 
     /// The keys, for as long as the guard lives; none while the ledger is open for reading only.
     pub fn keys(&self) -> MutexGuard<'_, Option<Keystore>> {
-        self.keys.lock()
+        self.shared.keys.lock()
     }
 
     /// The public key with this keystore name.
@@ -254,12 +294,12 @@ impl Workspace {
 
     /// Whether this is the sample company.
     pub fn is_sample(&self) -> bool {
-        matches!(self.kind, LedgerKind::Sample { .. })
+        matches!(self.shared.kind, LedgerKind::Sample { .. })
     }
 
     /// The folder of the sample, if this is it.
     pub fn sample_path(&self) -> Option<&Path> {
-        match &self.kind {
+        match &self.shared.kind {
             LedgerKind::Sample { folder, .. } => Some(folder.path()),
             LedgerKind::Solo { .. } | LedgerKind::Alliance { .. } => None,
         }
@@ -272,7 +312,7 @@ impl Workspace {
 
     /// Sets the sample's clock while its script runs.
     pub fn set_clock(&self, time: Time) {
-        if let LedgerKind::Sample { clock, .. } = &self.kind {
+        if let LedgerKind::Sample { clock, .. } = &self.shared.kind {
             clock.set(time);
         }
     }
@@ -281,7 +321,7 @@ impl Workspace {
     /// requests fail with `node.stopped`.
     pub fn close(&self) {
         self.node.interrupt_reader_rebuild();
-        let tasks = std::mem::take(&mut *self.background.lock());
+        let tasks = std::mem::take(&mut *self.shared.background.lock());
         tasks.into_iter().for_each(BackgroundTask::stop);
         if let Some(network) = self.network() {
             network.stop();

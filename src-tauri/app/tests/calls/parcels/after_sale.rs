@@ -12,7 +12,7 @@ use trade::consumers::types::{Consumer, ParcelNumbers, ParcelStage};
 use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
 use workspace::query::days::today;
 use workspace::query::pending::PendingView;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 fn ship(firm: &ShopFixture, orders: &[&Subject]) {
     assert_eq!(
@@ -416,9 +416,9 @@ fn consumer_of_a_void_order_is_erased_and_not_entered_again() {
         .stored
         .record
         .id();
-    let mut undo = Correction::begin(None).unwrap();
-    undo.take_back(&workspace, &entered).unwrap();
-    firm.call(json!({ "call": "sign", "review": undo.review(&workspace).unwrap().review }));
+    let mut undo = Plan::new(&workspace);
+    undo.take_back(&entered).unwrap();
+    firm.call(json!({ "call": "sign", "review": undo.review().unwrap().review }));
     let found = firm.call(json!({ "call": "parcels-erase-preview", "person": "anna.weber@example.org" }));
     assert_eq!(found["orders"][0]["is_open"], false);
     assert_eq!(firm.call(json!({ "call": "parcels-erase", "orders": [order] })), 1);

@@ -8,7 +8,7 @@ use crate::testing::{call_error_code, test_profile};
 use serde_json::{Value, json};
 use std::ops::RangeInclusive;
 use workspace::records::subjects::creating_record;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// The first computer is the only validator. There are 5 lamps in the older lot L1, and 100 in L2.
 pub(super) fn desks(prepare: impl FnOnce(&Machine)) -> [Machine; 2] {
@@ -218,9 +218,9 @@ fn the_parcel_of_a_void_order_counts_once_the_order_is_imported_again() {
     let void = |first: &Machine| {
         let workspace = first.app().workspace().unwrap();
         let entered = creating_record(&workspace, &order(first.app(), "1")).unwrap().unwrap();
-        let mut undo = Correction::begin(None).unwrap();
-        undo.take_back(&workspace, &entered.id()).unwrap();
-        first.call(json!({ "call": "sign", "review": undo.review(&workspace).unwrap().review }));
+        let mut undo = Plan::new(&workspace);
+        undo.take_back(&entered.id()).unwrap();
+        first.call(json!({ "call": "sign", "review": undo.review().unwrap().review }));
     };
     work_apart(&mut desks, void, |second| assert_eq!(ship(second, 1..=1), 1));
     let [first, second] = &desks;

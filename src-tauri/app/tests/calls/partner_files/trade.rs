@@ -29,9 +29,9 @@ pub(super) fn amend(firm: &Machine, shipment: &Value, field: &str, value: &str) 
 
 pub(super) fn void(firm: &Machine, record: &str) {
     let workspace = firm.app().workspace().unwrap();
-    let mut correction = workspace::signing::correction::Correction::begin(None).unwrap();
-    correction.take_back(&workspace, &record.parse().unwrap()).unwrap();
-    sign(firm, &json!(correction.review(&workspace).unwrap()));
+    let mut correction = workspace::signing::plan::Plan::new(&workspace);
+    correction.take_back(&record.parse().unwrap()).unwrap();
+    sign(firm, &json!(correction.review().unwrap()));
 }
 
 #[test]

@@ -14,7 +14,7 @@ use goods::supply_chain::lot_identity::{may_hold, new_delivery};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use workspace::records::details::Change;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::Correcting;
 
@@ -58,9 +58,9 @@ impl Dealer {
         delivery
             .changes
             .insert(0, self.making(&delivery.number, product, count, supplier));
-        let mut steps = Correction::begin(None).unwrap();
-        steps.add(&workspace, delivery.changes).unwrap();
-        sign_review(&self.firm, &json!(steps.review(&workspace).unwrap()));
+        let mut steps = Plan::new(&workspace);
+        steps.add(delivery.changes).unwrap();
+        sign_review(&self.firm, &json!(steps.review().unwrap()));
         delivery.lot.to_string()
     }
 
@@ -305,9 +305,9 @@ fn a_lot_that_an_earlier_release_replaced_forwards_to_its_successor() {
     let workspace = firm.app().workspace().unwrap();
     let record = dealer.open(&old)["timeline"][0]["id"].as_str().unwrap().to_owned();
     let making = dealer.making("L1X", "PAN", 50, &dealer.supplier);
-    let mut steps = Correction::of(&workspace, &Correcting { record, reason: None }, false).unwrap();
-    steps.add(&workspace, vec![making]).unwrap();
-    sign_review(firm, &json!(steps.review(&workspace).unwrap()));
+    let mut steps = Plan::voiding(&workspace, &Correcting { record, reason: None }).unwrap();
+    steps.add(vec![making]).unwrap();
+    sign_review(firm, &json!(steps.review().unwrap()));
     let new = firm.subject("lot", "L1X");
 
     assert_eq!(dealer.reach(&old), json!([[50], []]));
@@ -392,9 +392,9 @@ fn reviews_home_and_the_stock_list_show_what_a_recall_covers_or_may_cover() {
     let warns = |review: &Value| review.to_string().contains("consequence.recall-may-cover");
     let workspace = firm.app().workspace().unwrap();
     let making = dealer.making("j14", "PAN", 50, &dealer.supplier);
-    let mut steps = Correction::begin(None).unwrap();
-    steps.add(&workspace, vec![making]).unwrap();
-    let arrival = json!(steps.review(&workspace).unwrap());
+    let mut steps = Plan::new(&workspace);
+    steps.add(vec![making]).unwrap();
+    let arrival = json!(steps.review().unwrap());
     assert!(warns(&arrival));
     sign_review(firm, &arrival);
     assert_eq!(on_home("recall-uncertain"), 1);

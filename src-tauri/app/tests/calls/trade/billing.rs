@@ -665,7 +665,8 @@ fn overdue_invoices_age_and_late_payments_are_counted() {
     );
     let day = (later - chrono::Days::new(5)).to_string();
     let paid = json!({ "about": subject("invoice", "T-9"), "amount": 10_000, "day": day });
-    let review = trade::billing::review_payment(&workspace, &serde_json::from_value(paid).unwrap()).unwrap();
+    let changes = trade::billing::payment_changes(&workspace, &serde_json::from_value(paid).unwrap()).unwrap();
+    let review = review::review_changes(&workspace, changes).unwrap();
     review::sign(&workspace, &review.review, None).unwrap();
     let habit = json!({ "paid": 1, "on_time": 0, "mean_days_late": 40, "most_days_late": 40 });
     assert_eq!(json!(account().habit), habit);

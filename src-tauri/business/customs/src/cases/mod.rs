@@ -60,7 +60,7 @@ use workspace::read_model::Derivation;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Declaration;
 use workspace::records::subjects::created_subjects;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
 /// The types of sealed details that are declared here.
@@ -133,25 +133,23 @@ impl ReviewHooks for Customs {
 }
 
 impl CorrectionHooks for Customs {
-    fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
+    fn take_back(&self, correction: &mut Plan, original: &Step) -> Result<bool> {
         let created = created_subjects(&original.payload, original.record.party()).pop();
         let (Payload::FilingMade(_), Some(filing)) = (&original.payload, created) else {
             return Ok(false);
         };
         // The reason of a correction is private, and that of a withdrawal is not.
         let reason = translate(
-            settings::language(&workspace.local_store)?,
+            settings::language(&correction.after().local_store)?,
             "filings.made-by-mistake",
             &[],
         );
         let withdrawal = Payload::FilingWithdrawn(FilingWithdrawn { filing, reason });
-        correction
-            .add(workspace, vec![(withdrawal, PrivateValues::new())])
-            .map(|_| true)
+        correction.add(vec![(withdrawal, PrivateValues::new())]).map(|_| true)
     }
 
-    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-        outdated::explain(workspace, correction)
+    fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
+        outdated::explain(correction)
     }
 }
 

@@ -36,7 +36,7 @@ use workspace::read_model::Derivation;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::private::read_private_field;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::{SignResult, SigningEffect};
 
@@ -425,16 +425,16 @@ pub(super) fn settle(workspace: &Workspace, filing: &str) -> Result<SignResult> 
 }
 
 /// Names the filings that a correction outdates.
-pub(super) fn explain(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-    let pending = PendingView::new(workspace);
+pub(super) fn explain(correction: &Plan) -> Result<Vec<SigningEffect>> {
+    let pending = PendingView::new(correction.after());
     let mut effects = Vec::new();
-    for shipment in affected_subjects(workspace, correction)?
+    for shipment in affected_subjects(correction)?
         .iter()
         .filter(|subject| subject.type_name() == "shipment")
     {
-        for view in load_filings(workspace, subscribers(&pending, shipment, "filing")?)? {
+        for view in load_filings(correction.after(), subscribers(&pending, shipment, "filing")?)? {
             let Some(found) = find(&pending, &view)? else { continue };
-            if Correction::before(|| find(&PendingView::new(workspace), &view))?.as_ref() != Some(&found) {
+            if find(&PendingView::new(correction.before()), &view)?.as_ref() != Some(&found) {
                 let lots = found.lot_numbers(&pending)?;
                 let first =
                     in_each_language(|language| found.lines(language, &lots).into_iter().next().unwrap_or_default());

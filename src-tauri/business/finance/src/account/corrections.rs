@@ -23,26 +23,26 @@ use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::subjects::main_subject;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
 /// The money side of corrections.
 pub struct Accounts;
 
 impl CorrectionHooks for Accounts {
-    fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+    fn before_void(&self, correction: &mut Plan, original: &Step) -> Result<()> {
         match &original.payload {
-            Payload::Invoiced(_) => clear(workspace, correction, &main_subject(&original.record)?),
-            Payload::Credited(note) => reopen_for_credit(workspace, correction, &note.invoice, original.record.id()),
+            Payload::Invoiced(_) => clear(correction, &main_subject(&original.record)?),
+            Payload::Credited(note) => reopen_for_credit(correction, &note.invoice, original.record.id()),
             Payload::PaymentConfirmed(payment) if !payment.whole && holder_of(original).is_some() => {
-                reopen(workspace, correction, &payment.invoice)
+                reopen(correction, &payment.invoice)
             }
-            _ => supplier_payment::take_along(workspace, correction, original),
+            _ => supplier_payment::take_along(correction, original),
         }
     }
 
     /// A receipt is one movement at the bank, so the part that the user has chosen takes the others along.
-    fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
+    fn take_back(&self, correction: &mut Plan, original: &Step) -> Result<bool> {
         let names_receipt = original
             .private
             .get(TRANSFER_FIELD)
@@ -50,35 +50,35 @@ impl CorrectionHooks for Accounts {
         if correction.target != Some(original.record.id()) || holder_of(original).is_none() || !names_receipt {
             return Ok(false);
         }
-        correction.add_void(workspace, Void::of(&original.record)?)?;
-        for part in Correction::before(|| receipt_of(workspace, original))? {
+        correction.add_void(Void::of(&original.record)?)?;
+        for part in receipt_of(correction.before(), original)? {
             let record = record_of(&part.line)?;
-            correction.take_back(workspace, &record)?;
+            correction.take_back(&record)?;
             correction.displaced_payments.retain(|displaced| *displaced != record);
         }
         Ok(true)
     }
 
-    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
-        enter_again(workspace, correction)?;
-        for subject in holders(workspace, correction, &correction.voided)? {
-            require_covered(workspace, &subject)?;
-            close_if_paid(workspace, correction, &subject)?;
+    fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
+        enter_again(correction)?;
+        for subject in holders(correction, &correction.voided)? {
+            require_covered(correction.after(), &subject)?;
+            close_if_paid(correction, &subject)?;
         }
         Ok(())
     }
 
-    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
+    fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
         let mut effects = Vec::new();
-        for subject in holders(workspace, correction, correction.voided.iter().chain(&correction.added))? {
-            effects.extend(explain(workspace, &subject)?);
+        for subject in holders(correction, correction.voided.iter().chain(&correction.added))? {
+            effects.extend(explain(correction.after(), &subject)?);
         }
         Ok(effects)
     }
 }
 
 /// The record that issued an invoice, if the correction takes that back.
-fn voided_creation<'a>(correction: &'a Correction, subject: &Subject) -> Option<&'a Step> {
+fn voided_creation<'a>(correction: &'a Plan, subject: &Subject) -> Option<&'a Step> {
     correction.voided.iter().find(|step| {
         matches!(step.payload, Payload::Invoiced(_))
             && main_subject(&step.record).is_ok_and(|created| created == *subject)
@@ -86,22 +86,18 @@ fn voided_creation<'a>(correction: &'a Correction, subject: &Subject) -> Option<
 }
 
 /// The customers, and the orders and invoices that are not void, whose money these steps change.
-fn holders<'a>(
-    workspace: &Workspace,
-    correction: &Correction,
-    steps: impl IntoIterator<Item = &'a Step>,
-) -> Result<BTreeSet<Subject>> {
+fn holders<'a>(correction: &Plan, steps: impl IntoIterator<Item = &'a Step>) -> Result<BTreeSet<Subject>> {
     let subjects = steps.into_iter().filter_map(holder_of);
     let standing = subjects.filter(|subject| voided_creation(correction, subject).is_none());
     let resolved = standing.map(|subject| match firm_of(subject) {
-        Ok(firm) => Ok(names::subject_of(&names::resolve(workspace, &firm)?)),
+        Ok(firm) => Ok(names::subject_of(&names::resolve(correction.after(), &firm)?)),
         Err(_) => Ok(subject.clone()),
     });
     resolved.collect()
 }
 
-fn set_aside(workspace: &Workspace, correction: &mut Correction, record: Hash) -> Result<()> {
-    correction.take_back(workspace, &record)?;
+fn set_aside(correction: &mut Plan, record: Hash) -> Result<()> {
+    correction.take_back(&record)?;
     if correction.target != Some(record) && !correction.displaced_payments.contains(&record) {
         correction.displaced_payments.push(record);
     }
@@ -109,50 +105,49 @@ fn set_aside(workspace: &Workspace, correction: &mut Correction, record: Hash) -
 }
 
 /// Takes all money off an invoice, the newest first.
-fn clear(workspace: &Workspace, correction: &mut Correction, subject: &Subject) -> Result<()> {
-    let pending = PendingView::new(workspace);
+fn clear(correction: &mut Plan, subject: &Subject) -> Result<()> {
+    let pending = PendingView::new(correction.after());
     let (annotated, is_incomplete) = account_payments(&pending, subject)?;
     if is_incomplete {
         return Err(ErrorCode::BillingNoPrices.with("value", names::number_of(subject)));
     }
     for decoded in pending.history(subject)?.iter().rev() {
         if matches!(&decoded.payload, Payload::PaymentConfirmed(payment) if payment.invoice == *subject) {
-            set_aside(workspace, correction, decoded.stored.record.id())?;
+            set_aside(correction, decoded.stored.record.id())?;
         }
     }
     annotated
         .iter()
         .rev()
-        .try_for_each(|(_, line)| set_aside(workspace, correction, record_of(line)?))
+        .try_for_each(|(_, line)| set_aside(correction, record_of(line)?))
 }
 
 fn closes(payload: &Payload) -> bool {
     matches!(payload, Payload::PaymentConfirmed(payment) if payment.whole)
 }
 
-fn reopen(workspace: &Workspace, correction: &mut Correction, invoice: &Subject) -> Result<()> {
-    let history = PendingView::new(workspace).history(invoice)?;
+fn reopen(correction: &mut Plan, invoice: &Subject) -> Result<()> {
+    let history = PendingView::new(correction.after()).history(invoice)?;
     let closing = history.iter().find(|decoded| closes(&decoded.payload));
-    closing.map_or(Ok(()), |closing| {
-        set_aside(workspace, correction, closing.stored.record.id())
-    })
+    closing.map_or(Ok(()), |closing| set_aside(correction, closing.stored.record.id()))
 }
 
 /// A credit note on an invoice that was paid already leaves nothing open, unless its money has been paid out.
-fn reopen_for_credit(workspace: &Workspace, correction: &mut Correction, invoice: &Subject, note: Hash) -> Result<()> {
-    let pending = PendingView::new(workspace);
+fn reopen_for_credit(correction: &mut Plan, invoice: &Subject, note: Hash) -> Result<()> {
+    let pending = PendingView::new(correction.after());
     let history = pending.history(invoice)?;
     let mut earlier = history.iter().take_while(|decoded| decoded.stored.record.id() != note);
     if earlier.any(|decoded| closes(&decoded.payload)) && account_payments(&pending, invoice)?.0.is_empty() {
         Ok(())
     } else {
-        reopen(workspace, correction, invoice)
+        reopen(correction, invoice)
     }
 }
 
 /// The new invoice that a part of a void one pays: of several, the one with the most orders in common.
-fn replacement(workspace: &Workspace, correction: &Correction, part: &Part, voided: &Step) -> Result<Option<Subject>> {
+fn replacement(correction: &Plan, part: &Part, voided: &Step) -> Result<Option<Subject>> {
     let is_invoice = |step: &&Step| matches!(step.payload, Payload::Invoiced(_));
+    let workspace = correction.after();
     let pending = PendingView::new(workspace);
     let customer = names::resolve(workspace, &part.customer)?;
     let mut found = Vec::new();
@@ -179,11 +174,11 @@ fn replacement(workspace: &Workspace, correction: &Correction, part: &Part, void
 }
 
 /// Adds the payments that were set aside, the oldest first.
-pub(super) fn enter_again(workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+pub(super) fn enter_again(correction: &mut Plan) -> Result<()> {
     let mut parts = Vec::new();
     let mut net = BTreeMap::<String, i64>::new();
     for record in std::mem::take(&mut correction.displaced_payments).iter().rev() {
-        let mut part = Correction::before(|| Part::read(workspace, &Step::read(workspace, record)?))?;
+        let mut part = Part::read(correction.before(), &Step::read(correction.before(), record)?)?;
         // If it is split, its halves stay one receipt.
         part.line.transfer.receipt = Some(part.line.receipt().to_owned());
         *net.entry(part.subject.clone()).or_default() += part.line.gross();
@@ -192,7 +187,7 @@ pub(super) fn enter_again(workspace: &Workspace, correction: &mut Correction) ->
     for mut part in parts {
         let mut refunded = None;
         if let Some(voided) = voided_creation(correction, &parse_subject(&part.subject)?) {
-            match replacement(workspace, correction, &part, voided)?.filter(|_| part.line.gross() >= 0) {
+            match replacement(correction, &part, voided)?.filter(|_| part.line.gross() >= 0) {
                 Some(invoice) => {
                     // Refunds go on account, and so does the money that they paid back.
                     let left = net
@@ -205,18 +200,18 @@ pub(super) fn enter_again(workspace: &Workspace, correction: &mut Correction) ->
             }
         }
         for part in [part].into_iter().chain(refunded) {
-            correction.add(workspace, part.into_changes(&PendingView::new(workspace))?)?;
+            correction.add(part.into_changes(&PendingView::new(correction.after()))?)?;
         }
     }
     Ok(())
 }
 
-pub(super) fn close_if_paid(workspace: &Workspace, correction: &mut Correction, subject: &Subject) -> Result<()> {
+pub(super) fn close_if_paid(correction: &mut Plan, subject: &Subject) -> Result<()> {
     if subject.type_name() == "invoice" {
-        let sheet = read_invoice(&PendingView::new(workspace), subject)?;
+        let sheet = read_invoice(&PendingView::new(correction.after()), subject)?;
         let is_paid = sheet.balance.as_ref().is_some_and(|balance| balance.open <= 0);
         if is_paid && sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none() {
-            correction.add(workspace, vec![settlement(workspace, subject, &sheet.payments)?])?;
+            correction.add(vec![settlement(correction.after(), subject, &sheet.payments)?])?;
         }
     }
     Ok(())
@@ -235,14 +230,7 @@ fn require_covered(workspace: &Workspace, subject: &Subject) -> Result<()> {
     let after = read_complete(workspace, subject)?;
     for currency in after.free.keys() {
         let left = cover(&after, subject, currency);
-        if left >= 0
-            || left
-                >= cover(
-                    &Correction::before(|| read_complete(workspace, subject))?,
-                    subject,
-                    currency,
-                )
-        {
+        if left >= 0 || left >= cover(&read_complete(&workspace.without_plan(), subject)?, subject, currency) {
             continue;
         }
         let spent = after
@@ -268,8 +256,8 @@ fn require_covered(workspace: &Workspace, subject: &Subject) -> Result<()> {
 }
 
 fn explain(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect>> {
-    let read = || MoneyHolder::read(&PendingView::new(workspace), subject);
-    let after = read()?;
+    let read = |workspace: &Workspace| MoneyHolder::read(&PendingView::new(workspace), subject);
+    let after = read(workspace)?;
     let number = names::number_of(subject);
     let party = names::display_name(workspace, &after.customer)?;
     let say = |code: &str, amount: i64, currency: &str| {
@@ -291,7 +279,7 @@ fn explain(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect
     } else {
         "consequence.account-held"
     };
-    let before = if_here(Correction::before(read))?
+    let before = if_here(read(&workspace.without_plan()))?
         .map(|holder| holder.free)
         .unwrap_or_default();
     let currencies: BTreeSet<&String> = before.keys().chain(after.free.keys()).collect();

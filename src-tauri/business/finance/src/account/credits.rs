@@ -69,7 +69,7 @@ impl CashReceiptDraft {
     }
 }
 
-pub(super) fn add_moves(plan: &mut PaymentPlan<'_>, draft: &CashReceiptDraft) -> Result<()> {
+pub(super) fn add_moves(plan: &mut PaymentPlan, draft: &CashReceiptDraft) -> Result<()> {
     let payment = plan.id.clone();
     for SupplierCredit { item, uses, .. } in &draft.credits {
         plan.id = payables::new_id()?;

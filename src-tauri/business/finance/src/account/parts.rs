@@ -19,7 +19,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 use workspace::records::details::{self, Change};
-use workspace::signing::correction::Step;
+use workspace::signing::plan::Step;
 
 /// Money on one invoice, order, customer or supplier.
 #[derive(Clone, Debug)]

@@ -21,7 +21,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names, voided};
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::{Correcting, Review};
 
 /// With the withdrawals of moved money they fit in one review.
@@ -555,7 +555,7 @@ fn is_day_doubtful(workspace: &Workspace, draft: &CashReceiptDraft) -> Result<bo
     Ok((expected - days::parse_day(&draft.day, "day")?).num_days() > MAX_DAYS_EARLY)
 }
 
-fn explain(workspace: &Workspace, correction: &mut Correction, draft: &CashReceiptDraft) -> Result<()> {
+fn explain(correction: &mut Plan, draft: &CashReceiptDraft) -> Result<()> {
     let (repeated, transferred, loss) = match draft.side.unwrap_or_default() {
         AccountSide::Customer => (
             "consequence.receipt-repeated",
@@ -578,7 +578,7 @@ fn explain(workspace: &Workspace, correction: &mut Correction, draft: &CashRecei
     if let Some(day) = &draft.repeats {
         correction.explain(effect_message(repeated, []).with_value("day", day));
     }
-    if draft.source.is_none() && draft.returned.is_none() && is_day_doubtful(workspace, draft)? {
+    if draft.source.is_none() && draft.returned.is_none() && is_day_doubtful(correction.after(), draft)? {
         correction.explain(effect_message("consequence.receipt-early", []).with_value("day", &draft.day));
     }
     let currency = draft.currency.as_str();
@@ -618,33 +618,30 @@ pub(super) fn review(workspace: &Workspace, input: CashReceiptInput, corrects: O
     }
     if draft.side == Some(AccountSide::Supplier) {
         let mut plan = PaymentPlan::begin(workspace, corrects)?;
-        explain(workspace, &mut plan.correction, &draft)?;
+        explain(&mut plan.correction, &draft)?;
         credits::add_moves(&mut plan, &draft)?;
         supplier::add_parts(&mut plan, &draft)?;
         return plan.review();
     }
-    let mut correction = match corrects {
-        Some(corrects) => Correction::of(workspace, corrects, true)?,
-        None => Correction::begin(None)?,
-    };
+    let mut correction = Plan::replacing(workspace, corrects)?;
     let parts = draft.parts(&Hash(node::random()?).to_string())?;
     if parts.iter().any(|part| part.waives > 0) {
         // A waiver closes its invoice, so other payments must come before it.
-        corrections::enter_again(workspace, &mut correction)?;
+        corrections::enter_again(&mut correction)?;
     }
-    let pending = PendingView::new(workspace);
+    let pending = PendingView::new(correction.after());
     let mut changes = Vec::new();
     for part in parts {
         changes.extend(part.into_changes(&pending)?);
     }
-    correction.add(workspace, changes)?;
+    correction.add(changes)?;
     // Two part payments that were recorded apart may have left an invoice open at zero.
     for allocation in draft.allocations.iter().filter(|allocation| allocation.item.open == 0) {
-        corrections::close_if_paid(workspace, &mut correction, &parse_subject(&allocation.item.subject)?)?;
+        corrections::close_if_paid(&mut correction, &parse_subject(&allocation.item.subject)?)?;
     }
     if correction.added.is_empty() {
         return Err(ErrorCode::BillingAmount.at("amount"));
     }
-    explain(workspace, &mut correction, &draft)?;
-    correction.review(workspace)
+    explain(&mut correction, &draft)?;
+    correction.review()
 }

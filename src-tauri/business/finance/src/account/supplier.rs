@@ -102,7 +102,7 @@ fn discount_of(
 }
 
 /// Adds the parts of a draft without problems.
-pub(super) fn add_parts(plan: &mut PaymentPlan<'_>, draft: &CashReceiptDraft) -> Result<()> {
+pub(super) fn add_parts(plan: &mut PaymentPlan, draft: &CashReceiptDraft) -> Result<()> {
     let mut fee = draft.fee;
     for part in draft.parts(&plan.id)? {
         let mut transfer = part.line.transfer;

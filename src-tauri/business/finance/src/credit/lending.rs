@@ -7,7 +7,6 @@ use crate::lending::types::{FinanceBalance, LoanSchedule};
 use base::convert::{parse_party, parse_subject};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
-use node::PlannedRecords;
 use print::values;
 use serde::de::DeserializeOwned;
 use systems::Payload;
@@ -239,7 +238,7 @@ fn advance_limit_effects(workspace: &Workspace, offer: &FinanceOffered) -> Resul
 /// What is paid out has counted since it was agreed, so only a limit that is exceeded already is warned of.
 fn payout_limit_effects(signing: &SigningContext<'_>, position: &Subject) -> Result<Vec<SigningEffect>> {
     // The read model does not know the planned steps of a correction.
-    if PlannedRecords::any(|_| true) {
+    if !signing.workspace.node.planned().is_empty() {
         return Ok(Vec::new());
     }
     let Some(found) = if_here(figures::read(&PendingView::new(signing.workspace), position))?.flatten() else {

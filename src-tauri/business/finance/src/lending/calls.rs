@@ -17,7 +17,7 @@ use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::ListFormat;
 use workspace::query::pending::PendingView;
-use workspace::signing::correction::replacing;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::{Correcting, Review, SignResult};
 
 calls!(
@@ -50,7 +50,9 @@ calls!(
         #[ts(optional)]
         corrects: Option<Correcting>,
     ) -> Result<Review> {
-        replacing(workspace, corrects.as_ref(), || super::review_step(workspace, &input))
+        let plan = Plan::replacing(workspace, corrects.as_ref())?;
+        let step = super::step_change(plan.after(), &input)?;
+        plan.review_with(vec![step])
     }
 
     /// A loan's schedule and balance, and our next steps.
@@ -80,9 +82,9 @@ calls!(
         #[ts(optional)]
         corrects: Option<Correcting>,
     ) -> Result<Review> {
-        replacing(workspace, corrects.as_ref(), || {
-            guarantees::review_payment(workspace, &input)
-        })
+        let plan = Plan::replacing(workspace, corrects.as_ref())?;
+        let payment = guarantees::payment_change(plan.after(), &input)?;
+        plan.review_with(vec![payment])
     }
 
     /// Reviews a request for finance together with grants of the invoice's shipments and of our filings to its

@@ -20,59 +20,59 @@ use workspace::query::overwritten::void_with_figures;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::records::subjects::main_subject;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
 /// The corrections of loans and financings.
 pub struct LendingCorrections;
 
 impl CorrectionHooks for LendingCorrections {
-    fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+    fn before_void(&self, correction: &mut Plan, original: &Step) -> Result<()> {
         match &original.payload {
             Payload::LoanUpdated(record) if record.step.is_voidable() => {}
             Payload::LoanProposed(proposal) if proposal.is_one_sided() => {}
             _ => return Ok(()),
         }
-        for later in later_records(workspace, original)? {
+        for later in later_records(correction.after(), original)? {
             let is_voidable = matches!(&later.payload, Payload::LoanUpdated(record) if record.step.is_voidable());
-            if is_voidable && *later.stored.record.party() == workspace.party() {
-                correction.take_back(workspace, &later.stored.record.id())?;
+            if is_voidable && *later.stored.record.party() == correction.after().party() {
+                correction.take_back(&later.stored.record.id())?;
             }
         }
         Ok(())
     }
 
-    fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
+    fn take_back(&self, correction: &mut Plan, original: &Step) -> Result<bool> {
         let step = match &original.payload {
             Payload::LoanProposed(_) => LoanStep::Cancelled,
             Payload::LoanUpdated(record) if record.step == LoanStep::Accepted => LoanStep::Cancelled,
             Payload::LoanUpdated(record) if record.step == LoanStep::Defaulted => LoanStep::DefaultWithdrawn,
             Payload::LoanUpdated(_) | Payload::FinanceDrawn(_) | Payload::FinanceRepaid(_) => {
-                return add_void(workspace, correction, original).map(|()| true);
+                return add_void(correction, original).map(|()| true);
             }
             _ => return Ok(false),
         };
         let payload = Payload::LoanUpdated(plain_step(main_subject(&original.record)?, step));
         let fields = super::note_field(correction.reason());
-        correction.add(workspace, vec![(payload, fields)]).map(|_| true)
+        correction.add(vec![(payload, fields)]).map(|_| true)
     }
 
-    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+    fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
         if corrected_loan(correction).is_none() {
             return Ok(());
         }
         for later in correction.voided.clone().iter().rev() {
             if let Payload::LoanUpdated(record) = &later.payload
                 && Some(later.record.id()) != correction.target
-                && let Err(error) = enter(workspace, correction, later, record)
+                && let Err(error) = enter(correction, later, record)
             {
-                return Err(later.in_the_way(workspace, error)?);
+                return Err(later.in_the_way(correction.after(), error)?);
             }
         }
         Ok(())
     }
 
-    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
+    fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
         let Some(subject) = corrected_loan(correction) else {
             let pledges = |step: &&Step| matches!(step.payload, Payload::FinanceRepaid(_));
             let repaid = correction
@@ -84,7 +84,7 @@ impl CorrectionHooks for LendingCorrections {
                 .map(|_| effect_message("consequence.pledged-again", []))
                 .collect());
         };
-        let sheet = loan::read(&PendingView::new(workspace), subject)?.sheet;
+        let sheet = loan::read(&PendingView::new(correction.after()), subject)?.sheet;
         Ok(Vec::from_iter(sheet.schedule.as_ref().map(|schedule| {
             let [paid, open] = [sheet.paid, sheet.open].map(|amount| {
                 let currency = schedule.amount.currency.clone();
@@ -96,7 +96,7 @@ impl CorrectionHooks for LendingCorrections {
 }
 
 /// The loan of the step that the user has chosen.
-fn corrected_loan(correction: &Correction) -> Option<&Subject> {
+fn corrected_loan(correction: &Plan) -> Option<&Subject> {
     correction.voided.iter().find_map(|step| match &step.payload {
         Payload::LoanUpdated(record) if Some(step.record.id()) == correction.target => Some(&record.loan),
         _ => None,
@@ -110,25 +110,27 @@ fn later_records(workspace: &Workspace, original: &Step) -> Result<Vec<DecodedRe
     Ok(history.into_iter().rev().take_while(is_later).collect())
 }
 
-fn add_void(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
-    let mut void = void_with_figures(workspace, &original.record)?;
+fn add_void(correction: &mut Plan, original: &Step) -> Result<()> {
+    let mut void = void_with_figures(correction.after(), &original.record)?;
     if let Payload::FinanceRepaid(repaid) = &original.payload
-        && let Some(State::Finance(finance)) = workspace.pending_state(&repaid.finance)?.as_deref()
+        && let Some(State::Finance(finance)) = correction.after().pending_state(&repaid.finance)?.as_deref()
     {
         void.pledge = Some(finance.invoice.clone());
     }
-    match correction.add_void(workspace, void) {
-        Err(error) if error.code == ErrorCode::SharedVoidOvertaken => match later_records(workspace, original)?.first()
-        {
-            Some(newest) => Err(Step::read(workspace, &newest.stored.record.id())?.in_the_way(workspace, error)?),
-            None => Err(error),
-        },
+    match correction.add_void(void) {
+        Err(error) if error.code == ErrorCode::SharedVoidOvertaken => {
+            match later_records(correction.after(), original)?.first() {
+                Some(newest) => Err(Step::read(correction.after(), &newest.stored.record.id())?
+                    .in_the_way(correction.after(), error)?),
+                None => Err(error),
+            }
+        }
         added => added,
     }
 }
 
 /// Enters a step again, or with `sign` -1 its opposite, which is how rule set 2 takes a repayment back.
-fn enter(workspace: &Workspace, correction: &mut Correction, step: &Step, record: &LoanUpdated) -> Result<()> {
+fn enter(correction: &mut Plan, step: &Step, record: &LoanUpdated) -> Result<()> {
     let input = LoanStepInput {
         loan: record.loan.to_string(),
         step: record.step,
@@ -143,7 +145,5 @@ fn enter(workspace: &Workspace, correction: &mut Correction, step: &Step, record
             .and_then(|note| note.as_str())
             .map(str::to_owned),
     };
-    correction
-        .add(workspace, vec![step_change(workspace, &input)?])
-        .map(drop)
+    correction.add(vec![step_change(correction.after(), &input)?]).map(drop)
 }

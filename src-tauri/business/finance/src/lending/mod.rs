@@ -145,11 +145,6 @@ fn add_payment(record: &mut LoanUpdated, loan: &Loan, amount: i64) -> Result<Opt
     Ok((amount != 0).then_some(Money { amount, currency }))
 }
 
-/// Reviews a step of a loan.
-pub(crate) fn review_step(workspace: &Workspace, input: &LoanStepInput) -> Result<Review> {
-    review_changes(workspace, vec![step_change(workspace, input)?])
-}
-
 fn step_change(workspace: &Workspace, input: &LoanStepInput) -> Result<details::Change> {
     use LoanStep::{Defaulted, PaidOut, Received, RepaymentConfirmed, RepaymentReported, Settled};
     let mut record = plain_step(parse_subject(&input.loan)?, input.step);

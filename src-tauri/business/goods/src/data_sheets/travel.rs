@@ -20,7 +20,7 @@ use systems::Payload;
 use systems::shared::annotation::Annotation;
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{self, Change, Details, Merge};
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// Marks a firm that has any data sheet, so that the shipments of the others need not look for one.
 #[derive(Serialize, Deserialize)]
@@ -125,7 +125,7 @@ fn checked(attributes: &[&Attribute], values: &Values) -> Values {
 }
 
 /// Plans the records by which our lot takes the sheet that came with it.
-pub fn take(workspace: &Workspace, plan: &mut Correction, lot: &Subject, delivered: &DeliveredSheet) -> Result<()> {
+pub fn take(plan: &mut Plan, lot: &Subject, delivered: &DeliveredSheet) -> Result<()> {
     let template = delivered.stated.template.as_deref().map_or(Ok(None), Template::find)?;
     let has_keys = delivered.stated.rows.iter().all(|row| !row.key.is_empty());
     let rows = clean_rows(&delivered.stated.rows)
@@ -138,6 +138,7 @@ pub fn take(workspace: &Workspace, plan: &mut Correction, lot: &Subject, deliver
         values: checked(&attributes, &delivered.stated.values),
         rows: rows.clone(),
     };
+    let workspace = plan.after();
     let known = StoredSheet::read(workspace, lot)?;
     let before = units::read_all(workspace, lot, &known)?;
     let mut after = before.clone();
@@ -167,8 +168,8 @@ pub fn take(workspace: &Workspace, plan: &mut Correction, lot: &Subject, deliver
             )?);
         }
     }
-    plan.add(workspace, changes)?;
-    plan.add(workspace, publication::changes(workspace, lot)?).map(drop)
+    plan.add(changes)?;
+    plan.add(publication::changes(plan.after(), lot)?).map(drop)
 }
 
 /// The records that give our goods the sheet that they had under another subject, unless they have one.

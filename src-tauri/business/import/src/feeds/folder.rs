@@ -282,7 +282,7 @@ fn apply_parcels(workspace: &Workspace, name: &str, parcels: &SheetParcels, run:
         return Ok(true);
     }
     let mut counts = StatusReport::default();
-    let sign = || parcels.take_in(workspace, name, true, &mut counts);
+    let sign = |workspace: &Workspace| parcels.take_in(workspace, name, true, &mut counts);
     let intake = import_history::record(workspace, name, "events", None, sign)?;
     run.new += counts.new;
     run.repeats += counts.repeats;

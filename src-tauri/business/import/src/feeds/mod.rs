@@ -105,7 +105,7 @@ fn apply(workspace: &Workspace, source: &str, events: &[StatusEvent], run: &mut 
     if events.is_empty() {
         return Ok(Vec::new());
     }
-    let sign = || tracking::apply(workspace, source, events, false);
+    let sign = |workspace: &Workspace| tracking::apply(workspace, source, events, false);
     let report = import_history::record(workspace, source, "events", None, sign)?;
     run.new += report.new;
     run.repeats += report.repeats;

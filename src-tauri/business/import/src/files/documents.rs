@@ -34,8 +34,8 @@ use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::records::submit::sign_all;
-use workspace::signing::correction::Correction;
 use workspace::signing::late_entry;
+use workspace::signing::plan::Plan;
 use workspace::signing::review::sign_screened_changes;
 use workspace::signing::sign::{compose_all, find_problems};
 use workspace::signing::types::SignResult;
@@ -447,12 +447,12 @@ pub(super) fn first_problem(workspace: &Workspace, documents: &[Document]) -> Re
     let identity = workspace.identity();
     let sign = || {
         if let Some(answer) = in_count(documents) {
-            return late_entry::answering(Some(answer), || {
+            return late_entry::answering(workspace, Some(answer), |workspace| {
                 let changes = changes_of(workspace, documents)?;
-                let mut steps = Correction::begin(None)?;
-                steps.add(workspace, changes)?;
+                let mut steps = Plan::new(workspace);
+                steps.add(changes)?;
                 // Each step is checked as it is added.
-                steps.into_records(workspace).map(|_| Vec::new())
+                steps.into_records().map(|_| Vec::new())
             });
         }
         let (payloads, private): (Vec<_>, Vec<_>) = changes_of(workspace, documents)?.into_iter().unzip();
@@ -479,10 +479,10 @@ pub(super) fn sign(
     on_signed: &dyn Fn(SignResult) -> Result<()>,
 ) -> Result<Vec<RowProblem>> {
     let sign = |documents: &[Document]| {
-        let sign = || sign_screened_changes(workspace, changes_of(workspace, documents)?);
+        let sign = |workspace: &Workspace| sign_screened_changes(workspace, changes_of(workspace, documents)?);
         match in_count(documents) {
-            None => sign(),
-            answer => late_entry::answering(answer, sign),
+            None => sign(workspace),
+            answer => late_entry::answering(workspace, answer, sign),
         }
     };
     match sign(batch) {

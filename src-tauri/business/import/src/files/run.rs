@@ -22,10 +22,10 @@ use serde_json::json;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use systems::{KindId, Payload};
-use workspace::context::hand_over;
 use workspace::follow_up;
 use workspace::local::import_history;
 use workspace::open_ledger::{Identity, Workspace};
+use workspace::records::checked_openings;
 use workspace::records::compose::{Composer, PrivateValues, SaltedFields, Signer};
 use workspace::records::submit::{Submission, reporting_stored_records};
 use workspace::records::{edits, private};
@@ -66,20 +66,21 @@ pub(super) fn start(
     let worker = Arc::clone(job);
     let import = import.to_owned();
     let work = move || {
+        let _kept = checked_openings::keep();
         let notify = || {
             workspace
                 .listeners
                 .emit(&json!({ "event": "import", "import": import }))
         };
         let file = worker.file();
-        let run = || {
-            let sign = || run_import(&workspace, &worker, &corrections, is_all_or_nothing, &notify);
+        let run = |workspace: &Workspace| {
+            let sign = || run_import(workspace, &worker, &corrections, is_all_or_nothing, &notify);
             let state = reporting_stored_records(sign);
             if !matches!(state, Ok("done")) {
                 // The tally is that of the whole plan.
                 worker.update_progress(|progress| progress.report.tally.clear());
             }
-            remember_decisions(&workspace, &worker);
+            remember_decisions(workspace, &worker);
             state
         };
         let key = Some(file.imported_file_key());
@@ -97,9 +98,7 @@ pub(super) fn start(
         }
         notify();
     };
-    let thread = std::thread::Builder::new()
-        .name("import".to_owned())
-        .spawn(hand_over(work));
+    let thread = std::thread::Builder::new().name("import".to_owned()).spawn(work);
     match thread {
         Ok(thread) => *job.thread.lock() = Some(thread),
         Err(error) => {
@@ -162,7 +161,7 @@ fn remember_decisions(workspace: &Workspace, job: &ImportJob) {
     let file = job.file();
     let questions = job.progress.lock().report.questions.clone();
     let reading = job.progress.lock().report.reading.clone().unwrap_or_default();
-    let import = import_history::current_number();
+    let import = import_history::current_number(workspace);
     follow_up::run(workspace, "remember the answers of an import", move |workspace| {
         imports::note(&workspace.local_store, import, &imports::used_in(&reading, &questions))?;
         answers::remember(&workspace.local_store, &file, import, &questions)?;

@@ -16,7 +16,7 @@ use workspace::query::parties::is_shop;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::records::compose::SaltedFields;
 use workspace::records::details::Change;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::versions::{self, is_version};
 
 /// Code points of a partner's number.
@@ -105,7 +105,7 @@ impl<'a> Undoing<'a> {
         later: &LaterWork,
         reason: &str,
     ) -> Result<(Vec<Record>, Vec<SaltedFields>)> {
-        let mut correction = Correction::begin(Some(reason))?;
+        let mut correction = Plan::with_reason(workspace, Some(reason))?;
         let has_orders =
             |step: &Step| plan_of(&step.payload).is_some_and(|plan| plan.orders.iter().flatten().count() > 0);
         let is_retired = self.is_new
@@ -119,30 +119,30 @@ impl<'a> Undoing<'a> {
             let is_covered = is_retired && (is_version(&step.payload) || keeps_details);
             let is_alignment = self.is_shop_update && step.payload.annotation().is_none();
             if !is_covered && !is_alignment && amended_subject(&step.record).is_none() {
-                correction.take_back(workspace, &step.record.id())?;
+                correction.take_back(&step.record.id())?;
             }
         }
         if self.is_shop_update {
-            consumers::add_alignment(workspace, &mut correction, &self.unit.subject)?;
+            consumers::add_alignment(&mut correction, &self.unit.subject)?;
         }
         let amendments = self.amendments();
         if is_retired || (!self.is_new && !amendments.is_empty()) {
-            let found = versions::load(workspace, &self.unit.subject)?;
+            let found = versions::load(correction.after(), &self.unit.subject)?;
             let change = if is_retired {
-                Some(removal(workspace, &found, reason)?)
+                Some(removal(correction.after(), &found, reason)?)
             } else {
-                versions::restore(workspace, &found, &amendments, Some(reason))?.change
+                versions::restore(correction.after(), &found, &amendments, Some(reason))?.change
             };
-            correction.add(workspace, Vec::from_iter(change))?;
+            correction.add(Vec::from_iter(change))?;
         }
         if let Some(other) = correction
             .voided
             .iter()
             .find(|step| !later.imported.contains(&step.record.id()))
         {
-            return Err(other.in_the_way(workspace, ErrorCode::ImportUndoUsed.into())?);
+            return Err(other.in_the_way(correction.after(), ErrorCode::ImportUndoUsed.into())?);
         }
-        correction.into_records(workspace)
+        correction.into_records()
     }
 }
 

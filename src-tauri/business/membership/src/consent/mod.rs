@@ -24,7 +24,7 @@ use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::subjects::{main_subject, topic};
 use workspace::signing::consent;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::review::review_changes;
 use workspace::signing::types::{Correcting, Review, SigningEffect};
 
@@ -85,7 +85,7 @@ impl ReviewHooks for Consents {
 }
 
 impl CorrectionHooks for Consents {
-    fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
+    fn take_back(&self, correction: &mut Plan, original: &Step) -> Result<bool> {
         let (Payload::ConsentAsked(_) | Payload::ConsentAnswered(ConsentAnswered { agreed: true, .. })) =
             original.payload
         else {
@@ -97,7 +97,7 @@ impl CorrectionHooks for Consents {
             Payload::ConsentAnswered(ConsentAnswered { request, agreed }),
             note_field(correction.reason()),
         );
-        correction.add(workspace, vec![change]).map(|_| true)
+        correction.add(vec![change]).map(|_| true)
     }
 }
 

@@ -12,10 +12,9 @@ use systems::Payload;
 use systems::shared::void::Void;
 use systems::supply_chain::records::AdjustmentReason;
 use trade::consumers::{self, types::ConsumerOrder};
-use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::details;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 
 /// What becomes of the stock entry by which a return has added its goods to a lot.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -28,40 +27,34 @@ pub(crate) enum Restocking {
 
 /// Voids what a return has added to the lots that were sent. Returns their products and numbers.
 fn void_restocking(
-    workspace: &Workspace,
-    steps: &mut Correction,
+    steps: &mut Plan,
     sent: &ConsumerOrder,
     entry: &ParcelReturn,
 ) -> Result<BTreeSet<(Subject, String)>> {
-    let pending = PendingView::new(workspace);
-    let contents = batch::contents(&pending, sent)?;
+    let contents = batch::contents(&PendingView::new(steps.after()), sent)?;
     let mut voided = BTreeSet::new();
     for id in &entry.records {
-        if let Payload::StockAdjusted(added) = Step::read(workspace, id)?.payload
+        if let Payload::StockAdjusted(added) = Step::read(steps.after(), id)?.payload
             && added.reason == AdjustmentReason::Count
             && let Some(content) = contents.iter().find(|content| content.lot == added.lot)
         {
-            voided.insert((content.product.clone(), carton_number(&pending, &content.lot)?));
-            steps.take_back(workspace, id)?;
+            let number = carton_number(&PendingView::new(steps.after()), &content.lot)?;
+            voided.insert((content.product.clone(), number));
+            steps.take_back(id)?;
         }
     }
     Ok(voided)
 }
 
 /// Brings the order's returned goods back from the shipment that the steps so far have packed.
-pub(crate) fn add(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    order: &Subject,
-    restocking: Restocking,
-) -> Result<()> {
+pub(crate) fn add(steps: &mut Plan, order: &Subject, restocking: Restocking) -> Result<()> {
     let shipment = steps.added.iter().find_map(|step| match &step.payload {
         Payload::Packed(packed) => Some(packed.shipment.clone()),
         _ => None,
     });
-    let returns = booked(&PendingView::new(workspace), order)?;
+    let returns = booked(&PendingView::new(steps.after()), order)?;
     for (id, mut entry) in returns {
-        let pending = PendingView::new(workspace);
+        let pending = PendingView::new(steps.after());
         let known = consumers::require(&pending, order)?;
         let mut lines = Vec::new();
         for back in &entry.lines {
@@ -72,7 +65,7 @@ pub(crate) fn add(
         let Some(first) = lines.first() else { continue };
         let sent = as_sent(&pending, &known, first.line)?;
         let voided = match restocking {
-            Restocking::Replaced => void_restocking(workspace, steps, &sent, &entry)?,
+            Restocking::Replaced => void_restocking(steps, &sent, &entry)?,
             Restocking::Stands => BTreeSet::new(),
         };
         for back in &mut lines {
@@ -86,12 +79,10 @@ pub(crate) fn add(
             }
         }
         let part = ParcelReturn { lines, ..entry.clone() };
-        entry
-            .records
-            .extend(restock::bring_back(workspace, steps, &sent, &part)?);
+        entry.records.extend(restock::bring_back(steps, &sent, &part)?);
         // The note lists what a void of the return takes back.
-        steps.add_void(workspace, Void::of(&Step::read(workspace, &id)?.record)?)?;
-        steps.add(workspace, vec![details::change(workspace, order, &entry)?])?;
+        steps.add_void(Void::of(&Step::read(steps.after(), &id)?.record)?)?;
+        steps.add(vec![details::change(steps.after(), order, &entry)?])?;
     }
     Ok(())
 }

@@ -21,12 +21,11 @@ use systems::Payload;
 use trade::consumers::{self, types::ConsumerOrder};
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{CorrectionHooks, DerivationHooks, ReviewHooks};
-use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
 use workspace::reads::if_here;
 use workspace::records::details::Declaration;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
 /// The types of sealed details that are declared here.
@@ -60,8 +59,8 @@ impl ReviewHooks for AfterSale {
 }
 
 impl CorrectionHooks for AfterSale {
-    fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
-        returns::take_back_goods(workspace, correction, original)
+    fn before_void(&self, correction: &mut Plan, original: &Step) -> Result<()> {
+        returns::take_back_goods(correction, original)
     }
 }
 

@@ -24,7 +24,7 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 const PIECE: i64 = 1_000_000;
 
@@ -159,12 +159,7 @@ pub(super) fn lot_error(name: &str, lots: impl IntoIterator<Item = String>) -> U
 }
 
 /// Goods that were shipped elsewhere left in no parcel of ours, so they are added to the lot that the clerk names.
-fn take_in(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    order: &ConsumerOrder,
-    entry: &ParcelReturn,
-) -> Result<Vec<Hash>> {
+fn take_in(steps: &mut Plan, order: &ConsumerOrder, entry: &ParcelReturn) -> Result<Vec<Hash>> {
     let mut amounts = BTreeMap::<Stock, i64>::new();
     let mut records = Vec::new();
     for line in entry.lines.iter().filter(|line| line.restock == Some(true)) {
@@ -172,34 +167,26 @@ fn take_in(
         let Some(product) = sold.and_then(|sold| sold.product.as_ref()) else {
             continue;
         };
-        let mut stocks = Correction::before(|| stocks_of(workspace, product))?;
+        let mut stocks = stocks_of(steps.before(), product)?;
         let stock = line.lot.as_ref().and_then(|lot| stocks.remove(lot));
         let stock = stock.ok_or_else(|| lot_error(&number_of(product), stocks.into_keys()))?;
         *amounts.entry(stock).or_default() += i64::from(line.quantity) * PIECE;
     }
     for (stock, amount) in amounts {
-        let payloads = stock.take_in(workspace, amount)?.into_iter();
-        records.extend(steps.add(
-            workspace,
-            payloads.map(|payload| (payload, PrivateValues::new())).collect(),
-        )?);
+        let payloads = stock.take_in(steps.after(), amount)?.into_iter();
+        records.extend(steps.add(payloads.map(|payload| (payload, PrivateValues::new())).collect())?);
     }
     Ok(records)
 }
 
 /// Adds the records that bring the goods of a return into our stock, and returns their ids.
-pub(super) fn bring_back(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    order: &ConsumerOrder,
-    entry: &ParcelReturn,
-) -> Result<Vec<Hash>> {
+pub(super) fn bring_back(steps: &mut Plan, order: &ConsumerOrder, entry: &ParcelReturn) -> Result<Vec<Hash>> {
     let Some(parcel) = order.shipment.as_ref().filter(|_| !entry.lines.is_empty()) else {
-        return take_in(workspace, steps, order, entry);
+        return take_in(steps, order, entry);
     };
-    let pending = PendingView::new(workspace);
+    let pending = PendingView::new(steps.after());
     let history = pending.history(parcel)?;
-    let state = workspace.pending_state(parcel)?;
+    let state = steps.after().pending_state(parcel)?;
     let plan = history.iter().rev().find_map(|decoded| plan_of(&decoded.payload));
     let (Some(plan), Some(out), Some(State::Shipment(state))) =
         (plan, plan.and_then(|plan| plan.legs.last()), state.as_deref())
@@ -209,7 +196,7 @@ pub(super) fn bring_back(
     let home = shipment::way_back(std::slice::from_ref(out))?;
     let at = EventTime {
         time: state.last.map_or(entry.at, |last| last.max(entry.at)),
-        zone: start_of(today(workspace))?.zone,
+        zone: start_of(today(steps.after()))?.zone,
     };
     // Goods leave only a shipment that has ended. An undelivered one ends with the shop, at our own place.
     let payloads = match (state.stage, entry.reason) {
@@ -228,11 +215,11 @@ pub(super) fn bring_back(
         }
         _ => delivery(parcel, out, &at, 1).into(),
     };
-    let (_, subject) = shipment::numbered_after(workspace, &order.order)?;
+    let (_, subject) = shipment::numbered_after(steps.after(), &order.order)?;
     let plan = ShipmentPlanned {
         number: number_of(&subject),
         consignor: plan.consignee.clone(),
-        consignee: PartyRef::Party(workspace.party()),
+        consignee: PartyRef::Party(steps.after().party()),
         legs: vec![home],
         orders: None,
         due: None,
@@ -242,8 +229,8 @@ pub(super) fn bring_back(
     let back = return_of(by_lot(&pending, order, parcel, entry)?, parcel, plan, at);
     let mut records = Vec::new();
     for payload in payloads {
-        records.extend(steps.add(workspace, vec![(payload, PrivateValues::new())])?);
+        records.extend(steps.add(vec![(payload, PrivateValues::new())])?);
     }
-    records.extend(shipment::book(workspace, steps, back)?);
+    records.extend(shipment::book(steps, back)?);
     Ok(records)
 }

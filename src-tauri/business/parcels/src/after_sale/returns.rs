@@ -25,8 +25,7 @@ use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::private::read_private_field;
-use workspace::signing::correction::{Correction, Step};
-use workspace::signing::review;
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SignResult;
 
 /// Unlike other details, all that are not void count.
@@ -117,25 +116,21 @@ pub(super) fn as_sent(pending: &PendingView<'_>, order: &ConsumerOrder, line: u3
 }
 
 /// Brings each line back from the shipment by which it left.
-fn bring_back(
-    pending: &PendingView<'_>,
-    steps: &mut Correction,
-    order: &ConsumerOrder,
-    entry: &ParcelReturn,
-) -> Result<Vec<Hash>> {
+fn bring_back(steps: &mut Plan, order: &ConsumerOrder, entry: &ParcelReturn) -> Result<Vec<Hash>> {
+    let pending = PendingView::new(steps.after());
     let mut by_shipment = BTreeMap::new();
     for back in &entry.lines {
         if order.is_lot_unknown() && is_in_parcel(order, back.line) {
             return Err(ErrorCode::UnknownLotOpen.with("value", &order.sale.number));
         }
-        let sent = as_sent(pending, order, back.line)?;
+        let sent = as_sent(&pending, order, back.line)?;
         let (_, lines) = by_shipment.entry(sent.shipment.clone()).or_insert((sent, Vec::new()));
         lines.push(back.clone());
     }
     let mut records = Vec::new();
     for (sent, lines) in by_shipment.into_values() {
         let part = ParcelReturn { lines, ..entry.clone() };
-        records.extend(restock::bring_back(pending.workspace, steps, &sent, &part)?);
+        records.extend(restock::bring_back(steps, &sent, &part)?);
     }
     Ok(records)
 }
@@ -390,8 +385,8 @@ pub(super) fn preview(workspace: &Workspace, order: &str, entry: &ParcelReturnEn
     plan(&pending, &find_order(&pending, order)?, entry)
 }
 
-fn sign(workspace: &Workspace, steps: Correction, order: Subject) -> Result<SignResult> {
-    let signed = review::sign(workspace, &steps.review(workspace)?.review, None)?;
+fn sign(workspace: &Workspace, steps: Plan, order: Subject) -> Result<SignResult> {
+    let signed = steps.sign()?;
     // A whole refund calls off an order without a parcel.
     trade::consumers::align(workspace, &[order])?;
     Ok(signed)
@@ -408,10 +403,10 @@ pub(super) fn book(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry
         return Err(ErrorCode::AfterSaleNothing.with("value", &order.sale.number));
     }
     let dismissal = page::dismissal(&pending, &order.order)?;
-    let mut steps = Correction::begin(None)?;
-    next.records = bring_back(&pending, &mut steps, &order, &next)?;
-    let note = details::change(workspace, &order.order, &next)?;
-    steps.add(workspace, dismissal.into_iter().chain([note]).collect())?;
+    let mut steps = Plan::new(workspace);
+    next.records = bring_back(&mut steps, &order, &next)?;
+    let note = details::change(steps.after(), &order.order, &next)?;
+    steps.add(dismissal.into_iter().chain([note]).collect())?;
     sign(workspace, steps, order.order)
 }
 
@@ -430,9 +425,9 @@ pub(super) fn correct(
         .into_iter()
         .find(|(id, _)| id.to_string() == record);
     let (id, mut wrong) = found.ok_or(ErrorCode::AfterSaleChanged)?;
-    let mut steps = Correction::begin(None)?;
+    let mut steps = Plan::new(workspace);
     if let Some(refund) = refund.or(day.map(|_| wrong.refund)) {
-        wrong.day = refund_day(workspace, &known, day)?.or(wrong.day);
+        wrong.day = refund_day(steps.after(), &known, day)?.or(wrong.day);
         wrong.refund = check_refund(
             refund,
             sale.amounts.total - sale.refunded_here + wrong.refund,
@@ -440,30 +435,26 @@ pub(super) fn correct(
         )?;
         wrong.position = Some(next_position(&booked(&pending, &order)?));
         // A plain void, which leaves the goods where they are.
-        steps.add_void(workspace, Void::of(&Step::read(workspace, &id)?.record)?)?;
-        steps.add(workspace, vec![details::change(workspace, &order, &wrong)?])?;
+        steps.add_void(Void::of(&Step::read(steps.after(), &id)?.record)?)?;
+        steps.add(vec![details::change(steps.after(), &order, &wrong)?])?;
     } else {
         steps.target = Some(id);
-        steps.take_back(workspace, &id)?;
+        steps.take_back(&id)?;
     }
     sign(workspace, steps, order)
 }
 
 /// Takes back the records that were signed with a return.
-pub(super) fn take_back_goods(workspace: &Workspace, steps: &mut Correction, original: &Step) -> Result<()> {
+pub(super) fn take_back_goods(steps: &mut Plan, original: &Step) -> Result<()> {
     let Some((note, value)) = original.payload.annotation().zip(original.private.get(RETURN_FIELD)) else {
         return Ok(());
     };
     let wrong = ParcelReturn::deserialize(value).map_err(UserError::bad_reply)?;
-    let all = booked(&PendingView::new(workspace), &note.about)?;
+    let all = booked(&PendingView::new(steps.after()), &note.about)?;
     if !wrong.lines.is_empty() && all.iter().any(|(_, one)| one.at > wrong.at && !one.lines.is_empty()) {
         return Err(ErrorCode::AfterSaleStands.into());
     }
-    let taken = wrong
-        .records
-        .iter()
-        .rev()
-        .try_for_each(|id| steps.take_back(workspace, id));
+    let taken = wrong.records.iter().rev().try_for_each(|id| steps.take_back(id));
     taken.map_err(|error| match error.values.get("blocker_number") {
         Some(number) if error.code.as_str() == "logistics.void-used" => {
             ErrorCode::AfterSaleResold.with("value", number)

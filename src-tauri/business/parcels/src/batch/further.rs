@@ -12,7 +12,7 @@ use trade::consumers::{self, FURTHER_FIELD};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::subjects::creating_record;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 fn obstacle(order: &ConsumerOrder, is_replacement: bool) -> Option<&'static str> {
     match order.stage {
@@ -102,10 +102,10 @@ fn enter(
         first_of(order),
         [(FURTHER_FIELD.to_owned(), json!(subject))].into(),
     ));
-    let mut correction = Correction::begin(None)?;
-    correction.add(workspace, changes)?;
-    consumers::add_alignment(workspace, &mut correction, &order.order)?;
-    Ok(((subject, number), correction.into_records(workspace)?))
+    let mut steps = Plan::new(workspace);
+    steps.add(changes)?;
+    consumers::add_alignment(&mut steps, &order.order)?;
+    Ok(((subject, number), steps.into_records()?))
 }
 
 pub(super) fn add(workspace: &Workspace, parts: &[ParcelPart], is_replacement: bool) -> Result<FurtherParcels> {
@@ -160,10 +160,10 @@ pub(super) fn add(workspace: &Workspace, parts: &[ParcelPart], is_replacement: b
 
 fn void(workspace: &Workspace, order: &Subject, source: &Subject) -> Result<Signed> {
     let entered = creating_record(workspace, order)?.ok_or_else(|| ErrorCode::UnknownSubject.with("value", order))?;
-    let mut correction = Correction::begin(None)?;
-    correction.take_back(workspace, &entered.id())?;
-    consumers::add_alignment(workspace, &mut correction, source)?;
-    correction.into_records(workspace)
+    let mut correction = Plan::new(workspace);
+    correction.take_back(&entered.id())?;
+    consumers::add_alignment(&mut correction, source)?;
+    correction.into_records()
 }
 
 /// Puts a part back into the order that it was split off.

@@ -9,17 +9,17 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 use workspace::records::subjects::creating_record;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 pub(crate) fn void(workspace: &Workspace, shipment: &Subject, then: Vec<Change>) -> Result<Signed> {
     let plan = creating_record(workspace, shipment)?;
     let plan = plan.ok_or_else(|| ErrorCode::UnknownSubject.with("value", shipment))?;
-    let mut correction = Correction::begin(None)?;
-    correction.take_back(workspace, &plan.id())?;
+    let mut correction = Plan::new(workspace);
+    correction.take_back(&plan.id())?;
     if !then.is_empty() {
-        correction.add(workspace, then)?;
+        correction.add(then)?;
     }
-    correction.into_records(workspace)
+    correction.into_records()
 }
 
 /// The goods of such a parcel are not on the shelf, and a recall must still reach its consumer.

@@ -17,7 +17,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::{Composer, PrivateValues};
 use workspace::records::details::Change;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// An erased consumer gets no new places.
 fn fields(order: &ConsumerOrder, entries: &[&Entry]) -> PrivateValues {
@@ -115,10 +115,10 @@ fn unsigned_fields(order: &ConsumerOrder, history: &History, voided: Option<Hash
 }
 
 fn void_delivery(workspace: &Workspace, delivery: &Hash, note: Change) -> Result<Signed> {
-    let mut correction = Correction::begin(None)?;
-    correction.take_back(workspace, delivery)?;
-    correction.add(workspace, vec![note])?;
-    correction.into_records(workspace)
+    let mut correction = Plan::new(workspace);
+    correction.take_back(delivery)?;
+    correction.add(vec![note])?;
+    correction.into_records()
 }
 
 /// The records of the unsigned entries. A delivery that no longer holds is voided, and its entries are kept.

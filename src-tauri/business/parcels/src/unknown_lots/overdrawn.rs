@@ -10,8 +10,8 @@ use systems::shared::goods::Quantity;
 use trade::dispatches::overdrawn::Overdraft;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::signing::correction::Correction;
 use workspace::signing::late_entry;
+use workspace::signing::plan::Plan;
 
 /// The contents of one carton of a range. What it takes from the named lots is deducted from the overdrafts.
 fn refill(shelf: &mut Shelf, range: &Package, overdrafts: &mut [Overdraft], taken: &mut Taken) -> Result<Vec<Content>> {
@@ -63,15 +63,15 @@ pub(super) fn replace(
         ..first.packed.clone()
     };
     let changes = naming::replacement(&PendingView::new(workspace), packed, &taken)?;
-    let in_count = late_entry::answer().or(taken.is_counted_since.then_some(true));
-    let signed = late_entry::answering(in_count, || {
-        let mut correction = Correction::begin(None)?;
+    let in_count = late_entry::answer(workspace).or(taken.is_counted_since.then_some(true));
+    let signed = late_entry::answering(workspace, in_count, |workspace| {
+        let mut correction = Plan::new(workspace);
         correction.is_replaced = true;
-        correction.take_back(workspace, &first.record)?;
+        correction.take_back(&first.record)?;
         for change in changes {
-            correction.add(workspace, vec![change])?;
+            correction.add(vec![change])?;
         }
-        correction.into_records(workspace)
+        correction.into_records()
     })?;
     shelf.update(left);
     Ok(signed)

@@ -23,8 +23,8 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::Composer;
 use workspace::records::details::Change;
-use workspace::signing::correction::Correction;
 use workspace::signing::late_entry;
+use workspace::signing::plan::Plan;
 
 /// Shipments in one correction of later counts. Each step is checked on top of all before it.
 const CORRECTION_SIZE: usize = 20;
@@ -62,12 +62,13 @@ fn submit(run: &mut Run<'_>, signed: Vec<(&Subject, Result<Signed>)>) -> Result<
 /// The goods had left when their lots were counted, so the counts stand and the stock stays.
 fn sign_before_counts(run: &mut Run<'_>, namings: &[(&Subject, Vec<Change>)]) -> Result<usize> {
     let workspace = run.workspace;
-    let signed = late_entry::answering(late_entry::answer().or(Some(true)), || {
-        let mut correction = Correction::begin(None)?;
+    let in_count = late_entry::answer(workspace).or(Some(true));
+    let signed = late_entry::answering(workspace, in_count, |workspace| {
+        let mut steps = Plan::new(workspace);
         for change in namings.iter().flat_map(|(_, changes)| changes) {
-            correction.add(workspace, vec![change.clone()])?;
+            steps.add(vec![change.clone()])?;
         }
-        correction.into_records(workspace)
+        steps.into_records()
     });
     if signed.is_err() && namings.len() > 1 {
         return namings.chunks(1).map(|one| sign_before_counts(run, one)).sum();
@@ -77,15 +78,15 @@ fn sign_before_counts(run: &mut Run<'_>, namings: &[(&Subject, Vec<Change>)]) ->
 }
 
 fn sign_with_returns(workspace: &Workspace, order: &Subject, naming: &Naming) -> Result<Signed> {
-    let in_count = late_entry::answer().or(naming.is_counted_since.then_some(true));
+    let in_count = late_entry::answer(workspace).or(naming.is_counted_since.then_some(true));
     let attempt = |restocking: Restocking| {
-        late_entry::answering(in_count, || {
-            let mut steps = Correction::begin(None)?;
+        late_entry::answering(workspace, in_count, |workspace| {
+            let mut steps = Plan::new(workspace);
             for change in &naming.changes {
-                steps.add(workspace, vec![change.clone()])?;
+                steps.add(vec![change.clone()])?;
             }
-            earlier_returns::add(workspace, &mut steps, order, restocking)?;
-            steps.into_records(workspace)
+            earlier_returns::add(&mut steps, order, restocking)?;
+            steps.into_records()
         })
     };
     if naming.is_counted_since {

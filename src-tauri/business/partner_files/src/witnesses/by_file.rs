@@ -87,7 +87,7 @@ pub(crate) fn watch(derivation: &Derivation<'_>, partner: &Subject) -> Result<()
 
 /// Keeps the sender's statements. Whether they are shown is our own choice.
 pub(crate) fn take(intake: &mut Intake<'_>) -> Result<()> {
-    let (workspace, advice) = (intake.workspace, &intake.file.advice);
+    let advice = &intake.file.advice;
     let Some((statements, theirs)) = advice.statements.as_ref().zip(advice.shipment.as_ref()) else {
         return Ok(());
     };
@@ -98,8 +98,8 @@ pub(crate) fn take(intake: &mut Intake<'_>) -> Result<()> {
     for one in statements.iter().take(super::MAX_STATEMENTS) {
         let signed = one.signed.clone();
         match &one.lot {
-            Some(lot) if lot.owner() != Some(workspace.party()) => {
-                let ours = delivered_lot(workspace, &intake.partner, lot, &theirs.ids.id)?;
+            Some(lot) if lot.owner() != Some(intake.plan.after().party()) => {
+                let ours = delivered_lot(intake.plan.after(), &intake.partner, lot, &theirs.ids.id)?;
                 received.extend(ours.map(|ours| Received {
                     lot: Some(ours),
                     signed,
@@ -112,8 +112,8 @@ pub(crate) fn take(intake: &mut Intake<'_>) -> Result<()> {
         }
     }
     let firm = PartyRef::Partner(intake.partner.clone());
-    if let Some(change) = witnesses::receive(workspace, &shipment, (&firm, &theirs.ids.id), received)? {
-        intake.plan.add(workspace, vec![change])?;
+    if let Some(change) = witnesses::receive(intake.plan.after(), &shipment, (&firm, &theirs.ids.id), received)? {
+        intake.plan.add(vec![change])?;
         intake.report_change(&shipment);
     }
     Ok(())

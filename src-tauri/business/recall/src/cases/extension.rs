@@ -21,7 +21,7 @@ use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::private::find_record;
 use workspace::records::subjects::parse_payload;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::review::review_changes;
 use workspace::signing::types::SigningEffect;
 
@@ -103,14 +103,31 @@ pub(super) fn review(workspace: &Workspace, id: &str, subjects: Vec<String>) -> 
 }
 
 /// The lots that get a number or a supplier in these steps.
-pub(super) fn identified_lots(workspace: &Workspace, correction: &Correction) -> BTreeSet<Subject> {
+pub(super) fn identified_lots(correction: &Plan) -> BTreeSet<Subject> {
     let lots = correction.added.iter().filter_map(|step| match &step.payload {
-        Payload::LotMade(made) if made.maker.is_some() => Subject::owned("lot", &workspace.party(), &made.number).ok(),
+        Payload::LotMade(made) if made.maker.is_some() => {
+            Subject::owned("lot", &correction.after().party(), &made.number).ok()
+        }
         Payload::Published(published) if published.topic == LotNumber::TOPIC => Some(published.about.clone()),
         Payload::GoodsCorrected(corrected) if corrected.maker.is_some() => Some(corrected.about.clone()),
         _ => None,
     });
     lots.collect()
+}
+
+/// Each of these lots that is not void, with the lots that hold the same goods.
+fn with_same_lots<'a>(
+    workspace: &Workspace,
+    lots: &'a BTreeSet<Subject>,
+) -> Result<Vec<(&'a Subject, BTreeSet<Subject>)>> {
+    let mut index = LotIndex::open(workspace)?;
+    let mut found = Vec::new();
+    for lot in lots {
+        if matches!(workspace.pending_state(lot)?.as_deref(), Some(State::Lot(state)) if !state.void) {
+            found.push((lot, index.matches([lot])?.same));
+        }
+    }
+    Ok(found)
 }
 
 /// Recalls a further delivery of a recalled lot in the steps that enter it, and names the lots that may be one.
@@ -125,36 +142,33 @@ impl ReviewHooks for LaterDeliveries {
 }
 
 impl CorrectionHooks for LaterDeliveries {
-    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-        warnings::of_arrival(workspace, correction)
+    fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
+        warnings::of_arrival(correction)
     }
 
-    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
-        let lots = identified_lots(workspace, correction);
+    fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
+        let lots = identified_lots(correction);
         if lots.is_empty() {
             return Ok(());
         }
-        let all = recall_cases::all(workspace)?;
+        let all = recall_cases::all(correction.after())?;
         let standing = Vec::from_iter(all.iter().filter(|case| case.status() != RecallStatus::Withdrawn));
         if standing.is_empty() {
             return Ok(());
         }
-        let notices = mail::notices(workspace)?;
-        let mut index = LotIndex::open(workspace)?;
-        for lot in &lots {
-            if !matches!(workspace.pending_state(lot)?.as_deref(), Some(State::Lot(state)) if !state.void) {
-                continue;
-            }
-            let same = index.matches([lot])?.same;
+        let notices = mail::notices(correction.after())?;
+        for (lot, same) in with_same_lots(correction.after(), &lots)? {
             for case in &standing {
                 let named = page::scope_of(case, &notices).subjects;
-                if !same.iter().any(|one| named.contains(&one.to_string())) || is_marked(workspace, lot, case, &all)? {
+                if !same.iter().any(|one| named.contains(&one.to_string()))
+                    || is_marked(correction.after(), lot, case, &all)?
+                {
                     continue;
                 }
                 let recall = recalled(std::slice::from_ref(lot), &case.details.terms);
-                correction.add(workspace, vec![(recall, PrivateValues::new())])?;
+                correction.add(vec![(recall, PrivateValues::new())])?;
                 let effect = effect_message("consequence.lot-recalled-already", [])
-                    .with_value("lot", carton_number(&PendingView::new(workspace), lot)?)
+                    .with_value("lot", carton_number(&PendingView::new(correction.after()), lot)?)
                     .with_value("number", &case.details.number);
                 correction.explain(effect);
             }

@@ -21,7 +21,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model;
 use workspace::records::details::Details as _;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::SigningEffect;
 
 const COVERS: &str = "consequence.recall-covers";
@@ -62,8 +62,8 @@ pub(super) fn of_suppliers(signing: &SigningContext<'_>) -> Result<Vec<SigningEf
 }
 
 /// The lots that these steps receive or identify, other than those that they recall, which the review says already.
-fn arriving_lots(workspace: &Workspace, correction: &Correction) -> BTreeSet<Subject> {
-    let mut lots = extension::identified_lots(workspace, correction);
+fn arriving_lots(correction: &Plan) -> BTreeSet<Subject> {
+    let mut lots = extension::identified_lots(correction);
     for step in &correction.added {
         lots.extend(receipts::received_lots(&step.private));
     }
@@ -76,11 +76,12 @@ fn arriving_lots(workspace: &Workspace, correction: &Correction) -> BTreeSet<Sub
 }
 
 /// Of steps that receive lots, or give them a number or a supplier.
-pub(super) fn of_arrival(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-    let lots = arriving_lots(workspace, correction);
+pub(super) fn of_arrival(correction: &Plan) -> Result<Vec<SigningEffect>> {
+    let lots = arriving_lots(correction);
     if lots.is_empty() {
         return Ok(Vec::new());
     }
+    let workspace = correction.after();
     let cases = recall_cases::all(workspace)?;
     let has_ended = |id: &str| {
         let case = cases.iter().rfind(|case| case.details.notice.as_deref() == Some(id));

@@ -18,16 +18,16 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change, DetailsReader};
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::{Review, SignResult};
 
-/// Adds records to a correction.
-pub(super) struct Steps<'a>(pub &'a Workspace, pub &'a mut Correction);
+/// Adds records to a plan.
+pub(super) struct Steps<'a>(pub &'a mut Plan);
 
 impl Sink for Steps<'_> {
     fn sign(&mut self, change: Change) -> Result<Hash> {
-        Ok(self.1.add(self.0, vec![change])?.pop().ok_or(ErrorCode::StatusGone)?)
+        Ok(self.0.add(vec![change])?.pop().ok_or(ErrorCode::StatusGone)?)
     }
 
     fn try_sign(&mut self, change: Change) -> Result<Option<Hash>> {
@@ -43,14 +43,14 @@ impl Intake<'_, Steps<'_>> {
     pub(super) fn close(mut self) -> Result<()> {
         self.finish()?;
         if self.journey.log != self.before.log {
-            let change = details::change(self.sink.0, &self.journey.subject, &self.journey.log.stored())?;
+            let change = details::change(self.sink.0.after(), &self.journey.subject, &self.journey.log.stored())?;
             self.sink.sign(change)?;
         }
         Ok(())
     }
 }
 
-/// A shipment whose log may be replaced, with the steps of the current correction.
+/// A shipment whose log may be replaced.
 pub(crate) fn load(workspace: &Workspace, shipment: &Subject) -> Result<Journey> {
     let pending = PendingView::new(workspace);
     match Journey::load(&pending, &DetailsReader::sharing(&pending)?, shipment)? {
@@ -77,29 +77,26 @@ pub(super) fn review(
     entry: Option<&StatusEntry>,
     removes: Option<&str>,
 ) -> Result<Review> {
-    let mut correction = Correction::begin(None)?;
-    add_steps(workspace, &mut correction, shipment, entry, removes)?;
-    if correction.added.is_empty() {
+    let mut steps = Plan::new(workspace);
+    add_steps(&mut steps, shipment, entry, removes)?;
+    if steps.added.is_empty() {
         return Err(ErrorCode::BulkRecorded.into());
     }
-    correction.review(workspace)
+    steps.review()
 }
 
 /// Adds the steps that enter a status, remove the report with an id, or both.
 pub(crate) fn add_steps(
-    workspace: &Workspace,
-    correction: &mut Correction,
+    correction: &mut Plan,
     shipment: &Subject,
     entry: Option<&StatusEntry>,
     removes: Option<&str>,
 ) -> Result<()> {
-    let setting = Setting::of(workspace)?;
-    let first = load(workspace, shipment)?;
-    let removed = removes
-        .map(|id| remove(workspace, correction, first.clone(), id))
-        .transpose()?;
-    let before = load(workspace, shipment)?;
-    let mut intake = Intake::new(&setting, Steps(workspace, correction), &before, true);
+    let setting = Setting::of(correction.after())?;
+    let first = load(correction.after(), shipment)?;
+    let removed = removes.map(|id| remove(correction, first.clone(), id)).transpose()?;
+    let before = load(correction.after(), shipment)?;
+    let mut intake = Intake::new(&setting, Steps(correction), &before, true);
     if let Some((_, rest)) = &removed {
         (intake.journey.log, intake.journey.undone) = (rest.log.clone(), rest.undone.clone());
     }
@@ -240,12 +237,7 @@ fn resolutions(workspace: &Workspace, journey: &Journey, release: &Report) -> Re
 }
 
 /// Takes back the records that rest on a report. Returns it, and the journey with the log that is left.
-fn remove(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    mut journey: Journey,
-    id: &str,
-) -> Result<(Report, Journey)> {
+fn remove(correction: &mut Plan, mut journey: Journey, id: &str) -> Result<(Report, Journey)> {
     let wrong = journey
         .reports()
         .into_iter()
@@ -302,18 +294,16 @@ fn remove(
         }
     }
     if wrong.kind() == StatusKind::Released {
-        records.extend(resolutions(workspace, &journey, &wrong)?);
+        records.extend(resolutions(correction.after(), &journey, &wrong)?);
     }
-    records
-        .iter()
-        .try_for_each(|record| correction.take_back(workspace, record))?;
-    restore_plan(workspace, correction, &journey, &wrong)?;
+    records.iter().try_for_each(|record| correction.take_back(record))?;
+    restore_plan(correction, &journey, &wrong)?;
     correction.explain(effect_message("consequence.status-removed", []));
     Ok((wrong, journey))
 }
 
 /// Puts back the vessel and the ETA that only a wrong report gave the plan.
-fn restore_plan(workspace: &Workspace, correction: &mut Correction, journey: &Journey, wrong: &Report) -> Result<()> {
+fn restore_plan(correction: &mut Plan, journey: &Journey, wrong: &Report) -> Result<()> {
     let mut plan = journey.current_plan();
     let is_named = journey
         .reports()
@@ -334,8 +324,8 @@ fn restore_plan(workspace: &Workspace, correction: &mut Correction, journey: &Jo
             .rfind(|eta| *eta != plan.eta)
             .unwrap_or(plan.eta);
     }
-    if plan != journey.current_plan() && journey.is_planned_by(workspace.party()) {
-        correction.add(workspace, vec![(journey.amendment(plan), PrivateValues::new())])?;
+    if plan != journey.current_plan() && journey.is_planned_by(correction.after().party()) {
+        correction.add(vec![(journey.amendment(plan), PrivateValues::new())])?;
     }
     Ok(())
 }

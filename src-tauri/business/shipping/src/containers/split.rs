@@ -26,7 +26,7 @@ use workspace::query::plan_fields::PlanFields;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Details, DetailsReader};
-use workspace::signing::correction::{self, Correction};
+use workspace::signing::plan::{self, Plan};
 use workspace::signing::types::Review;
 use workspace::signing::versions;
 
@@ -73,13 +73,14 @@ fn plan_for(journey: &Journey, containers: &[ContainerProgress]) -> ShipmentPlan
     plan
 }
 
-fn copy<T: Details>(workspace: &Workspace, correction: &mut Correction, from: &Subject, to: &Subject) -> Result<()> {
-    let change = details::read::<T>(workspace, from)?.map(|value| details::change(workspace, to, &value));
-    correction.add(workspace, Vec::from_iter(change.transpose()?)).map(drop)
+fn copy<T: Details>(correction: &mut Plan, from: &Subject, to: &Subject) -> Result<()> {
+    let change =
+        details::read::<T>(correction.after(), from)?.map(|value| details::change(correction.after(), to, &value));
+    correction.add(Vec::from_iter(change.transpose()?)).map(drop)
 }
 
 pub(super) fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInput) -> Result<Review> {
-    let mut correction = Correction::begin(None)?;
+    let mut steps = Plan::new(workspace);
     let journey = load(workspace, shipment)?;
     // Only the customer knows which goods are in each container, so a forwarder does not split its copy either.
     let is_booking = journey.plan.forwarder == Some(PartyRef::Party(workspace.party()));
@@ -113,7 +114,7 @@ pub(super) fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInp
     let effect = effect_message("consequence.shipment-split", [])
         .with_value("number", &rest.number)
         .with_value("next", &part.number);
-    correction.explain(
+    steps.explain(
         effect
             .with_value("moved", packages)
             .with_value("kept", journey.packages.saturating_sub(packages)),
@@ -125,22 +126,14 @@ pub(super) fn review(workspace: &Workspace, shipment: &Subject, input: &SplitInp
         records: Vec::new(),
         packings: packings.records(),
     };
-    correction.add(workspace, vec![(Payload::ShipmentPlanned(part), part_fields)])?;
-    copy::<TemperatureLimits>(workspace, &mut correction, shipment, &new)?;
-    copy::<CarriesRecalled>(workspace, &mut correction, shipment, &new)?;
-    split.records = correction.add(workspace, vec![(journey.amendment(rest), rest_fields)])?;
-    split
-        .records
-        .extend(packings.sign(workspace, &mut correction, [shipment, &new])?);
-    move_reports(
-        workspace,
-        &mut correction,
-        (&journey, &new),
-        &moved,
-        input.stays_behind == Some(true),
-    )?;
-    keep_reports(workspace, &mut correction, shipment, split)?;
-    correction.review(workspace)
+    steps.add(vec![(Payload::ShipmentPlanned(part), part_fields)])?;
+    copy::<TemperatureLimits>(&mut steps, shipment, &new)?;
+    copy::<CarriesRecalled>(&mut steps, shipment, &new)?;
+    split.records = steps.add(vec![(journey.amendment(rest), rest_fields)])?;
+    split.records.extend(packings.sign(&mut steps, [shipment, &new])?);
+    move_reports(&mut steps, (&journey, &new), &moved, input.stays_behind == Some(true))?;
+    keep_reports(&mut steps, shipment, split)?;
+    steps.review()
 }
 
 /// The departures and arrivals that were reported only of other containers on its vessel, as reports of its own.
@@ -165,15 +158,14 @@ fn inferred_movements(reports: &[Report], cargo: &ContainerProgress) -> Vec<Repo
 }
 
 fn move_reports(
-    workspace: &Workspace,
-    correction: &mut Correction,
+    correction: &mut Plan,
     (old, new): (&Journey, &Subject),
     moved: &[ContainerProgress],
     stays_behind: bool,
 ) -> Result<()> {
-    let setting = Setting::of(workspace)?;
-    let before = load(workspace, new)?;
-    let mut intake = Intake::new(&setting, Steps(workspace, correction), &before, false);
+    let setting = Setting::of(correction.after())?;
+    let before = load(correction.after(), new)?;
+    let mut intake = Intake::new(&setting, Steps(correction), &before, false);
     intake.journey.log.split_from = Some(old.plan.number.clone());
     intake.journey.log.removed_entries.clone_from(&old.log.removed_entries);
     intake.journey.inherit_etas(old);
@@ -206,10 +198,10 @@ fn move_reports(
 }
 
 /// The log keeps the reports of the containers that have gone, since they say whose the signed movements are.
-fn keep_reports(workspace: &Workspace, correction: &mut Correction, shipment: &Subject, split: SplitOff) -> Result<()> {
-    let setting = Setting::of(workspace)?;
-    let before = load(workspace, shipment)?;
-    let mut intake = Intake::new(&setting, Steps(workspace, correction), &before, false);
+fn keep_reports(correction: &mut Plan, shipment: &Subject, split: SplitOff) -> Result<()> {
+    let setting = Setting::of(correction.after())?;
+    let before = load(correction.after(), shipment)?;
+    let mut intake = Intake::new(&setting, Steps(correction), &before, false);
     let kept = walk::all(&before);
     let has_reached = |step: &Step, progress: &ContainerProgress| {
         let at = |leg: &super::types::ContainerLeg| match step.status.kind {
@@ -245,7 +237,7 @@ fn keep_reports(workspace: &Workspace, correction: &mut Correction, shipment: &S
 
 /// Cancels a shipment that was split off, and gives its goods and statuses back.
 pub(super) fn review_join(workspace: &Workspace, part: &Subject) -> Result<Review> {
-    let mut correction = Correction::begin(None)?;
+    let mut correction = Plan::new(workspace);
     let journey = load(workspace, part)?;
     let whole = own_shipment(
         workspace,
@@ -271,18 +263,21 @@ pub(super) fn review_join(workspace: &Workspace, part: &Subject) -> Result<Revie
         .iter()
         .filter(|decoded| matches!(decoded.payload, Payload::ShipmentPlanned(_)))
     {
-        correction.take_back(workspace, &decoded.stored.record.id())?;
+        correction.take_back(&decoded.stored.record.id())?;
     }
     // The amendment comes first: a shipment on its way cannot be amended while it is empty.
     for record in split.records.iter().take(1).chain(split.records.iter().skip(1).rev()) {
-        correction.take_back(workspace, record)?;
+        correction.take_back(record)?;
     }
     for record in &split.packings {
-        packings.push((correction::Step::read(workspace, record)?.payload, PrivateValues::new()));
+        packings.push((
+            plan::Step::read(correction.after(), record)?.payload,
+            PrivateValues::new(),
+        ));
     }
-    correction.add(workspace, packings)?;
+    correction.add(packings)?;
     // Either shipment may have been edited since.
-    let restored = load(workspace, &whole)?;
+    let restored = load(correction.after(), &whole)?;
     let mut plan = restored.current_plan();
     let further = journey
         .plan
@@ -297,21 +292,16 @@ pub(super) fn review_join(workspace: &Workspace, part: &Subject) -> Result<Revie
             .map(|(kept, moved)| kept + moved);
     }
     if plan != restored.current_plan() {
-        correction.add(workspace, vec![(restored.amendment(plan), PrivateValues::new())])?;
+        correction.add(vec![(restored.amendment(plan), PrivateValues::new())])?;
     }
-    return_reports(workspace, &mut correction, (&journey, &whole), &split)?;
-    correction.review(workspace)
+    return_reports(&mut correction, (&journey, &whole), &split)?;
+    correction.review()
 }
 
-fn return_reports(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    (journey, whole): (&Journey, &Subject),
-    split: &SplitOff,
-) -> Result<()> {
-    let setting = Setting::of(workspace)?;
-    let before = load(workspace, whole)?;
-    let mut intake = Intake::new(&setting, Steps(workspace, correction), &before, false);
+fn return_reports(correction: &mut Plan, (journey, whole): (&Journey, &Subject), split: &SplitOff) -> Result<()> {
+    let setting = Setting::of(correction.after())?;
+    let before = load(correction.after(), whole)?;
+    let mut intake = Intake::new(&setting, Steps(correction), &before, false);
     intake.journey.undone.clear();
     let log = &mut intake.journey.log;
     log.entries
@@ -344,8 +334,9 @@ fn return_reports(
     }
     // Loading has left the cancelled part out of the log, which must be signed without it.
     intake.finish()?;
-    let change = details::change(workspace, whole, &intake.journey.log.stored())?;
-    correction.add(workspace, vec![change]).map(drop)
+    let stored = intake.journey.log.stored();
+    let change = details::change(correction.after(), whole, &stored)?;
+    correction.add(vec![change]).map(drop)
 }
 
 /// Takes out of a job sheet's row what was split off its shipment, if the row still lists it.

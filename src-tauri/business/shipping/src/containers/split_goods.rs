@@ -18,7 +18,7 @@ use workspace::query::shipments::shipment_view;
 use workspace::query::timeline::DecodedRecord;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// Gives each plan its cargo, and returns its private fields. Weight and volume go by packages unless they are given.
 pub(super) fn divide(
@@ -154,18 +154,13 @@ impl Packings {
     }
 
     /// Returns the records that it adds to the old shipment.
-    pub fn sign(
-        self,
-        workspace: &Workspace,
-        correction: &mut Correction,
-        shipments: [&Subject; 2],
-    ) -> Result<Vec<Hash>> {
+    pub fn sign(self, correction: &mut Plan, shipments: [&Subject; 2]) -> Result<Vec<Hash>> {
         self.records()
             .iter()
             .rev()
-            .try_for_each(|record| correction.take_back(workspace, record))?;
-        let issued = details::read::<IssuedSsccs>(workspace, shipments[0])?;
-        let serials = details::read::<ShippedSerials>(workspace, shipments[0])?;
+            .try_for_each(|record| correction.take_back(record))?;
+        let issued = details::read::<IssuedSsccs>(correction.after(), shipments[0])?;
+        let serials = details::read::<ShippedSerials>(correction.after(), shipments[0])?;
         let stays = |lot: &Subject| {
             self.parts[0]
                 .packages
@@ -184,7 +179,7 @@ impl Packings {
                     ..last.clone()
                 };
                 changes.push((Payload::Packed(packed), PrivateValues::new()));
-                changes.push(details::change(workspace, shipment, &part.details)?);
+                changes.push(details::change(correction.after(), shipment, &part.details)?);
             }
             if let Some(issued) = &issued {
                 let packages = pick(&issued.packages, |index| self.labels.get(index) == Some(&goes));
@@ -192,7 +187,7 @@ impl Packings {
                     part.pallets.iter().any(|pallet| *pallet as usize == index + 1)
                 });
                 changes.push(details::change(
-                    workspace,
+                    correction.after(),
                     shipment,
                     &IssuedSsccs { packages, pallets },
                 )?);
@@ -205,9 +200,9 @@ impl Packings {
                     .filter(|(lot, _)| stays(lot) != goes)
                     .cloned()
                     .collect();
-                changes.push(details::change(workspace, shipment, &ShippedSerials { lots })?);
+                changes.push(details::change(correction.after(), shipment, &ShippedSerials { lots })?);
             }
-            records.extend(correction.add(workspace, changes)?.into_iter().filter(|_| !goes));
+            records.extend(correction.add(changes)?.into_iter().filter(|_| !goes));
         }
         Ok(records)
     }

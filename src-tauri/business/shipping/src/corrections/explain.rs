@@ -22,7 +22,7 @@ use workspace::query::names::number_of;
 use workspace::query::names::shown_number;
 use workspace::query::pending::PendingView;
 use workspace::records::details;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
 /// Lots in one sentence, and shipments with sentences of their own.
@@ -31,20 +31,20 @@ const MAX_NAMED: usize = 8;
 /// Millionths of a lot or item.
 type Amount = (Subject, (i64, Unit));
 
-pub(super) fn effects(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
+pub(super) fn effects(correction: &Plan) -> Result<Vec<SigningEffect>> {
     let shipments = corrected_shipments(correction);
     let mut effects = Vec::new();
     if shipments.is_empty() {
         return Ok(effects);
     }
     for shipment in shipments.iter().take(MAX_NAMED) {
-        let found = shipment_effects(workspace, correction, shipment)?.into_iter();
+        let found = shipment_effects(correction, shipment)?.into_iter();
         effects.extend(found.map(|effect| effect.with_value("number", number_of(shipment))));
     }
     let (back, taken): (Vec<Amount>, Vec<Amount>) = stock_changes(correction).partition(|(_, (amount, _))| *amount > 0);
     let mut made = back.clone();
     made.retain(|(lot, _)| shipments.iter().any(|shipment| is_made_for(lot, shipment)));
-    let recalled = workspace.node.with_outbox(|tables| {
+    let recalled = correction.after().node.with_outbox(|tables| {
         let mut recalled = Vec::new();
         for amount in &back {
             recalled.extend(
@@ -63,14 +63,15 @@ pub(super) fn effects(workspace: &Workspace, correction: &Correction) -> Result<
         ("consequence.unpacked-recalled", recalled),
     ] {
         if !amounts.is_empty() {
-            effects.push(effect_message(code, [("goods", listed(workspace, &amounts)?)]));
+            effects.push(effect_message(code, [("goods", listed(correction.after(), &amounts)?)]));
         }
     }
     Ok(effects)
 }
 
-fn shipment_effects(workspace: &Workspace, correction: &Correction, shipment: &Subject) -> Result<Vec<SigningEffect>> {
-    let before = Correction::before(|| state_of(workspace, shipment))?;
+fn shipment_effects(correction: &Plan, shipment: &Subject) -> Result<Vec<SigningEffect>> {
+    let before = state_of(correction.before(), shipment)?;
+    let workspace = correction.after();
     let after = state_of(workspace, shipment)?;
     let sentence = |code: &str| effect_message(code, []);
     let mut effects = Vec::new();
@@ -98,7 +99,7 @@ fn shipment_effects(workspace: &Workspace, correction: &Correction, shipment: &S
         );
     }
     if after.tells.iter().any(|told| told.type_name() == "order") {
-        effects.extend(lost_arrival(workspace, correction, shipment)?);
+        effects.extend(lost_arrival(correction, shipment)?);
     }
     let packs = |step: &Step| step.payload.kind_id() == KindId::Packed && shipment_in(step).as_ref() == Some(shipment);
     if correction.voided.iter().any(packs) {
@@ -115,8 +116,8 @@ fn shipment_effects(workspace: &Workspace, correction: &Correction, shipment: &S
 
 /// Orders and contracts keep only the first report of the goods at their place. Our later ones are entered again, but
 /// another firm's counts only if the void cites it. A carrier reads no order, so any place may be that of delivery.
-fn lost_arrival(workspace: &Workspace, correction: &Correction, shipment: &Subject) -> Result<Option<SigningEffect>> {
-    let history = History::load(workspace, shipment)?;
+fn lost_arrival(correction: &Plan, shipment: &Subject) -> Result<Option<SigningEffect>> {
+    let history = History::load(correction.after(), shipment)?;
     let mut voided = correction
         .voided
         .iter()
@@ -126,7 +127,7 @@ fn lost_arrival(workspace: &Workspace, correction: &Correction, shipment: &Subje
         let is_there = |payload: &Payload| place_of_movement(payload).is_some_and(|other| is_same_place(other, place));
         let reports = Vec::from_iter(history.records.iter().filter(|(_, payload)| is_there(payload)));
         let are_displaced = reports.iter().all(|(record, payload)| {
-            *record.party() != workspace.party() && journey_time(payload) >= journey_time(&step.payload)
+            *record.party() != correction.after().party() && journey_time(payload) >= journey_time(&step.payload)
         });
         let (next, _) = reports.first()?;
         let mut cites = correction
@@ -140,7 +141,7 @@ fn lost_arrival(workspace: &Workspace, correction: &Correction, shipment: &Subje
 }
 
 /// What the void packings give back, less what the new ones take.
-fn stock_changes(correction: &Correction) -> impl Iterator<Item = Amount> {
+fn stock_changes(correction: &Plan) -> impl Iterator<Item = Amount> {
     let mut sums: BTreeMap<Subject, (i64, Unit)> = BTreeMap::new();
     for (steps, sign) in [(&correction.voided, 1), (&correction.added, -1)] {
         for step in steps {

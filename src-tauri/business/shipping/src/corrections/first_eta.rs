@@ -13,7 +13,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change};
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// The amendment without the ETA and the log that calls it a mistake, if the only ETA so far was signed at this time.
 /// The records of one review have the same time. A reported ETA is a status of its own, and stays.
@@ -36,18 +36,22 @@ pub(crate) fn withdrawal(workspace: &Workspace, journey: &Journey, signed: Time)
 }
 
 /// The ETA stays if the shipment still has a movement, such as the departure with its time corrected.
-pub(super) fn follow_departures(workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+pub(super) fn follow_departures(correction: &mut Plan) -> Result<()> {
     let departures = Vec::from_iter(correction.voided.iter().filter_map(|step| match &step.payload {
         Payload::Departed(departed) => Some((departed.shipment.clone(), step.record.claimed())),
         _ => None,
     }));
     for (shipment, signed) in departures {
-        let is_waiting = super::history::state_of(workspace, &shipment)?.stage == Stage::Packed;
+        let is_waiting = super::history::state_of(correction.after(), &shipment)?.stage == Stage::Packed;
         if is_waiting
-            && shipment.owner() == Some(workspace.party())
-            && let Some((amendment, log)) = withdrawal(workspace, &by_hand::load(workspace, &shipment)?, signed)?
+            && shipment.owner() == Some(correction.after().party())
+            && let Some((amendment, log)) = withdrawal(
+                correction.after(),
+                &by_hand::load(correction.after(), &shipment)?,
+                signed,
+            )?
         {
-            correction.add(workspace, vec![(amendment, PrivateValues::new()), log])?;
+            correction.add(vec![(amendment, PrivateValues::new()), log])?;
             correction.explain(effect_message("consequence.shipment-eta-removed", []));
         }
     }

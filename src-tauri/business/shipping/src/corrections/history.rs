@@ -13,7 +13,7 @@ use systems::shared::goods::{PartyRef, Place};
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 
 pub(super) struct History {
     pub(super) subject: Subject,
@@ -28,7 +28,7 @@ pub(super) fn shipment_in(step: &Step) -> Option<Subject> {
 }
 
 /// The shipments of which a correction takes records back.
-pub(super) fn corrected_shipments(correction: &Correction) -> BTreeSet<Subject> {
+pub(super) fn corrected_shipments(correction: &Plan) -> BTreeSet<Subject> {
     correction.voided.iter().filter_map(shipment_in).collect()
 }
 

@@ -9,13 +9,12 @@ mod restated;
 mod take_back;
 
 use base::error::Result;
-use node::PlannedRecords;
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::void::is_void;
 use workspace::hooks::traits::{CorrectionHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
 /// The corrections of packings, movements, custody, exceptions and receipts.
@@ -23,7 +22,7 @@ pub struct ShipmentCorrections;
 
 impl SigningHooks for ShipmentCorrections {
     fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
-        if PlannedRecords::any(is_void) {
+        if workspace.node.planned().records().iter().any(is_void) {
             reenter::fit_into_journey(workspace, payload)?;
         }
         if let Payload::ShipmentCorrected(corrected) = payload {
@@ -34,23 +33,23 @@ impl SigningHooks for ShipmentCorrections {
 }
 
 impl CorrectionHooks for ShipmentCorrections {
-    fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
-        take_back::dependents(workspace, correction, original)
+    fn before_void(&self, correction: &mut Plan, original: &Step) -> Result<()> {
+        take_back::dependents(correction, original)
     }
 
-    fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
+    fn take_back(&self, correction: &mut Plan, original: &Step) -> Result<bool> {
         if let systems::Payload::ShipmentCorrected(wrong) = &original.payload {
-            return restated::take_back(workspace, correction, &original.record.id(), wrong).map(|()| true);
+            return restated::take_back(correction, &original.record.id(), wrong).map(|()| true);
         }
-        take_back::original(workspace, correction, original)
+        take_back::original(correction, original)
     }
 
-    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
-        reenter::journeys(workspace, correction)?;
-        first_eta::follow_departures(workspace, correction)
+    fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
+        reenter::journeys(correction)?;
+        first_eta::follow_departures(correction)
     }
 
-    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-        explain::effects(workspace, correction)
+    fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
+        explain::effects(correction)
     }
 }

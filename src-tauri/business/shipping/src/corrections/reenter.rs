@@ -10,7 +10,7 @@ use systems::logistics::state::ShipmentState;
 use systems::view::Stage;
 use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 
 /// Marks a movement as reported unless it continues the journey, since only such a one may stand between others.
 pub(super) fn fit_into_journey(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
@@ -41,7 +41,7 @@ pub(super) fn fit_into_journey(workspace: &Workspace, payload: &mut Payload) -> 
 }
 
 /// The shipment that a correction plans in place of the one that it cancels.
-pub(super) fn successor(correction: &Correction) -> Option<Subject> {
+pub(super) fn successor(correction: &Plan) -> Option<Subject> {
     let mut steps = correction.added.iter();
     steps
         .find(|step| step.payload.kind_id() == KindId::ShipmentPlanned)
@@ -49,7 +49,7 @@ pub(super) fn successor(correction: &Correction) -> Option<Subject> {
 }
 
 /// Whether the records that were taken along are meant to stay.
-fn keeps_journey(correction: &Correction, voided: &[Step]) -> bool {
+fn keeps_journey(correction: &Plan, voided: &[Step]) -> bool {
     let is_target = |step: &Step| correction.target == Some(step.record.id());
     let mut counts = correction.voided.iter().filter(|step| receipt_in(step).is_some());
     counts.any(is_target)
@@ -58,7 +58,7 @@ fn keeps_journey(correction: &Correction, voided: &[Step]) -> bool {
             .any(|step| is_target(step) || step.payload.kind_id() == KindId::Packed)
 }
 
-pub(super) fn journeys(workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+pub(super) fn journeys(correction: &mut Plan) -> Result<()> {
     let receipt = |steps: &[Step]| steps.iter().find_map(receipt_in).map(|(_, receipt)| receipt);
     let miscount = receipt(&correction.voided);
     let recount = receipt(&correction.added);
@@ -68,15 +68,15 @@ pub(super) fn journeys(workspace: &Workspace, correction: &mut Correction) -> Re
             .iter()
             .filter(|step| shipment_in(step).as_ref() == Some(&shipment));
         let voided: Vec<Step> = of_shipment.cloned().collect();
-        let onto = match state_of(workspace, &shipment)?.stage {
+        let onto = match state_of(correction.after(), &shipment)?.stage {
             Stage::Cancelled => successor(correction),
             _ => keeps_journey(correction, &voided).then(|| shipment.clone()),
         };
         let Some(onto) = onto else { continue };
-        let before = Correction::before(|| History::load(workspace, &shipment))?;
+        let before = History::load(correction.before(), &shipment)?;
         let counts = match miscount.as_ref().zip(recount.as_ref()) {
             Some((wrong, right)) => (wrong.counted, right.counted),
-            None => (before.state.packages, state_of(workspace, &onto)?.packages),
+            None => (before.state.packages, state_of(correction.after(), &onto)?.packages),
         };
         let dropped = miscount
             .as_ref()
@@ -89,17 +89,17 @@ pub(super) fn journeys(workspace: &Workspace, correction: &mut Correction) -> Re
             let is_kept = journey_time(payload).map_or(onto != shipment, |time| Some(time) != dropped);
             if is_kept
                 && correction.target != Some(record.id())
-                && let Some(payload) = adapt(payload.clone(), &onto, &state_of(workspace, &onto)?, counts)
-                && let Err(error) = correction.add(workspace, vec![(payload, step.private.clone())])
+                && let Some(payload) = adapt(payload.clone(), &onto, &state_of(correction.after(), &onto)?, counts)
+                && let Err(error) = correction.add(vec![(payload, step.private.clone())])
             {
-                return Err(step.in_the_way(workspace, error)?);
+                return Err(step.in_the_way(correction.after(), error)?);
             }
         }
-        if before.state.is_with_consignee() && !state_of(workspace, &shipment)?.is_with_consignee() {
-            require_unused(workspace, &History::load(workspace, &shipment)?)?;
+        if before.state.is_with_consignee() && !state_of(correction.after(), &shipment)?.is_with_consignee() {
+            require_unused(correction.after(), &History::load(correction.after(), &shipment)?)?;
         }
     }
-    resolve_replacement(workspace, correction)
+    resolve_replacement(correction)
 }
 
 /// The record for the shipment as it is now; none if it has lost its meaning. A count of `wrong` becomes `right`.
@@ -133,7 +133,7 @@ fn adapt(mut payload: Payload, onto: &Subject, state: &ShipmentState, (wrong, ri
 }
 
 /// An exception that was resolved stays so when it is replaced.
-fn resolve_replacement(workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+fn resolve_replacement(correction: &mut Plan) -> Result<()> {
     let raised = correction
         .added
         .iter()
@@ -146,5 +146,5 @@ fn resolve_replacement(workspace: &Workspace, correction: &mut Correction) -> Re
         }
         _ => None,
     });
-    correction.add(workspace, Vec::from_iter(again)).map(drop)
+    correction.add(Vec::from_iter(again)).map(drop)
 }

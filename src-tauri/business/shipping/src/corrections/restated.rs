@@ -5,24 +5,18 @@ use ledger::Hash;
 use systems::Payload;
 use systems::logistics::records::{Corrected, CorrectionReason};
 use systems::shared::corrections::Corrections;
-use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 
 /// States the movement again as it was before the correction `id`.
-pub(super) fn take_back(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    id: &Hash,
-    wrong: &Corrected,
-) -> Result<()> {
-    let history = PendingView::new(workspace).history(&wrong.shipment)?;
+pub(super) fn take_back(correction: &mut Plan, id: &Hash, wrong: &Corrected) -> Result<()> {
+    let history = PendingView::new(correction.after()).history(&wrong.shipment)?;
     if history.iter().all(|decoded| decoded.stored.record.id() != wrong.record) {
         return Ok(());
     }
     let earlier = history.iter().take_while(|decoded| decoded.stored.record.id() != *id);
-    let signed = Step::read(workspace, &wrong.record)?.payload;
+    let signed = Step::read(correction.after(), &wrong.record)?.payload;
     let before = Corrections::among(earlier.map(|decoded| &decoded.payload)).apply(&wrong.record, &signed);
     let before = before.ok_or(ErrorCode::SharedVoidKind)?.into_owned();
     let (place, at) = match &before {
@@ -41,7 +35,5 @@ pub(super) fn take_back(
             ..wrong.clone()
         })
     };
-    correction
-        .add(workspace, vec![(payload, PrivateValues::new())])
-        .map(drop)
+    correction.add(vec![(payload, PrivateValues::new())]).map(drop)
 }

@@ -23,27 +23,28 @@ use workspace::query::voided::void_of;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
 use workspace::records::subjects::{creating_record, parse_payload};
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 
 /// Code points of the reason in an amendment.
 const MAX_REASON: usize = 500;
 
 /// Takes back the records that cannot stand without the original.
-pub(super) fn dependents(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+pub(super) fn dependents(correction: &mut Plan, original: &Step) -> Result<()> {
     let found = match (&original.payload, shipment_in(original)) {
         (Payload::GoodsReceived(receipt), _) => {
-            let newest_first = goods_receipts(workspace, [&receipt.order], &receipt.shipment)?.into_iter();
+            let newest_first = goods_receipts(correction.after(), [&receipt.order], &receipt.shipment)?.into_iter();
             newest_first.take_while(|id| *id != original.record.id()).collect()
         }
-        (_, Some(shipment)) => resting_on(workspace, correction, original, &History::load(workspace, &shipment)?)?,
-        _ => signed_with_count(workspace, correction, original)?,
+        (_, Some(shipment)) => resting_on(correction, original, &History::load(correction.after(), &shipment)?)?,
+        _ => signed_with_count(correction, original)?,
     };
-    found.iter().try_for_each(|id| correction.take_back(workspace, id))
+    found.iter().try_for_each(|id| correction.take_back(id))
 }
 
 /// The records to take back first, in that order.
-fn resting_on(workspace: &Workspace, correction: &Correction, original: &Step, history: &History) -> Result<Vec<Hash>> {
+fn resting_on(correction: &Plan, original: &Step, history: &History) -> Result<Vec<Hash>> {
     let id = original.record.id();
+    let workspace = correction.after();
     let us = workspace.party();
     let state = &history.state;
     Ok(match &original.payload {
@@ -140,10 +141,11 @@ pub(super) fn goods_receipts<'a>(
 }
 
 /// The records that follow from a count of packages; they bear its time. A recount leaves the arrival as it is.
-fn signed_with_count(workspace: &Workspace, correction: &Correction, original: &Step) -> Result<Vec<Hash>> {
+fn signed_with_count(correction: &Plan, original: &Step) -> Result<Vec<Hash>> {
     let Some((shipment, receipt)) = receipt_in(original) else {
         return Ok(Vec::new());
     };
+    let workspace = correction.after();
     let first_counted = match receipt.replaces.iter().flatten().next() {
         Some(first) => Step::read(workspace, first)?.record.claimed(),
         None => original.record.claimed(),
@@ -204,59 +206,54 @@ pub(super) fn require_unused(workspace: &Workspace, history: &History) -> Result
 }
 
 /// Plans the records that take back the original itself. Returns `false` if it is not about a shipment.
-pub(super) fn original(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
+pub(super) fn original(correction: &mut Plan, original: &Step) -> Result<bool> {
     if let Payload::GoodsReceived(_) = original.payload {
-        void_receipt(workspace, correction, Void::of(&original.record)?)?;
+        void_receipt(correction, Void::of(&original.record)?)?;
         return Ok(true);
     }
     let Some(shipment) = shipment_in(original) else {
         return Ok(false);
     };
-    let history = History::load(workspace, &shipment)?;
+    let history = History::load(correction.after(), &shipment)?;
     if history.state.stage == Stage::Cancelled && matches!(original.payload, Payload::ShipmentPlanned(_)) {
         return Ok(true);
     }
-    if let Some(payload) = cancellation(workspace, correction, original, &history)? {
-        correction.add(workspace, vec![(payload, PrivateValues::new())])?;
+    if let Some(payload) = cancellation(correction, original, &history)? {
+        correction.add(vec![(payload, PrivateValues::new())])?;
         return Ok(true);
     }
     if let Payload::Packed(_) = original.payload {
-        require_unused(workspace, &history)?;
+        require_unused(correction.after(), &history)?;
     }
     let mut void = Void::of(&original.record)?;
     void.restores = history.restored(original).map(Box::new);
-    cited::complete_void(workspace, &history, &mut void)?;
-    correction.add_void(workspace, void.clone())?;
+    cited::complete_void(correction.after(), &history, &mut void)?;
+    correction.add_void(void.clone())?;
     if void.overflow().is_some() {
         void.rest = Some(true);
-        correction.add_void(workspace, void.clone())?;
+        correction.add_void(void.clone())?;
     }
-    release_reservations(workspace, correction, &void)?;
+    release_reservations(correction, &void)?;
     Ok(true)
 }
 
 /// Frees the goods that a void packing had reserved.
-fn release_reservations(workspace: &Workspace, correction: &mut Correction, void: &Void) -> Result<()> {
+fn release_reservations(correction: &mut Plan, void: &Void) -> Result<()> {
     let mut releases = Vec::new();
     for reservation in bound_by(&void.original) {
-        let payload = creating_record(workspace, reservation)?
+        let payload = creating_record(correction.after(), reservation)?
             .as_ref()
             .and_then(parse_payload);
         let body = payload.as_ref().and_then(Payload::reservation);
         let body = body.ok_or_else(|| ErrorCode::UnknownSubject.with("value", reservation))?;
         releases.push((Payload::PackingReleased(Release(body.clone())), PrivateValues::new()));
     }
-    correction.add(workspace, releases)?;
+    correction.add(releases)?;
     Ok(())
 }
 
 /// The cancellation that takes the place of a plan's void, so that the shipment can be restored.
-fn cancellation(
-    workspace: &Workspace,
-    correction: &Correction,
-    original: &Step,
-    history: &History,
-) -> Result<Option<Payload>> {
+fn cancellation(correction: &Plan, original: &Step, history: &History) -> Result<Option<Payload>> {
     let first = match &original.payload {
         Payload::ShipmentPlanned(first) if history.state.tells.is_empty() => first,
         _ => return Ok(None),
@@ -264,7 +261,7 @@ fn cancellation(
     let reason: String = match correction.reason() {
         Some(reason) => reason.chars().take(MAX_REASON).collect(),
         None => translate(
-            settings::language(&workspace.local_store)?,
+            settings::language(&correction.after().local_store)?,
             "shipments.entered-by-mistake",
             &[],
         ),
@@ -275,12 +272,14 @@ fn cancellation(
     Ok(Some(Payload::ShipmentAmended(amendment)))
 }
 
-fn void_receipt(workspace: &Workspace, correction: &mut Correction, mut void: Void) -> Result<()> {
+fn void_receipt(correction: &mut Plan, mut void: Void) -> Result<()> {
     if let Payload::GoodsReceived(receipt) = &*void.original
-        && let Some(State::Order(order)) = workspace.pending_state(&receipt.order)?.as_deref()
+        && let Some(State::Order(order)) = correction.after().pending_state(&receipt.order)?.as_deref()
     {
         let fulfilment = Lookups::run(|lookups| {
-            order.fulfilment_before(receipt, &|part: &Subject| lookups.value(workspace.pending_state(part)))
+            order.fulfilment_before(receipt, &|part: &Subject| {
+                lookups.value(correction.after().pending_state(part))
+            })
         })??;
         void.restores = fulfilment.map(|_| {
             Box::new(Restored {
@@ -289,5 +288,5 @@ fn void_receipt(workspace: &Workspace, correction: &mut Correction, mut void: Vo
             })
         });
     }
-    correction.add_void(workspace, void)
+    correction.add_void(void)
 }

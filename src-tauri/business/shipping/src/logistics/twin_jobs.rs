@@ -23,7 +23,7 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::{JOB_NUMBER, PlanFields};
 use workspace::query::shipments::shipment_view;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::SigningEffect;
 use workspace::signing::{review, versions};
 
@@ -172,7 +172,7 @@ pub(crate) fn merge(workspace: &Workspace, job: &Subject, shared: &Subject) -> R
     let mut events = as_events(&pending, job)?;
     let first = ours.records.first().ok_or(ErrorCode::BadRecord)?.stored.record.id();
     // Tried first, since a job with a customs filing cannot be taken back.
-    Correction::begin(None)?.take_back(workspace, &first)?;
+    Plan::new(workspace).take_back(&first)?;
     take_carriage(&mut next.details, twin.details);
     let mut private = private_fields(workspace, &ours.records)?;
     private.insert(JOB_NUMBER.to_owned(), number.clone().into());
@@ -181,7 +181,7 @@ pub(crate) fn merge(workspace: &Workspace, job: &Subject, shared: &Subject) -> R
         event.number = Some(shared.to_string());
     }
     tracking::apply(workspace, &number, &events, false)?;
-    let mut removal = Correction::begin(None)?;
-    removal.take_back(workspace, &first)?;
-    review::sign(workspace, &removal.review(workspace)?.review, None).map(drop)
+    let mut removal = Plan::new(workspace);
+    removal.take_back(&first)?;
+    removal.sign().map(drop)
 }

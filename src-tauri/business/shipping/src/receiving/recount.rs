@@ -10,7 +10,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change, Details};
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::{Correcting, Review};
 
 /// The shipment and the receipt that a record holds, if it is one.
@@ -20,7 +20,7 @@ pub(crate) fn receipt_in(step: &Step) -> Option<(&Subject, GoodsReceipt)> {
 }
 
 pub(super) fn review(workspace: &Workspace, corrects: &Correcting, mut input: ReceiptInput) -> Result<Review> {
-    let mut correction = Correction::of(workspace, corrects, true)?;
+    let mut correction = Plan::replacing(workspace, Some(corrects))?;
     let found = correction.voided.last().and_then(receipt_in);
     let (shipment, wrong) =
         found.ok_or_else(|| ErrorCode::UnknownRecord.at("record").with("value", &corrects.record))?;
@@ -29,8 +29,8 @@ pub(super) fn review(workspace: &Workspace, corrects: &Correcting, mut input: Re
         .ok_or_else(|| ErrorCode::ReceiptNothingCounted.at("unscanned"))?;
     (input.place, input.at) = (Some(wrong.place), Some(wrong.at));
     input.is_seal_broken = input.is_seal_broken.or(Some(wrong.seal == SealFinding::Broken));
-    let expected = Expected::load(workspace, shipment, &[])?;
-    let mut right = receipt::build(workspace, &Count::default(), &expected, &input)?;
+    let expected = Expected::load(correction.after(), shipment, &[])?;
+    let mut right = receipt::build(correction.after(), &Count::default(), &expected, &input)?;
     // Scanned marks stay with the figures that they explain.
     if right.short == wrong.short {
         right.missing_marks = wrong.missing_marks;
@@ -41,15 +41,16 @@ pub(super) fn review(workspace: &Workspace, corrects: &Correcting, mut input: Re
     right.surplus += super::count::tally(wrong.surplus_marks.iter());
     (right.surplus_marks, right.serials) = (wrong.surplus_marks, wrong.serials);
     right.replaces = Some(wrong.replaces.into_iter().flatten().chain(correction.target).collect());
-    let raised = records::exceptions(&expected, &right, records::notes(workspace, right.expected)?).into_iter();
+    let raised =
+        records::exceptions(&expected, &right, records::notes(correction.after(), right.expected)?).into_iter();
     let mut changes: Vec<Change> = raised.map(|payload| (payload, PrivateValues::new())).collect();
-    changes.push(details::change(workspace, shipment, &right)?);
-    correction.add(workspace, changes)?;
+    changes.push(details::change(correction.after(), shipment, &right)?);
+    correction.add(changes)?;
     let effect = effect_message("consequence.recounted", []).with_value("all", right.expected);
     correction.explain(
         effect
             .with_value("counted", right.counted)
             .with_value("damaged", right.damaged),
     );
-    correction.review(workspace)
+    correction.review()
 }

@@ -19,7 +19,7 @@ use workspace::local::import_history::{ANSWERS_NAMESPACE, STATUS_PROBLEMS_NAMESP
 use workspace::open_ledger::Workspace;
 use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
 use workspace::records::{details, private};
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// The kind of status that a meaning names, if it names exactly one.
 pub fn kind_of(meaning: &str) -> Option<StatusKind> {
@@ -145,25 +145,20 @@ pub fn list(
     Ok(replacements(&by_hand::load(workspace, shipment)?, changed))
 }
 
-fn plan_removal(
-    workspace: &Workspace,
-    before: &Journey,
-    changed: &ChangedReadings,
-    reason: &str,
-) -> Result<Correction> {
+fn plan_removal(workspace: &Workspace, before: &Journey, changed: &ChangedReadings, reason: &str) -> Result<Plan> {
     let shipment = &before.subject;
-    let mut correction = Correction::begin(Some(reason))?;
+    let mut correction = Plan::with_reason(workspace, Some(reason))?;
     // Removing one report may sign others again, so each is looked up in what is left.
     for _ in wrong_reports(before, changed) {
-        if let Some((newest, _)) = wrong_reports(&by_hand::load(workspace, shipment)?, changed).pop() {
-            by_hand::add_steps(workspace, &mut correction, shipment, None, Some(&newest.id()))?;
+        if let Some((newest, _)) = wrong_reports(&by_hand::load(correction.after(), shipment)?, changed).pop() {
+            by_hand::add_steps(&mut correction, shipment, None, Some(&newest.id()))?;
         }
     }
     // Unlike a report that a person has removed, these may come back if the reading does.
-    let mut log = by_hand::load(workspace, shipment)?.log;
+    let mut log = by_hand::load(correction.after(), shipment)?.log;
     if log.removed_entries != before.log.removed_entries {
         log.removed_entries.clone_from(&before.log.removed_entries);
-        correction.add(workspace, vec![details::change(workspace, shipment, &log.stored())?])?;
+        correction.add(vec![details::change(correction.after(), shipment, &log.stored())?])?;
     }
     Ok(correction)
 }
@@ -178,7 +173,7 @@ pub fn take_back(workspace: &Workspace, shipment: &Subject, changed: &ChangedRea
     }
     let correction = plan_removal(workspace, &before, changed, reason)?;
     let voided = Vec::from_iter(correction.voided.iter().map(|step| step.record.id()));
-    let (records, salted) = correction.into_records(workspace)?;
+    let (records, salted) = correction.into_records()?;
     let Some(last) = records.last().map(Record::id) else {
         return Ok(());
     };

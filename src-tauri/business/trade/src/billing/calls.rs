@@ -13,7 +13,7 @@ use crate::payables::types::PlacedLine;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
-use workspace::signing::correction::replacing;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::{Correcting, Review};
 
 calls!(
@@ -65,9 +65,9 @@ calls!(
         if input.side == Some(AccountSide::Supplier) {
             return supplier_payment::review_refund(workspace, &input, corrects.as_ref());
         }
-        replacing(workspace, corrects.as_ref(), || {
-            super::review_payment(workspace, &input)
-        })
+        let plan = Plan::replacing(workspace, corrects.as_ref())?;
+        let changes = super::payment_changes(plan.after(), &input)?;
+        plan.review_with(changes)
     }
 
     /// The parts of a payment to a supplier, of its refund or of a reallocation.

@@ -19,65 +19,69 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
 /// Corrections of invoices and credit notes.
 pub struct InvoiceCorrections;
 
 impl CorrectionHooks for InvoiceCorrections {
-    fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
-        set_off::reopen_penalty(workspace, correction, original)?;
-        take_back_later_notes(workspace, correction, original)?;
+    fn before_void(&self, correction: &mut Plan, original: &Step) -> Result<()> {
+        set_off::reopen_penalty(correction, original)?;
+        take_back_later_notes(correction, original)?;
         let Some(document) = Replaced::of(original).filter(|document| document.invoiced.is_some()) else {
             return Ok(());
         };
-        let pending = PendingView::new(workspace);
+        let pending = PendingView::new(correction.after());
         if read_invoice(&pending, &document.invoice)?.lender.is_some() {
             return Err(UserError::relayed("marketplace.invoice-pledged"));
         }
         set_off::require_confirmed(&pending, &document.invoice)?;
         for decoded in pending.history(&document.invoice)?.iter().rev() {
             if matches!(decoded.payload, Payload::Credited(_)) {
-                correction.take_back(workspace, &decoded.stored.record.id())?;
+                correction.take_back(&decoded.stored.record.id())?;
             }
         }
         Ok(())
     }
 
-    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
-        repacked::replace_invoices(workspace, correction)?;
+    fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
+        repacked::replace_invoices(correction)?;
         let voided = correction.voided.iter().rev().filter_map(Replaced::of);
         let (invoices, notes): (Vec<Replaced>, Vec<Replaced>) =
             voided.partition(|document| document.invoiced.is_some());
         for note in &notes {
             let invoice = invoices.iter().find(|invoice| invoice.invoice == note.invoice);
             if let Some(replacement) = invoice.and_then(|invoice| replacement_of(correction, invoice)) {
-                credit_again(workspace, correction, note, &replacement.invoice)?;
+                credit_again(correction, note, &replacement.invoice)?;
             } else if notes.iter().any(|other| correction.target == Some(other.record))
                 && correction.target != Some(note.record)
             {
-                credit_again(workspace, correction, note, &note.invoice)?;
+                credit_again(correction, note, &note.invoice)?;
             }
         }
         Ok(())
     }
 
-    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
+    fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
         let mut effects = Vec::new();
         for document in correction.voided.iter().rev().filter_map(Replaced::of) {
-            effects.extend(explain(workspace, &document, replacement_of(correction, &document))?);
+            effects.extend(explain(
+                correction.after(),
+                &document,
+                replacement_of(correction, &document),
+            )?);
         }
         // Steps that take nothing back are new business.
         if !correction.voided.is_empty() || correction.target.is_some() {
-            effects.extend(earlier_years::effects(workspace, correction)?);
+            effects.extend(earlier_years::effects(correction)?);
         }
         Ok(effects)
     }
 }
 
 /// Takes back the credit notes that were calculated from the reduction in the one that is corrected.
-fn take_back_later_notes(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+fn take_back_later_notes(correction: &mut Plan, original: &Step) -> Result<()> {
     let is_target = |note: &Replaced| note.invoiced.is_none() && correction.target == Some(note.record);
     let Some(note) = Replaced::of(original).filter(is_target) else {
         return Ok(());
@@ -85,7 +89,7 @@ fn take_back_later_notes(workspace: &Workspace, correction: &mut Correction, ori
     let Some(credited) = &note.billed else { return Ok(()) };
     let has_amount = credited.as_stated().adjustment + credited.deducted() > 0;
     let record = note.record.to_string();
-    let sheet = read_invoice(&PendingView::new(workspace), &note.invoice)?;
+    let sheet = read_invoice(&PendingView::new(correction.after()), &note.invoice)?;
     for later in sheet
         .credit_notes
         .iter()
@@ -99,13 +103,13 @@ fn take_back_later_notes(workspace: &Workspace, correction: &mut Correction, ori
             || (has_amount && later.credited.deducted() > 0)
         {
             let id = later.record.parse::<ledger::Hash>().map_err(|_| ErrorCode::BadRecord)?;
-            correction.take_back(workspace, &id)?;
+            correction.take_back(&id)?;
         }
     }
     Ok(())
 }
 
-fn replacement_of(correction: &Correction, void: &Replaced) -> Option<Replaced> {
+fn replacement_of(correction: &Plan, void: &Replaced) -> Option<Replaced> {
     let is_target = correction.is_replaced && correction.target == Some(void.record);
     correction.added.iter().filter_map(Replaced::of).find(|added| {
         let replaces = added.billed.as_ref().and_then(|billed| billed.replaces.as_ref());
@@ -114,17 +118,17 @@ fn replacement_of(correction: &Correction, void: &Replaced) -> Option<Replaced> 
 }
 
 /// Issues a credit note again, at the present prices of an invoice.
-fn credit_again(workspace: &Workspace, correction: &mut Correction, note: &Replaced, invoice: &Subject) -> Result<()> {
+fn credit_again(correction: &mut Plan, note: &Replaced, invoice: &Subject) -> Result<()> {
     let currency = note.billed.as_ref().map(|billed| &billed.currency);
-    let prepared = credit_note::prepare(workspace, invoice, &BillingInput::default(), Some(note));
+    let prepared = credit_note::prepare(correction.after(), invoice, &BillingInput::default(), Some(note));
     match prepared {
         Ok((draft, changes)) if draft.problems.is_empty() && currency == Some(&draft.billed.currency) => {
-            correction.add(workspace, changes).map(drop)
+            correction.add(changes).map(drop)
         }
         Err(error) if error.field.is_none() => Err(error),
         _ => {
             let error = ErrorCode::BillingCreditInTheWay.with("value", &note.number);
-            Err(Step::read(workspace, &note.record)?.in_the_way(workspace, error)?)
+            Err(Step::read(correction.after(), &note.record)?.in_the_way(correction.after(), error)?)
         }
     }
 }
@@ -204,9 +208,7 @@ fn explain(workspace: &Workspace, void: &Replaced, replacement: Option<Replaced>
         effects.extend(explain_amounts(void, replacement));
     }
     let credit_note = (!is_invoice).then_some(void.number.as_str());
-    if matches!(sheet.buyer, PartyRef::Party(_))
-        || Correction::before(|| is_issued(workspace, &void.invoice, credit_note))?
-    {
+    if matches!(sheet.buyer, PartyRef::Party(_)) || is_issued(&workspace.without_plan(), &void.invoice, credit_note)? {
         effects.push(about(if is_invoice {
             "consequence.invoice-sent"
         } else {

@@ -17,7 +17,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 use workspace::read_model;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::SigningEffect;
 
 #[derive(Default)]
@@ -48,8 +48,8 @@ impl Changes {
 }
 
 /// The orders, invoices and firms whose money the steps may change.
-fn money_holders(workspace: &Workspace, correction: &Correction) -> Result<BTreeSet<Subject>> {
-    let pending = PendingView::new(workspace);
+fn money_holders(correction: &Plan) -> Result<BTreeSet<Subject>> {
+    let pending = PendingView::new(correction.after());
     let mut subjects = BTreeSet::<Subject>::new();
     for step in correction.voided.iter().chain(&correction.added) {
         subjects.extend(step.record.subjects().iter().cloned());
@@ -78,11 +78,12 @@ fn effect(what: &str, change: i64, currency: &str) -> SigningEffect {
 }
 
 /// A sentence for each month's sales and each year's closing balance that the steps so far change.
-pub fn effects(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-    let subjects = money_holders(workspace, correction)?;
+pub fn effects(correction: &Plan) -> Result<Vec<SigningEffect>> {
+    let subjects = money_holders(correction)?;
     let mut changes = Changes::default();
+    let workspace = correction.after();
     changes.add(workspace, &subjects, 1)?;
-    Correction::before(|| changes.add(workspace, &subjects, -1))?;
+    changes.add(correction.before(), &subjects, -1)?;
     let this_year = days::today(workspace).year();
     let mut effects = Vec::new();
     for ((month, currency), change) in changes.sales {

@@ -29,7 +29,7 @@ pub mod vat;
 pub use corrections::InvoiceCorrections;
 pub use derive::{Billing, money_reminder};
 pub use home::add_home_entries;
-pub use payment::review_payment;
+pub use payment::payment_changes;
 
 use crate::dispatches::goods_issue::{self, types::GoodsIssue};
 use crate::pricing::PricedFee;
@@ -55,8 +55,7 @@ use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{Change, Declaration};
-use workspace::signing::correction::{Correction, replacing, take_awaiting};
-use workspace::signing::review::review_changes;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::{Correcting, Review};
 
 pub const DETAILS: &[Declaration] = &[Declaration::of::<query::orderless::ShipmentInvoice>()];
@@ -100,27 +99,27 @@ pub(crate) fn draft(
     input: &BillingInput,
     corrects: Option<&Correcting>,
 ) -> Result<BillingDraft> {
-    replacing(workspace, corrects, || Ok(prepare(workspace, input, corrects)?.0))
+    let plan = Plan::replacing(workspace, corrects)?;
+    Ok(prepare(plan.after(), input, corrects)?.0)
 }
 
 /// Reviews the records of an invoice that has no order, with those of its goods.
 fn review_with_goods(
-    workspace: &Workspace,
+    mut steps: Plan,
     invoice: &Subject,
     changes: Vec<Change>,
     answer: Option<&GoodsIssue>,
 ) -> Result<Review> {
     for (payload, _) in &changes {
-        hooks::check_before_review(workspace, payload)?;
+        hooks::check_before_review(steps.after(), payload)?;
     }
-    let mut steps = take_awaiting().map_or_else(|| Correction::begin(None), Ok)?;
-    steps.add(workspace, changes)?;
+    steps.add(changes)?;
     let target = steps.voided.iter().find(|step| steps.target == Some(step.record.id()));
     if let Some(void) = target.and_then(Replaced::of) {
-        goods_issue::carry_over(workspace, &mut steps, [&void.invoice, invoice])?;
+        goods_issue::carry_over(&mut steps, [&void.invoice, invoice])?;
     }
-    let warnings = goods_issue::ask(workspace, &mut steps, invoice, answer)?;
-    let mut review = steps.review(workspace)?;
+    let warnings = goods_issue::ask(&mut steps, invoice, answer)?;
+    let mut review = steps.review()?;
     review.warn(warnings);
     Ok(review)
 }
@@ -132,24 +131,23 @@ pub(crate) fn review(
     corrects: Option<&Correcting>,
     goods: Option<&GoodsIssue>,
 ) -> Result<Review> {
-    replacing(workspace, corrects, || {
-        let prepared = prepare(workspace, input, corrects)?;
-        let warnings = prepared.0.vat.as_ref().map(vat::warnings).unwrap_or_default();
-        let is_unshipped = prepared.0.billed.shipment.is_none() && !prepared.0.billed.lines.is_empty();
-        let changes = records_of(prepared)?;
-        let mut review = match changes.first() {
-            Some((Payload::Invoiced(record), _)) if record.order.is_none() && is_unshipped => {
-                let invoice = own_subject(workspace, "invoice", &record.number)?;
-                review_with_goods(workspace, &invoice, changes, goods)?
-            }
-            _ => review_changes(workspace, changes)?,
-        };
-        let mut records = review.records.iter_mut();
-        if let Some(invoice) = records.find(|record| matches!(record.payload, Payload::Invoiced(_))) {
-            invoice.consequences.extend(warnings);
+    let plan = Plan::replacing(workspace, corrects)?;
+    let prepared = prepare(plan.after(), input, corrects)?;
+    let warnings = prepared.0.vat.as_ref().map(vat::warnings).unwrap_or_default();
+    let is_unshipped = prepared.0.billed.shipment.is_none() && !prepared.0.billed.lines.is_empty();
+    let changes = records_of(prepared)?;
+    let mut review = match changes.first() {
+        Some((Payload::Invoiced(record), _)) if record.order.is_none() && is_unshipped => {
+            let invoice = own_subject(workspace, "invoice", &record.number)?;
+            review_with_goods(plan, &invoice, changes, goods)?
         }
-        Ok(review)
-    })
+        _ => plan.review_with(changes)?,
+    };
+    let mut records = review.records.iter_mut();
+    if let Some(invoice) = records.find(|record| matches!(record.payload, Payload::Invoiced(_))) {
+        invoice.consequences.extend(warnings);
+    }
+    Ok(review)
 }
 
 /// A fee's wording, or else the name of its kind.

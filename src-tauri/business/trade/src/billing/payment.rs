@@ -22,8 +22,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::records::details;
-use workspace::signing::review::review_changes;
-use workspace::signing::types::Review;
+use workspace::records::details::Change;
 
 pub(super) fn require_at_most(amount: i64, most: i64, code: ErrorCode, currency: &str) -> Result<()> {
     if amount <= most {
@@ -174,8 +173,8 @@ pub(super) fn checked_transfer(workspace: &Workspace, input: &PaymentInput) -> R
     })
 }
 
-/// Reviews a deposit on an order, or a payment or refund of an invoice.
-pub fn review_payment(workspace: &Workspace, input: &PaymentInput) -> Result<Review> {
+/// The records of a deposit on an order, or a payment or refund of an invoice.
+pub fn payment_changes(workspace: &Workspace, input: &PaymentInput) -> Result<Vec<Change>> {
     let about = parse_subject(&input.about)?;
     let transfer = checked_transfer(workspace, input)?;
     let day = days::parse_day(&transfer.day, "day")?;
@@ -203,5 +202,5 @@ pub fn review_payment(workspace: &Workspace, input: &PaymentInput) -> Result<Rev
         fields.insert(TRANSFER_FIELD.to_owned(), json!(transfer));
         changes.push((payload, fields));
     }
-    review_changes(workspace, changes)
+    Ok(changes)
 }

@@ -24,7 +24,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{names, timeline};
 use workspace::read_model::Derivation;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 
 /// A change in what a shipment carries of an order.
 #[derive(Clone)]
@@ -88,7 +88,7 @@ fn invoiced_sales(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(Orde
 }
 
 /// The invoices that a correction outdates, with the changes that concern each.
-fn outdated(workspace: &Workspace, correction: &Correction) -> Result<BTreeMap<String, Vec<Repacked>>> {
+fn outdated(correction: &Plan) -> Result<BTreeMap<String, Vec<Repacked>>> {
     let unpacked = packed_shipments(&correction.voided);
     let packed = packed_shipments(&correction.added);
     let mut found: BTreeMap<String, Vec<Repacked>> = BTreeMap::new();
@@ -99,8 +99,8 @@ fn outdated(workspace: &Workspace, correction: &Correction) -> Result<BTreeMap<S
             .or_else(|| packed.difference(&unpacked).next())
             .copied()
             .unwrap_or(shipment);
-        for (book, before) in Correction::before(|| invoiced_sales(workspace, shipment))? {
-            let after = packed_goods(&shipped(workspace, &book.subject)?, successor.as_str());
+        for (book, before) in invoiced_sales(correction.before(), shipment)? {
+            let after = packed_goods(&shipped(correction.after(), &book.subject)?, successor.as_str());
             if successor == shipment && (before == after || is_billed(&book, shipment, &after)) {
                 continue;
             }
@@ -189,12 +189,7 @@ fn restated(
 }
 
 /// Replaces or voids an invoice; false if that is left to the seller.
-fn replace(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    sheet: &InvoiceSheet,
-    changes: &[Repacked],
-) -> Result<bool> {
+fn replace(correction: &mut Plan, sheet: &InvoiceSheet, changes: &[Repacked]) -> Result<bool> {
     let Some(billed) = sheet.billed.as_ref().filter(|_| sheet.is_incomplete.is_none()) else {
         return Ok(false);
     };
@@ -213,27 +208,30 @@ fn replace(
         return Ok(false);
     }
     let record: Hash = sheet.record.parse().map_err(|_| ErrorCode::BadRecord)?;
-    let original = Step::read(workspace, &record)?;
+    let original = Step::read(correction.after(), &record)?;
     let steps = correction.added.len();
-    match correction.take_back(workspace, &record) {
+    match correction.take_back(&record) {
         // A pledge, the buyer's consent or this device's mandate must not keep the packing wrong.
         Err(_) if correction.added.len() == steps => return Ok(false),
         result => result?,
     }
-    if let Some((input, replaced)) = restated(workspace, sheet, billed, changes)?.zip(Replaced::of(&original)) {
+    if let Some((input, replaced)) = restated(correction.after(), sheet, billed, changes)?.zip(Replaced::of(&original))
+    {
         let occasion = invoice::Occasion::Repacked;
-        match invoice::prepare(workspace, &replaced.invoice, &input, Some(&replaced), occasion).and_then(records_of) {
-            Ok(records) => correction.add(workspace, records)?,
-            Err(error) => return Err(original.in_the_way(workspace, error.at("invoice"))?),
+        match invoice::prepare(correction.after(), &replaced.invoice, &input, Some(&replaced), occasion)
+            .and_then(records_of)
+        {
+            Ok(records) => correction.add(records)?,
+            Err(error) => return Err(original.in_the_way(correction.after(), error.at("invoice"))?),
         };
     }
     Ok(true)
 }
 
-pub(super) fn replace_invoices(workspace: &Workspace, correction: &mut Correction) -> Result<()> {
-    for (invoice, changes) in outdated(workspace, correction)? {
-        let sheet = read_invoice(&PendingView::new(workspace), &parse_subject(&invoice)?)?;
-        if !sheet.void && !replace(workspace, correction, &sheet, &changes)? {
+pub(super) fn replace_invoices(correction: &mut Plan) -> Result<()> {
+    for (invoice, changes) in outdated(correction)? {
+        let sheet = read_invoice(&PendingView::new(correction.after()), &parse_subject(&invoice)?)?;
+        if !sheet.void && !replace(correction, &sheet, &changes)? {
             correction.explain(effect_message("consequence.invoice-differs", []).with_value("number", &sheet.number));
         }
     }

@@ -10,7 +10,7 @@ use systems::Payload;
 use systems::marketplace::records::Invoiced;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::Step;
 use workspace::signing::types::Correcting;
 
 /// An invoice or credit note as it was signed.
@@ -63,7 +63,7 @@ impl Replaced {
 
     /// Its invoice before the correction.
     pub(super) fn sheet(&self, workspace: &Workspace) -> Result<InvoiceSheet> {
-        Correction::before(|| read_invoice(&PendingView::new(workspace), &self.invoice))
+        read_invoice(&PendingView::new(&workspace.without_plan()), &self.invoice)
     }
 
     /// A replacement would inherit the credit note that cancels the invoice.

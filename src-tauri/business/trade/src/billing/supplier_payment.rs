@@ -18,7 +18,7 @@ use systems::shared::money::Money;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::{Correcting, Review, SigningEffect};
 
 /// A line in the shape of a customer's, with the id of its payment as the record. A waiver is a discount without money.
@@ -71,9 +71,8 @@ pub fn parts(workspace: &Workspace, payment: &str) -> Result<Vec<PlacedLine>> {
 }
 
 /// The steps that record one payment, replace it or take it back.
-pub struct PaymentPlan<'a> {
-    workspace: &'a Workspace,
-    pub correction: Correction,
+pub struct PaymentPlan {
+    pub correction: Plan,
     /// A replacement keeps it.
     pub id: String,
     is_correction: bool,
@@ -81,22 +80,21 @@ pub struct PaymentPlan<'a> {
     changed: BTreeSet<(String, String)>,
 }
 
-impl<'a> PaymentPlan<'a> {
+impl PaymentPlan {
     /// Begins by taking back the payment that is corrected.
-    pub fn begin(workspace: &'a Workspace, corrects: Option<&Correcting>) -> Result<Self> {
+    pub fn begin(workspace: &Workspace, corrects: Option<&Correcting>) -> Result<Self> {
         payables::current(workspace)?;
         let replaced = corrects
             .map(|corrects| parts(workspace, &corrects.record))
             .transpose()?;
         let mut plan = Self {
-            workspace,
-            correction: Correction::begin(corrects.and_then(|corrects| corrects.reason.as_deref()))?,
+            correction: Plan::with_reason(workspace, corrects.and_then(|corrects| corrects.reason.as_deref()))?,
             id: payables::new_id()?,
             is_correction: corrects.is_some(),
             changed: BTreeSet::new(),
         };
         for part in replaced.unwrap_or_default() {
-            payables::remove_line(workspace, &mut plan.correction, &part)?;
+            payables::remove_line(&mut plan.correction, &part)?;
             part.line.payment().clone_into(&mut plan.id);
             plan.changed.insert((part.item, part.line.currency));
         }
@@ -120,36 +118,36 @@ impl<'a> PaymentPlan<'a> {
             line.amount = discount;
         }
         self.correction
-            .add(self.workspace, payables::add_line(self.workspace, item, line)?)?;
+            .add(payables::add_line(self.correction.after(), item, line)?)?;
         self.changed.insert((item.to_owned(), currency.to_owned()));
         Ok(())
     }
 
     pub fn review(mut self) -> Result<Review> {
-        let workspace = self.workspace;
         if self.correction.added.is_empty() {
             return Err(ErrorCode::BillingAmount.at("amount"));
         }
         for (item, currency) in &self.changed {
             if self.is_correction {
-                require_covered(workspace, item, currency)?;
+                require_covered(self.correction.after(), item, currency)?;
             }
-            if let Some(found) = find_item(workspace, item)? {
-                self.correction.explain(outcome(workspace, &found, currency)?);
+            if let Some(found) = find_item(self.correction.after(), item)? {
+                self.correction
+                    .explain(outcome(self.correction.after(), &found, currency)?);
             }
         }
         // With a void among the steps, the review says this by itself.
         if self.is_correction && self.correction.voided.is_empty() {
-            for effect in earlier_years::effects(workspace, &self.correction)? {
+            for effect in earlier_years::effects(&self.correction)? {
                 self.correction.explain(effect);
             }
         }
-        self.correction.review(workspace)
+        self.correction.review()
     }
 }
 
 /// A payment is one movement at the bank, so the void of one of its records takes all its parts along.
-pub fn take_along(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+pub fn take_along(correction: &mut Plan, original: &Step) -> Result<()> {
     if correction.target != Some(original.record.id()) || correction.is_replaced {
         return Ok(());
     }
@@ -162,9 +160,9 @@ pub fn take_along(workspace: &Workspace, correction: &mut Correction, original: 
         payables::payment_in(&original.private)
     };
     let Some(payment) = payment else { return Ok(()) };
-    for part in payables::parts_of(workspace, &payment)? {
-        payables::remove_line(workspace, correction, &part)?;
-        require_covered(workspace, &part.item, &part.line.currency)?;
+    for part in payables::parts_of(correction.after(), &payment)? {
+        payables::remove_line(correction, &part)?;
+        require_covered(correction.after(), &part.item, &part.line.currency)?;
     }
     Ok(())
 }
@@ -194,7 +192,7 @@ fn cover(workspace: &Workspace, item: &str, currency: &str) -> Result<i64> {
 /// Refuses to take away money that has been refunded or moved since.
 fn require_covered(workspace: &Workspace, item: &str, currency: &str) -> Result<()> {
     let left = cover(workspace, item, currency)?;
-    if left < 0 && left < Correction::before(|| cover(workspace, item, currency))? {
+    if left < 0 && left < cover(&workspace.without_plan(), item, currency)? {
         return Err(ErrorCode::AccountSpent.with("value", money_text(-left, currency)));
     }
     Ok(())
@@ -254,7 +252,7 @@ pub(super) fn review_refund(
     }
     let credited = credited_invoices(workspace, &input.about, corrects)?;
     let mut plan = PaymentPlan::begin(workspace, corrects)?;
-    let found = payables::item(workspace, &input.about)?;
+    let found = payables::item(plan.correction.after(), &input.about)?;
     let usual = found.payable_item().map(|item| item.currency);
     let no_currency = || ErrorCode::SalesCurrency.at("currency").with("value", "");
     let currency = input.currency.clone().or(usual).ok_or_else(no_currency)?;
@@ -263,7 +261,7 @@ pub(super) fn review_refund(
     let most = invoice.map_or(0, |invoice| invoice.paid).max(found.free_in(&currency)) + found.unrecorded_refunds;
     let mut sources = vec![(input.about.clone(), most)];
     for item in credited {
-        let free = find_item(workspace, &item)?.map_or(0, |credit| credit.free_in(&currency));
+        let free = find_item(plan.correction.after(), &item)?.map_or(0, |credit| credit.free_in(&currency));
         sources.push((item, free));
     }
     let mut left = -input.amount - transfer.charges;

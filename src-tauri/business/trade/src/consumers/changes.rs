@@ -25,7 +25,7 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::records::private::{discard_refused, store_openings};
 use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// Unless otherwise agreed (Directive 2011/83/EU, Article 18).
 const DELIVERY_DAYS: Days = Days::new(30);
@@ -211,18 +211,17 @@ pub fn set_numbers(known: &ConsumerOrder, numbers: &ParcelNumbers) -> Change {
 }
 
 /// Adds the changes by which the ledger's order follows its sale. One with a parcel stays as it was shipped.
-pub fn add_alignment(workspace: &Workspace, correction: &mut Correction, order: &Subject) -> Result<()> {
-    let pending = PendingView::new(workspace);
-    let Some(known) = read(&pending, order)? else {
+pub fn add_alignment(correction: &mut Plan, order: &Subject) -> Result<()> {
+    let Some(known) = read(&PendingView::new(correction.after()), order)? else {
         return Ok(());
     };
     for further in known.related().filter(|_| known.sale.follows.is_none()) {
-        add_alignment(workspace, correction, further)?;
+        add_alignment(correction, further)?;
     }
     if known.shipment.is_some() {
         return Ok(());
     }
-    let view = load_order(workspace, order)?;
+    let view = load_order(correction.after(), order)?;
     let mut changes = Vec::new();
     let was_cancelled = view.stage == OrderStage::Cancelled;
     if known.stage == ParcelStage::Cancelled {
@@ -233,7 +232,7 @@ pub fn add_alignment(workspace: &Workspace, correction: &mut Correction, order: 
             lines: known.parcel_lines(),
             ..known.sale.clone()
         };
-        let lines = ledger_lines(&pending, &parcel)?;
+        let lines = ledger_lines(&PendingView::new(correction.after()), &parcel)?;
         let ordered = view.lines.iter().map(|line| (line.product.as_str(), &line.ordered));
         if !lines.is_empty() && ordered.ne(lines.iter().map(|line| (line.product.as_str(), &line.quantity))) {
             changes.push(OrderChange::Lines(lines));
@@ -247,7 +246,7 @@ pub fn add_alignment(workspace: &Workspace, correction: &mut Correction, order: 
     }
     changes
         .into_iter()
-        .try_for_each(|change| propose(workspace, correction, &view, change, PrivateValues::new()))
+        .try_for_each(|change| propose(correction, &view, change, PrivateValues::new()))
 }
 
 /// Signs each order's changes together with those that cancel, reopen or change it on the ledger as its sale then says.
@@ -255,10 +254,10 @@ pub fn sign_aligned(workspace: &Workspace, orders: Vec<(Subject, Vec<Change>)>) 
     let mut records = Vec::new();
     let mut salted = Vec::new();
     for (order, changes) in orders {
-        let mut correction = Correction::begin(None)?;
-        correction.add(workspace, changes)?;
-        add_alignment(workspace, &mut correction, &order)?;
-        let (signed, fields) = correction.into_records(workspace)?;
+        let mut steps = Plan::new(workspace);
+        steps.add(changes)?;
+        add_alignment(&mut steps, &order)?;
+        let (signed, fields) = steps.into_records()?;
         records.extend(signed);
         salted.extend(fields);
     }

@@ -15,7 +15,7 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::voided::void_of;
 use workspace::records::subjects::parse_payload;
-use workspace::signing::correction::Step;
+use workspace::signing::plan::Step;
 
 /// What one packing has taken too much of one stock.
 #[derive(Clone)]

@@ -327,7 +327,7 @@ pub(super) fn pack(
     let mut stock = Stock::load(workspace, &mut target.catalogue, made_by, booking_day(&at))?;
     check_recalled(workspace, target, cartons, &mut stock)?;
     planned.doubtful = stock.doubtful();
-    stock.ask_about_counts(cartons);
+    stock.ask_about_counts(workspace, cartons);
     let taken = target.has_left.iter().flat_map(|left| &left.taken);
     stock.prefer_freed(&target.catalogue, freed, kept.values().chain(taken), at.time);
     stock.add_items(&pending, &mut target.catalogue, cartons, made_by)?;

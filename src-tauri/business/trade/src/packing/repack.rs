@@ -13,7 +13,7 @@ use base::error::{ErrorCode, Result};
 use goods::serials::shipped_query::ShippedSerials;
 use workspace::open_ledger::Workspace;
 use workspace::records::details;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::{Correcting, Review};
 
 /// Whether an input asks for more than further cartons before invoice and departure, or other measures and transport
@@ -52,19 +52,19 @@ pub(super) fn review(
     let known = [&existing.packings[..], &[existing.plan]].concat();
     let chosen = known.iter().find(|id| id.to_string() == corrects.record.trim());
     let former_marks = read_packing(workspace, &target.subject, &existing.view)?.marks;
-    let mut correction = Correction::begin(corrects.reason.as_deref())?;
+    let mut correction = Plan::with_reason(workspace, corrects.reason.as_deref())?;
     (correction.target, correction.is_replaced) = (Some(*chosen.ok_or(ErrorCode::SharedVoidAgain)?), true);
     let mut input = input.clone();
     if target.is_moved {
-        correction.take_back(workspace, &existing.plan)?;
+        correction.take_back(&existing.plan)?;
         if input.number.trim() == existing.view.number {
-            input.number = super::next_number(workspace)?;
+            input.number = super::next_number(correction.after())?;
         }
     } else {
         for id in existing.packings.iter().rev() {
-            correction.take_back(workspace, id)?;
+            correction.take_back(id)?;
         }
-        target.existing = Target::load(workspace, &target.subject, None)?.existing;
+        target.existing = Target::load(correction.after(), &target.subject, None)?.existing;
     }
     let mut packages = existing.view.packages.clone();
     packages.retain(|package| !target.packages().contains(package));
@@ -72,18 +72,18 @@ pub(super) fn review(
         shipment: existing,
         packages,
     });
-    let mut planned = changes::plan(workspace, &mut target, &input, packing)?;
+    let mut planned = changes::plan(correction.after(), &mut target, &input, packing)?;
     if target.is_moved
-        && let Some(serials) = details::read::<ShippedSerials>(workspace, &target.subject)?
+        && let Some(serials) = details::read::<ShippedSerials>(correction.after(), &target.subject)?
     {
         planned
             .changes
-            .push(details::change(workspace, &planned.shipment, &serials)?);
+            .push(details::change(correction.after(), &planned.shipment, &serials)?);
     }
     if target.is_moved && !former_marks.is_empty() {
-        let inherited = details::change(workspace, &planned.shipment, &InheritedMarks(former_marks))?;
+        let inherited = details::change(correction.after(), &planned.shipment, &InheritedMarks(former_marks))?;
         planned.changes.push(inherited);
     }
-    correction.add(workspace, std::mem::take(&mut planned.changes))?;
-    Ok((planned, correction.review(workspace)?))
+    correction.add(std::mem::take(&mut planned.changes))?;
+    Ok((planned, correction.review()?))
 }

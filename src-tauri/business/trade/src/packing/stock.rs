@@ -242,12 +242,12 @@ impl Stock {
     }
 
     /// Asks about the later counts that missed goods which these cartons may have taken.
-    pub(super) fn ask_about_counts(&self, cartons: &[Cartons]) {
+    pub(super) fn ask_about_counts(&self, workspace: &Workspace, cartons: &[Cartons]) {
         for range in cartons {
             for (product, _) in &range.contents {
                 for count in self.short_counts.get(product).into_iter().flatten() {
                     if range.lots.get(product).is_none_or(|named| named.number == count.lot) {
-                        late_entry::ask(count.clone());
+                        late_entry::ask(workspace, count.clone());
                     }
                 }
             }
@@ -349,7 +349,9 @@ impl Stock {
                     }
                 }
                 let recalled = self.recalled.get_mut(product).into_iter().flatten();
-                let blocked = recalled::add_named(recalled, &mut lots, |lot| is_named(lot, &named.number))?;
+                let blocked = recalled::add_named(pending.workspace, recalled, &mut lots, |lot| {
+                    is_named(lot, &named.number)
+                })?;
                 let Some(first) = lots.first() else {
                     recalled::refuse(pending.workspace, blocked.as_ref(), named.row, &named.number)?;
                     for lot in self.failed.get(product).into_iter().flatten() {

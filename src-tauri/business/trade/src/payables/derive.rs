@@ -30,11 +30,10 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::HomeEntry;
 use workspace::hooks::system::HomeColumn;
 use workspace::hooks::traits::{CorrectionHooks, DerivationHooks};
-use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 use workspace::read_model::{Derivation, Role};
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::SigningEffect;
 
 /// The account of suppliers' invoices.
@@ -98,8 +97,8 @@ impl DerivationHooks for Payables {
 
 impl CorrectionHooks for Payables {
     /// No record reports money to a member before there is an invoice for it.
-    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-        let pending = PendingView::new(workspace);
+    fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
+        let pending = PendingView::new(correction.after());
         for holder in correction
             .added
             .iter()
@@ -113,12 +112,12 @@ impl CorrectionHooks for Payables {
     }
 
     /// A void purchase frees its number, and the next to take that would get its invoices and payments.
-    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+    fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
         let steps = correction.added.iter();
         let voids = steps.filter(|step| matches!(step.payload.voided(), Some(Payload::OrderEntered(_))));
         let subjects = voids.flat_map(|step| step.record.subjects());
         for order in subjects.filter(|subject| subject.type_name() == "order") {
-            let book = Correction::before(|| super::book_in(&PendingView::new(workspace), order))?.unwrap_or_default();
+            let book = super::book_in(&PendingView::new(correction.before()), order)?.unwrap_or_default();
             let number = names::number_of(order);
             let mut invoices = book.invoices.iter();
             if let Some(own) = invoices.find(|one| one.source == PayableSource::Entered || !one.lines.is_empty()) {

@@ -20,8 +20,9 @@ use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
+use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// A line with an id that sorts after those of the others.
 pub(super) fn new_line(mut line: SupplierLine, others: &[OwnLine]) -> Result<OwnLine> {
@@ -171,35 +172,30 @@ pub fn add_line(workspace: &Workspace, item: &str, line: SupplierLine) -> Result
 }
 
 /// Returns whether the rules allow that. Our own books must not wait for the supplier's consent.
-fn void_report(reader: &Reader<'_>, correction: &mut Correction, invoice: &Subject, report: &Hash) -> Result<bool> {
-    let workspace = reader.pending.workspace;
-    let state = reader.pending.state_with_outbox(invoice)?;
+fn void_report(correction: &mut Plan, invoice: &Subject, report: &Hash) -> Result<bool> {
+    let state = PendingView::new(correction.after()).state_with_outbox(invoice)?;
     let is_unconfirmed =
         matches!(state.as_deref(), Some(State::Invoice(state)) if !state.settled && state.paid.contains(report));
     if !is_unconfirmed {
         return Ok(false);
     }
-    match correction.take_back(workspace, report) {
+    match correction.take_back(report) {
         Err(error) if error.code == ErrorCode::SharedVoidConsent => Ok(false),
         voided => voided.map(|()| true),
     }
 }
 
 /// Takes a line out of our books, and voids its report while the rules allow that.
-pub fn remove_line(workspace: &Workspace, correction: &mut Correction, placed: &PlacedLine) -> Result<()> {
-    let Located {
-        reader,
-        holder,
-        invoice,
-    } = locate(workspace, &placed.item)?;
+pub fn remove_line(correction: &mut Plan, placed: &PlacedLine) -> Result<()> {
+    let Located { holder, invoice, .. } = locate(correction.after(), &placed.item)?;
     let removed = Fact::Removed(placed.line.id.clone());
     let Some(invoice) = invoice else {
         return correction
-            .add(workspace, vec![removed.store_on(workspace, &holder)?])
+            .add(vec![removed.store_on(correction.after(), &holder)?])
             .map(drop);
     };
     if let Some(report) = placed.line.report.as_ref().and_then(|id| id.parse::<Hash>().ok())
-        && !void_report(&reader, correction, &invoice.holder, &report)?
+        && !void_report(correction, &invoice.holder, &report)?
     {
         let effect = effect_message("consequence.supplier-report-stays", []);
         correction.explain(effect.with_value("number", &invoice.heading.number));
@@ -208,9 +204,10 @@ pub fn remove_line(workspace: &Workspace, correction: &mut Correction, placed: &
     let own = invoice.lines.iter().find(|own| own.line.id == placed.line.id);
     let number = own.map_or(&invoice.heading.number, |own| &own.invoice.number);
     correction
-        .add(
-            workspace,
-            vec![removed.store_under(workspace, &invoice.holder, number)?],
-        )
+        .add(vec![removed.store_under(
+            correction.after(),
+            &invoice.holder,
+            number,
+        )?])
         .map(drop)
 }

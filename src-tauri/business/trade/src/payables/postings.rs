@@ -23,8 +23,7 @@ use ledger::Subject;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
-use workspace::signing::correction::Correction;
-use workspace::signing::review;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::SignResult;
 
 /// How long before its invoice a payment is taken without a question.
@@ -233,7 +232,7 @@ pub(super) fn remove(workspace: &Workspace, holder: &Subject, number: &str, id: 
         supplier: names::subject_of(&reader.supplier).to_string(),
         line: own.line.clone(),
     };
-    let mut correction = Correction::begin(None)?;
-    remove_line(workspace, &mut correction, &placed)?;
-    review::sign(workspace, &correction.review(workspace)?.review, None)
+    let mut steps = Plan::new(workspace);
+    remove_line(&mut steps, &placed)?;
+    steps.sign()
 }

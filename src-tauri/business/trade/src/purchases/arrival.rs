@@ -22,7 +22,7 @@ use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::versions;
 
 pub(crate) fn shipment_state(workspace: &Workspace, shipment: &Subject) -> Result<ShipmentState> {
@@ -57,13 +57,13 @@ pub(super) fn is_countable(workspace: &Workspace, order: &Subject, shipment: &Su
 }
 
 /// Adds a sentence about a shipment to the review.
-pub(crate) fn explain(plan: &mut Correction, code: &str, shipment: &Subject) {
+pub(crate) fn explain(plan: &mut Plan, code: &str, shipment: &Subject) {
     plan.explain(effect_message(code, []).with_value("number", number_of(shipment)));
 }
 
-fn add(workspace: &Workspace, plan: &mut Correction, steps: Vec<Payload>) -> Result<()> {
+fn add(plan: &mut Plan, steps: Vec<Payload>) -> Result<()> {
     let changes = steps.into_iter().map(|step| (step, PrivateValues::new()));
-    plan.add(workspace, changes.collect()).map(drop)
+    plan.add(changes.collect()).map(drop)
 }
 
 fn country_of(workspace: &Workspace, firm: &PartyRef) -> Result<Option<String>> {
@@ -115,21 +115,16 @@ fn next_shipment(workspace: &Workspace, purchase: &Purchase) -> Result<Subject> 
 }
 
 /// Plans the shipment of a delivery that nobody has entered.
-pub(super) fn add_shipment(
-    workspace: &Workspace,
-    plan: &mut Correction,
-    purchase: &Purchase,
-    packages: u32,
-) -> Result<Subject> {
-    let shipment = next_shipment(workspace, purchase)?;
+pub(super) fn add_shipment(plan: &mut Plan, purchase: &Purchase, packages: u32) -> Result<Subject> {
+    let shipment = next_shipment(plan.after(), purchase)?;
     let sides = [purchase.view.seller.clone(), purchase.view.buyer.clone()];
-    let leg = route(workspace, sides.each_ref(), purchase.view.delivery.as_ref())?;
+    let leg = route(plan.after(), sides.each_ref(), purchase.view.delivery.as_ref())?;
     let planned = ShipmentPlanned {
         orders: Some(vec![purchase.subject.clone()]),
         cargo: Some(cargo(&purchase.subject, packages)),
         ..plain_plan(number_of(&shipment), sides, leg)
     };
-    add(workspace, plan, vec![Payload::ShipmentPlanned(planned)])?;
+    add(plan, vec![Payload::ShipmentPlanned(planned)])?;
     Ok(shipment)
 }
 
@@ -173,13 +168,8 @@ pub(crate) fn delivery_steps(
 }
 
 /// Delivers a shipment to us whose movements we record, and notes that in the entry.
-pub(super) fn deliver(
-    workspace: &Workspace,
-    plan: &mut Correction,
-    shipment: &Subject,
-    entry: &mut Entry,
-    packages: Option<u32>,
-) -> Result<()> {
+pub(super) fn deliver(plan: &mut Plan, shipment: &Subject, entry: &mut Entry, packages: Option<u32>) -> Result<()> {
+    let workspace = plan.after();
     let state = shipment_state(workspace, shipment)?;
     let us = PartyRef::Party(workspace.party());
     let has_custody = state.holder == us || (state.holder_has_no_key() && shipment.owner() == Some(workspace.party()));
@@ -193,7 +183,7 @@ pub(super) fn deliver(
         return Ok(());
     }
     let cargo = packages.map(|packages| cargo(&entry.order, packages));
-    match delivery_steps(workspace, shipment, at, cargo).and_then(|steps| add(workspace, plan, steps)) {
+    match delivery_steps(plan.after(), shipment, at, cargo).and_then(|steps| add(plan, steps)) {
         Ok(()) => entry.delivered = Some(at.time),
         Err(error) if error.is_storage_failure() => return Err(error),
         // This key may not sign for shipments, or the receipt precedes their last event.
@@ -214,36 +204,27 @@ pub(super) fn obstacle(workspace: &Workspace, shipment: &Subject, state: &Shipme
 }
 
 /// Makes packed goods usable before their delivery is reported, or says why they are not.
-pub(super) fn open_stock(workspace: &Workspace, plan: &mut Correction, shipment: &Subject) -> Result<()> {
-    let state = shipment_state(workspace, shipment)?;
+pub(super) fn open_stock(plan: &mut Plan, shipment: &Subject) -> Result<()> {
+    let state = shipment_state(plan.after(), shipment)?;
     if state.is_with_consignee() {
         return Ok(());
     }
-    let lacks_mandate = !may_sign(workspace, KindId::ShipmentReceived)?;
+    let lacks_mandate = !may_sign(plan.after(), KindId::ShipmentReceived)?;
     let refusal = lacks_mandate.then_some("consequence.purchase-no-mandate");
-    if let Some(code) = obstacle(workspace, shipment, &state).or(refusal) {
+    if let Some(code) = obstacle(plan.after(), shipment, &state).or(refusal) {
         explain(plan, code, shipment);
         return Ok(());
     }
     let shipment = shipment.clone();
-    add(
-        workspace,
-        plan,
-        vec![Payload::ShipmentReceived(ShipmentReceived { shipment })],
-    )
+    add(plan, vec![Payload::ShipmentReceived(ShipmentReceived { shipment })])
 }
 
 /// Takes back some of our records of a shipment, the newest first.
-pub(super) fn take_back(
-    workspace: &Workspace,
-    plan: &mut Correction,
-    shipment: &Subject,
-    is_meant: impl Fn(&Payload) -> bool,
-) -> Result<()> {
-    for decoded in PendingView::new(workspace).history(shipment)?.iter().rev() {
+pub(super) fn take_back(plan: &mut Plan, shipment: &Subject, is_meant: impl Fn(&Payload) -> bool) -> Result<()> {
+    for decoded in PendingView::new(plan.after()).history(shipment)?.iter().rev() {
         let record = &decoded.stored.record;
-        if *record.party() == workspace.party() && is_meant(&decoded.payload) {
-            plan.take_back(workspace, &record.id())?;
+        if *record.party() == plan.after().party() && is_meant(&decoded.payload) {
+            plan.take_back(&record.id())?;
         }
     }
     Ok(())

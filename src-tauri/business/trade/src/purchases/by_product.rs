@@ -16,16 +16,16 @@ use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
 use workspace::records::details::Details as _;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 
 /// Books the count of a delivery. A product whose lots it does not tell keeps its stock, and Home lists it.
-fn book_count(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery<'_>, mut entry: Entry) -> Result<()> {
+fn book_count(plan: &mut Plan, delivery: &Delivery<'_>, mut entry: Entry) -> Result<()> {
     let mut unsettled = Vec::new();
     entry.lines.clear();
     entry.at = entry.at.or_else(|| delivery.arrived().cloned());
     for article in &delivery.purchase.articles {
         let lines = match delivery.lines_by_lot(article) {
-            Some(lines) if receipt::find_overdrawn(workspace, delivery, article, &lines)?.is_none() => lines,
+            Some(lines) if receipt::find_overdrawn(plan.after(), delivery, article, &lines)?.is_none() => lines,
             // The rules refuse to restate a lot of ours below what it has given.
             Some(lines) if delivery.lots_of(article).all(|lot| lot.source == LotSource::Typed) => lines,
             _ => {
@@ -39,11 +39,11 @@ fn book_count(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery<
         entry.lines.extend(lines);
     }
     warnings::explain_products(plan, "consequence.purchase-which-lot", unsettled);
-    receipt::book(workspace, plan, delivery, &mut entry)
+    receipt::book(plan, delivery, &mut entry)
 }
 
 /// Whether a plan has booked a delivery already.
-fn is_booked(plan: &Correction, order: &Subject, shipment: &Subject) -> bool {
+fn is_booked(plan: &Plan, order: &Subject, shipment: &Subject) -> bool {
     plan.added.iter().any(|step| {
         let is_about = step.payload.annotation().is_some_and(|note| note.about == *shipment);
         let entry = step.private.get(Entry::NAME).filter(|_| is_about);
@@ -52,7 +52,7 @@ fn is_booked(plan: &Correction, order: &Subject, shipment: &Subject) -> bool {
 }
 
 /// The shipments whose receipts a plan enters, corrects or voids.
-pub fn changed_receipts(plan: &Correction) -> BTreeSet<Subject> {
+pub fn changed_receipts(plan: &Plan) -> BTreeSet<Subject> {
     let shipment_of = |step: &Step| match &step.payload {
         Payload::GoodsReceived(count) => Some(count.shipment.clone()),
         payload if step.private.contains_key(Entry::NAME) => payload.annotation().map(|note| note.about.clone()),
@@ -62,31 +62,31 @@ pub fn changed_receipts(plan: &Correction) -> BTreeSet<Subject> {
 }
 
 /// Carries the counts that a correction adds or takes back over to stock.
-pub(super) fn follow_counts(workspace: &Workspace, plan: &mut Correction) -> Result<()> {
+pub(super) fn follow_counts(plan: &mut Plan) -> Result<()> {
     let delivery_in = |step: &Step| match &step.payload {
         Payload::GoodsReceived(count) => Some((count.order.clone(), count.shipment.clone())),
         _ => None,
     };
     let changed: BTreeSet<_> = plan.added.iter().chain(&plan.voided).filter_map(delivery_in).collect();
     for (order, shipment) in changed {
-        if is_booked(plan, &order, &shipment) || !is_purchase(workspace, &order)? {
+        if is_booked(plan, &order, &shipment) || !is_purchase(plan.after(), &order)? {
             continue;
         }
-        let purchase = Purchase::load(workspace, &order)?;
-        if !receipt::may_book(workspace)? {
+        let purchase = Purchase::load(plan.after(), &order)?;
+        if !receipt::may_book(plan.after())? {
             arrival::explain(plan, "consequence.purchase-not-booked", &shipment);
             continue;
         }
-        let delivery = Delivery::load(workspace, &purchase, &shipment)?;
+        let delivery = Delivery::load(plan.after(), &purchase, &shipment)?;
         let Some(count) = purchase.counts.get(&shipment) else {
-            receipt::unbook(workspace, plan, &delivery)?;
+            receipt::unbook(plan, &delivery)?;
             continue;
         };
         let mut entry = delivery.entry.clone();
         if plan.is_replaced && plan.added.iter().any(|step| step.record.id() == count.record) {
             entry.at = Some(count.at.clone());
         }
-        book_count(workspace, plan, &delivery, entry)?;
+        book_count(plan, &delivery, entry)?;
     }
     Ok(())
 }

@@ -17,7 +17,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, parse_day, start_of, today};
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 const MAX_LINES: usize = 1_000;
 const MAX_PACKAGES: u32 = 100_000;
@@ -184,15 +184,15 @@ pub(super) fn entry(workspace: &Workspace, delivery: &Delivery<'_>, input: &Good
 
 /// Gives the lots of a booked receipt the expiry dates of its input.
 pub(super) fn set_expiry_dates(
-    workspace: &Workspace,
-    plan: &mut Correction,
+    plan: &mut Plan,
     purchase: &Purchase,
     shipment: &Subject,
     input: &GoodsReceiptInput,
 ) -> Result<()> {
-    let pending = PendingView::new(workspace);
-    let delivery = Delivery::load(workspace, purchase, shipment)?;
+    let pending = PendingView::new(plan.after());
+    let delivery = Delivery::load(plan.after(), purchase, shipment)?;
     let mut changes = Vec::new();
+    let mut effects = Vec::new();
     for (row, (typed, line)) in input.lines.iter().zip(&delivery.entry.lines).enumerate() {
         let first = line.lot.as_ref().and_then(|lot| delivery.lot(lot));
         let Some(first) = first.filter(|_| typed.expires.is_some()) else {
@@ -208,9 +208,12 @@ pub(super) fn set_expiry_dates(
             if let Some(change) = expiry::from_cartons(&pending, lot, day)? {
                 changes.push(change);
             } else {
-                plan.explain(effect_message("consequence.purchase-their-expiry", []).with_value("lot", &first.number));
+                effects.push(effect_message("consequence.purchase-their-expiry", []).with_value("lot", &first.number));
             }
         }
     }
-    plan.add(workspace, changes).map(drop)
+    for effect in effects {
+        plan.explain(effect);
+    }
+    plan.add(changes).map(drop)
 }

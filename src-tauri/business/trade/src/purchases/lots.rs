@@ -25,11 +25,10 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::records::details::Change;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 
 struct Booking<'a> {
-    workspace: &'a Workspace,
-    plan: &'a mut Correction,
+    plan: &'a mut Plan,
     delivery: &'a Delivery<'a>,
     entry: &'a Entry,
     at: &'a EventTime,
@@ -97,27 +96,32 @@ impl Booking<'_> {
     }
 
     fn restate(&mut self, lot: &Subject, line: &Line, received: &Quantity) -> Result<()> {
-        let workspace = self.workspace;
         let before = &self.delivery.entry;
-        let state = lot_state(workspace, lot)?;
+        let state = lot_state(self.plan.after(), lot)?;
         let quantity = Quantity::from_millionths(received.millionths_in(state.unit), state.unit);
         // What was corrected on the lot's own page stays, unless the receipt changes it too.
         let origin = self.entry.origin.clone().filter(|_| self.entry.origin != before.origin);
-        if let Err(error) = restate_lot(workspace, self.plan, lot, Some(quantity), origin) {
+        if let Err(error) = restate_lot(self.plan, lot, Some(quantity), origin) {
             // The rule that refuses too small a quantity does not name the lot.
             let Some(gone) = error.values.get("gone").cloned() else {
                 return Err(error);
             };
-            return Err(used_refusal(workspace, &Stock::new(lot, None), &line.number, &gone)?);
+            return Err(used_refusal(
+                self.plan.after(),
+                &Stock::new(lot, None),
+                &line.number,
+                &gone,
+            )?);
         }
-        let mark = Stocktaking::of(&PendingView::new(workspace), lot)?;
+        let mark = Stocktaking::of(&PendingView::new(self.plan.after()), lot)?;
         let is_restated = self.entry.made != before.made;
         if is_restated || (self.entry.made.is_none() && Some(self.at) != self.delivery.arrived()) {
-            redate_lot(workspace, self.plan, lot, self.entry.made.clone(), self.at.clone())?;
+            redate_lot(self.plan, lot, self.entry.made.clone(), self.at.clone())?;
             let day = self.entry.made.is_none();
-            self.changes.extend(Stocktaking { day, ..mark }.change(workspace, lot)?);
+            self.changes
+                .extend(Stocktaking { day, ..mark }.change(self.plan.after(), lot)?);
         }
-        let renumbering = renumber(workspace, lot, &self.carton_number(line))?;
+        let renumbering = renumber(self.plan.after(), lot, &self.carton_number(line))?;
         self.changes.extend(renumbering);
         Ok(())
     }
@@ -143,7 +147,7 @@ impl Booking<'_> {
 
     /// A surplus has the origin and the expiry date of the supplier's lot, `stated`.
     fn make(&mut self, article: &Article, line: &Line, received: i64, stated: Option<&Subject>) -> Result<Subject> {
-        let workspace = self.workspace;
+        let workspace = self.plan.after();
         let pending = PendingView::new(workspace);
         let mut origin = self.entry.origin.clone();
         let mut expires = None;
@@ -190,7 +194,7 @@ impl Booking<'_> {
         for lot in delivery.lots_of(article).filter(|lot| !lot.is_for_others()) {
             match &lot.stock {
                 Some(stock) if self.is_noted(&stock.lot) => {}
-                Some(stock) if lot.source == LotSource::Typed => void(self.workspace, self.plan, &stock.lot)?,
+                Some(stock) if lot.source == LotSource::Typed => void(self.plan, &stock.lot)?,
                 Some(stock) => self.note(article, stock, Amounts::default()),
                 None => {}
             }
@@ -217,20 +221,14 @@ pub(super) fn used_refusal(workspace: &Workspace, stock: &Stock, number: &str, u
     Ok(error)
 }
 
-pub(super) fn void(workspace: &Workspace, plan: &mut Correction, lot: &Subject) -> Result<()> {
-    plan.take_back(workspace, &lot_state(workspace, lot)?.founded)
+pub(super) fn void(plan: &mut Plan, lot: &Subject) -> Result<()> {
+    plan.take_back(&lot_state(plan.after(), lot)?.founded)
 }
 
 /// Adds the steps after which the stock is what the entry accepts. Returns its lines, each with its lot.
-pub(super) fn book(
-    workspace: &Workspace,
-    plan: &mut Correction,
-    delivery: &Delivery<'_>,
-    entry: &Entry,
-) -> Result<Vec<Line>> {
+pub(super) fn book(plan: &mut Plan, delivery: &Delivery<'_>, entry: &Entry) -> Result<Vec<Line>> {
     let at = entry.at.as_ref().ok_or_else(|| ErrorCode::SalesMissing.at("day"))?;
     let mut booking = Booking {
-        workspace,
         plan,
         delivery,
         entry,
@@ -252,13 +250,13 @@ pub(super) fn book(
         lines: booking.lines,
     };
     let changes = booking.changes;
-    plan.add(workspace, changes)?;
+    plan.add(changes)?;
     let is_stored = match &delivery.receipt {
         Some(stored) => *stored == receipt,
         None => receipt.lines.is_empty(),
     };
     if !is_stored {
-        plan.add(workspace, receipts::change(workspace, &delivery.shipment, &receipt)?)?;
+        plan.add(receipts::change(plan.after(), &delivery.shipment, &receipt)?)?;
     }
     Ok(lines)
 }

@@ -36,7 +36,7 @@ use workspace::hooks::traits::{CorrectionHooks, DerivationHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::Derivation;
 use workspace::records::details::Declaration;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::SigningEffect;
 
 /// The types of sealed details that are declared here.
@@ -93,7 +93,7 @@ impl CorrectionHooks for GoodsReceipts {
         }
     }
 
-    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
-        by_product::follow_counts(workspace, correction)
+    fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
+        by_product::follow_counts(correction)
     }
 }

@@ -18,7 +18,7 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::Review;
 
 /// Whether this key may sign the details by which stock follows a receipt.
@@ -66,38 +66,33 @@ pub(super) fn find_overdrawn(
 }
 
 /// Books an entry in stock. Every way to sign a buyer's receipt ends here.
-pub(super) fn book(
-    workspace: &Workspace,
-    plan: &mut Correction,
-    delivery: &Delivery<'_>,
-    entry: &mut Entry,
-) -> Result<()> {
-    if delivery.is_packed_for_us(workspace)? {
-        arrival::open_stock(workspace, plan, &delivery.shipment)?;
+pub(super) fn book(plan: &mut Plan, delivery: &Delivery<'_>, entry: &mut Entry) -> Result<()> {
+    if delivery.is_packed_for_us(plan.after())? {
+        arrival::open_stock(plan, &delivery.shipment)?;
     }
-    entry.lines = lots::book(workspace, plan, delivery, entry)?;
+    entry.lines = lots::book(plan, delivery, entry)?;
     if *entry != delivery.entry {
-        plan.add(workspace, vec![details::change(workspace, &delivery.shipment, entry)?])?;
+        plan.add(vec![details::change(plan.after(), &delivery.shipment, entry)?])?;
     }
     warnings::explain_stock(plan, delivery, entry);
     Ok(())
 }
 
 /// Counts the entry on the order, if the rules allow that yet.
-fn count(workspace: &Workspace, plan: &mut Correction, shipment: &Subject, entry: &Entry) -> Result<()> {
-    let purchase = Purchase::load(workspace, &entry.order)?;
-    if !purchase.counts.contains_key(shipment) && !arrival::is_countable(workspace, &entry.order, shipment)? {
+fn count(plan: &mut Plan, shipment: &Subject, entry: &Entry) -> Result<()> {
+    let purchase = Purchase::load(plan.after(), &entry.order)?;
+    if !purchase.counts.contains_key(shipment) && !arrival::is_countable(plan.after(), &entry.order, shipment)? {
         explain(plan, "consequence.purchase-uncounted", shipment);
         return Ok(());
     }
     let record = (entry.at.as_ref()).and_then(|at| purchase.count_record(shipment, at, |one| entry.on_order(one)));
     let private = PrivateValues::from_iter(entry.note.clone().map(|note| ("note".to_owned(), note.into())));
     let change = record.map(|record| (Payload::GoodsReceived(record), private));
-    plan.add(workspace, Vec::from_iter(change)).map(drop)
+    plan.add(Vec::from_iter(change)).map(drop)
 }
 
 /// Takes back the count and the delivery of a receipt that gets another day, unless others rely on them.
-fn clear_dates(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery<'_>, entry: &mut Entry) -> Result<()> {
+fn clear_dates(plan: &mut Plan, delivery: &Delivery<'_>, entry: &mut Entry) -> Result<()> {
     let purchase = delivery.purchase;
     let Some(count) = purchase.counts.get(&delivery.shipment) else {
         return Ok(());
@@ -106,11 +101,9 @@ fn clear_dates(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery
         explain(plan, "consequence.purchase-day-stays", &delivery.shipment);
         return Ok(());
     }
-    plan.take_back(workspace, &count.record)?;
+    plan.take_back(&count.record)?;
     let delivered = entry.delivered.take();
-    arrival::take_back(workspace, plan, &delivery.shipment, |step| {
-        is_arrival_at(step, delivered)
-    })
+    arrival::take_back(plan, &delivery.shipment, |step| is_arrival_at(step, delivered))
 }
 
 /// The shipment that an input is about; none if one must be made.
@@ -126,44 +119,44 @@ fn choose_shipment(workspace: &Workspace, purchase: &Purchase, input: &GoodsRece
 
 /// The steps of a receipt by lot. The records that the rules accept only once come first, so that all of a second
 /// clerk's receipt is refused.
-fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Correction> {
+fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Plan> {
     let purchase = Purchase::load(workspace, &input.order)?;
     if input.version.is_some() && input.version != Some(draft::version(workspace, &purchase)?) {
         return Err(ErrorCode::PurchaseReceivedMeanwhile.with("value", &purchase.view.number));
     }
     let packages = input::packages(input)?;
     let known = choose_shipment(workspace, &purchase, input)?;
-    let mut plan = Correction::begin(None)?;
+    let mut plan = Plan::new(workspace);
     let shipment = match &known {
         Some(shipment) => shipment.clone(),
-        None => arrival::add_shipment(workspace, &mut plan, &purchase, packages)?,
+        None => arrival::add_shipment(&mut plan, &purchase, packages)?,
     };
-    let delivery = Delivery::load(workspace, &purchase, &shipment)?;
-    let mut entry = input::entry(workspace, &delivery, input)?;
+    let delivery = Delivery::load(plan.after(), &purchase, &shipment)?;
+    let mut entry = input::entry(plan.after(), &delivery, input)?;
     let is_empty = entry.lines.iter().all(|line| line.received.value == 0);
     if entry.lines.is_empty() || (is_empty && known.is_none()) {
         return Err(ErrorCode::PurchaseNothing.at("lines"));
     }
     for article in &purchase.articles {
-        find_overdrawn(workspace, &delivery, article, &entry.lines)?.map_or(Ok(()), Err)?;
+        find_overdrawn(plan.after(), &delivery, article, &entry.lines)?.map_or(Ok(()), Err)?;
     }
     entry.has_made_shipment |= known.is_none();
     if known.is_none() && purchase.is_from_member() {
         explain(&mut plan, "consequence.purchase-ahead", &shipment);
     }
-    if !is_empty && let Some(earlier) = ahead::repeated_by(workspace, &purchase, &shipment)? {
+    if !is_empty && let Some(earlier) = ahead::repeated_by(plan.after(), &purchase, &shipment)? {
         explain(&mut plan, "consequence.purchase-after-ahead", &earlier);
     }
     warnings::explain_shortages(&mut plan, &delivery, &entry);
     warnings::explain_doubts(&mut plan, &delivery, &entry);
     if entry.at.as_ref() != delivery.arrived() {
-        clear_dates(workspace, &mut plan, &delivery, &mut entry)?;
+        clear_dates(&mut plan, &delivery, &mut entry)?;
     }
-    arrival::deliver(workspace, &mut plan, &shipment, &mut entry, Some(packages))?;
-    count(workspace, &mut plan, &shipment, &entry)?;
-    if may_book(workspace)? {
-        book(workspace, &mut plan, &delivery, &mut entry)?;
-        input::set_expiry_dates(workspace, &mut plan, &purchase, &shipment, input)?;
+    arrival::deliver(&mut plan, &shipment, &mut entry, Some(packages))?;
+    count(&mut plan, &shipment, &entry)?;
+    if may_book(plan.after())? {
+        book(&mut plan, &delivery, &mut entry)?;
+        input::set_expiry_dates(&mut plan, &purchase, &shipment, input)?;
     }
     Ok(plan)
 }
@@ -173,65 +166,63 @@ pub(super) fn review(workspace: &Workspace, input: &GoodsReceiptInput) -> Result
     if plan.added.is_empty() {
         return Err(ErrorCode::PurchaseUnchanged.into());
     }
-    plan.review(workspace)
+    plan.review()
 }
 
 /// Takes back the shipment's records that were signed with a receipt, unless another purchase's receipt needs them.
-fn undo_arrival(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery<'_>) -> Result<()> {
+fn undo_arrival(plan: &mut Plan, delivery: &Delivery<'_>) -> Result<()> {
     let Delivery { shipment, entry, .. } = delivery;
-    let purchases = expected::purchases_of(workspace, shipment)?;
+    let purchases = expected::purchases_of(plan.after(), shipment)?;
     let is_needed = purchases.iter().any(|other| other.counts.contains_key(shipment))
-        || !receipts::read(&PendingView::new(workspace), shipment)?.is_empty();
+        || !receipts::read(&PendingView::new(plan.after()), shipment)?.is_empty();
     if !is_needed {
-        let has_filings = !shipment_state(workspace, shipment)?.held.is_empty();
-        let cancels = entry.has_made_shipment && !has_filings && !expected::is_in_a_file(workspace, shipment)?;
-        arrival::take_back(workspace, plan, shipment, |step| match step {
+        let has_filings = !shipment_state(plan.after(), shipment)?.held.is_empty();
+        let cancels = entry.has_made_shipment && !has_filings && !expected::is_in_a_file(plan.after(), shipment)?;
+        arrival::take_back(plan, shipment, |step| match step {
             Payload::ShipmentPlanned(_) => cancels,
             Payload::ShipmentReceived(_) => true,
             _ => is_arrival_at(step, entry.delivered),
         })?;
     }
-    if shipment_state(workspace, shipment)?.stage == Stage::Delivered {
+    if shipment_state(plan.after(), shipment)?.stage == Stage::Delivered {
         explain(plan, "consequence.purchase-stays-delivered", shipment);
     }
     Ok(())
 }
 
 /// Takes back a shipment that a void receipt had made, once no file keeps it open.
-pub fn drop_made_shipment(workspace: &Workspace, plan: &mut Correction, shipment: &Subject) -> Result<()> {
-    let state = shipment_state(workspace, shipment)?;
+pub fn drop_made_shipment(plan: &mut Plan, shipment: &Subject) -> Result<()> {
+    let state = shipment_state(plan.after(), shipment)?;
     if state.stage == Stage::Cancelled || state.stage == Stage::Delivered || !state.held.is_empty() {
         return Ok(());
     }
-    let entries = receipts::versions::<Entry>(&PendingView::new(workspace), shipment)?;
+    let entries = receipts::versions::<Entry>(&PendingView::new(plan.after()), shipment)?;
     if entries.iter().any(|entry| entry.has_made_shipment) {
-        arrival::take_back(workspace, plan, shipment, |step| {
-            matches!(step, Payload::ShipmentPlanned(_))
-        })?;
+        arrival::take_back(plan, shipment, |step| matches!(step, Payload::ShipmentPlanned(_)))?;
     }
     Ok(())
 }
 
 /// Takes back all that a receipt has booked besides its count.
-pub(super) fn unbook(workspace: &Workspace, plan: &mut Correction, delivery: &Delivery<'_>) -> Result<()> {
+pub(super) fn unbook(plan: &mut Plan, delivery: &Delivery<'_>) -> Result<()> {
     let shipment = &delivery.shipment;
     let mut changes = Vec::new();
     for lot in &delivery.lots {
         let Some(subject) = lot.subject() else { continue };
         if lot.source == LotSource::Typed {
-            lots::void(workspace, plan, subject)?;
+            lots::void(plan, subject)?;
         }
     }
     if let Some(receipt) = delivery.receipt.clone() {
         let lines = Vec::new();
-        changes.extend(receipts::change(workspace, shipment, &Receipt { lines, ..receipt })?);
+        changes.extend(receipts::change(plan.after(), shipment, &Receipt { lines, ..receipt })?);
     }
     let empty = Entry::empty(&delivery.purchase.subject);
     if delivery.entry != empty {
-        changes.push(details::change(workspace, shipment, &empty)?);
+        changes.push(details::change(plan.after(), shipment, &empty)?);
     }
-    plan.add(workspace, changes)?;
-    undo_arrival(workspace, plan, delivery)
+    plan.add(changes)?;
+    undo_arrival(plan, delivery)
 }
 
 /// Reviews the void of a receipt, also of one that the order has not counted yet.
@@ -243,19 +234,19 @@ pub(super) fn review_void(
 ) -> Result<Review> {
     let purchase = Purchase::load(workspace, order)?;
     let delivery = Delivery::load(workspace, &purchase, shipment)?;
-    let mut plan = Correction::begin(reason)?;
+    let mut plan = Plan::with_reason(workspace, reason)?;
     match purchase.counts.get(shipment) {
         // The rest follows as it does from any void of a count.
         Some(count) => {
             plan.target = Some(count.record);
-            plan.take_back(workspace, &count.record)?;
+            plan.take_back(&count.record)?;
         }
-        None if delivery.arrived().is_some() => unbook(workspace, &mut plan, &delivery)?,
+        None if delivery.arrived().is_some() => unbook(&mut plan, &delivery)?,
         None => {
             return Err(ErrorCode::PurchaseNoReceipt
                 .at("shipment")
                 .with("value", number_of(shipment)));
         }
     }
-    plan.review(workspace)
+    plan.review()
 }

@@ -33,7 +33,7 @@ use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge};
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::{SignResult, SigningEffect};
 
@@ -112,7 +112,7 @@ pub(super) fn keep_stock(workspace: &Workspace, order: &Subject, shipment: &Subj
 }
 
 /// Adds a sentence about some products, if there are any.
-pub(super) fn explain_products<'a>(plan: &mut Correction, code: &str, articles: impl IntoIterator<Item = &'a Article>) {
+pub(super) fn explain_products<'a>(plan: &mut Plan, code: &str, articles: impl IntoIterator<Item = &'a Article>) {
     let numbers = Vec::from_iter(articles.into_iter().map(|article| number_of(&article.our_product)));
     if !numbers.is_empty() {
         plan.explain(effect_message(code, []).with_value("products", join_names(numbers.into_iter())));
@@ -120,7 +120,7 @@ pub(super) fn explain_products<'a>(plan: &mut Correction, code: &str, articles: 
 }
 
 /// Says what an entry means for the stock of each product that it changes.
-pub(super) fn explain_stock(plan: &mut Correction, delivery: &Delivery<'_>, entry: &Entry) {
+pub(super) fn explain_stock(plan: &mut Plan, delivery: &Delivery<'_>, entry: &Entry) {
     let mut untracked = Vec::new();
     let mut booked = Vec::new();
     for article in &delivery.purchase.articles {
@@ -157,7 +157,7 @@ fn repeated<'a>(
 }
 
 /// Says what the purchase still lacks of each product that an entry counts.
-pub(super) fn explain_shortages(plan: &mut Correction, delivery: &Delivery<'_>, entry: &Entry) {
+pub(super) fn explain_shortages(plan: &mut Plan, delivery: &Delivery<'_>, entry: &Entry) {
     for article in &delivery.purchase.articles {
         let found = entry.on_order(article);
         let before = delivery.purchase.found(&delivery.shipment, article).unwrap_or_default();
@@ -173,7 +173,7 @@ pub(super) fn explain_shortages(plan: &mut Correction, delivery: &Delivery<'_>, 
 }
 
 /// Warns of a receipt that repeats another, or has more or other goods than were expected.
-pub(super) fn explain_doubts(plan: &mut Correction, delivery: &Delivery<'_>, entry: &Entry) {
+pub(super) fn explain_doubts(plan: &mut Plan, delivery: &Delivery<'_>, entry: &Entry) {
     let Delivery { purchase, shipment, .. } = delivery;
     let found = |article: &Article| total(&entry.lines, article);
     let first_time = entry

@@ -22,7 +22,7 @@ use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::records::details::{self, Details, Merge};
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::Review;
 
 /// Details about a return: its lots, each with its delivery, for which we have only the word of a file.
@@ -99,31 +99,22 @@ pub(crate) fn delivered_orders(workspace: &Workspace, goods: &[Content]) -> Resu
 
 /// Makes these the goods of a shipment from a customer, which they left at `at`. Returns our shipments that had to be
 /// delivered for it although nobody has said when they were.
-pub fn book(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    shipment: &Subject,
-    goods: &[Content],
-    mut at: EventTime,
-) -> Result<Vec<Subject>> {
+pub fn book(steps: &mut Plan, shipment: &Subject, goods: &[Content], mut at: EventTime) -> Result<Vec<Subject>> {
     let mut undated = Vec::new();
     for content in goods {
-        at.time = at.time.max(lot_state(workspace, &content.subject)?.at);
+        at.time = at.time.max(lot_state(steps.after(), &content.subject)?.at);
         if let Some(delivery) = &content.received_in
-            && add_delivery(workspace, steps, delivery, &at)?
+            && add_delivery(steps, delivery, &at)?
         {
             undated.push(delivery.clone());
         }
     }
-    let delivered = delivered_orders(workspace, goods)?;
-    set_goods(workspace, steps, shipment, goods, at)?;
+    let delivered = delivered_orders(steps.after(), goods)?;
+    set_goods(steps, shipment, goods, at)?;
     for order in &delivered {
-        add_step(workspace, steps, order, OrderStep::Close)?;
+        add_step(steps, order, OrderStep::Close)?;
     }
-    steps.add(
-        workspace,
-        vec![details::change(workspace, shipment, &Advised::of(goods))?],
-    )?;
+    steps.add(vec![details::change(steps.after(), shipment, &Advised::of(goods))?])?;
     Ok(undated)
 }
 
@@ -199,7 +190,7 @@ impl AdvisedReturn {
 
     /// Reviews its receipt with the typed quantities.
     pub fn review(self, workspace: &Workspace, typed: &[Content], at: EventTime) -> Result<Review> {
-        let mut steps = Correction::begin(None)?;
+        let mut steps = Plan::new(workspace);
         let is_awaited = shipment_state(workspace, &self.shipment)?.stage != Stage::Delivered;
         let before = Advised::read(workspace, &self.shipment)?;
         let received = Advised::of(typed);
@@ -208,20 +199,20 @@ impl AdvisedReturn {
             let mut goods = self.others;
             for content in typed {
                 if let Some(delivery) = &content.received_in
-                    && add_delivery(workspace, &mut steps, delivery, &at)?
+                    && add_delivery(&mut steps, delivery, &at)?
                 {
                     explain(&mut steps, "consequence.return-delivers", delivery);
                 }
                 add_goods(&mut goods, content.clone());
             }
-            set_goods(workspace, &mut steps, &self.shipment, &goods, at.clone())?;
+            set_goods(&mut steps, &self.shipment, &goods, at.clone())?;
         }
         if is_awaited {
-            deliver(workspace, &mut steps, &self.shipment, at)?;
+            deliver(&mut steps, &self.shipment, at)?;
         }
-        steps.add(workspace, vec![details::change(workspace, &self.shipment, &left)?])?;
+        steps.add(vec![details::change(steps.after(), &self.shipment, &left)?])?;
         steps.explain(effect_message("consequence.return-in-file", []).with_value("number", number_of(&self.shipment)));
-        steps.review(workspace)
+        steps.review()
     }
 }
 

@@ -20,7 +20,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// The sum of some goods, in millionths of a unit.
 pub fn total<'a>(goods: impl IntoIterator<Item = &'a Content>, unit: Unit) -> i64 {
@@ -108,18 +108,13 @@ fn received_at(workspace: &Workspace, shipment: &Subject) -> Result<Option<Event
 }
 
 /// Delivers a shipment that is not delivered yet, no earlier than its last event.
-pub(super) fn deliver(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    shipment: &Subject,
-    mut at: EventTime,
-) -> Result<()> {
-    at.time = at.time.min(workspace.clock.now());
-    at.time = shipment_state(workspace, shipment)?
+pub(super) fn deliver(steps: &mut Plan, shipment: &Subject, mut at: EventTime) -> Result<()> {
+    at.time = at.time.min(steps.after().clock.now());
+    at.time = shipment_state(steps.after(), shipment)?
         .last
         .map_or(at.time, |last| last.max(at.time));
-    for payload in delivery_steps(workspace, shipment, &at, None)? {
-        if let Err(error) = steps.add(workspace, vec![(payload, PrivateValues::new())]) {
+    for payload in delivery_steps(steps.after(), shipment, &at, None)? {
+        if let Err(error) = steps.add(vec![(payload, PrivateValues::new())]) {
             // A carrier with a key may have custody.
             return Err(if error.is_storage_failure() {
                 error
@@ -133,16 +128,11 @@ pub(super) fn deliver(
 
 /// Adds the delivery without which no goods can come back, at the time of the customer's goods receipt or else at
 /// `latest`. Returns whether it took the latter.
-pub(crate) fn add_delivery(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    shipment: &Subject,
-    latest: &EventTime,
-) -> Result<bool> {
-    if shipment_state(workspace, shipment)?.stage == Stage::Delivered {
+pub(crate) fn add_delivery(steps: &mut Plan, shipment: &Subject, latest: &EventTime) -> Result<bool> {
+    if shipment_state(steps.after(), shipment)?.stage == Stage::Delivered {
         return Ok(false);
     }
-    let received = received_at(workspace, shipment)?;
+    let received = received_at(steps.after(), shipment)?;
     let at = received.as_ref().unwrap_or(latest).clone();
-    deliver(workspace, steps, shipment, at).map(|()| received.is_none())
+    deliver(steps, shipment, at).map(|()| received.is_none())
 }

@@ -25,7 +25,7 @@ use workspace::query::shipments::shipment_view;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::versions;
 
 /// Contents of one package on the ledger.
@@ -176,30 +176,24 @@ fn packing(shipment: &Subject, leg: &Leg, at: EventTime, package_kind: &str, goo
 }
 
 /// Keeps the number of a shipment's packages when some of its described cargo is packed.
-fn deduct_from_cargo(workspace: &Workspace, steps: &mut Correction, shipment: &Subject, packages: u32) -> Result<()> {
-    if let Payload::ShipmentAmended(mut next) = versions::next_amendment(&versions::load(workspace, shipment)?)?
+fn deduct_from_cargo(steps: &mut Plan, shipment: &Subject, packages: u32) -> Result<()> {
+    if let Payload::ShipmentAmended(mut next) = versions::next_amendment(&versions::load(steps.after(), shipment)?)?
         && let Some(mut cargo) = next.details.cargo.take()
     {
         cargo.packages = cargo.packages.saturating_sub(packages);
         next.details.cargo = (cargo.packages > 0).then_some(cargo);
-        steps.add(workspace, vec![(Payload::ShipmentAmended(next), PrivateValues::new())])?;
+        steps.add(vec![(Payload::ShipmentAmended(next), PrivateValues::new())])?;
     }
     Ok(())
 }
 
 /// Makes these the goods of a return that is planned already. Its journey stays, and their packing precedes it.
-pub(super) fn set_goods(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    shipment: &Subject,
-    goods: &[Content],
-    mut at: EventTime,
-) -> Result<()> {
-    let pending = PendingView::new(workspace);
+pub(super) fn set_goods(steps: &mut Plan, shipment: &Subject, goods: &[Content], mut at: EventTime) -> Result<()> {
+    let pending = PendingView::new(steps.after());
     let legs = shipment_view(&pending, shipment)?.legs;
     let mut packings = Vec::new();
     let mut journey = Vec::new();
-    for decoded in corrected::apply(workspace, pending.history(shipment)?)? {
+    for decoded in corrected::apply(steps.after(), pending.history(shipment)?)? {
         let record = decoded.stored.record.id();
         let time = match &decoded.payload {
             Payload::Departed(Departed { at, .. })
@@ -221,28 +215,28 @@ pub(super) fn set_goods(
     }
     journey.order_by_key(|(time, ..)| *time);
     for record in packings.iter().chain(journey.iter().map(|(_, record, _)| record)).rev() {
-        steps.take_back(workspace, record)?;
+        steps.take_back(record)?;
     }
     if !goods.is_empty() {
         let packed = packing(shipment, legs.first().ok_or(ErrorCode::BadRecord)?, at, "CT", goods);
         let packages = count_packages(&packed.packages);
-        steps.add(workspace, vec![(Payload::Packed(packed), PrivateValues::new())])?;
+        steps.add(vec![(Payload::Packed(packed), PrivateValues::new())])?;
         if packings.is_empty() {
-            deduct_from_cargo(workspace, steps, shipment, packages)?;
+            deduct_from_cargo(steps, shipment, packages)?;
         }
     }
     for (_, record, payload) in journey {
-        steps.add(workspace, vec![(payload, Step::read(workspace, &record)?.private)])?;
+        steps.add(vec![(payload, Step::read(steps.after(), &record)?.private)])?;
     }
     Ok(())
 }
 
 /// Adds the records of a return and gives their ids. One to us has arrived; one from us has departed.
-pub fn book(workspace: &Workspace, steps: &mut Correction, back: Return) -> Result<Vec<Hash>> {
-    let shipment = own_subject(workspace, "shipment", &back.plan.number)?;
+pub fn book(steps: &mut Plan, back: Return) -> Result<Vec<Hash>> {
+    let shipment = own_subject(steps.after(), "shipment", &back.plan.number)?;
     let leg = back.plan.legs.first().cloned().ok_or(ErrorCode::BadRecord)?;
     let packed = packing(&shipment, &leg, back.at.clone(), back.package_kind, &back.goods);
-    let journey = if back.plan.consignee == PartyRef::Party(workspace.party()) {
+    let journey = if back.plan.consignee == PartyRef::Party(steps.after().party()) {
         delivery(&shipment, &leg, &back.at, count_packages(&packed.packages)).into()
     } else {
         vec![Payload::Departed(Departed {
@@ -255,21 +249,18 @@ pub fn book(workspace: &Workspace, steps: &mut Correction, back: Return) -> Resu
             reported: None,
         })]
     };
-    let mut records = steps.add(
-        workspace,
-        vec![(Payload::ShipmentPlanned(back.plan), PrivateValues::new())],
-    )?;
-    records.extend(steps.add(workspace, back.notes)?);
+    let mut records = steps.add(vec![(Payload::ShipmentPlanned(back.plan), PrivateValues::new())])?;
+    records.extend(steps.add(back.notes)?);
     for payload in std::iter::once(Payload::Packed(packed)).chain(journey) {
-        records.extend(steps.add(workspace, vec![(payload, PrivateValues::new())])?);
+        records.extend(steps.add(vec![(payload, PrivateValues::new())])?);
     }
     for (lot, quantity) in &back.write_offs {
         let at = EventTime {
             time: back.at.time.plus_millis(WRITE_OFF_DELAY_MILLIS),
             zone: back.at.zone.clone(),
         };
-        let scrap = write_off(workspace, &Stock::new(lot, Some(&shipment)), quantity, at)?;
-        records.extend(steps.add(workspace, vec![scrap])?);
+        let scrap = write_off(steps.after(), &Stock::new(lot, Some(&shipment)), quantity, at)?;
+        records.extend(steps.add(vec![scrap])?);
     }
     Ok(records)
 }

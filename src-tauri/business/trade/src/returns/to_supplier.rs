@@ -21,7 +21,7 @@ use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::records::details::Change;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::Review;
 
 /// What leaves of one stock.
@@ -185,10 +185,10 @@ pub(super) fn review_return(
             received_in: one.stock.received_in,
         });
     }
-    let mut steps = Correction::begin(None)?;
-    shipment::book(workspace, &mut steps, back)?;
+    let mut steps = Plan::new(workspace);
+    shipment::book(&mut steps, back)?;
     steps.explain(effect_message("consequence.supplier-return", []).with_value("number", number_of(&subject)));
-    steps.review(workspace)
+    steps.review()
 }
 
 pub(super) fn review_scrap(
@@ -199,23 +199,17 @@ pub(super) fn review_scrap(
 ) -> Result<Review> {
     let goods = leaving(workspace, &load_purchase(workspace, order)?, lines, day)?;
     let earliest = time_on(workspace, day, &goods)?;
-    let mut steps = Correction::begin(None)?;
+    let mut steps = Plan::new(workspace);
     for one in goods {
         let mut at = earliest.clone();
         // The note names the entry by its time, which no other may have.
-        for (_, entry) in one.stock.entries(&PendingView::new(workspace))? {
+        for (_, entry) in one.stock.entries(&PendingView::new(steps.after()))? {
             if entry.at.time == at.time {
                 at.time = at.time.plus_millis(1);
             }
         }
-        steps.add(
-            workspace,
-            Vec::from_iter(one.note(workspace, Disposal::Scrap(at.time))?),
-        )?;
-        steps.add(
-            workspace,
-            vec![shipment::write_off(workspace, &one.stock, &one.quantity, at)?],
-        )?;
+        steps.add(Vec::from_iter(one.note(steps.after(), Disposal::Scrap(at.time))?))?;
+        steps.add(vec![shipment::write_off(steps.after(), &one.stock, &one.quantity, at)?])?;
     }
-    steps.review(workspace)
+    steps.review()
 }

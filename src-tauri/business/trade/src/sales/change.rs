@@ -25,7 +25,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::private::{INTERNAL_NOTE, PARTNER_NOTE, readable_fields};
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::Review;
 
 /// Orders that one review cancels, closes or reopens.
@@ -35,63 +35,49 @@ pub(super) const fn has_keyless_side(order: &OrderView) -> bool {
     matches!(order.buyer, PartyRef::Partner(_)) || matches!(order.seller, PartyRef::Partner(_))
 }
 
-fn reason_note(correction: &Correction) -> PrivateValues {
+fn reason_note(correction: &Plan) -> PrivateValues {
     PrivateValues::from_iter(correction.reason().map(|reason| ("note".to_owned(), reason.into())))
 }
 
 /// Agrees to a proposal, or ends it.
-pub(super) fn answer(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    order: Subject,
-    offer: Hash,
-    agreed: Option<Change>,
-) -> Result<()> {
+pub(super) fn answer(correction: &mut Plan, order: Subject, offer: Hash, agreed: Option<Change>) -> Result<()> {
     let answer = Payload::ChangeAnswered(ChangeAnswered {
         order,
         offer,
         agreed,
         parts: None,
     });
-    correction
-        .add(workspace, vec![(answer, PrivateValues::new())])
-        .map(drop)
+    correction.add(vec![(answer, PrivateValues::new())]).map(drop)
 }
 
 /// Proposes a change, and agrees to it for a partner without a key.
-pub(crate) fn propose(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    view: &OrderView,
-    change: Change,
-    private: PrivateValues,
-) -> Result<()> {
+pub(crate) fn propose(correction: &mut Plan, view: &OrderView, change: Change, private: PrivateValues) -> Result<()> {
     let order = parse_subject(&view.subject)?;
     let offer = Payload::ChangeOffered(ChangeOffered {
         order: order.clone(),
         change: change.clone(),
         parts: None,
     });
-    match correction.add(workspace, vec![(offer, private)])?.first() {
-        Some(offer) if has_keyless_side(view) => answer(workspace, correction, order, *offer, Some(change)),
+    match correction.add(vec![(offer, private)])?.first() {
+        Some(offer) if has_keyless_side(view) => answer(correction, order, *offer, Some(change)),
         _ => Ok(()),
     }
 }
 
-pub fn add_step(workspace: &Workspace, correction: &mut Correction, view: &OrderView, step: OrderStep) -> Result<()> {
+pub fn add_step(correction: &mut Plan, view: &OrderView, step: OrderStep) -> Result<()> {
     let note = reason_note(correction);
     let change = match step {
         OrderStep::Cancel if view.stage != OrderStage::Agreed => {
             let declined = Payload::OrderDeclined(Declined {
                 order: parse_subject(&view.subject)?,
             });
-            return correction.add(workspace, vec![(declined, note)]).map(drop);
+            return correction.add(vec![(declined, note)]).map(drop);
         }
         OrderStep::Cancel => Change::Cancel {},
         OrderStep::Close => Change::Close {},
         OrderStep::Reopen => Change::Reopen {},
     };
-    propose(workspace, correction, view, change, note)
+    propose(correction, view, change, note)
 }
 
 /// A consumer's order follows its sale, which a change here would leave as it is.
@@ -116,18 +102,18 @@ pub(super) fn review_step(
         .iter()
         .map(|order| load_order(workspace, order))
         .collect::<Result<_>>()?;
-    let mut correction = Correction::begin(reason)?;
+    let mut correction = Plan::with_reason(workspace, reason)?;
     let mut warnings = Vec::new();
     for (order, view) in orders.iter().zip(views) {
         let with_number = |error: UserError| error.with("order", &view.number);
-        refuse_consumer_order(workspace, &view)?;
-        add_step(workspace, &mut correction, &view, step).map_err(with_number)?;
+        refuse_consumer_order(correction.after(), &view)?;
+        add_step(&mut correction, &view, step).map_err(with_number)?;
         if matches!(step, OrderStep::Close) && view.seller == PartyRef::Party(workspace.party()) {
-            let answered = goods_issue::ask(workspace, &mut correction, order, goods.get(order));
+            let answered = goods_issue::ask(&mut correction, order, goods.get(order));
             warnings.extend(answered.map_err(with_number)?);
         }
     }
-    let mut review = correction.review(workspace)?;
+    let mut review = correction.review()?;
     review.warn(warnings);
     Ok(review)
 }
@@ -195,49 +181,44 @@ pub(super) fn review_correction(
     }
     let usual = super::customers::corrected_terms(workspace, &sheet, &input)?.filter(|_| other.is_none());
     let translation = articles::translate(workspace, &mut input, chosen)?;
-    let mut correction = Correction::begin(None)?;
-    correction.add(workspace, translation.changes)?;
+    let mut steps = Plan::new(workspace);
+    steps.add(translation.changes)?;
     for effect in translation.effects {
-        correction.explain(effect);
+        steps.explain(effect);
     }
     match other {
-        None => add_changes(workspace, &mut correction, &sheet, input)?,
+        None => add_changes(&mut steps, &sheet, input)?,
         // In an alliance the firm behind the wrong partner could go on reading the order.
         Some(PartyRef::Partner(partner)) if is_agreed && has_keyless_side(view) && workspace.network().is_none() => {
-            require_no_money(workspace, view)?;
-            propose(
-                workspace,
-                &mut correction,
-                view,
-                Change::Partner(partner),
-                PrivateValues::new(),
-            )?;
-            add_changes(workspace, &mut correction, &sheet, input)?;
+            require_no_money(steps.after(), view)?;
+            propose(&mut steps, view, Change::Partner(partner), PrivateValues::new())?;
+            add_changes(&mut steps, &sheet, input)?;
         }
-        Some(_) => write_anew(workspace, &mut correction, view, input)?,
+        Some(_) => write_anew(&mut steps, view, input)?,
     }
-    if correction.added.is_empty() {
+    if steps.added.is_empty() {
         return Err(ErrorCode::SalesUnchanged.into());
     }
     if let Some(terms) = usual {
-        correction.add(workspace, vec![terms])?;
+        steps.add(vec![terms])?;
     }
-    correction.review(workspace)
+    steps.review()
 }
 
 /// Cancels the document of the wrong firm, and writes one with a new number for the right one.
-fn write_anew(workspace: &Workspace, correction: &mut Correction, view: &OrderView, input: OrderInput) -> Result<()> {
+fn write_anew(correction: &mut Plan, view: &OrderView, input: OrderInput) -> Result<()> {
+    let workspace = correction.after();
     let mut input = with_domestic_vat(workspace, input)?;
     require_no_money(workspace, view)?;
     require_no_shipment(workspace, view)?;
-    add_step(workspace, correction, view, OrderStep::Cancel)?;
+    add_step(correction, view, OrderStep::Cancel)?;
     input.order = None;
     input.purpose = match input.purpose {
-        OrderPurpose::Change if view.buyer == PartyRef::Party(workspace.party()) => OrderPurpose::Purchase,
+        OrderPurpose::Change if view.buyer == PartyRef::Party(correction.after().party()) => OrderPurpose::Purchase,
         OrderPurpose::Change => OrderPurpose::Sale,
         purpose => purpose,
     };
-    correction.add(workspace, order_changes(workspace, input)?)?;
+    correction.add(order_changes(correction.after(), input)?)?;
     correction.explain(effect_message("consequence.order-written-anew", []).with_value("number", &view.number));
     Ok(())
 }
@@ -262,16 +243,12 @@ fn differs(workspace: &Workspace, sheet: &OrderSheet, lines: &[Line], private: &
 }
 
 /// Adds one change for each part of the order that differs. The date comes first, since more goods may need it.
-pub fn add_changes(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    sheet: &OrderSheet,
-    mut input: OrderInput,
-) -> Result<()> {
+pub fn add_changes(correction: &mut Plan, sheet: &OrderSheet, mut input: OrderInput) -> Result<()> {
     let view = &sheet.view;
     if view.prices.is_some() && sheet.total.is_none() {
         return Err(ErrorCode::DetailsNotHere.into());
     }
+    let workspace = correction.after();
     if sheet.currency.is_some() && input.currency != sheet.currency {
         require_no_money(workspace, view)?;
     }
@@ -311,9 +288,9 @@ pub fn add_changes(
         changes.truncate(1);
         correction.explain(effect_message("consequence.order-periods-later", []));
     }
-    correction.add(workspace, products)?;
+    correction.add(products)?;
     for (change, private) in changes {
-        propose(workspace, correction, view, change, private)?;
+        propose(correction, view, change, private)?;
     }
     Ok(())
 }

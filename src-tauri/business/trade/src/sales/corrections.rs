@@ -24,7 +24,7 @@ use workspace::hooks::traits::{CorrectionHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
 const SHIPMENTS_STAY: &str = "consequence.order-shipments-stay";
@@ -48,34 +48,30 @@ impl ReviewHooks for OrderCorrections {
 }
 
 impl CorrectionHooks for OrderCorrections {
-    fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
+    fn take_back(&self, correction: &mut Plan, original: &Step) -> Result<bool> {
         match &original.payload {
             Payload::Enquired(_)
             | Payload::Quoted(_)
             | Payload::QuotationIssued(_)
             | Payload::Ordered(_)
             | Payload::OrderAccepted(_)
-            | Payload::OrderEntered(_) => take_back_order(workspace, correction, original)?,
-            Payload::OrderDeclined(_) => add_step(
-                workspace,
-                correction,
-                &order_of(workspace, original)?,
-                OrderStep::Reopen,
-            )?,
-            Payload::ChangeOffered(offer) => {
-                take_back_change(workspace, correction, &offer.order, original.record.id())?
+            | Payload::OrderEntered(_) => take_back_order(correction, original)?,
+            Payload::OrderDeclined(_) => {
+                add_step(correction, &order_of(correction.after(), original)?, OrderStep::Reopen)?
             }
-            Payload::ChangeAnswered(answer) => take_back_change(workspace, correction, &answer.order, answer.offer)?,
+            Payload::ChangeOffered(offer) => take_back_change(correction, &offer.order, original.record.id())?,
+            Payload::ChangeAnswered(answer) => take_back_change(correction, &answer.order, answer.offer)?,
             other => match return_order(other) {
-                Some(order) => return_voids::take_back(workspace, correction, order, original)?,
+                Some(order) => return_voids::take_back(correction, order, original)?,
                 None => return Ok(false),
             },
         }
         Ok(true)
     }
 
-    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
+    fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
         let mut effects = Vec::new();
+        let workspace = correction.after();
         for step in &correction.added {
             let code = match (&step.payload, step.payload.voided()) {
                 (Payload::ChangeOffered(offer), _) => {
@@ -102,31 +98,30 @@ impl CorrectionHooks for OrderCorrections {
 
 /// Voids an order that has left no trace, and cancels any other. Shipments and money are named, not taken along: they
 /// are facts of their own.
-fn take_back_order(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+fn take_back_order(correction: &mut Plan, original: &Step) -> Result<()> {
+    let workspace = correction.after();
     let view = order_of(workspace, original)?;
     let had_money = require_no_money(workspace, &view)?;
     require_no_shipment(workspace, &view)?;
     let is_creation = matches!(&original.payload, Payload::OrderEntered(entered) if entered.quotation.is_none());
     match view.stage {
-        _ if is_creation && !had_money && has_keyless_side(&view) => {
-            correction.add_void(workspace, Void::of(&original.record)?)
-        }
+        _ if is_creation && !had_money && has_keyless_side(&view) => correction.add_void(Void::of(&original.record)?),
         OrderStage::Cancelled | OrderStage::Declined => Ok(()),
-        _ => add_step(workspace, correction, &view, OrderStep::Cancel),
+        _ => add_step(correction, &view, OrderStep::Cancel),
     }
 }
 
 /// Withdraws an open proposal, or reverses a cancellation or closing. Any other change is corrected by the next.
-fn take_back_change(workspace: &Workspace, correction: &mut Correction, order: &Subject, offer: Hash) -> Result<()> {
-    let view = load_order(workspace, order)?;
+fn take_back_change(correction: &mut Plan, order: &Subject, offer: Hash) -> Result<()> {
+    let view = load_order(correction.after(), order)?;
     if view
         .change
         .as_ref()
         .is_some_and(|open| open.record == offer.to_string())
     {
-        return answer(workspace, correction, order.clone(), offer, None);
+        return answer(correction, order.clone(), offer, None);
     }
-    let history = PendingView::new(workspace).history(order)?;
+    let history = PendingView::new(correction.after()).history(order)?;
     let agreed = history.into_iter().find_map(|record| match record.payload {
         Payload::ChangeAnswered(ChangeAnswered {
             offer: answered,
@@ -141,7 +136,7 @@ fn take_back_change(workspace: &Workspace, correction: &mut Correction, order: &
         _ => return Err(ErrorCode::SharedVoidKind.into()),
     };
     if holds {
-        add_step(workspace, correction, &view, OrderStep::Reopen)
+        add_step(correction, &view, OrderStep::Reopen)
     } else {
         Ok(())
     }
@@ -203,7 +198,8 @@ fn explain_change(workspace: &Workspace, view: &OrderView, change: &Change, step
 
 fn explain_lines(workspace: &Workspace, view: &OrderView, step: &Step) -> Result<Vec<SigningEffect>> {
     let order = parse_subject(&view.subject)?;
-    let before = Correction::before(|| order_total_by_subject(workspace, &order))?;
+    let unchanged = workspace.without_plan();
+    let before = order_total_by_subject(&unchanged, &order)?;
     let mut effects = vec![
         match before.zip(entered_prices(Some(&step.private)).map(prices_total)) {
             Some((before, after)) if before != after => {
@@ -218,7 +214,7 @@ fn explain_lines(workspace: &Workspace, view: &OrderView, step: &Step) -> Result
         return Ok(effects);
     };
     let mut exceeded = Vec::new();
-    for packed in Correction::before(|| shipped_of(workspace, &load_order(workspace, &order)?))?.lines {
+    for packed in shipped_of(&unchanged, &load_order(&unchanged, &order)?)?.lines {
         let unit = packed.shipped.unit;
         let line = lines.iter().find(|line| line.product == packed.product);
         if packed.shipped.millionths_in(unit) > line.map_or(0, |line| line.quantity.millionths_in(unit)) {

@@ -10,21 +10,15 @@ use systems::marketplace::records::{
 };
 use systems::marketplace::view::ReturnStatus;
 use systems::shared::void::Void;
-use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::subjects::parse_payload;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 
-pub(super) fn take_back(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    order: &Subject,
-    original: &Step,
-) -> Result<()> {
+pub(super) fn take_back(correction: &mut Plan, order: &Subject, original: &Step) -> Result<()> {
     let id = original.record.id();
     let request = return_request(&original.payload).unwrap_or(id);
-    let mut steps = PendingView::new(workspace).history(order)?;
+    let mut steps = PendingView::new(correction.after()).history(order)?;
     steps.retain(|step| return_request(&step.payload) == Some(request));
     for later in steps
         .iter()
@@ -33,11 +27,11 @@ pub(super) fn take_back(
         .take_while(|later| later.id() != id)
     {
         // What another firm has answered is for the rules and its consent.
-        if *later.party() == workspace.party() {
-            correction.take_back(workspace, &later.id())?;
+        if *later.party() == correction.after().party() {
+            correction.take_back(&later.id())?;
         }
     }
-    let view = load_order(workspace, order)?;
+    let view = load_order(correction.after(), order)?;
     let mut void = Void::of(&original.record)?;
     let known = view.returns.iter().find(|known| known.record == request.to_string());
     let known = known.ok_or(ErrorCode::SharedVoidAgain)?;
@@ -50,10 +44,11 @@ pub(super) fn take_back(
             parts: None,
         });
         let open = (known.standing != ReturnStatus::Ended).then(|| (withdrawn, PrivateValues::new()));
-        return correction.add(workspace, Vec::from_iter(open)).map(drop);
+        return correction.add(Vec::from_iter(open)).map(drop);
     }
     if void_reopens_return(&void.original) {
-        let Some(Payload::ReturnAsked(request)) = parse_payload(&Step::read(workspace, &request)?.record) else {
+        let Some(Payload::ReturnAsked(request)) = parse_payload(&Step::read(correction.after(), &request)?.record)
+        else {
             return Err(ErrorCode::BadRecord.into());
         };
         let in_time =
@@ -66,5 +61,5 @@ pub(super) fn take_back(
         };
         void.reopens = Some(Box::new(ReopenedReturn { agreed, request }));
     }
-    correction.add_void(workspace, void)
+    correction.add_void(void)
 }

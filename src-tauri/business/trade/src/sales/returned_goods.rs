@@ -31,7 +31,7 @@ use workspace::query::days::{parse_day, start_of, today};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::Lookups;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::Review;
 
 /// A shipment of a sale.
@@ -167,14 +167,14 @@ pub(super) fn review(
             shipment::way_back(&sent.legs)?,
         ),
     };
-    let mut steps = Correction::begin(None)?;
+    let mut steps = Plan::new(workspace);
     let at = time_on(workspace, day, goods)?;
     for delivery in goods.iter().filter_map(|content| content.received_in.as_ref()) {
-        if add_delivery(workspace, &mut steps, delivery, &at)? {
+        if add_delivery(&mut steps, delivery, &at)? {
             explain(&mut steps, "consequence.return-delivers", delivery);
         }
     }
-    let delivered = delivered_orders(workspace, goods)?;
+    let delivered = delivered_orders(steps.after(), goods)?;
     let back = Return {
         plan,
         at,
@@ -183,9 +183,9 @@ pub(super) fn review(
         notes: Vec::new(),
         write_offs: Vec::new(),
     };
-    shipment::book(workspace, &mut steps, back)?;
+    shipment::book(&mut steps, back)?;
     for view in &delivered {
-        add_step(workspace, &mut steps, view, OrderStep::Close)?;
+        add_step(&mut steps, view, OrderStep::Close)?;
     }
-    steps.review(workspace)
+    steps.review()
 }

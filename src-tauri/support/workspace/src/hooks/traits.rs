@@ -12,7 +12,7 @@ use crate::query::pending::PendingView;
 use crate::query::view_types::View;
 use crate::read_model::Derivation;
 use crate::records::compose::PrivateValues;
-use crate::signing::correction::{Correction, Step};
+use crate::signing::plan::{Plan, Step};
 use crate::signing::types::{ReviewRecord, SigningEffect};
 use base::error::{Result, UserError};
 use ledger::{Hash, Party, Record, Subject};
@@ -114,26 +114,26 @@ pub trait ReviewHooks: Sync {
         Ok(Vec::new())
     }
 
-    /// Warnings about all records of a review. Queries see the state after a correction, and before any other review.
+    /// Warnings about all records of a review. `workspace` reads the state after a plan, and before any other review.
     fn review_warnings(&self, workspace: &Workspace, records: &[ReviewRecord]) -> Vec<SigningEffect> {
         Vec::new()
     }
 
-    /// Looks at a review that is no correction. If its records are valid, queries see the state after them.
+    /// Looks at records that are reviewed without a plan. If they are valid, `workspace` reads the state after them.
     fn inspect_review(&self, workspace: &Workspace, payloads: &[Payload], is_valid: bool) -> Result<()> {
         Ok(())
     }
 }
 
-/// The steps that a system adds to a correction.
+/// The steps that a system adds to a plan, above all to a correction. A hook reads through the plan that it is given.
 pub trait CorrectionHooks: Sync {
     /// Takes back what rests on `original`, newest first, or fails with what stands in the way.
-    fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+    fn before_void(&self, correction: &mut Plan, original: &Step) -> Result<()> {
         Ok(())
     }
 
     /// Adds the steps that take back `original` and returns true, if one plain void does not do it.
-    fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
+    fn take_back(&self, correction: &mut Plan, original: &Step) -> Result<bool> {
         Ok(false)
     }
 
@@ -143,22 +143,22 @@ pub trait CorrectionHooks: Sync {
     }
 
     /// Adds the last steps of a correction: what was taken back only because it stood in the way is entered again.
-    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+    fn complete_correction(&self, correction: &mut Plan) -> Result<()> {
         Ok(())
     }
 
     /// Takes back what stands in the way of the next steps of a correction.
-    fn before_steps(&self, workspace: &Workspace, correction: &mut Correction, payloads: &[Payload]) -> Result<()> {
+    fn before_steps(&self, correction: &mut Plan, payloads: &[Payload]) -> Result<()> {
         Ok(())
     }
 
     /// Runs once every system has completed a correction about which the user can be asked, or has been.
-    fn close_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+    fn close_correction(&self, correction: &mut Plan) -> Result<()> {
         Ok(())
     }
 
     /// What follows from all steps of a correction.
-    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
+    fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
         Ok(Vec::new())
     }
 }

@@ -1,6 +1,5 @@
 //! Remembers in the local store which files were imported, and which records each import signed.
 
-use crate::context::CONTEXT;
 use crate::open_ledger::Workspace;
 use base::convert::saturating_u32;
 use base::error::Result;
@@ -9,6 +8,7 @@ use ledger::{Hash, Record, Time};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
+use std::sync::Arc;
 
 /// Each import that signed anything, by its number from 1.
 pub const RUNS_NAMESPACE: &str = "imports";
@@ -73,26 +73,22 @@ pub(crate) struct Recording {
 #[derive(Default)]
 struct Numbering(Mutex<()>);
 
-/// Runs an import. All that this thread submits meanwhile belongs to it.
+/// Runs an import. All that is submitted through the workspace that it is given belongs to it.
 pub fn record<T>(
     workspace: &Workspace,
     name: &str,
     kind: &str,
     file: Option<String>,
-    import: impl FnOnce() -> Result<T>,
+    import: impl FnOnce(&Workspace) -> Result<T>,
 ) -> Result<T> {
     struct Close<'a>(&'a Workspace);
     impl Drop for Close<'_> {
         fn drop(&mut self) {
-            if let Some(Recording {
-                mut run,
-                number: Some(number),
-                records,
-                ..
-            }) = CONTEXT.with(|context| context.import.take())
-            {
-                run.ended = Some((self.0.clock.now(), records));
-                warn_on_error("note the end of an import", save(self.0, number, &run));
+            let Some(recording) = &self.0.import else { return };
+            let mut recording = recording.lock();
+            if let Some(number) = recording.number {
+                recording.run.ended = Some((self.0.clock.now(), recording.records));
+                warn_on_error("note the end of an import", save(self.0, number, &recording.run));
                 crate::read_model::request_catch_up(self.0);
             }
         }
@@ -111,14 +107,15 @@ pub fn record<T>(
         batches: 0,
         records: 0,
     };
-    CONTEXT.with(|context| context.import.replace(Some(recording)));
-    let _close = Close(workspace);
-    import()
+    let mut workspace = workspace.clone();
+    workspace.import = Some(Arc::new(Mutex::new(recording)));
+    let _close = Close(&workspace);
+    import(&workspace)
 }
 
-/// The number of this thread's import, once it has submitted a record.
-pub fn current_number() -> Option<u32> {
-    CONTEXT.with(|context| context.import.borrow().as_ref()?.number)
+/// The number of the import under way, once it has submitted a record.
+pub fn current_number(workspace: &Workspace) -> Option<u32> {
+    workspace.import.as_ref()?.lock().number
 }
 
 pub fn save(workspace: &Workspace, number: u32, run: &ImportRun) -> Result<()> {
@@ -127,32 +124,31 @@ pub fn save(workspace: &Workspace, number: u32, run: &ImportRun) -> Result<()> {
         .put(RUNS_NAMESPACE, &number.to_string(), &json!(run))?)
 }
 
-/// Adds records to this thread's import, if it runs one, before they are submitted.
+/// Adds records to the import under way, if there is one, before they are submitted.
 pub fn note(workspace: &Workspace, records: &[Record]) -> Result<()> {
-    CONTEXT.with(|context| {
-        let Some(recording) = &mut *context.import.borrow_mut() else {
-            return Ok(());
-        };
-        let number = match recording.number {
-            Some(number) => number,
-            None => {
-                let numbering = workspace.extension::<Numbering>();
-                let _alone = numbering.0.lock();
-                let number = workspace.local_store.count(RUNS_NAMESPACE)? + 1;
-                save(workspace, number, &recording.run)?;
-                *recording.number.insert(number)
-            }
-        };
-        let ids: Vec<Hash> = records.iter().map(Record::id).collect();
-        workspace.local_store.put(
-            BATCHES_NAMESPACE,
-            &format!("{number}/{}", recording.batches),
-            &json!(ids),
-        )?;
-        recording.batches += 1;
-        recording.records += saturating_u32(ids.len() as u64);
-        Ok(())
-    })
+    let Some(recording) = &workspace.import else {
+        return Ok(());
+    };
+    let mut recording = recording.lock();
+    let number = match recording.number {
+        Some(number) => number,
+        None => {
+            let numbering = workspace.extension::<Numbering>();
+            let _alone = numbering.0.lock();
+            let number = workspace.local_store.count(RUNS_NAMESPACE)? + 1;
+            save(workspace, number, &recording.run)?;
+            *recording.number.insert(number)
+        }
+    };
+    let ids: Vec<Hash> = records.iter().map(Record::id).collect();
+    workspace.local_store.put(
+        BATCHES_NAMESPACE,
+        &format!("{number}/{}", recording.batches),
+        &json!(ids),
+    )?;
+    recording.batches += 1;
+    recording.records += saturating_u32(ids.len() as u64);
+    Ok(())
 }
 
 /// The records that an import submitted, oldest first. Some may have been refused.

@@ -1,9 +1,9 @@
 //! The outbox at one moment. It may hold thousands of records, so it is read and validated lazily and at most once.
 
-use crate::context::CONTEXT;
 use base::error::Result;
 use ledger::{Record, Subject};
 use node::{Node, NodeError};
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use systems::Entry;
@@ -15,12 +15,16 @@ pub(crate) struct OutboxSnapshot {
     entries: OnceLock<BTreeMap<Subject, Entry>>,
 }
 
+thread_local! {
+    static PINNED: RefCell<Option<Arc<OutboxSnapshot>>> = const { RefCell::new(None) };
+}
+
 /// Unpins the snapshot when it is dropped.
 pub(crate) struct PinGuard;
 
 impl Drop for PinGuard {
     fn drop(&mut self) {
-        CONTEXT.with(|context| context.pinned_outbox.take());
+        PINNED.take();
     }
 }
 
@@ -36,12 +40,12 @@ fn get_or_try_init<T>(cell: &OnceLock<T>, find: impl FnOnce() -> Result<T, NodeE
 impl OutboxSnapshot {
     /// Makes every new view on this thread use this snapshot, as all parts of a derivation must.
     pub(crate) fn pin(self: &Arc<Self>) -> PinGuard {
-        CONTEXT.with(|context| context.pinned_outbox.replace(Some(Arc::clone(self))));
+        PINNED.set(Some(Arc::clone(self)));
         PinGuard
     }
 
     pub(crate) fn pinned() -> Option<Arc<Self>> {
-        CONTEXT.with(|context| context.pinned_outbox.borrow().clone())
+        PINNED.with_borrow(Clone::clone)
     }
 
     /// Oldest first.

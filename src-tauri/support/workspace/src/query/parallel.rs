@@ -1,6 +1,7 @@
 //! Spreads independent reads over the processor's cores.
 
-use crate::context::{hand_over, is_bound_to_thread};
+use super::outbox::OutboxSnapshot;
+use crate::records::checked_openings;
 use base::error::{ErrorCode, Result};
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
@@ -27,6 +28,7 @@ pub fn read_each_with<I: Sync, State, T: Send>(
     let shares = Mutex::new(items.chunks(SHARE).enumerate());
     let next_share = || shares.lock().next();
     let read_shares = || {
+        let _kept = checked_openings::keep();
         let state = start();
         let read_share = |(position, share): (usize, &[I])| {
             let results = share.iter().map(|item| read(&state, item));
@@ -36,7 +38,9 @@ pub fn read_each_with<I: Sync, State, T: Send>(
             .map(read_share)
             .collect::<Result<BTreeMap<usize, Vec<T>>>>()
     };
-    let threads = if is_bound_to_thread() || items.len() < 2 * SHARE {
+    // A derivation records only the reads of its own thread.
+    let is_deriving = OutboxSnapshot::pinned().is_some();
+    let threads = if is_deriving || items.len() < 2 * SHARE {
         1
     } else {
         thread::available_parallelism().map_or(1, |cores| cores.get().min(MAX_THREADS))
@@ -44,7 +48,7 @@ pub fn read_each_with<I: Sync, State, T: Send>(
     thread::scope(|scope| {
         let mut readers = Vec::new();
         for _ in 1..threads {
-            let reader = thread::Builder::new().spawn_scoped(scope, hand_over(read_shares));
+            let reader = thread::Builder::new().spawn_scoped(scope, read_shares);
             readers.push(reader.map_err(|error| ErrorCode::NoThread.with("what", error))?);
         }
         let mut results = read_shares()?;
@@ -58,7 +62,6 @@ pub fn read_each_with<I: Sync, State, T: Send>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::query::outbox::OutboxSnapshot;
 
     #[test]
     fn results_keep_their_order_and_any_failure_fails_the_whole() {

@@ -77,7 +77,7 @@ pub fn rows(workspace: &Workspace, query: &RowQuery) -> Result<RowPage> {
     Ok(workspace.node.page(query)?)
 }
 
-/// A subject's rows, without storing them. Unlike the model, they include the steps of a planned correction.
+/// A subject's rows, without storing them. Unlike the model, they include planned steps.
 pub fn preview(pending: &PendingView<'_>, subject: &Subject) -> Result<DerivedRows> {
     let row = names::row(pending.workspace, subject)?;
     derivation::derive(pending, subject, &row, Participation::None, &Rc::default())

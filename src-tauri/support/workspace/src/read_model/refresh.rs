@@ -1,18 +1,17 @@
 //! Derives the stale subjects that a query needs.
 
 use super::{SharedReads, derivation, derived_types, updating};
-use crate::context::CONTEXT;
 use crate::open_ledger::Workspace;
 use crate::query::outbox::OutboxSnapshot;
 use crate::query::parallel::read_each_with;
 use crate::query::pending::PendingView;
-use crate::records::checked_openings;
 use base::error::{Result, UserError};
 use ledger::{Party, Record, Subject};
 use node::model::{ModelScope, ReadModel};
 use node::time_zone::firm_zone;
 use node::{NodeError, Participation, RowPage, RowQuery, Tables};
 use parking_lot::Mutex;
+use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -21,6 +20,11 @@ use systems::view::Row;
 
 /// Subjects that are saved together; other queries get their turn in between.
 const BATCH_SUBJECTS: u32 = 256;
+
+thread_local! {
+    /// Whether the model was just made current for the page that this thread builds.
+    static IS_COLLECTED: Cell<bool> = const { Cell::new(false) };
+}
 
 type SubjectRows = BTreeMap<Subject, (Row, Participation)>;
 
@@ -70,7 +74,7 @@ fn read_rows<'a>(
 
 impl Collected {
     pub(super) fn collect(&mut self, workspace: &Workspace) -> Result<()> {
-        let _without_plan = node::PlannedRecords::begin();
+        let workspace = &workspace.without_plan();
         // The outbox first, or a record that is confirmed in between would be in neither.
         let us = workspace.party();
         let snapshot = Arc::new(OutboxSnapshot::default());
@@ -98,7 +102,7 @@ impl Collected {
 
     /// Collects, unless that was just done for this page.
     pub(super) fn collect_once(&mut self, workspace: &Workspace) -> Result<()> {
-        if CONTEXT.with(|context| context.is_model_collected.get()) {
+        if IS_COLLECTED.get() {
             return Ok(());
         }
         self.collect(workspace)
@@ -106,7 +110,7 @@ impl Collected {
 
     /// Derives up to `limit` stale subjects of these types on several cores, and saves them together; false if there are none.
     pub(super) fn derive_batch(&mut self, workspace: &Workspace, types: &[&str], limit: u32) -> Result<bool> {
-        let _without_plan = node::PlannedRecords::begin();
+        let workspace = &workspace.without_plan();
         let node = &workspace.node;
         let us = workspace.party();
         let batch = node.read_model().stale(types, limit)?;
@@ -130,7 +134,7 @@ impl Collected {
         }
         let start = || {
             // A thread that gets no connection of its own fails at its first read.
-            let guards = (self.outbox.pin(), node.pin_reader().ok(), checked_openings::keep());
+            let guards = (self.outbox.pin(), node.pin_reader().ok());
             (PendingView::new(workspace), Rc::new(SharedReads::default()), guards)
         };
         let rows = read_each_with(&batch, start, |(pending, reads, _guards), stale| {
@@ -207,11 +211,11 @@ pub fn without_collecting<T>(queries: impl FnOnce() -> T) -> T {
     struct Reset;
     impl Drop for Reset {
         fn drop(&mut self) {
-            CONTEXT.with(|context| context.is_model_collected.set(false));
+            IS_COLLECTED.set(false);
         }
     }
     let _reset = Reset;
-    CONTEXT.with(|context| context.is_model_collected.set(true));
+    IS_COLLECTED.set(true);
     queries()
 }
 

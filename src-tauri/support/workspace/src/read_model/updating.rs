@@ -2,9 +2,9 @@
 
 use super::background;
 use super::refresh::Refresher;
-use crate::context::CONTEXT;
 use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result, UserError};
+use std::cell::Cell;
 use std::time::Duration;
 
 /// More stale subjects than this take over a second.
@@ -12,33 +12,38 @@ pub(super) const MAX_AWAITED: u64 = 2_000;
 /// How long a polling caller waits for the tables.
 const TABLES_TIMEOUT: Duration = Duration::from_secs(1);
 
+thread_local! {
+    /// Whether the caller would rather ask again than wait.
+    static IS_POLLING: Cell<bool> = const { Cell::new(false) };
+    /// The backlog for which such a caller was refused.
+    static REFUSED_BACKLOG: Cell<Option<u64>> = const { Cell::new(None) };
+}
+
 /// Runs a call that fails with `updating` where it would wait long. It also fails if it has passed over that error,
 /// since its reply would lack something.
 pub fn without_waiting<T>(call: impl FnOnce() -> Result<T>) -> Result<T> {
     struct Reset;
     impl Drop for Reset {
         fn drop(&mut self) {
-            CONTEXT.with(|context| {
-                context.is_polling.set(false);
-                context.refused_backlog.set(None);
-            });
+            IS_POLLING.set(false);
+            REFUSED_BACKLOG.set(None);
         }
     }
     let _reset = Reset;
-    CONTEXT.with(|context| context.is_polling.set(true));
+    IS_POLLING.set(true);
     let reply = call();
-    match CONTEXT.with(|context| context.refused_backlog.get()) {
+    match REFUSED_BACKLOG.get() {
         Some(left) => Err(refuse(left)),
         None => reply,
     }
 }
 
 pub(super) fn is_polling() -> bool {
-    CONTEXT.with(|context| context.is_polling.get())
+    IS_POLLING.get()
 }
 
 fn refuse(left: u64) -> UserError {
-    CONTEXT.with(|context| context.refused_backlog.set(Some(left)));
+    REFUSED_BACKLOG.set(Some(left));
     UserError {
         retry: true,
         ..ErrorCode::Updating.with("left", left)

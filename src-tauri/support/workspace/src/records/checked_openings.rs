@@ -3,22 +3,25 @@
 //!
 //! They are dropped with any write to the local store and at the end of the call, so an erasure need not reach them.
 
-use crate::context::CONTEXT;
 use crate::open_ledger::Workspace;
 use crate::read_model::SharedReads;
 use base::error::Result;
 use ledger::{Hash, Opening, Party};
-use node::PlannedRecords;
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The records whose fields are kept at a time: those of an order with many invoices.
 const MAX_RECORDS: usize = 128;
 
 #[derive(Default)]
-pub(crate) struct CheckedOpenings {
+struct CheckedOpenings {
     /// The address of the workspace, its firm, and the writes to its local store when these were read.
     source: Option<(usize, Party, u64)>,
     reads: Rc<SharedReads>,
+}
+
+thread_local! {
+    static KEPT: RefCell<Option<CheckedOpenings>> = const { RefCell::new(None) };
 }
 
 /// Drops what was kept.
@@ -29,7 +32,7 @@ pub struct KeptOpenings {
 impl Drop for KeptOpenings {
     fn drop(&mut self) {
         if self.is_outermost {
-            CONTEXT.with(|context| context.checked_openings.take());
+            KEPT.take();
         }
     }
 }
@@ -37,8 +40,7 @@ impl Drop for KeptOpenings {
 /// Has this thread keep what it checks, until the guard is dropped.
 #[must_use]
 pub fn keep() -> KeptOpenings {
-    CONTEXT.with(|context| {
-        let mut kept = context.checked_openings.borrow_mut();
+    KEPT.with_borrow_mut(|kept| {
         let is_outermost = kept.is_none();
         kept.get_or_insert_default();
         KeptOpenings { is_outermost }
@@ -51,12 +53,11 @@ pub(super) fn once(
     record: &Hash,
     read: impl FnOnce() -> Result<Vec<Opening>>,
 ) -> Result<Rc<Vec<Opening>>> {
-    let reads = CONTEXT.with(|context| {
-        let mut kept = context.checked_openings.borrow_mut();
+    let reads = KEPT.with_borrow_mut(|kept| {
         // The fields of a planned record are in no store, and end with the plan.
-        let kept = kept.as_mut().filter(|_| !PlannedRecords::any(|_| true))?;
-        let address = std::ptr::from_ref(workspace).addr();
-        let source = Some((address, workspace.party(), workspace.local_store.write_count()));
+        let kept = kept.as_mut().filter(|_| workspace.node.planned().is_empty())?;
+        let writes = workspace.local_store.write_count();
+        let source = Some((workspace.address(), workspace.party(), writes));
         if kept.source != source || kept.reads.count() >= MAX_RECORDS {
             (kept.source, kept.reads) = (source, Rc::default());
         }

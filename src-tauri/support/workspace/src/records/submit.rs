@@ -3,7 +3,6 @@
 use super::compose::Signer;
 use super::edits;
 use crate::backup::successor;
-use crate::context::CONTEXT;
 use crate::local::import_history;
 use crate::open_ledger::{Identity, Workspace};
 use crate::roles::guard::require_role;
@@ -12,8 +11,14 @@ use base::error::{ErrorCode, Result};
 use ledger::{Hash, Record, RecordDraft};
 use node::transport::Presence;
 use node::{BatchTicket, NodeError, Outcome, Receipt};
+use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::time::Duration;
+
+thread_local! {
+    /// How many records this thread has had stored, on any ledger: a call may open the one on which it signs.
+    static STORED_RECORDS: Cell<usize> = const { Cell::new(0) };
+}
 
 pub fn sign_all(workspace: &Workspace, identity: &Identity, drafts: &[RecordDraft]) -> Result<Vec<Record>> {
     let signer = Signer::new(workspace, identity);
@@ -23,9 +28,9 @@ pub fn sign_all(workspace: &Workspace, identity: &Identity, drafts: &[RecordDraf
 /// Runs a use case. If storage fails after it has stored records, the error says that these count, so that nobody
 /// enters them again.
 pub fn reporting_stored_records<T>(use_case: impl FnOnce() -> Result<T>) -> Result<T> {
-    let before = CONTEXT.with(|context| context.stored_records.get());
+    let before = STORED_RECORDS.get();
     use_case().map_err(|error| {
-        let stored = CONTEXT.with(|context| context.stored_records.get()) - before;
+        let stored = STORED_RECORDS.get() - before;
         if stored > 0 && error.is_storage_failure() && error.code != ErrorCode::SigningUncertain {
             ErrorCode::PartlySigned
                 .with("records", stored)
@@ -46,9 +51,7 @@ pub fn take_receipts(answer: Result<Vec<Receipt>, NodeError>) -> Result<Vec<Rece
     let mut is_cut_short = false;
     for receipt in &receipts {
         match &receipt.outcome {
-            Outcome::Confirmed { .. } | Outcome::Signed => {
-                CONTEXT.with(|context| context.stored_records.update(|count| count + 1))
-            }
+            Outcome::Confirmed { .. } | Outcome::Signed => STORED_RECORDS.set(STORED_RECORDS.get() + 1),
             Outcome::Refused(violation) => is_cut_short |= violation.rule == NodeError::DiskFull.code(),
         }
     }

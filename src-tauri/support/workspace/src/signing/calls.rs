@@ -1,6 +1,6 @@
 //! The calls of `signing`.
 
-use super::correction::{Correction, replacing};
+use super::plan::Plan;
 use super::review;
 use super::types::{CheckResult, Correcting, Review};
 use crate::calls;
@@ -24,9 +24,8 @@ calls!(
         corrects: Option<Correcting>,
     ) -> Result<CheckResult> {
         let private = private.unwrap_or_default();
-        replacing(workspace, corrects.as_ref(), || {
-            review::check(workspace, *payload, private)
-        })
+        let plan = Plan::replacing(workspace, corrects.as_ref())?;
+        review::check(plan.after(), *payload, private)
     }
 
     /// Build the bytes to be signed and return them for review.
@@ -51,9 +50,8 @@ calls!(
         if !attached.is_empty() {
             crate::notes::add_certificate_note(workspace, &mut payloads, &mut private)?;
         }
-        replacing(workspace, corrects.as_ref(), || {
-            review::review(workspace, &payloads, attached, &private)
-        })
+        let plan = Plan::replacing(workspace, corrects.as_ref())?;
+        review::review_after(plan, &payloads, attached, &private)
     }
 
     /// Review taking back one of our records, with the records that rest on it.
@@ -65,6 +63,6 @@ calls!(
         #[ts(optional)]
         reason: Option<String>,
     ) -> Result<Review> {
-        Correction::of(workspace, &Correcting { record, reason }, false)?.review(workspace)
+        Plan::voiding(workspace, &Correcting { record, reason })?.review()
     }
 );

@@ -1,15 +1,13 @@
 //! Cites in a void the consents that other firms have given, and finds all that a correction still needs.
 
-use super::correction::Correction;
+use super::plan::Plan;
 use super::types::Correcting;
-use crate::context::CONTEXT;
 use crate::open_ledger::Workspace;
 use crate::query::names;
 use crate::read_model::Role;
 use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{Hash, Party, Subject};
-use node::PlannedRecords;
 use std::collections::BTreeMap;
 use systems::State;
 use systems::shared::consent::{AskedVoid, ConsentStage, ConsentState, consent_subject};
@@ -42,12 +40,7 @@ pub fn request_at(
 }
 
 /// Adds to a void what the rule `shared.void-consent` has missed in it, or fails with that refusal.
-pub(super) fn cite(
-    workspace: &Workspace,
-    plan: &mut PlannedRecords,
-    void: &mut Void,
-    refusal: UserError,
-) -> Result<()> {
+pub(super) fn cite(plan: &mut Plan, void: &mut Void, refusal: UserError) -> Result<()> {
     let partner = refusal.values.get("partner").map(|partner| parse_subject(partner));
     if let Some(partner) = partner.transpose()?.filter(|partner| !void.partners.contains(partner)) {
         void.partners.push(partner);
@@ -61,13 +54,11 @@ pub(super) fn cite(
         return Err(refusal);
     };
     let asked = AskedVoid::of(void);
-    let given = request_at(workspace, &party, &asked, ConsentStage::Agreed)?;
+    let given = request_at(plan.after(), &party, &asked, ConsentStage::Agreed)?;
     let given = given.and_then(|request| names::number_of(&request).parse::<Hash>().ok());
     let id = match given.filter(|id| !void.consents.contains(id)) {
         Some(id) => id,
-        None if CONTEXT.with(|context| context.assumed_consents.borrow().is_some()) => {
-            assume(workspace, plan, party, asked)?
-        }
+        None if plan.assumed_consents.is_some() => assume(plan, party, asked)?,
         None => return Err(refusal.with("voided", void.record)),
     };
     void.consents.push(id);
@@ -76,38 +67,29 @@ pub(super) fn cite(
 }
 
 /// Notes a missing consent, and lets the plan go on with a stand-in that is on no ledger.
-fn assume(workspace: &Workspace, plan: &mut PlannedRecords, party: Party, void: AskedVoid) -> Result<Hash> {
+fn assume(plan: &mut Plan, party: Party, void: AskedVoid) -> Result<Hash> {
     let id = Hash(node::random()?);
-    let now = workspace.clock.now();
+    let now = plan.after().clock.now();
     let state = ConsentState::new(party, std::slice::from_ref(&void), ConsentStage::Agreed, now);
-    plan.assume(consent_subject(&workspace.party(), &id)?, State::Consent(state));
-    CONTEXT.with(|context| {
-        let mut missing = context.assumed_consents.borrow_mut();
-        let voids = missing.get_or_insert_default().entry(party).or_default();
-        if !voids.contains(&void) {
-            voids.push(void);
-        }
-    });
+    plan.assume(consent_subject(&plan.after().party(), &id)?, State::Consent(state));
+    let voids = plan.assumed_consents.get_or_insert_default().entry(party).or_default();
+    if !voids.contains(&void) {
+        voids.push(void);
+    }
     Ok(id)
 }
 
 /// The consents that are missing to void or to replace a record. It fails if neither would succeed even with them.
 pub fn missing(workspace: &Workspace, corrects: &Correcting) -> Result<MissingConsents> {
-    struct StopAssuming;
-    impl Drop for StopAssuming {
-        fn drop(&mut self) {
-            CONTEXT.with(|context| context.assumed_consents.take());
-        }
-    }
-    let _stop = StopAssuming;
-    CONTEXT.with(|context| context.assumed_consents.replace(Some(MissingConsents::new())));
-    let replaced = Correction::of(workspace, corrects, true).map(drop);
-    let voided = Correction::of(workspace, corrects, false).and_then(|mut correction| {
-        let mut systems = workspace.systems.corrections.iter();
-        systems.try_for_each(|system| system.complete_correction(workspace, &mut correction))
-    });
+    let mut replacing = Plan::new(workspace);
+    replacing.is_replaced = true;
+    replacing.assumed_consents = Some(MissingConsents::new());
+    let replaced = replacing.take_back_target(corrects);
+
+    let mut voiding = Plan::new(workspace);
+    voiding.assumed_consents = replacing.assumed_consents;
+    let voided = voiding.take_back_target(corrects).and_then(|()| voiding.complete());
+
     replaced.or(voided)?;
-    Ok(CONTEXT
-        .with(|context| context.assumed_consents.take())
-        .unwrap_or_default())
+    Ok(voiding.assumed_consents.unwrap_or_default())
 }

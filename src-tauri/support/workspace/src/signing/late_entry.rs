@@ -1,13 +1,16 @@
 //! Carries one question through a call: did a later stock count already include what is being entered?
 //!
-//! Any use case can move stock, and the answer decides which lots it may take. So the question is no member of each
-//! call: whoever meets such a count notes it here, the review reports it, and the caller repeats the call with `in_count`.
+//! Any use case can move stock, and the answer decides which lots it may take. So the workspace that a call is given
+//! carries it: whoever meets such a count notes it there, the review reports it, and the caller repeats the call with
+//! `in_count`.
 
 use super::types::SigningEffect;
-use crate::context::CONTEXT;
 use crate::hooks::effects::effect_message;
+use crate::open_ledger::Workspace;
 use base::error::Result;
+use parking_lot::Mutex;
 use serde::Serialize;
+use std::sync::Arc;
 use systems::shared::goods::Quantity;
 use ts_rs::TS;
 
@@ -33,50 +36,50 @@ impl LaterCount {
     }
 }
 
-pub(crate) struct Question {
+/// The caller's answer, or the counts to ask about.
+pub(crate) struct CountQuestion {
     answer: Option<bool>,
-    counts: Vec<LaterCount>,
+    counts: Mutex<Vec<LaterCount>>,
 }
 
-/// Runs a call with the caller's answer. A refusal that an answer might lift lists the counts in `later_counts`, as JSON.
-pub fn answering<T>(answer: Option<bool>, call: impl FnOnce() -> Result<T>) -> Result<T> {
-    struct Restore(Option<Question>);
-    impl Drop for Restore {
-        fn drop(&mut self) {
-            CONTEXT.with(|context| context.count_question.replace(self.0.take()));
-        }
-    }
-    let counts = Vec::new();
-    let _outer = Restore(CONTEXT.with(|context| context.count_question.replace(Some(Question { answer, counts }))));
-    call().map_err(|error| match unanswered() {
+/// Runs a use case on a workspace that carries the caller's answer. A refusal that an answer might lift lists the counts
+/// in `later_counts`, as JSON.
+pub fn answering<T>(
+    workspace: &Workspace,
+    answer: Option<bool>,
+    use_case: impl FnOnce(&Workspace) -> Result<T>,
+) -> Result<T> {
+    let counts = Mutex::default();
+    let mut workspace = workspace.clone();
+    workspace.count_question = Some(Arc::new(CountQuestion { answer, counts }));
+    use_case(&workspace).map_err(|error| match unanswered(&workspace) {
         Some(counts) => error.with("later_counts", serde_json::json!(counts)),
         None => error,
     })
 }
 
 /// Whether there is a caller to ask. Background work has none.
-pub fn can_ask() -> bool {
-    CONTEXT.with(|context| context.count_question.borrow().is_some())
+pub fn can_ask(workspace: &Workspace) -> bool {
+    workspace.count_question.is_some()
 }
 
 /// Whether the later counts included the entry, if the caller has said.
-pub fn answer() -> Option<bool> {
-    CONTEXT.with(|context| context.count_question.borrow().as_ref()?.answer)
+pub fn answer(workspace: &Workspace) -> Option<bool> {
+    workspace.count_question.as_ref()?.answer
 }
 
 /// Notes a count to ask about, unless the caller has answered.
-pub fn ask(count: LaterCount) {
-    CONTEXT.with(|context| {
-        if let Some(Question { answer: None, counts }) = &mut *context.count_question.borrow_mut()
-            && !counts.contains(&count)
-        {
+pub fn ask(workspace: &Workspace, count: LaterCount) {
+    if let Some(CountQuestion { answer: None, counts }) = workspace.count_question.as_deref() {
+        let mut counts = counts.lock();
+        if !counts.contains(&count) {
             counts.push(count);
         }
-    });
+    }
 }
 
 /// The counts that have been noted in this call, if any.
-pub fn unanswered() -> Option<Vec<LaterCount>> {
-    let counts = CONTEXT.with(|context| Some(context.count_question.borrow().as_ref()?.counts.clone()));
-    counts.filter(|counts| !counts.is_empty())
+pub fn unanswered(workspace: &Workspace) -> Option<Vec<LaterCount>> {
+    let counts = workspace.count_question.as_ref()?.counts.lock().clone();
+    (!counts.is_empty()).then_some(counts)
 }

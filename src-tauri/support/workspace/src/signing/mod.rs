@@ -2,10 +2,10 @@
 
 pub mod calls;
 pub mod consent;
-pub mod correction;
 pub mod grounds;
 pub mod late_entry;
 pub mod outdated_rules;
+pub mod plan;
 mod repeats;
 pub mod review;
 pub mod sanctions;

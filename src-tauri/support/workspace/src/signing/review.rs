@@ -1,6 +1,6 @@
 //! The check, review and sign calls. They sign exactly the bytes that the review showed.
 
-use super::correction::{self, Correction};
+use super::plan::{Plan, after_records};
 use super::sign::{compose_all, find_problems};
 use super::types::{CheckResult, Review, ReviewPrivateFields, ReviewRecord, SignResult, SigningEffect};
 use super::{grounds, late_entry, repeats, sanctions};
@@ -44,7 +44,7 @@ struct PreparedReview {
     kit: Option<SecretKey>,
     /// Attachments, with the position of their record.
     attachments: Option<(usize, ReviewAttachments)>,
-    /// Whether it is a correction, whose steps the systems have checked one by one.
+    /// Whether it is a plan, whose steps the systems have checked one by one.
     is_sequence: bool,
     /// The salted private fields of each draft.
     salted: Vec<SaltedFields>,
@@ -177,32 +177,37 @@ pub fn review(
     attached: Vec<String>,
     private: &[PrivateValues],
 ) -> Result<Review> {
+    review_after(Plan::new(workspace), payloads, attached, private)
+}
+
+/// Reviews payloads as the next steps of a plan. If they need no other step they are reviewed on their own: the records
+/// then do not refer to each other, and their problems are part of the review instead of an error.
+pub(super) fn review_after(
+    mut plan: Plan,
+    payloads: &[Payload],
+    attached: Vec<String>,
+    private: &[PrivateValues],
+) -> Result<Review> {
+    let workspace = plan.after();
     for payload in payloads {
         hooks::check_before_review(workspace, payload)?;
     }
     let payloads = hooks::complete_payloads(workspace, payloads.to_vec())?;
-    let correction = match correction::take_awaiting() {
-        // The answer adds steps around these records.
-        None if late_entry::answer().is_some() => Some(Correction::begin(None)?),
-        awaiting => awaiting,
-    };
-    if let Some(mut correction) = correction {
-        correction.add_completed(workspace, &payloads, attached, private)?;
-        return correction.review(workspace);
+    let has_begun = plan.target.is_some() || !plan.added.is_empty();
+    // An answer about a later count adds steps around these records.
+    if !has_begun && late_entry::answer(workspace).is_none() {
+        let alone = prepare(workspace, None, &payloads, attached.clone(), private)?;
+        if !alone.problems.is_empty() || !hooks::has_further_steps(workspace, &payloads)? {
+            return Ok(alone);
+        }
     }
-    let alone = prepare(workspace, None, &payloads, attached.clone(), private)?;
-    if !alone.problems.is_empty() || !hooks::has_further_steps(workspace, &payloads)? {
-        return Ok(alone);
-    }
-    let mut steps = Correction::begin(None)?;
-    steps.add_completed(workspace, &payloads, attached, private)?;
-    steps.review(workspace)
+    plan.add_completed(&payloads, attached, private)?;
+    plan.review()
 }
 
 /// Like [`review`], for payloads that a use case has built.
 pub fn review_changes(workspace: &Workspace, changes: Vec<Change>) -> Result<Review> {
-    let (payloads, private): (Vec<Payload>, Vec<PrivateValues>) = changes.into_iter().unzip();
-    review(workspace, &payloads, Vec::new(), &private)
+    Plan::new(workspace).review_with(changes)
 }
 
 /// Signs routine records in one step. The first broken rule is the error.
@@ -236,7 +241,7 @@ fn prepare(
     let mut batch = Batch::compose(workspace, payloads, attached, private)?;
     batch.records = sign_drafts(workspace, &workspace.identity(), kit.as_ref(), &batch.drafts)?;
     let problems = batch.check(workspace)?;
-    if late_entry::can_ask() {
+    if late_entry::can_ask(workspace) {
         inspect(workspace, payloads, &batch, problems.is_empty())?;
     }
     batch.add_warnings(workspace);
@@ -245,14 +250,10 @@ fn prepare(
 
 /// Shows the systems the state that valid records would leave.
 fn inspect(workspace: &Workspace, payloads: &[Payload], batch: &Batch, is_valid: bool) -> Result<()> {
-    let mut plan = node::PlannedRecords::begin();
-    if is_valid {
-        for (record, salted) in batch.records.iter().zip(&batch.salted) {
-            plan.push(record.clone(), compose::record_openings(record.id(), salted.clone()));
-        }
-    }
+    let valid = if is_valid { &batch.records[..] } else { &[] };
+    let after = after_records(workspace, valid, &batch.salted);
     let mut systems = workspace.systems.review.iter();
-    systems.try_for_each(|system| system.inspect_review(workspace, payloads, is_valid))
+    systems.try_for_each(|system| system.inspect_review(&after, payloads, is_valid))
 }
 
 /// Keeps a checked batch until it is signed.
@@ -292,7 +293,7 @@ pub(super) fn open(
         fingerprint: short_hash(&ids),
         problems,
     };
-    if let Some(counts) = late_entry::unanswered() {
+    if let Some(counts) = late_entry::unanswered(workspace) {
         review.warn(
             counts
                 .iter()
@@ -447,7 +448,7 @@ fn restore_names(workspace: &Workspace, records: &[Record]) {
     });
 }
 
-/// The problems of the first step of a correction that has any.
+/// The problems of the first step of a plan that has any.
 fn sequence_problems(workspace: &Workspace, records: &[Record], salted: &[SaltedFields]) -> Result<Vec<UserError>> {
     if let Some(violation) = check_with_role(workspace, records)?
         .into_iter()
@@ -455,16 +456,15 @@ fn sequence_problems(workspace: &Workspace, records: &[Record], salted: &[Salted
     {
         return Ok(vec![violation.into()]);
     }
-    let mut plan = node::PlannedRecords::begin();
-    let mut salted = salted.iter().cloned();
+    let mut so_far = workspace.without_plan();
+    let mut start = 0;
     for document in parts::documents(records) {
         let (closing, its_parts) = document.split_last().ok_or(ErrorCode::BadRecord)?;
-        if let Some(problem) = hooks::check(workspace, closing, its_parts)? {
+        if let Some(problem) = hooks::check(&so_far, closing, its_parts)? {
             return Ok(vec![problem]);
         }
-        for (record, salted) in document.iter().zip(salted.by_ref()) {
-            plan.push(record.clone(), compose::record_openings(record.id(), salted));
-        }
+        so_far = after_records(&so_far, document, &salted[start..]);
+        start += document.len();
     }
     Ok(Vec::new())
 }

@@ -1,6 +1,6 @@
 //! Takes back a version of a product, partner or shipment with an amendment.
 
-use super::correction::{Correction, Step};
+use super::plan::{Plan, Step};
 use crate::hooks::effects::effect_message;
 use crate::hooks::traits::CorrectionHooks;
 use crate::open_ledger::Workspace;
@@ -128,16 +128,16 @@ pub fn retire(found: &PendingSubject, reason: Option<&str>) -> Result<Payload> {
 pub struct Versions;
 
 impl CorrectionHooks for Versions {
-    fn take_back(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<bool> {
+    fn take_back(&self, correction: &mut Plan, original: &Step) -> Result<bool> {
         if let (Payload::PartnerNamed(_), [partner]) = (&original.payload, original.record.subjects()) {
-            let found = load(workspace, partner)?;
+            let found = load(correction.after(), partner)?;
             if found
                 .entry
                 .state
                 .version()
                 .is_none_or(|version| version.lifecycle == Lifecycle::Active)
             {
-                correction.add(workspace, vec![(retire(&found, None)?, PrivateValues::new())])?;
+                correction.add(vec![(retire(&found, None)?, PrivateValues::new())])?;
                 correction.explain(effect_message("consequence.partner-archived", []));
             }
             return Ok(true);
@@ -145,10 +145,11 @@ impl CorrectionHooks for Versions {
         let Some(subject) = amended_subject(&original.record) else {
             return Ok(false);
         };
-        let restored = restore(workspace, &load(workspace, subject)?, &[original.record.id()], None)?;
+        let found = load(correction.after(), subject)?;
+        let restored = restore(correction.after(), &found, &[original.record.id()], None)?;
         match restored.change {
             Some(change) => {
-                correction.add(workspace, vec![change])?;
+                correction.add(vec![change])?;
                 correction.explain(effect_message("consequence.version-restored", []));
             }
             None if restored.keeps_edits && correction.target == Some(original.record.id()) => {

@@ -32,8 +32,10 @@ fn import_invoice(clerk: &Machine) {
         paid_on: None,
         note: None,
     };
-    let sign = || sign_changes(&workspace, invoice.changes(&workspace.party())?);
-    import_history::record(&workspace, "open.csv", "invoices", None, sign).unwrap();
+    import_history::record(&workspace, "open.csv", "invoices", None, |workspace| {
+        sign_changes(workspace, invoice.changes(&workspace.party())?)
+    })
+    .unwrap();
 }
 
 fn wait_for_notice(clerks: [&Machine; 2], code: &str) {

@@ -8,7 +8,7 @@ use base::convert::encode_base64;
 use serde_json::{Value, json};
 use workspace::query::numbering;
 use workspace::roles::ColleagueRole;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// The first computer works and is stopped; then the second works, without having heard of it.
 pub(super) fn work_apart(online: impl FnOnce(&Machine), offline: impl FnOnce(&Machine)) -> (Machine, Machine) {
@@ -303,7 +303,7 @@ fn refusal_of_void(clerk: &Machine) -> Option<Value> {
     });
     let corrects = serde_json::from_value(json!({ "record": page["timeline"][0]["id"], "reason": "twice" })).unwrap();
     let workspace = clerk.app().workspace().unwrap();
-    Correction::of(&workspace, &corrects, false)
+    Plan::voiding(&workspace, &corrects)
         .err()
         .map(|error| json!(error)["code"].take())
 }

@@ -7,7 +7,7 @@ use base::convert::decode_base64;
 use serde_json::{Value, json};
 use test_support::ports::reserve_address;
 use workspace::roles::ColleagueRole;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 fn solo_firm() -> Machine {
     let folder = TestFolder::new();
@@ -57,7 +57,7 @@ fn assert_counts_but_is_not_voided(clerk: &Machine, record: &Value) {
         "Retail"
     );
     let corrects = serde_json::from_value(json!({ "record": record, "reason": "wrong" })).unwrap();
-    let refusal = Correction::of(&clerk.app().workspace().unwrap(), &corrects, false).err();
+    let refusal = Plan::voiding(&clerk.app().workspace().unwrap(), &corrects).err();
     assert_eq!(refusal.unwrap().code, "shared.mandate");
 }
 

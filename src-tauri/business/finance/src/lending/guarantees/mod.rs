@@ -24,8 +24,7 @@ use workspace::query::days;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::review::review_changes;
-use workspace::signing::types::Review;
+use workspace::records::details::Change;
 
 /// The private field in which the beneficiary states the contract's value, which the guarantor cannot read.
 const VALUE_FIELD: &str = "contract_value";
@@ -38,8 +37,8 @@ pub(super) fn call_fields(workspace: &Workspace, call: &GuaranteeCalled) -> Resu
     ))
 }
 
-/// Reviews the report or confirmation of a payment.
-pub(super) fn review_payment(workspace: &Workspace, input: &GuaranteePaymentInput) -> Result<Review> {
+/// The report or confirmation of a payment.
+pub(super) fn payment_change(workspace: &Workspace, input: &GuaranteePaymentInput) -> Result<Change> {
     let subject = parse_subject(&input.guarantee)?;
     let guarantee = sheet::read(&PendingView::new(workspace), &subject)?;
     let call = guarantee.sheet.calls.iter().find(|call| call.clause == input.clause);
@@ -66,7 +65,7 @@ pub(super) fn review_payment(workspace: &Workspace, input: &GuaranteePaymentInpu
         already_met: is_receipt && call.already_met,
         at: days::start_of(payment_day(workspace, input.day.as_deref())?)?,
     };
-    review_changes(workspace, vec![(Payload::GuaranteePayment(payment), fields)])
+    Ok((Payload::GuaranteePayment(payment), fields))
 }
 
 fn check_amount(debt: &GuaranteeDebt, input: &GuaranteePaymentInput) -> Result<()> {

@@ -23,7 +23,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::parse_day;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::{Correcting, Review};
 
 /// What is true of a lot. What is left out or is the same stays.
@@ -204,41 +204,34 @@ fn difference(
     Ok(corrected.has_values().then_some(corrected))
 }
 
-fn add_correction(workspace: &Workspace, correction: &mut Correction, corrected: Corrected) -> Result<()> {
+fn add_correction(correction: &mut Plan, corrected: Corrected) -> Result<()> {
     let stock = Stock::new(&corrected.about, None);
     let Some(quantity) = &corrected.quantity else {
-        return add(workspace, correction, Payload::GoodsCorrected(corrected));
+        return add(correction, Payload::GoodsCorrected(corrected));
     };
     // What adds to the stock comes first, so that no step finds too little.
-    if quantity.millionths() > Some(lot_state(workspace, &stock.lot)?.made) {
-        add(workspace, correction, Payload::GoodsCorrected(corrected))?;
-        return later_counts::set_aside(workspace, correction, &stock, None);
+    if quantity.millionths() > Some(lot_state(correction.after(), &stock.lot)?.made) {
+        add(correction, Payload::GoodsCorrected(corrected))?;
+        return later_counts::set_aside(correction, &stock, None);
     }
-    later_counts::set_aside(workspace, correction, &stock, None)?;
-    add(workspace, correction, Payload::GoodsCorrected(corrected))
+    later_counts::set_aside(correction, &stock, None)?;
+    add(correction, Payload::GoodsCorrected(corrected))
 }
 
 /// Adds the step that gives a lot this time of making, or else this time of arrival, unless it has it.
-pub fn redate_lot(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    lot: &Subject,
-    made: Option<EventTime>,
-    arrived: EventTime,
-) -> Result<()> {
+pub fn redate_lot(correction: &mut Plan, lot: &Subject, made: Option<EventTime>, arrived: EventTime) -> Result<()> {
     let details = LotDetails {
         at: made,
         counted_at: Some(arrived),
         ..LotDetails::default()
     };
-    difference(workspace, lot, details, None)?
-        .map_or(Ok(()), |corrected| add_correction(workspace, correction, corrected))
+    difference(correction.after(), lot, details, None)?
+        .map_or(Ok(()), |corrected| add_correction(correction, corrected))
 }
 
 /// Adds the steps that give a lot this quantity and origin, unless it has them.
 pub fn restate_lot(
-    workspace: &Workspace,
-    correction: &mut Correction,
+    correction: &mut Plan,
     lot: &Subject,
     quantity: Option<Quantity>,
     origin: Option<String>,
@@ -248,8 +241,8 @@ pub fn restate_lot(
         origin,
         ..LotDetails::default()
     };
-    difference(workspace, lot, details, None)?
-        .map_or(Ok(()), |corrected| add_correction(workspace, correction, corrected))
+    difference(correction.after(), lot, details, None)?
+        .map_or(Ok(()), |corrected| add_correction(correction, corrected))
 }
 
 /// Voids the making of a lot and enters it with these details. Returns the lot that takes its place.
@@ -258,7 +251,7 @@ fn replace(
     lot: &Subject,
     details: &mut LotDetails,
     reason: Option<String>,
-) -> Result<(Correction, Subject)> {
+) -> Result<(Plan, Subject)> {
     let state = lot_state(workspace, lot)?;
     let carton = carton_number(&PendingView::new(workspace), lot)?;
     let number = details.number.take().unwrap_or_else(|| carton.clone());
@@ -290,22 +283,23 @@ fn replace(
         details.origin = Some(std::mem::replace(&mut made.origin, first.origin));
     }
     let record = state.founded.to_string();
-    let mut correction = Correction::of(workspace, &Correcting { record, reason }, true)?;
-    add(workspace, &mut correction, making)?;
-    correction.add(workspace, successor.changes)?;
+    let mut correction = Plan::replacing(workspace, Some(&Correcting { record, reason }))?;
+    add(&mut correction, making)?;
+    correction.add(successor.changes)?;
     Ok((correction, successor.lot))
 }
 
 /// Publishes another number, and says which other deliveries the lot joins or leaves.
-fn renumber(workspace: &Workspace, correction: &mut Correction, lot: &Subject, number: &str) -> Result<()> {
+fn renumber(correction: &mut Plan, lot: &Subject, number: &str) -> Result<()> {
+    let workspace = correction.after();
     let changes = lot_identity::renumber(workspace, lot, number)?;
     if changes.is_empty() {
         return Ok(());
     }
     let old = carton_number(&PendingView::new(workspace), lot)?;
     let before = same_lots(workspace, [lot])?;
-    correction.add(workspace, changes)?;
-    let after = same_lots(workspace, [lot])?;
+    correction.add(changes)?;
+    let after = same_lots(correction.after(), [lot])?;
     for (code, applies) in [
         ("consequence.lot-renumbered", true),
         ("consequence.lot-joined", !after.is_subset(&before)),
@@ -322,9 +316,9 @@ fn renumber(workspace: &Workspace, correction: &mut Correction, lot: &Subject, n
     Ok(())
 }
 
-fn set_expiry(workspace: &Workspace, correction: &mut Correction, lot: &Subject, typed: &str) -> Result<()> {
+fn set_expiry(correction: &mut Plan, lot: &Subject, typed: &str) -> Result<()> {
     let day = (!typed.is_empty()).then(|| parse_day(typed, "expires")).transpose()?;
-    let pending = PendingView::new(workspace);
+    let pending = PendingView::new(correction.after());
     if !correction.is_replaced && expiry::of(&pending, lot)? == day {
         return Ok(());
     }
@@ -333,7 +327,7 @@ fn set_expiry(workspace: &Workspace, correction: &mut Correction, lot: &Subject,
         None => effect_message("consequence.lot-expiry-removed", []),
     };
     correction.explain(effect.with_value("lot", carton_number(&pending, lot)?));
-    correction.add(workspace, vec![expiry::change(lot, day)]).map(drop)
+    correction.add(vec![expiry::change(lot, day)]).map(drop)
 }
 
 /// Reviews the correction of a lot: in place if the rules allow that, or else as a replacement.
@@ -356,22 +350,22 @@ pub(crate) fn review(
     let (mut correction, lot) = if is_replaced {
         replace(workspace, lot, &mut details, reason)?
     } else {
-        (Correction::begin(reason.as_deref())?, lot.clone())
+        (Plan::with_reason(workspace, reason.as_deref())?, lot.clone())
     };
-    if let Some(corrected) = difference(workspace, &lot, details.clone(), correction.reason())? {
-        add_correction(workspace, &mut correction, corrected)?;
+    if let Some(corrected) = difference(correction.after(), &lot, details.clone(), correction.reason())? {
+        add_correction(&mut correction, corrected)?;
     }
     if let Some(number) = &details.number {
-        renumber(workspace, &mut correction, &lot, number)?;
+        renumber(&mut correction, &lot, number)?;
     }
     if let Some(day) = &details.expires {
-        set_expiry(workspace, &mut correction, &lot, day)?;
+        set_expiry(&mut correction, &lot, day)?;
     }
-    correction.add(workspace, Vec::from_iter(mark.change(workspace, &lot)?))?;
+    correction.add(Vec::from_iter(mark.change(correction.after(), &lot)?))?;
     if correction.added.is_empty() {
         return Err(ErrorCode::StockUnchanged.into());
     }
-    correction.review(workspace)
+    correction.review()
 }
 
 /// All values that a record states, in the form of a correction.
@@ -399,24 +393,17 @@ fn stated_values(workspace: &Workspace, mut values: Corrected, payload: Payload)
 }
 
 /// Restores the values that a correction replaced, or enters again what it withdrew.
-pub(super) fn take_back(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    original: &Step,
-    wrong: &Corrected,
-) -> Result<()> {
-    let corrected = Step::read(workspace, &wrong.record)?;
-    if workspace::query::voided::void_of(workspace, &corrected.record)?.is_some() {
+pub(super) fn take_back(correction: &mut Plan, original: &Step, wrong: &Corrected) -> Result<()> {
+    let corrected = Step::read(correction.after(), &wrong.record)?;
+    if workspace::query::voided::void_of(correction.after(), &corrected.record)?.is_some() {
         return Err(ErrorCode::StockSuperseded.into());
     }
     if wrong.reason == CorrectionReason::DidNotOccur {
-        correction.take_back(workspace, &wrong.record)?;
-        return correction
-            .add(workspace, vec![(corrected.payload, corrected.private)])
-            .map(drop);
+        correction.take_back(&wrong.record)?;
+        return correction.add(vec![(corrected.payload, corrected.private)]).map(drop);
     }
     let empty = blank(&wrong.about, wrong.record, correction.reason());
-    let mut values = stated_values(workspace, empty, corrected.payload);
+    let mut values = stated_values(correction.after(), empty, corrected.payload);
     let is_dated = values.at.is_some();
     let mut time = values
         .at
@@ -424,7 +411,11 @@ pub(super) fn take_back(
         .or(values.counted.take())
         .map(|booked| (booked, is_dated));
     let mut is_later = false;
-    for decoded in history::standing(&PendingView::new(workspace), &wrong.about, &[KindId::GoodsCorrected])? {
+    for decoded in history::standing(
+        &PendingView::new(correction.after()),
+        &wrong.about,
+        &[KindId::GoodsCorrected],
+    )? {
         let is_wrong = decoded.stored.record.id() == original.record.id();
         if let Payload::GoodsCorrected(next) = decoded.payload
             && next.record == wrong.record
@@ -443,10 +434,10 @@ pub(super) fn take_back(
         is_later |= is_wrong;
     }
     if let Some((booked, is_dated)) = time {
-        values = dated(workspace, values, booked, is_dated);
+        values = dated(correction.after(), values, booked, is_dated);
     }
     if values.has_values() {
-        add_correction(workspace, correction, values)
+        add_correction(correction, values)
     } else {
         Err(ErrorCode::StockSuperseded.into())
     }

@@ -24,7 +24,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::recalls::direct_recalls;
 use workspace::read_model;
 use workspace::reads::if_here;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::SigningEffect;
 
 /// Stocks that a review names.
@@ -70,11 +70,11 @@ fn in_transit(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<BTreeSe
 }
 
 /// The stocks that are in transit again because their receipt is voided.
-fn unreceived_stocks(workspace: &Workspace, correction: &Correction) -> Result<BTreeSet<Stock>> {
+fn unreceived_stocks(correction: &Plan) -> Result<BTreeSet<Stock>> {
     let mut stocks = BTreeSet::new();
     for step in &correction.voided {
         if let Payload::GoodsReceived(count) = &step.payload {
-            let former = Correction::before(|| receipts::read(&PendingView::new(workspace), &count.shipment));
+            let former = receipts::read(&PendingView::new(correction.before()), &count.shipment);
             for receipt in if_here(former)?.unwrap_or_default() {
                 for line in &receipt.lines {
                     stocks.insert(line.stock());
@@ -82,7 +82,7 @@ fn unreceived_stocks(workspace: &Workspace, correction: &Correction) -> Result<B
             }
         }
     }
-    in_transit(workspace, &stocks)
+    in_transit(correction.after(), &stocks)
 }
 
 /// The sentence about stocks of one lot number, if the correction puts some of them in transit.
@@ -91,11 +91,11 @@ fn transit_change(workspace: &Workspace, stocks: &BTreeSet<Stock>, unit: Unit) -
     if awaited.is_empty() {
         return Ok(None);
     }
-    let awaited_before = Correction::before(|| in_transit(workspace, stocks))?;
+    let awaited_before = in_transit(&workspace.without_plan(), stocks)?;
     if awaited.is_subset(&awaited_before) {
         return Ok(None);
     }
-    let before = Correction::before(|| total(workspace, &(stocks - &awaited_before)))?;
+    let before = total(&workspace.without_plan(), &(stocks - &awaited_before))?;
     let after = total(workspace, &(stocks - &awaited))?;
     let transit = total(workspace, &awaited)?;
     let text = |amount: i64| quantity_text(&Quantity::from_millionths(amount, unit));
@@ -112,11 +112,11 @@ fn transit_change(workspace: &Workspace, stocks: &BTreeSet<Stock>, unit: Unit) -
 /// The sentence about stocks that bear the number of `lot`.
 fn stock_change(workspace: &Workspace, lot: &Subject, stocks: &BTreeSet<Stock>) -> Result<SigningEffect> {
     let state = lot_state(workspace, lot)?;
-    let former_unit = match Correction::before(|| lot_state(workspace, lot)) {
+    let former_unit = match lot_state(&workspace.without_plan(), lot) {
         Err(error) if error.code == ErrorCode::UnknownSubject || error.code == ErrorCode::StockNotHeld => state.unit,
         former => former?.unit,
     };
-    let before = Quantity::from_millionths(Correction::before(|| total(workspace, stocks))?, former_unit);
+    let before = Quantity::from_millionths(total(&workspace.without_plan(), stocks)?, former_unit);
     let after = Quantity::from_millionths(total(workspace, stocks)?, state.unit);
     let code = match state.found_with {
         _ if state.void => "consequence.stock-void",
@@ -158,7 +158,7 @@ fn stock_changes(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<Vec<
     let mut effects = Vec::new();
     for (product, by_number) in by_product {
         let balances = shelves::balances(workspace, &product, None)?;
-        let held: Vec<Shelf> = Correction::before(|| shelves::group(&PendingView::new(workspace), balances))?;
+        let held: Vec<Shelf> = shelves::group(&PendingView::new(&workspace.without_plan()), balances)?;
         for ((number, unit), mut same) in by_number {
             let lot = same.first().ok_or(ErrorCode::BadRecord)?.lot.clone();
             if let Some(shelf) = held.iter().find(|shelf| shelf.number == number && shelf.unit == unit) {
@@ -214,7 +214,7 @@ fn detail_changes(workspace: &Workspace, corrected: &Corrected) -> Result<Vec<Si
 }
 
 /// Whether a count has seen the goods that are given back, only the user knows, unless the correction upholds it.
-fn count_warnings(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
+fn count_warnings(correction: &Plan) -> Result<Vec<SigningEffect>> {
     let is_use = |payload: &Payload| matches!(payload, Payload::Packed(_) | Payload::Processed(_));
     let voided = correction.voided.iter().map(|step| (step, 1));
     let mut changes = BTreeMap::new();
@@ -243,7 +243,7 @@ fn count_warnings(workspace: &Workspace, correction: &Correction) -> Result<Vec<
             changes.remove(&Stock::of(entry));
         }
     }
-    let pending = PendingView::new(workspace);
+    let pending = PendingView::new(correction.after());
     for (stock, (_, signed)) in changes.into_iter().filter(|(_, (sum, _))| *sum != 0) {
         if stock
             .entries(&pending)?
@@ -260,7 +260,7 @@ fn count_warnings(workspace: &Workspace, correction: &Correction) -> Result<Vec<
 }
 
 /// Only a replacement carries a recall to another number.
-fn recall_warnings(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
+fn recall_warnings(correction: &Plan) -> Result<Vec<SigningEffect>> {
     let mut warnings = Vec::new();
     for goods in correction
         .voided
@@ -268,20 +268,20 @@ fn recall_warnings(workspace: &Workspace, correction: &Correction) -> Result<Vec
         .filter(|_| !correction.is_replaced)
         .flat_map(goods_of)
     {
-        if !direct_recalls(workspace, &goods)?.is_empty() {
-            let number = carton_number(&PendingView::new(workspace), &goods)?;
+        if !direct_recalls(correction.after(), &goods)?.is_empty() {
+            let number = carton_number(&PendingView::new(correction.after()), &goods)?;
             warnings.push(effect_message("consequence.stock-recall-left", []).with_value("lot", number));
         }
     }
     Ok(warnings)
 }
 
-pub(super) fn explain(workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-    let mut effects = recall_warnings(workspace, correction)?;
-    let mut stocks = unreceived_stocks(workspace, correction)?;
+pub(super) fn explain(correction: &Plan) -> Result<Vec<SigningEffect>> {
+    let mut effects = recall_warnings(correction)?;
+    let mut stocks = unreceived_stocks(correction)?;
     for step in &correction.added {
         if let Payload::GoodsCorrected(corrected) = &step.payload {
-            effects.extend(detail_changes(workspace, corrected)?);
+            effects.extend(detail_changes(correction.after(), corrected)?);
             stocks.extend(corrected.quantity.is_some().then(|| Stock::new(&corrected.about, None)));
         }
     }
@@ -323,10 +323,10 @@ pub(super) fn explain(workspace: &Workspace, correction: &Correction) -> Result<
             ));
         }
     }
-    effects.extend(stock_changes(workspace, &stocks)?);
+    effects.extend(stock_changes(correction.after(), &stocks)?);
     if stocks.len() > MAX_STOCKS {
         effects.push(effect_message("consequence.stock-more", []).with_value("n", stocks.len() - MAX_STOCKS));
     }
-    effects.extend(count_warnings(workspace, correction)?);
+    effects.extend(count_warnings(correction)?);
     Ok(effects)
 }

@@ -16,7 +16,7 @@ use systems::shared::stock::uses;
 use systems::supply_chain::records::{AdjustmentReason, StockAdjusted};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 
 /// Whether it is what the count of another lot took off this surplus lot.
 pub(super) fn is_share(entry: &StockAdjusted) -> bool {
@@ -24,22 +24,14 @@ pub(super) fn is_share(entry: &StockAdjusted) -> bool {
 }
 
 /// Voids the counts of a stock that follow a time, newest first.
-pub(super) fn set_aside(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    stock: &Stock,
-    after: Option<Time>,
-) -> Result<()> {
-    let mut later = stock.entries(&PendingView::new(workspace))?;
+pub(super) fn set_aside(correction: &mut Plan, stock: &Stock, after: Option<Time>) -> Result<()> {
+    let mut later = stock.entries(&PendingView::new(correction.after()))?;
     later.retain(|(_, entry)| entry.counted.is_some() && Some(entry.at.time) > after);
     // Only where a surplus becomes a lot do the records of a count depend on those before it.
-    if stock.received_in.is_none() && !lot_state(workspace, &stock.lot)?.has_inputs() {
+    if stock.received_in.is_none() && !lot_state(correction.after(), &stock.lot)?.has_inputs() {
         later.truncate(1);
     }
-    later
-        .iter()
-        .rev()
-        .try_for_each(|(id, _)| correction.take_back(workspace, id))
+    later.iter().rev().try_for_each(|(id, _)| correction.take_back(id))
 }
 
 /// The shares of a count's difference that deliveries of its lot bear. None while the lot has another count of that day.
@@ -58,18 +50,18 @@ fn shares_of(workspace: &Workspace, count: &StockAdjusted) -> Result<Vec<(Hash, 
 }
 
 /// Voids what a void count has booked on deliveries that stood in for the counted one.
-pub(super) fn void_shares(workspace: &Workspace, correction: &mut Correction, count: &StockAdjusted) -> Result<()> {
-    for (record, share) in Correction::before(|| shares_of(workspace, count))?.iter().rev() {
+pub(super) fn void_shares(correction: &mut Plan, count: &StockAdjusted) -> Result<()> {
+    for (record, share) in shares_of(correction.before(), count)?.iter().rev() {
         if Stock::of(share) != Stock::of(count) {
-            set_aside(workspace, correction, &Stock::of(share), Some(share.at.time))?;
-            correction.take_back(workspace, record)?;
+            set_aside(correction, &Stock::of(share), Some(share.at.time))?;
+            correction.take_back(record)?;
         }
     }
     Ok(())
 }
 
 /// Voids the counts that followed a corrected processing, of each stock from which it now takes more or less.
-fn set_aside_for_inputs(workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+fn set_aside_for_inputs(correction: &mut Plan) -> Result<()> {
     let is_target = |step: &&Step| correction.target == Some(step.record.id());
     let Some(target) = correction.voided.iter().find(is_target) else {
         return Ok(());
@@ -78,7 +70,7 @@ fn set_aside_for_inputs(workspace: &Workspace, correction: &mut Correction) -> R
         return Ok(());
     };
     let booked = first_booked(
-        &PendingView::new(workspace),
+        &PendingView::new(correction.after()),
         &output,
         target.record.claimed(),
         wrong.at.time,
@@ -96,11 +88,11 @@ fn set_aside_for_inputs(workspace: &Workspace, correction: &mut Correction) -> R
     changes.retain(|_, sum| *sum != 0);
     changes
         .keys()
-        .try_for_each(|stock| set_aside(workspace, correction, stock, Some(booked)))
+        .try_for_each(|stock| set_aside(correction, stock, Some(booked)))
 }
 
 /// Whether the user has corrected what a stock held, so that the counts among the voids were only set aside.
-fn corrects_stock(correction: &Correction) -> bool {
+fn corrects_stock(correction: &Plan) -> bool {
     let is_target = |step: &&Step| correction.target == Some(step.record.id());
     let is_in_place = |step: &Step| matches!(&step.payload, Payload::GoodsCorrected(body) if body.quantity.is_some());
     let target = correction.voided.iter().find(is_target);
@@ -109,11 +101,11 @@ fn corrects_stock(correction: &Correction) -> bool {
 }
 
 /// Enters the counts that were set aside again. The first of each stock takes up the difference.
-pub(super) fn uphold(workspace: &Workspace, correction: &mut Correction, successors: &Successors) -> Result<()> {
+pub(super) fn uphold(correction: &mut Plan, successors: &Successors) -> Result<()> {
     if !corrects_stock(correction) {
         return Ok(());
     }
-    set_aside_for_inputs(workspace, correction)?;
+    set_aside_for_inputs(correction)?;
     let mut by_stock: BTreeMap<Stock, Vec<(Count, Step)>> = BTreeMap::new();
     for step in correction
         .voided
@@ -134,18 +126,18 @@ pub(super) fn uphold(workspace: &Workspace, correction: &mut Correction, success
             successors.get(&former.lot).unwrap_or(&former.lot),
             former.received_in.as_ref(),
         );
-        let before = Correction::before(|| lot_state(workspace, &former.lot))?;
-        let state = lot_state(workspace, &stock.lot)?;
+        let before = lot_state(correction.before(), &former.lot)?;
+        let state = lot_state(correction.after(), &stock.lot)?;
         if state.void || state.unit != before.unit {
             continue;
         }
         counts.order_by_key(|(count, _)| count.at.time);
         let differences: i64 = counts.iter().map(|(count, _)| count.counted - count.booked).sum();
-        let mut shift = stock.total(workspace)? + differences - Correction::before(|| former.total(workspace))?;
+        let mut shift = stock.total(correction.after())? + differences - former.total(correction.before())?;
         for (mut count, step) in counts {
             count.booked += std::mem::take(&mut shift);
-            if let Err(error) = stock.count(workspace, correction, &count, &step.private) {
-                return Err(step.in_the_way(workspace, error)?);
+            if let Err(error) = stock.count(correction, &count, &step.private) {
+                return Err(step.in_the_way(correction.after(), error)?);
             }
         }
     }

@@ -27,7 +27,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::query::{recalls, voided};
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
 /// Records that one replacement enters again.
@@ -37,22 +37,21 @@ const MAX_DEPENDENTS: usize = 50;
 pub(super) type Successors = BTreeMap<Subject, Subject>;
 
 /// The making that the user replaces.
-fn replaced(workspace: &Workspace, correction: &Correction) -> Result<Option<Step>> {
+fn replaced(correction: &Plan) -> Result<Option<Step>> {
     let target = correction.target.filter(|_| correction.is_replaced);
-    let target = target.map(|id| Step::read(workspace, &id)).transpose()?;
+    let target = target.map(|id| Step::read(correction.after(), &id)).transpose()?;
     Ok(target.filter(|step| !goods_of(step).is_empty()))
 }
 
 /// Takes back what has taken from goods. Without a successor only counts go along: a packing has other goods too.
-pub(super) fn clear_the_way(workspace: &Workspace, correction: &mut Correction, goods: &Subject) -> Result<()> {
-    let replaced = replaced(workspace, correction)?;
-    let number = carton_number(&PendingView::new(workspace), goods)?;
-    let is_surplus =
-        matches!(workspace.pending_state(goods)?.as_deref(), Some(State::Lot(lot)) if lot.found_with.is_some());
+pub(super) fn clear_the_way(correction: &mut Plan, goods: &Subject) -> Result<()> {
+    let replaced = replaced(correction)?;
+    let number = carton_number(&PendingView::new(correction.after()), goods)?;
+    let is_surplus = matches!(correction.after().pending_state(goods)?.as_deref(), Some(State::Lot(lot)) if lot.found_with.is_some());
     if is_surplus && replaced.as_ref().is_some_and(|step| goods_of(step).contains(goods)) {
         return Err(ErrorCode::StockSurplusLot.with("value", number));
     }
-    let mut dependents = PendingView::new(workspace).history(goods)?;
+    let mut dependents = PendingView::new(correction.after()).history(goods)?;
     dependents.retain(|decoded| match &decoded.payload {
         Payload::SerialMade(item) => item.lot == *goods,
         payload @ (Payload::Packed(_) | Payload::Processed(_) | Payload::StockAdjusted(_)) => {
@@ -69,14 +68,14 @@ pub(super) fn clear_the_way(workspace: &Workspace, correction: &mut Correction, 
         let record = &decoded.stored.record;
         let goes_along = !is_surplus && (replaced.is_some() || matches!(decoded.payload, Payload::StockAdjusted(_)));
         if goes_along {
-            correction.take_back(workspace, &record.id())?;
-        } else if voided::void_of(workspace, record)?.is_none() {
+            correction.take_back(&record.id())?;
+        } else if voided::void_of(correction.after(), record)?.is_none() {
             let error = ErrorCode::StockInUse.with("value", number);
-            return Err(Step::read(workspace, &record.id())?.in_the_way(workspace, error)?);
+            return Err(Step::read(correction.after(), &record.id())?.in_the_way(correction.after(), error)?);
         }
     }
-    let withdrawal = lot_identity::withdraw(workspace, goods)?;
-    correction.add(workspace, Vec::from_iter(withdrawal)).map(drop)
+    let withdrawal = lot_identity::withdraw(correction.after(), goods)?;
+    correction.add(Vec::from_iter(withdrawal)).map(drop)
 }
 
 fn swap(value: &mut Value, successors: &Successors) {
@@ -99,38 +98,38 @@ fn swapped<T: Serialize + DeserializeOwned>(original: &T, successors: &Successor
     base::json::from_value(value).map_err(UserError::bad_reply)
 }
 
-fn enter_again(workspace: &Workspace, correction: &mut Correction, step: &Step, successors: &Successors) -> Result<()> {
+fn enter_again(correction: &mut Plan, step: &Step, successors: &Successors) -> Result<()> {
     let payload = match (&step.payload, goods_of(step).first()) {
-        (Payload::Processed(_), Some(output)) => Correction::before(|| current_making(workspace, output))?,
+        (Payload::Processed(_), Some(output)) => current_making(correction.before(), output)?,
         (payload, _) => payload.clone(),
     };
-    match correction.add(workspace, vec![swapped(&(payload, step.private.clone()), successors)?]) {
+    match correction.add(vec![swapped(&(payload, step.private.clone()), successors)?]) {
         Ok(_) => Ok(()),
-        Err(error) => Err(step.in_the_way(workspace, error)?),
+        Err(error) => Err(step.in_the_way(correction.after(), error)?),
     }
 }
 
 /// Lets the goods receipts of a lot name its successor, so that missing and rejected goods stay unusable.
-fn keep_receipts(workspace: &Workspace, correction: &mut Correction, former: &Subject, lot: &Subject) -> Result<()> {
+fn keep_receipts(correction: &mut Plan, former: &Subject, lot: &Subject) -> Result<()> {
     let stock = Stock::new(former, None);
-    let Some(shipment) = Correction::before(|| receipts::delivery_of(&PendingView::new(workspace), &stock))? else {
+    let Some(shipment) = receipts::delivery_of(&PendingView::new(correction.before()), &stock)? else {
         return Ok(());
     };
-    let unit = Correction::before(|| lot_state(workspace, former))?.unit;
-    if !units_fit(unit, lot_state(workspace, lot)?.unit) {
-        return Correction::before(|| check_nothing_withheld(workspace, former));
+    let unit = lot_state(correction.before(), former)?.unit;
+    if !units_fit(unit, lot_state(correction.after(), lot)?.unit) {
+        return check_nothing_withheld(correction.before(), former);
     }
     if former == lot {
         return Ok(());
     }
-    for mut receipt in receipts::read(&PendingView::new(workspace), &shipment)? {
+    for mut receipt in receipts::read(&PendingView::new(correction.after()), &shipment)? {
         if let Some(line) = receipt.lines.iter_mut().find(|line| line.stock() == stock) {
             line.lot.clone_from(lot);
-            correction.add(workspace, receipts::change(workspace, &shipment, &receipt)?)?;
+            correction.add(receipts::change(correction.after(), &shipment, &receipt)?)?;
         }
     }
     correction
-        .add(workspace, rejected::pass_on(workspace, &shipment, former, lot)?)
+        .add(rejected::pass_on(correction.after(), &shipment, former, lot)?)
         .map(drop)
 }
 
@@ -149,8 +148,8 @@ fn check_nothing_withheld(workspace: &Workspace, lot: &Subject) -> Result<()> {
 }
 
 /// Enters again what rested on replaced goods, apart from counts, and returns the new numbers.
-pub(super) fn complete(workspace: &Workspace, correction: &mut Correction) -> Result<Successors> {
-    let Some(target) = replaced(workspace, correction)? else {
+pub(super) fn complete(correction: &mut Plan) -> Result<Successors> {
+    let Some(target) = replaced(correction)? else {
         return Ok(Successors::new());
     };
     let old = goods_of(&target);
@@ -165,7 +164,7 @@ pub(super) fn complete(workspace: &Workspace, correction: &mut Correction) -> Re
     let come = new.iter().filter(|goods| !old.contains(goods));
     let successors: Successors = gone.cloned().zip(come.cloned()).collect();
     for lot in old.iter().filter(|goods| goods.type_name() == "lot") {
-        keep_receipts(workspace, correction, lot, successors.get(lot).unwrap_or(lot))?;
+        keep_receipts(correction, lot, successors.get(lot).unwrap_or(lot))?;
     }
     let voided = correction.voided.clone();
     let mut entered = 0_u32;
@@ -178,17 +177,17 @@ pub(super) fn complete(workspace: &Workspace, correction: &mut Correction) -> Re
             ),
         };
         if is_use && step.record.id() != target.record.id() {
-            enter_again(workspace, correction, step, &successors)?;
+            enter_again(correction, step, &successors)?;
             entered += 1;
         }
         if is_use || step.record.id() == target.record.id() {
             for lot in goods_of(step).iter().filter(|goods| goods.type_name() == "lot") {
-                keep_numbers(workspace, correction, lot, successors.get(lot).unwrap_or(lot))?;
+                keep_numbers(correction, lot, successors.get(lot).unwrap_or(lot))?;
             }
         }
         if matches!(step.payload, Payload::Processed(_)) {
             for lot in goods_of(step) {
-                keep_origin(workspace, correction, &lot, successors.get(&lot).unwrap_or(&lot))?;
+                keep_origin(correction, &lot, successors.get(&lot).unwrap_or(&lot))?;
             }
         }
     }
@@ -196,14 +195,13 @@ pub(super) fn complete(workspace: &Workspace, correction: &mut Correction) -> Re
         correction.explain(effect_message("consequence.stock-entered-again", []).with_value("n", entered));
     }
     for (former, successor) in &successors {
-        move_descriptions(workspace, correction, former, &successors)?;
-        correction.explain(replacement_effect(workspace, former, successor)?);
+        move_descriptions(correction, former, &successors)?;
+        correction.explain(replacement_effect(correction.after(), former, successor)?);
     }
     for successor in &new {
         // Goods whose number is gone may be in any of the new lots.
         let is_source = |goods: &&Subject| *goods == successor || !new.contains(goods) || !old.contains(successor);
         keep_recalls(
-            workspace,
             correction,
             &Vec::from_iter(old.iter().filter(is_source).cloned()),
             successor,
@@ -225,24 +223,23 @@ fn replacement_effect(workspace: &Workspace, former: &Subject, successor: &Subje
 }
 
 /// Publishes the numbers of a void lot on the one that is made in its place.
-fn keep_numbers(workspace: &Workspace, correction: &mut Correction, former: &Subject, lot: &Subject) -> Result<()> {
-    let mut numbers = Correction::before(|| all_numbers(&PendingView::new(workspace), former))?;
+fn keep_numbers(correction: &mut Plan, former: &Subject, lot: &Subject) -> Result<()> {
+    let mut numbers = all_numbers(&PendingView::new(correction.before()), former)?;
     if former != lot {
-        numbers.change_to(&carton_number(&PendingView::new(workspace), lot)?);
+        numbers.change_to(&carton_number(&PendingView::new(correction.after()), lot)?);
     }
-    let publication = lot_identity::publish(workspace, lot, &numbers)?;
-    correction.add(workspace, Vec::from_iter(publication)).map(drop)
+    let publication = lot_identity::publish(correction.after(), lot, &numbers)?;
+    correction.add(Vec::from_iter(publication)).map(drop)
 }
 
 /// The origin of a processed lot is stated only by a correction.
-fn keep_origin(workspace: &Workspace, correction: &mut Correction, former: &Subject, lot: &Subject) -> Result<()> {
-    let origin = Correction::before(|| lot_state(workspace, former))?.origin;
-    let state = lot_state(workspace, lot)?;
+fn keep_origin(correction: &mut Plan, former: &Subject, lot: &Subject) -> Result<()> {
+    let origin = lot_state(correction.before(), former)?.origin;
+    let state = lot_state(correction.after(), lot)?;
     if origin.is_none() || state.origin.is_some() || state.void {
         return Ok(());
     }
     add(
-        workspace,
         correction,
         Payload::GoodsCorrected(Corrected {
             origin,
@@ -252,12 +249,7 @@ fn keep_origin(workspace: &Workspace, correction: &mut Correction, former: &Subj
 }
 
 /// Moves our inspections, series, publications and data sheet to a new number.
-fn move_descriptions(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    former: &Subject,
-    successors: &Successors,
-) -> Result<()> {
+fn move_descriptions(correction: &mut Plan, former: &Subject, successors: &Successors) -> Result<()> {
     let kinds = [
         KindId::Inspected,
         KindId::SeriesMade,
@@ -269,14 +261,14 @@ fn move_descriptions(
         Payload::Published(new) if successors.get(former) == Some(&new.about) => Some(new.topic.clone()),
         _ => None,
     }));
-    let records = history::standing(&PendingView::new(workspace), former, &kinds)?;
-    for decoded in workspace::query::corrected::apply(workspace, records)? {
+    let records = history::standing(&PendingView::new(correction.after()), former, &kinds)?;
+    for decoded in workspace::query::corrected::apply(correction.after(), records)? {
         let step = Step {
             payload: decoded.payload,
-            ..Step::read(workspace, &decoded.stored.record.id())?
+            ..Step::read(correction.after(), &decoded.stored.record.id())?
         };
         match &step.payload {
-            _ if *step.record.party() != workspace.party() => {}
+            _ if *step.record.party() != correction.after().party() => {}
             // A contract would count the same failure twice.
             Payload::Inspected(inspection) if inspection.contract.is_some() => {}
             Payload::GoodsCorrected(_) => {}
@@ -286,29 +278,31 @@ fn move_descriptions(
                 if published.topic.starts_with(Witnesses::TOPIC) || published.topic == UnitFiles::TOPIC => {}
             // The root of a list is bound to the lot's number.
             Payload::SeriesMade(made) if made.series.root.is_some() => {
-                return Err(step.in_the_way(workspace, ErrorCode::StockInUse.with("value", number_of(former)))?);
+                return Err(step.in_the_way(
+                    correction.after(),
+                    ErrorCode::StockInUse.with("value", number_of(former)),
+                )?);
             }
-            _ => enter_again(workspace, correction, &step, successors)?,
+            _ => enter_again(correction, &step, successors)?,
         }
     }
     if let Some(successor) = successors
         .get(former)
         .filter(|successor| successor.type_name() == "lot")
     {
-        correction.add(workspace, travel::copy((workspace, former), (workspace, successor))?)?;
-        correction.add(workspace, publication::changes(workspace, successor)?)?;
+        correction.add(travel::copy(
+            (correction.after(), former),
+            (correction.after(), successor),
+        )?)?;
+        correction.add(publication::changes(correction.after(), successor)?)?;
     }
     Ok(())
 }
 
 /// Recalls a successor for each recall of the former goods that would no longer reach it.
-fn keep_recalls(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    former: &[Subject],
-    successor: &Subject,
-) -> Result<()> {
-    let before = Correction::before(|| recalls::collect_recalls(workspace, former))?;
+fn keep_recalls(correction: &mut Plan, former: &[Subject], successor: &Subject) -> Result<()> {
+    let before = recalls::collect_recalls(correction.before(), former)?;
+    let workspace = correction.after();
     let Some(state) = workspace.pending_state(successor)?.filter(|_| !before.is_empty()) else {
         return Ok(());
     };
@@ -337,8 +331,8 @@ fn keep_recalls(
             remedies: None,
             contact: None,
         };
-        add(workspace, correction, Payload::Recalled(again))?;
-        let number = carton_number(&PendingView::new(workspace), successor)?;
+        add(correction, Payload::Recalled(again))?;
+        let number = carton_number(&PendingView::new(correction.after()), successor)?;
         correction.explain(effect_message("consequence.stock-recall-kept", []).with_value("lot", number));
     }
     Ok(())

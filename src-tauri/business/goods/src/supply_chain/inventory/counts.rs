@@ -29,7 +29,7 @@ use workspace::read_model::{self, Derivation};
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// How long before the counts that close a day its scrap is booked.
 const SCRAP_LEAD_MILLIS: i64 = 1_000;
@@ -397,35 +397,23 @@ impl Stock {
     }
 
     /// Adds the records of a count.
-    pub(crate) fn count(
-        &self,
-        workspace: &Workspace,
-        steps: &mut Correction,
-        count: &Count,
-        private: &PrivateValues,
-    ) -> Result<()> {
-        let adjustment = self.adjustment(workspace, count.difference(), &count.at)?;
+    pub(crate) fn count(&self, steps: &mut Plan, count: &Count, private: &PrivateValues) -> Result<()> {
+        let adjustment = self.adjustment(steps.after(), count.difference(), &count.at)?;
         let changes = adjustment
             .with_totals(count.counted, count.booked)
             .changes(private.clone());
-        steps.add(workspace, changes).map(drop)
+        steps.add(changes).map(drop)
     }
 
     /// Adds its share of what a count of its whole lot has found. That states no total of this delivery.
-    pub(crate) fn add_share(
-        &self,
-        workspace: &Workspace,
-        steps: &mut Correction,
-        change: i64,
-        at: &EventTime,
-    ) -> Result<()> {
-        let adjustment = self.adjustment(workspace, change, at)?;
+    pub(crate) fn add_share(&self, steps: &mut Plan, change: i64, at: &EventTime) -> Result<()> {
+        let adjustment = self.adjustment(steps.after(), change, at)?;
         let changes = if adjustment.entry.taken() != 0 || adjustment.entry.surplus.is_some() {
             adjustment.changes(PrivateValues::new())
         } else {
             adjustment.before
         };
-        steps.add(workspace, changes).map(drop)
+        steps.add(changes).map(drop)
     }
 
     /// The end of a past day, but after its like entries of that day. Scrap comes before the counts that close it.

@@ -197,7 +197,7 @@ fn missed_parts(
     if !short.is_empty()
         && let Some(next) = counts.of(workspace, &one.stock)?.first()
     {
-        for stored in short.iter().filter(|_| late_entry::answer() == Some(true)) {
+        for stored in short.iter().filter(|_| late_entry::answer(workspace) == Some(true)) {
             let source = if stored.record == next.record {
                 Source::MissedNext
             } else {

@@ -25,7 +25,7 @@ use workspace::query::days::{day_of_event, parse_day, today};
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::{Correcting, Review};
 
 /// Lines in one entry.
@@ -79,9 +79,8 @@ fn bad_lines() -> UserError {
 
 /// An entry whose lines are being added.
 struct Sheet<'a> {
-    workspace: &'a Workspace,
     model: ReadModel<'a>,
-    steps: Correction,
+    steps: Plan,
     reason: AdjustmentReason,
     /// None for now.
     past_day: Option<NaiveDate>,
@@ -96,18 +95,19 @@ struct Sheet<'a> {
 impl Sheet<'_> {
     fn time(&self, stock: &Stock) -> Result<EventTime> {
         match self.past_day {
-            Some(day) => stock.time_on(self.workspace, day, self.reason),
-            None => stock.next_time(self.workspace),
+            Some(day) => stock.time_on(self.steps.after(), day, self.reason),
+            None => stock.next_time(self.steps.after()),
         }
     }
 
     /// What the books had of a stock at the time of the entry.
     fn booked(&self, stock: &Stock) -> Result<i64> {
-        let total = stock.total(self.workspace)?;
+        let workspace = self.steps.after();
+        let total = stock.total(workspace)?;
         let Some(day) = self.past_day else { return Ok(total) };
-        let moves = stock.moves_since(self.workspace, self.model, NaiveDate::MIN)?;
+        let moves = stock.moves_since(workspace, self.model, NaiveDate::MIN)?;
         if moves.iter().all(|moved| moved.day > day) {
-            let number = carton_number(&PendingView::new(self.workspace), &stock.lot)?;
+            let number = carton_number(&PendingView::new(workspace), &stock.lot)?;
             return Err(ErrorCode::StockNotYetHeld.with("value", number).with("day", day));
         }
         // The model still has the count that this replaces.
@@ -127,20 +127,21 @@ impl Sheet<'_> {
 
     /// The other stocks on hand that bear the number of this one.
     fn other_deliveries(&mut self, stock: &Stock) -> Result<Vec<Stock>> {
-        let pending = PendingView::new(self.workspace);
+        let workspace = self.steps.after();
+        let pending = PendingView::new(workspace);
         let Some(product) = shelves::product_of(self.model, stock)? else {
             return Ok(Vec::new());
         };
         let shelves = match self.shelves.entry(product) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => {
-                let balances = shelves::balances(self.workspace, new.key(), self.past_day)?;
+                let balances = shelves::balances(workspace, new.key(), self.past_day)?;
                 new.insert(shelves::group(&pending, balances)?)
             }
         };
         let own = stock.counted_with(&pending)?;
         let number = shelves::shelf_number(&pending, &own.lot)?;
-        let unit = lot_state(self.workspace, &own.lot)?.unit;
+        let unit = lot_state(workspace, &own.lot)?.unit;
         let alike = shelves
             .iter()
             .filter(|shelf| shelf.number == number && shelf.unit == unit);
@@ -152,31 +153,29 @@ impl Sheet<'_> {
     }
 
     fn scrap(&mut self, stock: &Stock, amount: i64, at: &EventTime) -> Result<()> {
-        let entry = Payload::StockAdjusted(stock.entry(self.workspace, self.reason, -amount, at)?);
-        self.steps
-            .add(self.workspace, vec![(entry, self.private.clone())])
-            .map(drop)
+        let entry = Payload::StockAdjusted(stock.entry(self.steps.after(), self.reason, -amount, at)?);
+        self.steps.add(vec![(entry, self.private.clone())]).map(drop)
     }
 
     /// The count that follows this entry: of the stock itself, or of any delivery of its lot.
     fn next_count(&mut self, stock: &Stock, is_whole_lot: bool) -> Result<Option<StoredCount>> {
         let Some(day) = self.past_day else { return Ok(None) };
-        let mut counts = self.later_counts.of(self.workspace, stock)?.into_iter();
+        let mut counts = self.later_counts.of(self.steps.after(), stock)?.into_iter();
         Ok(counts.find(|next| next.count.day() > day && (is_whole_lot || next.stock() == *stock)))
     }
 
     /// Takes a shortage off any delivery of the lot, since later entries have used those that were counted. Returns the rest.
     fn take_from_later_deliveries(&mut self, stock: &Stock, mut difference: i64) -> Result<i64> {
-        for other in shelves::deliveries(self.workspace, stock)? {
+        for other in shelves::deliveries(self.steps.after(), stock)? {
             let at = self.time(&other)?;
-            let share = difference.max(-other.total(self.workspace)?);
+            let share = difference.max(-other.total(self.steps.after())?);
             if share >= 0 {
                 continue;
             }
-            let redated = making_day::correction(self.workspace, &other, &at)?;
-            self.steps.add(self.workspace, Vec::from_iter(redated))?;
-            if lot_state(self.workspace, &other.lot)?.at <= at.time {
-                other.add_share(self.workspace, &mut self.steps, share, &at)?;
+            let redated = making_day::correction(self.steps.after(), &other, &at)?;
+            self.steps.add(Vec::from_iter(redated))?;
+            if lot_state(self.steps.after(), &other.lot)?.at <= at.time {
+                other.add_share(&mut self.steps, share, &at)?;
                 difference -= share;
             }
         }
@@ -186,7 +185,7 @@ impl Sheet<'_> {
     /// Divides what was counted among the stocks. The first takes a surplus; a shortage goes where goods are left.
     fn count(&mut self, stocks: &[Stock], amount: i64, is_whole_lot: bool) -> Result<()> {
         let Some(first) = stocks.first() else { return Ok(()) };
-        let day = self.past_day.unwrap_or_else(|| today(self.workspace));
+        let day = self.past_day.unwrap_or_else(|| today(self.steps.after()));
         let mut counts = Vec::new();
         let mut difference = amount;
         for stock in stocks {
@@ -206,18 +205,18 @@ impl Sheet<'_> {
             }
         }
         recount::require_stock(
-            self.workspace,
+            self.steps.after(),
             ErrorCode::StockShortBefore,
             first,
             day,
             amount - difference,
         )?;
         if let Some(next) = self.next_count(first, is_whole_lot)? {
-            next.require_cover(self.workspace, first, difference)?;
+            next.require_cover(self.steps.after(), first, difference)?;
         }
         counts.order_by_key(|(_, count)| count.booked == 0);
         for (stock, count) in &mut counts {
-            let share = difference.max(-count.booked.min(stock.total(self.workspace)?));
+            let share = difference.max(-count.booked.min(stock.total(self.steps.after())?));
             count.counted += share;
             difference -= share;
         }
@@ -229,23 +228,16 @@ impl Sheet<'_> {
                 count.counted += share;
                 difference -= share;
             }
-            recount::insert(
-                self.workspace,
-                &mut self.steps,
-                stock,
-                &count,
-                next.as_ref(),
-                &self.private,
-            )?;
+            recount::insert(&mut self.steps, stock, &count, next.as_ref(), &self.private)?;
         }
         if difference < 0 && is_whole_lot {
             difference = self.take_from_later_deliveries(first, difference)?;
         }
-        recount::require_stock(self.workspace, ErrorCode::StockShortAfter, first, day, difference)
+        recount::require_stock(self.steps.after(), ErrorCode::StockShortAfter, first, day, difference)
     }
 
     fn add(&mut self, line: &StockEntryLine) -> Result<()> {
-        let amount = line.amount(self.workspace)?;
+        let amount = line.amount(self.steps.after())?;
         let stock = line.stock();
         if self.reason == AdjustmentReason::Scrap {
             if self.past_day.is_some() {
@@ -254,8 +246,8 @@ impl Sheet<'_> {
             }
             return self.scrap(&stock, amount, &self.time(&stock)?);
         }
-        let pending = PendingView::new(self.workspace);
         let mut stocks = self.other_deliveries(&stock)?;
+        let pending = PendingView::new(self.steps.after());
         if line.whole_lot == Some(true) {
             stocks.insert(0, stock.counted_with(&pending)?);
             if !stocks
@@ -279,25 +271,20 @@ impl Sheet<'_> {
         let stock = line.stock();
         let former_day = booking_day(&original.at);
         if let Some(day) = day.filter(|day| *day != former_day && *day != day_of_event(&original.at)) {
-            let counts = StoredCount::all(self.workspace, &stock)?;
+            let counts = StoredCount::all(self.steps.after(), &stock)?;
             let has_later = counts.iter().any(|other| other.count.day() >= day.min(former_day));
             if has_later || self.replaced(&stock).count() > 1 {
                 return Err(ErrorCode::StockDayFixed.into());
             }
             return self.add(line);
         }
-        let counted = line.amount(self.workspace)?;
+        let counted = line.amount(self.steps.after())?;
         if self.reason == AdjustmentReason::Scrap {
             return self.scrap(&stock, counted, &original.at);
         }
-        let booked = Count::of(original).map_or_else(|| stock.total(self.workspace), |count| Ok(count.booked))?;
+        let booked = Count::of(original).map_or_else(|| stock.total(self.steps.after()), |count| Ok(count.booked))?;
         let at = original.at.clone();
-        stock.count(
-            self.workspace,
-            &mut self.steps,
-            &Count { counted, booked, at },
-            &self.private,
-        )
+        stock.count(&mut self.steps, &Count { counted, booked, at }, &self.private)
     }
 }
 
@@ -316,12 +303,8 @@ pub(crate) fn review(
     }
     let note = note.map(str::trim).filter(|note| !note.is_empty());
     let mut sheet = Sheet {
-        workspace,
         model: stock_model(workspace)?,
-        steps: match corrects {
-            Some(corrects) => Correction::of(workspace, corrects, true)?,
-            None => Correction::begin(None)?,
-        },
+        steps: Plan::replacing(workspace, corrects)?,
         reason,
         past_day: day.filter(|day| *day < today(workspace)),
         private: PrivateValues::from_iter(note.map(|note| ("note".to_owned(), note.into()))),
@@ -329,7 +312,11 @@ pub(crate) fn review(
         shelves: BTreeMap::new(),
         later_counts: LotCounts::since(day.unwrap_or_else(|| today(workspace))),
     };
-    let original = sheet.steps.target.map(|id| Step::read(workspace, &id)).transpose()?;
+    let original = sheet
+        .steps
+        .target
+        .map(|id| Step::read(sheet.steps.after(), &id))
+        .transpose()?;
     for (row, line) in lines.iter().enumerate() {
         let added = match original.as_ref().map(|step| &step.payload) {
             Some(Payload::StockAdjusted(entry)) if Stock::of(entry) == line.stock() && entry.reason == reason => {
@@ -339,5 +326,5 @@ pub(crate) fn review(
         };
         added.map_err(|error| error.at(&format!("lines.{row}.quantity")))?;
     }
-    sheet.steps.review(workspace)
+    sheet.steps.review()
 }

@@ -21,7 +21,6 @@ use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
 use workspace::reads::if_here;
 use workspace::records::subjects::written_subjects;
-use workspace::signing::correction::Correction;
 
 /// A move that is added, or with the opposite sign one that is taken back.
 pub(super) struct MoveChange {
@@ -168,10 +167,10 @@ fn compare(
     Ok(changes)
 }
 
-/// The changes that this thread's planned records make to the moves of these subjects.
+/// The changes that the planned records make to the moves of these subjects.
 pub(super) fn planned(workspace: &Workspace, mut subjects: BTreeSet<Subject>) -> Result<BTreeMap<Stock, StockChanges>> {
-    subjects.extend(Correction::before(|| received_lots(workspace, &subjects))?);
+    subjects.extend(received_lots(&workspace.without_plan(), &subjects)?);
     subjects.extend(received_lots(workspace, &subjects)?);
-    let before = Correction::before(|| moves_of(workspace, &subjects))?;
+    let before = moves_of(&workspace.without_plan(), &subjects)?;
     compare(&PendingView::new(workspace), before, moves_of(workspace, &subjects)?)
 }

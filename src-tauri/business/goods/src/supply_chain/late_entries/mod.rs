@@ -36,8 +36,8 @@ use workspace::query::days::today;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::details::Change;
-use workspace::signing::correction::Correction;
 use workspace::signing::late_entry;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::SigningEffect;
 
 /// Asks about the counts that follow an entry, and acts on the answer.
@@ -78,26 +78,26 @@ impl ReviewHooks for LateEntries {
 }
 
 impl CorrectionHooks for LateEntries {
-    fn before_steps(&self, workspace: &Workspace, correction: &mut Correction, payloads: &[Payload]) -> Result<()> {
-        for stored in counts_in_the_way(workspace, payloads)? {
-            if late_entry::answer() == Some(true) {
-                correction.take_back(workspace, &stored.record)?;
+    fn before_steps(&self, correction: &mut Plan, payloads: &[Payload]) -> Result<()> {
+        for stored in counts_in_the_way(correction.after(), payloads)? {
+            if late_entry::answer(correction.after()) == Some(true) {
+                correction.take_back(&stored.record)?;
                 correction.displaced_counts.push(stored.record);
             }
         }
         Ok(())
     }
 
-    fn close_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+    fn close_correction(&self, correction: &mut Plan) -> Result<()> {
         let payloads = Vec::from_iter(correction.added.iter().map(|step| &step.payload));
-        let mut affected = affected_counts(workspace, &payloads, &correction.displaced_counts)?;
+        let mut affected = affected_counts(correction.after(), &payloads, &correction.displaced_counts)?;
         // A new stock takes from counts that the same entry may change first.
         affected.order_by_key(|one| one.is_new);
         for one in affected {
-            match late_entry::answer() {
-                Some(true) => one.include(workspace, correction)?,
-                Some(false) => one.exclude(workspace, correction)?,
-                None => one.ask(workspace)?,
+            match late_entry::answer(correction.after()) {
+                Some(true) => one.include(correction)?,
+                Some(false) => one.exclude(correction)?,
+                None => one.ask(correction.after())?,
             }
         }
         Ok(())
@@ -105,17 +105,20 @@ impl CorrectionHooks for LateEntries {
 }
 
 /// The day of the first count about which a review of these records would ask, for a caller that opens none.
-pub fn next_count_day(workspace: &Workspace, build: impl FnOnce() -> Result<Vec<Change>>) -> Result<Option<String>> {
-    late_entry::answering(None, || {
-        let outcome = build().and_then(|changes| {
-            let mut trial = Correction::begin(None)?;
-            trial.add(workspace, changes)?;
-            LateEntries.close_correction(workspace, &mut trial)
+pub fn next_count_day(
+    workspace: &Workspace,
+    build: impl FnOnce(&Workspace) -> Result<Vec<Change>>,
+) -> Result<Option<String>> {
+    late_entry::answering(workspace, None, |workspace| {
+        let outcome = build(workspace).and_then(|changes| {
+            let mut trial = Plan::new(workspace);
+            trial.add(changes)?;
+            LateEntries.close_correction(&mut trial)
         });
         match outcome {
             Err(error) if error.is_storage_failure() => Err(error),
             // An answer may lift a refusal.
-            _ => Ok(late_entry::unanswered()
+            _ => Ok(late_entry::unanswered(workspace)
                 .into_iter()
                 .flatten()
                 .map(|count| count.day)
@@ -150,7 +153,7 @@ pub(super) fn short_counts(workspace: &Workspace, stock: &Stock, day: NaiveDate)
 /// Asks about the first count of a stock's lot since a day.
 fn ask_about_next(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Result<()> {
     if let Some(next) = LotCounts::since(day).of(workspace, stock)?.first() {
-        late_entry::ask(next.describe_whole_lot(workspace)?);
+        late_entry::ask(workspace, next.describe_whole_lot(workspace)?);
     }
     Ok(())
 }
@@ -163,7 +166,7 @@ pub fn missed_since(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Res
         return Ok(0);
     }
     ask_about_next(workspace, stock, day)?;
-    Ok(if late_entry::answer() == Some(true) {
+    Ok(if late_entry::answer(workspace) == Some(true) {
         counts.iter().map(|stored| stored.entry.taken()).sum()
     } else {
         0
@@ -173,7 +176,7 @@ pub fn missed_since(workspace: &Workspace, stock: &Stock, day: NaiveDate) -> Res
 /// The later counts that have left too little for these records. The caller is asked about their lots.
 fn counts_in_the_way(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<StoredCount>> {
     let mut wanted = BTreeMap::new();
-    for payload in payloads.iter().filter(|_| late_entry::can_ask()) {
+    for payload in payloads.iter().filter(|_| late_entry::can_ask(workspace)) {
         let Some(day) = stated_day(payload).filter(|day| *day < today(workspace)) else {
             continue;
         };
@@ -219,23 +222,24 @@ struct Affected {
 
 impl Affected {
     fn ask(&self, workspace: &Workspace) -> Result<()> {
-        self.counts
-            .iter()
-            .try_for_each(|stored| stored.describe_whole_lot(workspace).map(late_entry::ask))
-    }
-
-    fn include(&self, workspace: &Workspace, steps: &mut Correction) -> Result<()> {
-        if self.is_new {
-            return new_stock::include(workspace, steps, &self.stock, self.added, &self.counts);
-        }
         for stored in &self.counts {
-            stored.require_cover(workspace, &self.stock, self.added)?;
-            stored.absorb(workspace, steps, &self.stock, self.added)?;
+            late_entry::ask(workspace, stored.describe_whole_lot(workspace)?);
         }
         Ok(())
     }
 
-    fn exclude(&self, workspace: &Workspace, steps: &mut Correction) -> Result<()> {
+    fn include(&self, steps: &mut Plan) -> Result<()> {
+        if self.is_new {
+            return new_stock::include(steps, &self.stock, self.added, &self.counts);
+        }
+        for stored in &self.counts {
+            stored.require_cover(steps.after(), &self.stock, self.added)?;
+            stored.absorb(steps, &self.stock, self.added)?;
+        }
+        Ok(())
+    }
+
+    fn exclude(&self, steps: &mut Plan) -> Result<()> {
         let Some(first) = self.counts.first() else {
             return Ok(());
         };
@@ -243,20 +247,20 @@ impl Affected {
         if !self.is_new && first.stock() != self.stock {
             return Ok(());
         }
-        let own = StoredCount::all(workspace, &self.stock)?;
+        let own = StoredCount::all(steps.after(), &self.stock)?;
         let last = own
             .iter()
             .rfind(|stored| stored.count.day() == first.count.day())
             .unwrap_or(first);
         let balance = self.balance + last.count.counted - first.count.counted;
         let outcome = match self.arrival {
-            Some(arrival) => new_stock::exclude(workspace, steps, &self.stock, arrival, first),
-            None => last.confirm(workspace, steps, &self.stock, balance),
+            Some(arrival) => new_stock::exclude(steps, &self.stock, arrival, first),
+            None => last.confirm(steps, &self.stock, balance),
         };
         match outcome {
             // A clerk who may not count must still enter the paperwork. Home then asks a colleague.
             Err(refusal) if !refusal.retry => {
-                steps.explain(first.describe(workspace)?.effect("consequence.stock-counted-later"));
+                steps.explain(first.describe(steps.after())?.effect("consequence.stock-counted-later"));
                 Ok(())
             }
             confirmed => confirmed,
@@ -293,7 +297,7 @@ fn affected_counts(workspace: &Workspace, payloads: &[&Payload], displaced: &[Ha
     let sources = |payload: &&Payload| changes::sources(workspace, payload);
     let may_be_late =
         |payload: &&Payload| stated_day(payload).is_none_or(|day| day < today) && !sources(payload).is_empty();
-    if !late_entry::can_ask() || !payloads.iter().any(may_be_late) {
+    if !late_entry::can_ask(workspace) || !payloads.iter().any(may_be_late) {
         return Ok(Vec::new());
     }
     let mut settled = BTreeSet::new();
@@ -317,7 +321,7 @@ fn affected_counts(workspace: &Workspace, payloads: &[&Payload], displaced: &[Ha
     let mut lot_counts = LotCounts::since(days.min().unwrap_or(today));
     for (stock, changes) in changed {
         let Some((product, model)) = changes.new_of.as_ref().zip(model) else {
-            let counts = Correction::before(|| lot_counts.of(workspace, &stock))?;
+            let counts = lot_counts.of(&workspace.without_plan(), &stock)?;
             affected.extend(own_counts(&stock, counts, &changes, displaced));
             continue;
         };
@@ -335,7 +339,7 @@ fn of_new_stock(
     changes: &StockChanges,
 ) -> Result<Option<Affected>> {
     // Goods that were counted in transit were in that count's books.
-    if !Correction::before(|| StoredCount::all(workspace, &stock))?.is_empty() {
+    if !StoredCount::all(&workspace.without_plan(), &stock)?.is_empty() {
         return Ok(None);
     }
     let Some(arrival) = Arrival::of(changes.moves.iter().map(|moved| (moved.day, moved.millionths))) else {

@@ -12,7 +12,7 @@ use systems::supply_chain::records::AdjustmentReason;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 
 /// The first day of a stock, and its balance at the end of that.
 #[derive(Clone, Copy)]
@@ -89,39 +89,27 @@ pub(super) fn may_include(
 }
 
 /// Marks a stock that a count of another lot did not include. Nobody has counted it, so only its arrival is confirmed.
-pub(super) fn exclude(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    stock: &Stock,
-    arrival: Arrival,
-    other: &StoredCount,
-) -> Result<()> {
+pub(super) fn exclude(steps: &mut Plan, stock: &Stock, arrival: Arrival, other: &StoredCount) -> Result<()> {
     let mut dated = other.clone();
     if arrival.day < other.count.day() {
-        dated.count.at = stock.time_on(workspace, arrival.day, AdjustmentReason::Count)?;
+        dated.count.at = stock.time_on(steps.after(), arrival.day, AdjustmentReason::Count)?;
     }
-    dated.confirm(workspace, steps, stock, arrival.balance)
+    dated.confirm(steps, stock, arrival.balance)
 }
 
 /// Moves what these counts found too much to a stock that had `booked` then. The rest of that was not there.
-pub(super) fn include(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    stock: &Stock,
-    booked: i64,
-    counts: &[StoredCount],
-) -> Result<()> {
+pub(super) fn include(steps: &mut Plan, stock: &Stock, booked: i64, counts: &[StoredCount]) -> Result<()> {
     let Some(first) = counts.first() else { return Ok(()) };
-    let unit = lot_state(workspace, &stock.lot)?.unit;
+    let unit = lot_state(steps.after(), &stock.lot)?.unit;
     let mut counted = 0;
     for former in counts {
         // Another stock of the same entry may have taken from it, and so replaced its record.
-        let mut current = StoredCount::all(workspace, &former.stock())?.into_iter();
+        let mut current = StoredCount::all(steps.after(), &former.stock())?.into_iter();
         let Some(stored) = current.find(|stored| stored.count.at == former.count.at) else {
             continue;
         };
         // Its later counts state totals with these goods, and the lot has them under either delivery.
-        if current.next().is_some() && is_of_same_lot(workspace, stock, &stored)? {
+        if current.next().is_some() && is_of_same_lot(steps.after(), stock, &stored)? {
             continue;
         }
         let its_unit = stored.entry.change.unit;
@@ -129,19 +117,13 @@ pub(super) fn include(
         let moved = stored
             .count
             .difference()
-            .min(stored.stock().total(workspace)?)
+            .min(stored.stock().total(steps.after())?)
             .min(open);
         if moved > 0 {
-            stored.restate(workspace, steps, 0, moved)?;
+            stored.restate(steps, 0, moved)?;
             counted += Quantity::from_millionths(moved, its_unit).millionths_in(unit);
         }
     }
     let at = first.count.at.clone();
-    recount::enter(
-        workspace,
-        steps,
-        stock,
-        &Count { counted, booked, at },
-        &PrivateValues::new(),
-    )
+    recount::enter(steps, stock, &Count { counted, booked, at }, &PrivateValues::new())
 }

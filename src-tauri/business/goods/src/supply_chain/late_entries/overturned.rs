@@ -24,7 +24,7 @@ use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_here;
 use workspace::records::private::find_record;
 use workspace::records::subjects::parse_payload;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::Review;
 
 /// By product: the counts that found more than the books had, each as an [`Addition`].
@@ -248,28 +248,28 @@ pub(in crate::supply_chain) fn review(workspace: &Workspace, stock: &Stock, coun
             .with("value", names::number_of(&stock.lot))
     };
     let finding = Finding::of(workspace, stock_model(workspace)?, stock)?.ok_or_else(settled)?;
-    let mut steps = Correction::begin(None)?;
+    let mut steps = Plan::new(workspace);
     match &finding {
         Finding::Uncounted(counts, _) if !count_holds => {
-            let moves = stock.moves_since(workspace, stock_model(workspace)?, NaiveDate::MIN)?;
+            let moves = stock.moves_since(steps.after(), stock_model(steps.after())?, NaiveDate::MIN)?;
             let arrival = Arrival::of(moves.iter().map(|moved| (moved.day, moved.millionths)));
             let (arrival, first) = arrival.zip(counts.first()).ok_or_else(settled)?;
-            new_stock::exclude(workspace, &mut steps, stock, arrival, first)?;
+            new_stock::exclude(&mut steps, stock, arrival, first)?;
         }
         Finding::Differs(_) if !count_holds => {
             let (stored, balance) = finding.balance().ok_or_else(settled)?;
-            stored.confirm(workspace, &mut steps, stock, balance)?;
+            stored.confirm(&mut steps, stock, balance)?;
         }
-        Finding::Uncounted(counts, booked) => new_stock::include(workspace, &mut steps, stock, *booked, counts)?,
+        Finding::Uncounted(counts, booked) => new_stock::include(&mut steps, stock, *booked, counts)?,
         Finding::Differs(counts) => {
             let mut absorbed = 0;
             for (stored, excess) in counts {
                 if *excess != absorbed {
-                    stored.restate(workspace, &mut steps, excess - absorbed, 0)?;
+                    stored.restate(&mut steps, excess - absorbed, 0)?;
                 }
                 absorbed = *excess;
             }
         }
     }
-    steps.review(workspace)
+    steps.review()
 }

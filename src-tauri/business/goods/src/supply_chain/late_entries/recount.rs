@@ -13,8 +13,8 @@ use systems::supply_chain::records::StockAdjusted;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
-use workspace::signing::correction::{Correction, Step};
 use workspace::signing::late_entry::LaterCount;
+use workspace::signing::plan::{Plan, Step};
 
 /// Whether a move of this kind is the difference of a count.
 pub(in crate::supply_chain) fn is_count_move(kind: &str) -> bool {
@@ -93,47 +93,41 @@ impl StoredCount {
 
     /// Enters it again with `added` more in the books, and without the goods that have `moved` to another stock. One
     /// that cannot be voided gets a second count for the change.
-    pub(super) fn restate(&self, workspace: &Workspace, steps: &mut Correction, added: i64, moved: i64) -> Result<()> {
+    pub(super) fn restate(&self, steps: &mut Plan, added: i64, moved: i64) -> Result<()> {
         let stock = self.stock();
         let mut count = self.count.clone();
         count.counted -= moved;
-        let private = Step::read(workspace, &self.record)?.private;
+        let private = Step::read(steps.after(), &self.record)?.private;
         if steps.displaced_counts.contains(&self.record) {
             count.booked += added;
-        } else if self.can_be_voided(workspace)? {
+        } else if self.can_be_voided(steps.after())? {
             // The void may give back less than the count took: a goods receipt then deducts what was missing.
-            let before = stock.total(workspace)?;
-            steps.take_back(workspace, &self.record)?;
-            count.booked = self.count.counted + added + stock.total(workspace)? - before;
+            let before = stock.total(steps.after())?;
+            steps.take_back(&self.record)?;
+            count.booked = self.count.counted + added + stock.total(steps.after())? - before;
         } else {
             count.booked = self.count.counted + added;
             count.at = shifted(&count.at, 1);
         }
-        enter(workspace, steps, &stock, &count, &private)?;
-        steps.explain(self.describe(workspace)?.effect("consequence.stock-count-holds"));
+        enter(steps, &stock, &count, &private)?;
+        steps.explain(self.describe(steps.after())?.effect("consequence.stock-count-holds"));
         Ok(())
     }
 
     /// Keeps what was counted of a lot, although the books had `added` more of this delivery before.
-    pub(super) fn absorb(
-        &self,
-        workspace: &Workspace,
-        steps: &mut Correction,
-        stock: &Stock,
-        added: i64,
-    ) -> Result<()> {
+    pub(super) fn absorb(&self, steps: &mut Plan, stock: &Stock, added: i64) -> Result<()> {
         if self.stock() == *stock {
-            return self.restate(workspace, steps, added, 0);
+            return self.restate(steps, added, 0);
         }
         // The entry may take back the delivery itself.
-        let is_gone = match stock.total(workspace) {
+        let is_gone = match stock.total(steps.after()) {
             Err(error) if error.code == ErrorCode::StockNotHeld => true,
             Err(error) => return Err(error),
-            Ok(_) => lot_state(workspace, &stock.lot)?.void,
+            Ok(_) => lot_state(steps.after(), &stock.lot)?.void,
         };
         let holder = if is_gone { self.stock() } else { stock.clone() };
-        holder.add_share(workspace, steps, -added, &self.count.at)?;
-        steps.explain(self.describe(workspace)?.effect("consequence.stock-count-holds"));
+        holder.add_share(steps, -added, &self.count.at)?;
+        steps.explain(self.describe(steps.after())?.effect("consequence.stock-count-holds"));
         Ok(())
     }
 
@@ -150,8 +144,9 @@ impl StoredCount {
         let model = stock_model(workspace)?;
         let place = (self.count.day(), entry_order(&self.count.at));
         let mut booked = added;
-        for delivery in Correction::before(|| shelves::deliveries(workspace, stock))? {
-            let moves = Correction::before(|| delivery.moves_since(workspace, model, NaiveDate::MIN))?;
+        let before = workspace.without_plan();
+        for delivery in shelves::deliveries(&before, stock)? {
+            let moves = delivery.moves_since(&before, model, NaiveDate::MIN)?;
             for moved in moves.iter().filter(|moved| (moved.day, moved.signed) < place) {
                 // The records of one count are a moment apart.
                 let is_same_count = moved.day == self.count.day() && is_count_move(&moved.kind);
@@ -164,14 +159,14 @@ impl StoredCount {
     }
 
     /// States that the books' `balance` of a stock was right at the time of this count, whatever that has found.
-    pub(super) fn confirm(
-        &self,
-        workspace: &Workspace,
-        steps: &mut Correction,
-        stock: &Stock,
-        balance: i64,
-    ) -> Result<()> {
-        require_stock(workspace, ErrorCode::StockShortBefore, stock, self.count.day(), balance)?;
+    pub(super) fn confirm(&self, steps: &mut Plan, stock: &Stock, balance: i64) -> Result<()> {
+        require_stock(
+            steps.after(),
+            ErrorCode::StockShortBefore,
+            stock,
+            self.count.day(),
+            balance,
+        )?;
         let count = Count {
             counted: balance,
             booked: balance,
@@ -181,7 +176,7 @@ impl StoredCount {
         let notes =
             [Language::En, Language::Zh, Language::De].map(|language| translate(language, "stock.not-in-count", &[]));
         let private = PrivateValues::from([("note".to_owned(), notes.join(" / ").into())]);
-        enter(workspace, steps, stock, &count, &private)
+        enter(steps, stock, &count, &private)
     }
 }
 
@@ -204,29 +199,23 @@ pub(in crate::supply_chain) fn require_stock(
 }
 
 /// Adds a count, unless the movements after it would then take more than there was.
-pub(super) fn enter(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    stock: &Stock,
-    count: &Count,
-    private: &PrivateValues,
-) -> Result<()> {
+pub(super) fn enter(steps: &mut Plan, stock: &Stock, count: &Count, private: &PrivateValues) -> Result<()> {
+    let workspace = steps.after();
     let left = stock.total(workspace)? + count.difference();
     require_stock(workspace, ErrorCode::StockShortAfter, stock, count.day(), left)?;
     let mut count = count.clone();
     count.at.time = count.at.time.max(lot_state(workspace, &stock.lot)?.at);
     // A record cannot state that one delivery of a lot was overdrawn.
     if count.booked < 0 {
-        stock.add_share(workspace, steps, -count.booked, &count.at)?;
+        stock.add_share(steps, -count.booked, &count.at)?;
         count.booked = 0;
     }
-    stock.count(workspace, steps, &count, private)
+    stock.count(steps, &count, private)
 }
 
 /// Adds a count. The `next` one had found its difference too, and gives it up.
 pub(in crate::supply_chain) fn insert(
-    workspace: &Workspace,
-    steps: &mut Correction,
+    steps: &mut Plan,
     stock: &Stock,
     count: &Count,
     next: Option<&StoredCount>,
@@ -236,13 +225,13 @@ pub(in crate::supply_chain) fn insert(
     // What adds to the stock comes first, so that no step finds too little.
     match next {
         Some(next) if difference < 0 => {
-            next.absorb(workspace, steps, stock, difference)?;
-            enter(workspace, steps, stock, count, private)
+            next.absorb(steps, stock, difference)?;
+            enter(steps, stock, count, private)
         }
         Some(next) if difference > 0 => {
-            enter(workspace, steps, stock, count, private)?;
-            next.absorb(workspace, steps, stock, difference)
+            enter(steps, stock, count, private)?;
+            next.absorb(steps, stock, difference)
         }
-        _ => enter(workspace, steps, stock, count, private),
+        _ => enter(steps, stock, count, private),
     }
 }

@@ -15,7 +15,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_here;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::review::review_changes;
 use workspace::signing::types::Review;
 
@@ -97,18 +97,18 @@ pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
 }
 
 fn review_corrections(workspace: &Workspace, conflicts: &[Conflict]) -> Result<Review> {
-    let mut correction = Correction::begin(None)?;
+    let mut steps = Plan::new(workspace);
     for conflict in conflicts {
-        let room = MAX_RECORDS.saturating_sub(correction.added.len());
+        let room = MAX_RECORDS.saturating_sub(steps.added.len());
         if room == 0 {
             break;
         }
-        let lots = LOT_ORIGIN.subjects(workspace, &target(&conflict.product, &conflict.of_lots))?;
+        let lots = LOT_ORIGIN.subjects(steps.after(), &target(&conflict.product, &conflict.of_lots))?;
         for lot in lots.iter().take(room) {
-            restate_lot(workspace, &mut correction, lot, None, Some(conflict.of_product.clone()))?;
+            restate_lot(&mut steps, lot, None, Some(conflict.of_product.clone()))?;
         }
     }
-    correction.review(workspace)
+    steps.review()
 }
 
 fn review_confirmations(workspace: &Workspace, conflicts: Vec<Conflict>) -> Result<Review> {

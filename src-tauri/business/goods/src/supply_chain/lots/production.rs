@@ -28,7 +28,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::{numbering, parties};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
-use workspace::signing::correction::replacing;
+use workspace::signing::plan::Plan;
 use workspace::signing::review;
 use workspace::signing::types::{Correcting, Review, SigningEffect};
 
@@ -177,7 +177,7 @@ pub(crate) fn review_processing(
         )?);
     }
     changes.insert(0, (Payload::Processed(processing), PrivateValues::new()));
-    replacing(workspace, corrects, || review::review_changes(workspace, changes))
+    Plan::replacing(workspace, corrects)?.review_with(changes)
 }
 
 /// Names the material of which the rules found too little.

@@ -78,8 +78,8 @@ impl<'a> Counts<'a> {
         if !self.may_follow(context, document)? {
             return Ok(None);
         }
-        let workspace = context.workspace;
-        let day = late_entries::next_count_day(workspace, || changes_of(workspace, std::slice::from_ref(document)))?;
+        let documents = std::slice::from_ref(document);
+        let day = late_entries::next_count_day(context.workspace, |workspace| changes_of(workspace, documents))?;
         Ok(day.and_then(|day| ask(row, "in-count", &day)))
     }
 }

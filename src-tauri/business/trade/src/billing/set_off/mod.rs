@@ -27,7 +27,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::review::review_changes;
 use workspace::signing::types::{Review, SigningEffect};
 
@@ -115,9 +115,9 @@ pub(super) fn review(workspace: &Workspace, subject: &Subject, contract: &Subjec
         return review_changes(workspace, changes);
     }
     // The rules accept the first record once, so two of the buyer's clerks cannot both set it off.
-    let mut steps = Correction::begin(None)?;
-    steps.add(workspace, changes)?;
-    let mut review = steps.review(workspace)?;
+    let mut steps = Plan::new(workspace);
+    steps.add(changes)?;
+    let mut review = steps.review()?;
     review.correction = None;
     Ok(review)
 }
@@ -247,18 +247,18 @@ pub fn clause_in(fields: &PrivateValues) -> Option<SetOffClause> {
 }
 
 /// A buyer that takes back its set-off is owed the penalty again, unless other set-offs cover it.
-pub(super) fn reopen_penalty(workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+pub(super) fn reopen_penalty(correction: &mut Plan, original: &Step) -> Result<()> {
     let Some(source) = clause_in(&original.private).filter(|_| matches!(original.payload, Payload::InvoicePaid(_)))
     else {
         return Ok(());
     };
-    let all = list(workspace, &source.contract)?;
+    let all = list(correction.after(), &source.contract)?;
     if all.iter().any(|one| one.clause == source.clause && one.excess > 0) {
         return Ok(());
     }
     for id in original.record.refers() {
-        if matches!(Step::read(workspace, id)?.payload, Payload::ObligationMet(_)) {
-            correction.take_back(workspace, id)?;
+        if matches!(Step::read(correction.after(), id)?.payload, Payload::ObligationMet(_)) {
+            correction.take_back(id)?;
         }
     }
     Ok(())

@@ -28,7 +28,7 @@ use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::read_model;
 use workspace::records::details;
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::{Review, SigningEffect};
 
 /// `is_closing` takes an order for closed, although a member has yet to agree.
@@ -114,8 +114,7 @@ fn check_lines(lines: &[IssueLine], unshipped: &[IssueLine]) -> Result<()> {
 
 /// Adds the records of an answer, and returns the warnings about the lots that it takes.
 fn add_answer(
-    workspace: &Workspace,
-    steps: &mut Correction,
+    steps: &mut Plan,
     (sale, open): (&Sale, &UnshippedGoods),
     answer: &GoodsIssue,
 ) -> Result<Vec<SigningEffect>> {
@@ -132,29 +131,24 @@ fn add_answer(
         let lines = answer.lines.as_deref().unwrap_or(&open.lines);
         check_lines(lines, &open.lines)?;
         let day = answer.day.as_deref().unwrap_or(&open.day);
-        warnings = shipment::book(workspace, steps, sale, (lines, day), answer)?;
+        warnings = shipment::book(steps, sale, (lines, day), answer)?;
     } else {
         // They count as gone with their lot unknown, until a colleague names it.
         answered.0.clear();
         steps.explain(effect_message("consequence.goods-issue-left-open", []));
     }
     // Last, so that the goods still count as gone if the ledger rejects their packing.
-    steps.add(workspace, vec![details::change(workspace, &sale.subject, &answered)?])?;
+    steps.add(vec![details::change(steps.after(), &sale.subject, &answered)?])?;
     Ok(warnings)
 }
 
 /// Adds the answer for an invoice that the steps issue, or an order that they close. The caller must give one
 /// wherever the goods would otherwise count as gone.
-pub(crate) fn ask(
-    workspace: &Workspace,
-    steps: &mut Correction,
-    subject: &Subject,
-    answer: Option<&GoodsIssue>,
-) -> Result<Vec<SigningEffect>> {
-    let sale = read_sale(workspace, subject, true)?;
-    let open = unshipped(workspace, &sale)?;
+pub(crate) fn ask(steps: &mut Plan, subject: &Subject, answer: Option<&GoodsIssue>) -> Result<Vec<SigningEffect>> {
+    let sale = read_sale(steps.after(), subject, true)?;
+    let open = unshipped(steps.after(), &sale)?;
     match answer {
-        Some(answer) if !open.lines.is_empty() => add_answer(workspace, steps, (&sale, &open), answer),
+        Some(answer) if !open.lines.is_empty() => add_answer(steps, (&sale, &open), answer),
         None if open.has_left => Err(ErrorCode::GoodsIssueUnanswered
             .at("goods")
             .with("question", json!(open))),
@@ -163,15 +157,15 @@ pub(crate) fn ask(
 }
 
 /// Gives the replacement of an invoice to the same customer what was answered and booked for that one.
-pub(crate) fn carry_over(workspace: &Workspace, steps: &mut Correction, [void, new]: [&Subject; 2]) -> Result<()> {
-    let pending = PendingView::new(workspace);
-    let customer = |invoice| names::survivor(workspace, &read_invoice(&pending, invoice)?.buyer);
-    if let Some(answered) = details::read::<Answered>(workspace, void)?
+pub(crate) fn carry_over(steps: &mut Plan, [void, new]: [&Subject; 2]) -> Result<()> {
+    let pending = PendingView::new(steps.after());
+    let customer = |invoice| names::survivor(steps.after(), &read_invoice(&pending, invoice)?.buyer);
+    if let Some(answered) = details::read::<Answered>(steps.after(), void)?
         && customer(void)? == customer(new)?
     {
-        let mut changes = stored::link(workspace, new, Issues::of(&pending, void)?)?;
-        changes.push(details::change(workspace, new, &answered)?);
-        steps.add(workspace, changes)?;
+        let mut changes = stored::link(steps.after(), new, Issues::of(&pending, void)?)?;
+        changes.push(details::change(steps.after(), new, &answered)?);
+        steps.add(changes)?;
     }
     Ok(())
 }
@@ -190,9 +184,9 @@ fn review(workspace: &Workspace, subject: &Subject, answer: &GoodsIssue) -> Resu
     if open.lines.is_empty() {
         return Err(ErrorCode::GoodsIssueNothing.into());
     }
-    let mut steps = Correction::begin(None)?;
-    let warnings = add_answer(workspace, &mut steps, (&sale, &open), answer)?;
-    let mut review = steps.review(workspace)?;
+    let mut steps = Plan::new(workspace);
+    let warnings = add_answer(&mut steps, (&sale, &open), answer)?;
+    let mut review = steps.review()?;
     review.warn(warnings);
     Ok(review)
 }

@@ -21,7 +21,7 @@ use workspace::query::days::{end_of, parse_day, start_of, today};
 use workspace::query::names::{self, number_of};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change};
-use workspace::signing::correction::Correction;
+use workspace::signing::plan::Plan;
 use workspace::signing::types::SigningEffect;
 
 /// Stands between the number of a sale and the count of its goods issues.
@@ -130,12 +130,12 @@ fn admitting_recalled(workspace: &Workspace, packed: &Packed, mut changes: Vec<C
 
 /// Adds the records of a goods issue, and returns the warnings about its lots.
 pub(super) fn book(
-    workspace: &Workspace,
-    steps: &mut Correction,
+    steps: &mut Plan,
     sale: &Sale,
     (lines, day): (&[IssueLine], &str),
     answer: &GoodsIssue,
 ) -> Result<Vec<SigningEffect>> {
+    let workspace = steps.after();
     let (at, made_by) = times_on(workspace, day)?;
     let order = Some(&sale.subject).filter(|subject| subject.type_name() == "order");
     let view = order.map(|order| load_order(workspace, order)).transpose()?;
@@ -150,11 +150,11 @@ pub(super) fn book(
         orders: order.map(|order| vec![order.clone()]),
         ..plain_plan(number_of(&shipment), sides, leg.clone())
     };
-    steps.add(workspace, vec![(Payload::ShipmentPlanned(plan), PrivateValues::new())])?;
+    steps.add(vec![(Payload::ShipmentPlanned(plan), PrivateValues::new())])?;
     if order.is_none() {
         let booked = lines.iter().map(|line| (line.product.clone(), line.quantity.clone()));
         let issue = Issues([(shipment.clone(), booked.collect())].into());
-        steps.add(workspace, link(workspace, &sale.subject, issue)?)?;
+        steps.add(link(steps.after(), &sale.subject, issue)?)?;
     }
     let earlier = steps.added.iter().filter_map(|step| match &step.payload {
         Payload::Packed(packed) => Some(packed.packages.clone()),
@@ -167,12 +167,12 @@ pub(super) fn book(
         made_by,
         taken: earlier.flatten().collect(),
     };
-    let packing = loose::pack(workspace, &shipment, &leg.from, goods)?;
-    let movements = journey(workspace, &sale.holder, &leg, &packing.packed)?;
+    let packing = loose::pack(steps.after(), &shipment, &leg.from, goods)?;
+    let movements = journey(steps.after(), &sale.holder, &leg, &packing.packed)?;
     let mut changes = packing.changes;
     changes.extend(movements.into_iter().map(|movement| (movement, PrivateValues::new())));
-    for change in admitting_recalled(workspace, &packing.packed, changes)? {
-        steps.add(workspace, vec![change])?;
+    for change in admitting_recalled(steps.after(), &packing.packed, changes)? {
+        steps.add(vec![change])?;
     }
     let booked = effect_message("consequence.goods-issue", []).with_value("number", number_of(&shipment));
     steps.explain(booked.with_value("date", day));

@@ -18,6 +18,7 @@ pub(super) struct RecalledLot {
 
 /// Adds to `lots` those that a row names and may take. Returns one that it names and may not take.
 pub(super) fn add_named<'a>(
+    workspace: &Workspace,
     recalled: impl Iterator<Item = &'a mut RecalledLot>,
     lots: &mut Vec<&'a mut StockLot>,
     mut is_named: impl FnMut(&Subject) -> Result<bool>,
@@ -28,7 +29,9 @@ pub(super) fn add_named<'a>(
             continue;
         }
         if one.may_be_named {
-            one.short_count.iter().cloned().for_each(late_entry::ask);
+            if let Some(count) = &one.short_count {
+                late_entry::ask(workspace, count.clone());
+            }
             lots.push(&mut one.held);
         } else {
             blocked = Some(one.held.lot.clone());

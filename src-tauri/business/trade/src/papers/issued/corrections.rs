@@ -16,21 +16,21 @@ use workspace::hooks::traits::{CorrectionHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::subjects::topic;
-use workspace::signing::correction::{Correction, Step};
+use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
 pub struct IssuedPapers;
 
 impl CorrectionHooks for IssuedPapers {
-    fn before_void(&self, _workspace: &Workspace, _correction: &mut Correction, original: &Step) -> Result<()> {
+    fn before_void(&self, _correction: &mut Plan, original: &Step) -> Result<()> {
         store::paper_of(&original.record).map_or(Ok(()), |_| Err(ErrorCode::PaperIssued.into()))
     }
 
-    fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
-        let subjects = affected_subjects(workspace, correction)?;
-        let mut changed = stale_documents(workspace, &subjects)?;
+    fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
+        let subjects = affected_subjects(correction)?;
+        let mut changed = stale_documents(correction.after(), &subjects)?;
         if !changed.is_empty() {
-            let before = Correction::before(|| stale_documents(workspace, &subjects))?;
+            let before = stale_documents(correction.before(), &subjects)?;
             changed.retain(|stale| !before.contains(stale));
         }
         let sentence = |(code, is_cancelled): (&str, bool)| {
@@ -74,8 +74,9 @@ pub fn shipments_of_lot(pending: &PendingView<'_>, lot: &Subject) -> Result<BTre
 }
 
 /// The orders, invoices and shipments that a correction touches, and the other invoices and shipments of these orders.
-pub fn affected_subjects(workspace: &Workspace, correction: &Correction) -> Result<BTreeSet<Subject>> {
+pub fn affected_subjects(correction: &Plan) -> Result<BTreeSet<Subject>> {
     let mut subjects = BTreeSet::new();
+    let workspace = correction.after();
     for step in &correction.added {
         if let Payload::GoodsCorrected(body) = &step.payload
             && body.origin.is_some()

@@ -86,7 +86,9 @@ impl Batch<'_> {
         let mut needed = wanted;
         let mut picked = BTreeMap::<(Stock, Unit), i64>::new();
         for one in candidates {
-            one.short_count.into_iter().for_each(late_entry::ask);
+            if let Some(count) = one.short_count {
+                late_entry::ask(self.workspace, count);
+            }
             let gone = gone.entry(one.stock.clone()).or_default();
             let left = (one.left - *gone).max(0);
             *gone = (*gone - one.left).max(0);
