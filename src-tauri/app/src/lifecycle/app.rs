@@ -1,19 +1,18 @@
 //! The running application: its data folder and its ledger's lifecycle state.
 
-use super::lock::LockState;
-use super::script_access::ScriptEndpoint;
-use super::updates::{self, UpdateState};
-use super::{passport_link, promotion, startup};
+use super::endpoint::Endpoint;
+use crate::updates::source::UpdateSource;
 use base::background::BackgroundTask;
 use base::error::{ErrorCode, Result, UserError};
-use base::logging::{run_logged, warn_on_error};
-use base::platform::{default_folder, with_large_stack};
+use base::logging::warn_on_error;
+use base::platform::with_large_stack;
 use membership::alliance::connect::NodeOptions;
-use node::{DataFolder, LocalStore, StorageKey};
+use node::{DataFolder, LocalStore};
 use parking_lot::{Mutex, RwLock};
-use std::path::PathBuf;
-use std::sync::Arc;
-use workspace::backup::{self, losses};
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
+use std::time::{Instant, SystemTime};
+use workspace::backup;
 use workspace::follow_up;
 use workspace::listeners::{Listener, Listeners};
 use workspace::open_ledger::Workspace;
@@ -21,11 +20,9 @@ use workspace::open_ledger::Workspace;
 /// Options for opening the application.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// The data folder; `None` means [`default_folder`].
+    /// The data folder; `None` means [`base::platform::default_folder`].
     pub data: Option<PathBuf>,
 }
-
-const LOCAL_STORE_FILE: &str = "desk.db";
 
 /// The application's lifecycle state.
 pub(crate) enum Stage {
@@ -37,6 +34,46 @@ pub(crate) enum Stage {
     Damaged(UserError),
     /// A ledger is open: the sample company's, or our own, which is read-only until unlocked.
     Ready(Arc<Workspace>),
+}
+
+/// The state of the lock. It starts closed.
+#[derive(Default)]
+pub(crate) struct LockState {
+    pub(super) is_open: bool,
+    /// The last input in a window, by both clocks: one stands still during sleep, and the other can be set back.
+    /// Without a window there is none, so a script is never idle.
+    pub(crate) last_input: Option<(Instant, SystemTime)>,
+}
+
+/// The state of a window's endpoint.
+#[derive(Default)]
+pub(super) enum ScriptEndpoint {
+    #[default]
+    NoWindow,
+    Off,
+    Running(Endpoint),
+    Failed(UserError),
+}
+
+/// Hands a verified installer to the operating system.
+pub type InstallerOpener = Box<dyn Fn(&Path) -> std::io::Result<()> + Send + Sync>;
+
+/// What the handles of one application share.
+pub(crate) struct UpdateState {
+    pub(super) source: RwLock<Result<UpdateSource>>,
+    pub(super) opener: OnceLock<InstallerOpener>,
+    /// Held during a check or a download.
+    pub(super) busy: Mutex<()>,
+}
+
+impl UpdateState {
+    pub(super) fn new() -> Self {
+        Self {
+            source: RwLock::new(UpdateSource::configured()),
+            opener: OnceLock::new(),
+            busy: Mutex::new(()),
+        }
+    }
 }
 
 /// The running application. It holds an exclusive lock on its data folder.
@@ -55,28 +92,7 @@ pub struct App {
     /// Whether this is the handle through which that endpoint's scripts call.
     pub(super) is_beside_window: bool,
     /// The threads that outlast a reopening of the ledger; none in the handles that they hold.
-    tasks: Vec<BackgroundTask>,
-}
-
-fn has_local_store(folder: &DataFolder) -> bool {
-    folder.path().join(LOCAL_STORE_FILE).exists()
-}
-
-/// An encrypted page is lost with any of its bytes, and SQLite then refuses the query. While a folder is opened, that is
-/// damage for which a repair is offered.
-pub(super) fn as_damage(error: UserError) -> UserError {
-    if error.code.as_str() != "node.database" {
-        return error;
-    }
-    let reason = error.values.get("reason").cloned().unwrap_or_default();
-    ErrorCode::NodeDamaged.with("file", "*.db").with("reason", reason)
-}
-
-/// Opening has made an empty store, in which no price or name would be missed.
-fn note_lost_store(store: &LocalStore, stage: &Stage) {
-    if matches!(stage, Stage::Ready(workspace) if workspace.height() > 0 && !workspace.is_sample()) {
-        losses::save(store, &[node::Loss::File(LOCAL_STORE_FILE.to_owned())]);
-    }
+    pub(super) tasks: Vec<BackgroundTask>,
 }
 
 impl Drop for App {
@@ -94,88 +110,6 @@ impl Drop for App {
 }
 
 impl App {
-    /// Opens the data folder (creates it if need be) and the ledger in it.
-    ///
-    /// # Errors
-    /// The folder is in use by a running instance, cannot be written, or what is in it is damaged.
-    pub fn open(options: Options) -> Result<Self> {
-        Self::open_with(options, NodeOptions::default())
-    }
-
-    /// Like [`App::open`], for a front end that offers repair: on a damaged ledger every call but `repair` reports the
-    /// damage.
-    ///
-    /// # Errors
-    /// As for [`App::open`], except for a damaged ledger.
-    pub fn open_repairable(options: Options) -> Result<Self> {
-        Self::open_with_fallback(options, NodeOptions::default(), |error| {
-            if error.code == ErrorCode::NodeDamaged {
-                Ok(Stage::Damaged(error))
-            } else {
-                Err(error)
-            }
-        })
-    }
-
-    /// Like [`App::open`], with node options for an alliance ledger.
-    pub fn open_with(options: Options, node_options: NodeOptions) -> Result<Self> {
-        Self::open_with_fallback(options, node_options, Err)
-    }
-
-    fn open_with_fallback(
-        options: Options,
-        node_options: NodeOptions,
-        on_error: impl FnOnce(UserError) -> Result<Stage>,
-    ) -> Result<Self> {
-        let path = match options.data {
-            Some(path) => path,
-            None => default_folder()?,
-        };
-        let folder = DataFolder::open(&path)?;
-        let had_local_store = has_local_store(&folder);
-        let opened = if node::is_encrypted(&path) {
-            LocalStore::locked(&folder)
-        } else {
-            LocalStore::open(&folder)
-        };
-        let (local_store, damage) = match opened {
-            Ok(store) => (Arc::new(store), None),
-            Err(error) => (Arc::new(LocalStore::locked(&folder)?), Some(UserError::from(error))),
-        };
-        let listeners = Listeners::default();
-        let stage = run_logged("open data folder", || match damage {
-            Some(error) => Err(error),
-            None => startup::initial_stage(&folder, &local_store, &listeners, node_options),
-        })
-        .map_err(as_damage)
-        .or_else(on_error)?;
-        if !had_local_store {
-            note_lost_store(&local_store, &stage);
-        }
-        let mut app = Self {
-            folder: Arc::new(folder),
-            local_store,
-            stage: Arc::new(RwLock::new(stage)),
-            listeners,
-            lock_state: Arc::default(),
-            node_options,
-            updates: Arc::new(UpdateState::new()),
-            scripts: Mutex::default(),
-            is_beside_window: false,
-            tasks: Vec::new(),
-        };
-        for start in [
-            promotion::start,
-            super::moving::start,
-            passport_link::start,
-            updates::start,
-        ] {
-            let task = start(app.handle())?;
-            app.tasks.push(task);
-        }
-        Ok(app)
-    }
-
     /// The same application for one of its own threads. Dropping it closes nothing.
     pub(super) fn handle(&self) -> Self {
         Self {
@@ -218,36 +152,15 @@ impl App {
         backup::daily::load(&workspace.local_store).failed.map_or(Ok(()), Err)
     }
 
+    /// Stops the endpoint for scripts, and waits for its running calls. The setting stays.
+    pub fn stop_scripts(&self) {
+        *self.scripts.lock() = ScriptEndpoint::NoWindow;
+    }
+
     /// The opened data folder.
     #[must_use]
     pub fn folder(&self) -> &DataFolder {
         &self.folder
-    }
-
-    /// Opens the data folder anew, as at start.
-    pub(super) fn stage_on_disk(&self) -> Result<Stage> {
-        startup::initial_stage(&self.folder, &self.local_store, &self.listeners, self.node_options).map_err(as_damage)
-    }
-
-    /// Takes the storage key, and opens an encrypted folder for reading unless it is open.
-    pub(super) fn use_storage_key(&self, key: Option<StorageKey>) -> Result<()> {
-        if !matches!(*self.stage.read(), Stage::Locked) {
-            return Ok(self.local_store.use_storage_key(key)?);
-        }
-        let key = key.ok_or(ErrorCode::Locked)?;
-        let mut stage = self.stage.write();
-        if matches!(*stage, Stage::Locked) {
-            let had_local_store = has_local_store(&self.folder);
-            let opened = self.local_store.use_storage_key(Some(key));
-            let opened = opened.map_err(|error| as_damage(error.into()));
-            *stage = opened
-                .and_then(|()| self.stage_on_disk())
-                .unwrap_or_else(Stage::Damaged);
-            if !had_local_store {
-                note_lost_store(&self.local_store, &stage);
-            }
-        }
-        Ok(())
     }
 
     /// The open workspace.

@@ -155,7 +155,10 @@ calls!(
         /// The 24 words, or the text of the QR code.
         words: String,
     ) -> Result<Session> {
-        run_logged("unlock with the kit", || lock::open_with_kit(app, &words))
+        run_logged("unlock with the kit", || {
+            lock::open_with_kit(app, &words)?;
+            session::notify_session_changed(app)
+        })
     }
 
     /// Choose after how long without input a window locks.
@@ -164,7 +167,8 @@ calls!(
         /// At most 480; 0: never. At first it is 15.
         minutes: u32,
     ) -> Result<Session> {
-        lock::set_idle_time(app, minutes)
+        lock::set_idle_time(app, minutes)?;
+        session::notify_session_changed(app)
     }
 
     /// Lock the folder. Calls then fail with `window-locked`, unless their member `unlock_with` is the
@@ -248,7 +252,8 @@ calls!(
         passphrase: String,
     ) -> Result<Session> {
         run_logged("change passphrase", || {
-            lock::change_passphrase(app, current, passphrase)
+            lock::change_passphrase(app, current, passphrase)?;
+            session::notify_session_changed(app)
         })
     }
 

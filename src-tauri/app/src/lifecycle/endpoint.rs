@@ -3,31 +3,22 @@
 //! Requests need the token, which is new at each start. The `Host` check blocks DNS rebinding (a foreign name that
 //! resolves to 127.0.0.1), so such a page never learns the token.
 
-use super::app::App;
-use super::endpoint_errors::refuse;
 use axum::Router;
 use axum::extract::State;
-use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
+use axum::http::{HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
-use axum::response::sse::{Event, Sse};
 use axum::response::{IntoResponse, Response};
-use axum::routing::get;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
-use futures_core::Stream;
 use hyper::server::conn::http1;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::service::TowerToHyperService;
-use serde_json::{Value, json};
-use std::convert::Infallible;
+use node::DataFolder;
 use std::net::{Ipv4Addr, SocketAddr};
-use std::pin::Pin;
 use std::sync::Arc;
-use std::task::{Context, Poll};
 use std::time::Duration;
 use tokio::runtime::Runtime;
-use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
-use tokio::sync::{Semaphore, broadcast};
+use tokio::sync::Semaphore;
 
 /// The header that carries the token.
 pub const TOKEN_HEADER: &str = "x-sealroad-token";
@@ -52,13 +43,6 @@ const VERIFIER_POLICY: &str = "frame-ancestors 'none'";
 /// The standalone verifier page for third parties.
 const VERIFIER_PAGE: &str = "verify.html";
 
-#[derive(Clone)]
-pub(super) struct ServerState {
-    pub(super) app: Arc<App>,
-    token: Arc<str>,
-    events: broadcast::Sender<Value>,
-}
-
 /// A running endpoint. Dropping it withdraws its address, closes its connections and waits for the running calls.
 pub struct Endpoint {
     /// Runs the endpoint, and whatever its owner adds.
@@ -67,53 +51,16 @@ pub struct Endpoint {
     pub url: String,
     /// What every call must present.
     pub token: Arc<str>,
-    app: Arc<App>,
+    pub(super) folder: Arc<DataFolder>,
 }
 
 impl Endpoint {
-    /// Serves the calls, events and EPCIS routes of `app` beside `pages`, which need no token. Port 0 is any free one.
-    ///
-    /// # Errors
-    /// If the port is taken or no thread starts.
-    pub fn start(app: Arc<App>, port: u16, pages: Router) -> Result<Self> {
-        let runtime = tokio::runtime::Builder::new_multi_thread()
-            .worker_threads(2)
-            .enable_all()
-            .build()
-            .map_err(|error| ErrorCode::NoThread.with("what", error))?;
-        let token: Arc<str> = hex::encode(node::random::<32>()?).into();
-        let (events, _) = broadcast::channel(256);
-        let sender = events.clone();
-        app.subscribe(Box::new(move |event| {
-            // Having no subscriber is fine.
-            let _ignored = sender.send(event);
-        }));
-        let state = ServerState {
-            app: Arc::clone(&app),
-            token: Arc::clone(&token),
-            events,
-        };
-        let router = Router::new()
-            .route("/events", get(stream_events))
-            .merge(super::endpoint_calls::routes())
-            .merge(super::endpoint_epcis::routes())
-            .with_state(state)
-            .merge(pages);
-        let url = listen(&runtime, port, router)?;
-        Ok(Self {
-            runtime,
-            url,
-            token,
-            app,
-        })
-    }
-
     /// Writes address and token to the data folder, where commands find them.
     ///
     /// # Errors
     /// If the file cannot be written.
     pub fn publish(&self) -> Result<()> {
-        self.app.folder.publish_address(&self.url, &self.token)?;
+        self.folder.publish_address(&self.url, &self.token)?;
         tracing::info!(url = self.url.as_str(), "serving on loopback");
         Ok(())
     }
@@ -121,7 +68,7 @@ impl Endpoint {
 
 impl Drop for Endpoint {
     fn drop(&mut self) {
-        let withdrawn = self.app.folder.publish_address("", "");
+        let withdrawn = self.folder.publish_address("", "");
         warn_on_error("withdraw the address", withdrawn.map_err(UserError::from));
     }
 }
@@ -210,61 +157,10 @@ async fn guard_host_and_origin(
     response
 }
 
-/// Compares the token in constant time.
-pub(super) fn is_valid_token(state: &ServerState, presented: &str) -> bool {
-    let presented = presented.as_bytes();
-    let token = state.token.as_bytes();
-    presented.len() == token.len() && presented.iter().zip(token).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
-}
-
-/// Changes, as server-sent events. A browser cannot set a header here, so the token is in the query.
-async fn stream_events(State(state): State<ServerState>, uri: Uri, headers: HeaderMap) -> Response {
-    let mut query = form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes());
-    let (_, presented) = query.find(|(name, _)| name == "token").unwrap_or_default();
-    if !is_valid_token(&state, &presented) {
-        return refuse(
-            state.app,
-            headers,
-            StatusCode::UNAUTHORIZED,
-            ErrorCode::WrongToken.into(),
-        )
-        .await;
-    }
-    let mut events = state.events.subscribe();
-    let (sender, receiver) = unbounded_channel();
-    tokio::spawn(async move {
-        loop {
-            let event = match events.recv().await {
-                Ok(event) => event,
-                // A `session` event makes the client reload everything it missed.
-                Err(broadcast::error::RecvError::Lagged(_)) => json!({ "event": "session" }),
-                Err(broadcast::error::RecvError::Closed) => break,
-            };
-            if sender.send(event).is_err() {
-                break;
-            }
-        }
-    });
-    Sse::new(EventStream(receiver))
-        .keep_alive(axum::response::sse::KeepAlive::default())
-        .into_response()
-}
-
-struct EventStream(UnboundedReceiver<Value>);
-
-impl Stream for EventStream {
-    type Item = Result<Event, Infallible>;
-
-    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
-        self.0
-            .poll_recv(context)
-            .map(|event| event.map(|event| Ok(Event::default().data(event.to_string()))))
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use serde_json::Value;
     use std::collections::BTreeMap;
 
     fn parse_directives(policy: &str) -> BTreeMap<&str, &str> {

@@ -1,8 +1,9 @@
 //! The routes for calls of the loopback endpoint: `/call` for every call, and `/call/NAME` for each public one.
 
 use super::app::App;
-use super::endpoint::{BODY_TIMEOUT, ServerState, TOKEN_HEADER, is_valid_token};
+use super::endpoint::{BODY_TIMEOUT, TOKEN_HEADER};
 use super::endpoint_errors::{ErrorWriter, refuse};
+use super::endpoint_state::{ServerState, is_valid_token};
 use super::token_rights;
 use axum::Router;
 use axum::body::to_bytes;

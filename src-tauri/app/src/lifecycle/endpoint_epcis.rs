@@ -1,6 +1,7 @@
 //! The EPCIS routes of the loopback endpoint: passes HTTP requests to the application's REST binding.
 
-use super::endpoint::{BODY_TIMEOUT, ServerState, TOKEN_HEADER, is_valid_token};
+use super::endpoint::{BODY_TIMEOUT, TOKEN_HEADER};
+use super::endpoint_state::{ServerState, is_valid_token};
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};

@@ -1,28 +1,16 @@
 //! Lets a sole validator go on after its clock was ahead, by recording the entries of that time again (decision 0081).
 
 use super::app::App;
-use super::session;
 use super::types::Session;
 use super::validator_setup::{ensure_not_halted, lock_workspace};
+use super::{health, session};
 use base::error::{ErrorCode, Result};
 use base::logging::run_logged;
-use node::FutureBlocks;
 use serde_json::json;
-use workspace::open_ledger::Workspace;
-
-/// The blocks that can be taken back. An unshared ledger goes on without that. A member with a right clock has refused
-/// them, and one that has accepted any would see a fork.
-pub(super) fn find(workspace: &Workspace) -> Result<Option<FutureBlocks>> {
-    let Some(network) = workspace.network() else {
-        return Ok(None);
-    };
-    let blocks = workspace.node.future_blocks()?;
-    Ok(blocks.filter(|blocks| network.height_accepted_by_members() <= blocks.kept_height))
-}
 
 pub(super) fn take_back(app: &App) -> Result<Session> {
     let (mut stage, workspace) = lock_workspace(app)?;
-    let blocks = find(&workspace)?.ok_or(ErrorCode::NoFutureBlocks)?;
+    let blocks = health::future_blocks(&workspace)?.ok_or(ErrorCode::NoFutureBlocks)?;
     // A restored computer must first be told that no other has signed since; the new vote log would skip that.
     ensure_not_halted(&workspace)?;
     let done = run_logged("take back future blocks", || {

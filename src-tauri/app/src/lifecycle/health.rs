@@ -1,11 +1,11 @@
 //! Tells the front ends when the disk, the clock or a sole validator begins or ceases to stop the ledger, since no block announces that.
 
-use super::future_blocks;
 use super::types::ClockJump;
 use base::background::BackgroundTask;
 use base::convert::saturating_u32;
 use base::error::Result;
 use membership::alliance::validators::is_sole_validator;
+use node::FutureBlocks;
 use std::sync::Weak;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
@@ -22,6 +22,16 @@ pub(super) fn halt_code(workspace: &Workspace) -> Option<&'static str> {
         .or_else(|| workspace.node.are_views_stale().then_some("halt.not-indexed"))
 }
 
+/// The blocks that can be taken back. An unshared ledger goes on without that. A member with a right clock has refused
+/// them, and one that has accepted any would see a fork.
+pub(super) fn future_blocks(workspace: &Workspace) -> Result<Option<FutureBlocks>> {
+    let Some(network) = workspace.network() else {
+        return Ok(None);
+    };
+    let blocks = workspace.node.future_blocks()?;
+    Ok(blocks.filter(|blocks| network.height_accepted_by_members() <= blocks.kept_height))
+}
+
 pub(super) fn clock_jump(workspace: &Workspace) -> Result<Option<ClockJump>> {
     let jump = if !workspace.is_alliance() {
         workspace.node.clock_jump()?
@@ -35,7 +45,7 @@ pub(super) fn clock_jump(workspace: &Workspace) -> Result<Option<ClockJump>> {
         last: jump.last.to_string(),
         stops_signing: jump.stops_signing,
         // The jump is reported even if its remedy cannot be found.
-        future_records: match future_blocks::find(workspace) {
+        future_records: match future_blocks(workspace) {
             Ok(Some(blocks)) => Some(saturating_u32(blocks.records)),
             Ok(None) | Err(_) => None,
         },

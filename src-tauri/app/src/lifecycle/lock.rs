@@ -2,13 +2,12 @@
 //! and served pages go on (decision 0091).
 
 use super::app::{App, Stage};
-use super::script_access;
-use super::session::{choose_key_lock, key_store_kind, notify_session_changed};
+use super::health;
 use super::types::{Protection, Session};
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
 use membership::parties::phrase;
-use node::{KeyLock, KeyState, Keystore};
+use node::{DataFolder, KeyLock, KeyState, Keystore};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
@@ -19,20 +18,47 @@ use workspace::protection;
 
 /// The calls that are answered while locked. They tell nothing of the firm.
 const OPEN_CALLS: [&str; 5] = ["lock", "settings", "unlock", "unlock-with-kit", "window-activity"];
+/// The calls of the person at the window. They open or hold its lock, change its settings, or end it.
+const WINDOW_CALLS: [&str; 11] = [
+    "change-settings",
+    "install-update",
+    "lock",
+    "passphrase-change",
+    "script-access",
+    "set-idle-time",
+    "set-script-access",
+    "settings",
+    "unlock",
+    "unlock-with-kit",
+    "window-activity",
+];
 /// The member of any request with which a script passes the lock without opening the window.
 pub(super) const PASSPHRASE_MEMBER: &str = "unlock_with";
 /// Namespace and key of the idle time.
 const IDLE_SETTING: (&str, &str) = ("settings", "idle-minutes");
 const DEFAULT_IDLE_MINUTES: u32 = 15;
 const MAX_IDLE_MINUTES: u32 = 480;
+/// Minimum passphrase length in characters. NIST SP 800-63B (2017), 5.1.1.2 requires at least 8.
+const MIN_PASSPHRASE_CHARS: usize = 8;
 
-/// The state of the lock. It starts closed.
-#[derive(Default)]
-pub(crate) struct LockState {
-    is_open: bool,
-    /// The last input in a window, by both clocks: one stands still during sleep, and the other can be set back.
-    /// Without a window there is none, so a script is never idle.
-    pub(crate) last_input: Option<(Instant, SystemTime)>,
+/// The lock of new keys. There is none without a passphrase, since only that opens a backup on another computer.
+///
+/// # Errors
+/// If it is missing or too short.
+pub fn choose_key_lock(passphrase: Option<String>) -> Result<KeyLock> {
+    let long_enough = passphrase.filter(|text| text.chars().count() >= MIN_PASSPHRASE_CHARS);
+    let too_short = ErrorCode::PassphraseShort.at("passphrase");
+    let text = long_enough.ok_or_else(|| too_short.with("expected", MIN_PASSPHRASE_CHARS))?;
+    Ok(KeyLock::Passphrase(text))
+}
+
+pub(super) fn key_store_kind(folder: &DataFolder) -> &'static str {
+    match Keystore::state(folder) {
+        KeyState::None => "none",
+        KeyState::Locked if folder.path().join(protection::STORED_PASSPHRASE_FILE).exists() => "open-file",
+        KeyState::Locked => "file",
+        KeyState::Keychain => "keychain",
+    }
 }
 
 /// A setting that cannot be read must not keep the lock open.
@@ -83,7 +109,7 @@ pub(crate) fn guard(app: &App, name: &str, request: &mut Value) -> Result<Option
         .as_object_mut()
         .and_then(|members| members.remove(PASSPHRASE_MEMBER));
     if app.is_beside_window {
-        return script_access::guard(app, name).map(|()| None);
+        return guard_script(app, name).map(|()| None);
     }
     if OPEN_CALLS.contains(&name) || !is_closed(app) {
         return Ok(None);
@@ -107,6 +133,41 @@ pub(crate) fn guard(app: &App, name: &str, request: &mut Value) -> Result<Option
     }
 }
 
+/// What is written into the sample company would be deleted with it.
+pub(super) fn require_own_ledger(workspace: &Workspace) -> Result<()> {
+    if workspace.is_sample() {
+        return Err(UserError::new(ErrorCode::NotInTheSample));
+    }
+    Ok(())
+}
+
+/// Whether the window is locked, or has not been unlocked since its start. Fails unless it shows our own ledger.
+fn is_window_locked(app: &App, workspace: &Workspace) -> Result<bool> {
+    require_own_ledger(workspace)?;
+    Ok(workspace.is_locked() || is_closed(app))
+}
+
+/// Refuses a script's call, unless the window shows our own ledger unlocked. No passphrase passes this lock.
+fn guard_script(app: &App, name: &str) -> Result<()> {
+    if WINDOW_CALLS.contains(&name) {
+        return Err(ErrorCode::WindowOnly.with("call", name));
+    }
+    let mut error = UserError::new(ErrorCode::WindowLocked);
+    error.retry = true;
+    if matches!(*app.stage.read(), Stage::Locked) {
+        return Err(error);
+    }
+    let workspace = app.workspace()?;
+    // An import goes on behind the lock, and whoever has its id must learn how it ended.
+    if !is_window_locked(app, &workspace)? || name == "import-progress" {
+        return Ok(());
+    }
+    Err(match health::halt_code(&workspace) {
+        Some(halt) => error.with("halted", halt),
+        None => error,
+    })
+}
+
 pub(super) fn concealed_session(app: &App) -> Result<Session> {
     Ok(Session {
         stage: "locked".to_owned(),
@@ -127,21 +188,19 @@ pub(super) fn status(app: &App, concealed: bool) -> Option<Protection> {
 }
 
 /// Changes the idle time.
-pub(super) fn set_idle_time(app: &App, minutes: u32) -> Result<Session> {
+pub(super) fn set_idle_time(app: &App, minutes: u32) -> Result<()> {
     if minutes > MAX_IDLE_MINUTES {
         let error = ErrorCode::ProtectionIdleTime.at("minutes");
         return Err(error.with("value", minutes).with("expected", MAX_IDLE_MINUTES));
     }
     app.local_store.put(IDLE_SETTING.0, IDLE_SETTING.1, &json!(minutes))?;
-    notify_session_changed(app)
+    Ok(())
 }
 
 /// Seals the keys under a new passphrase. Keys in the keychain have no current one.
-pub(super) fn change_passphrase(app: &App, current: Option<String>, passphrase: String) -> Result<Session> {
+pub(super) fn change_passphrase(app: &App, current: Option<String>, passphrase: String) -> Result<()> {
     let workspace = app.workspace()?;
-    if workspace.is_sample() {
-        return Err(UserError::new(ErrorCode::NotInTheSample));
-    }
+    require_own_ledger(&workspace)?;
     choose_key_lock(Some(passphrase.clone()))?;
     if Keystore::state(&app.folder) != KeyState::Keychain {
         let opened = Keystore::open(&app.folder, &KeyLock::Passphrase(current.unwrap_or_default()));
@@ -154,7 +213,7 @@ pub(super) fn change_passphrase(app: &App, current: Option<String>, passphrase: 
         .set_passphrase(passphrase)?;
     open(app);
     warn_on_error("back up the new key file", daily::renew(&workspace));
-    notify_session_changed(app)
+    Ok(())
 }
 
 /// Closes the lock.
@@ -178,7 +237,7 @@ pub(super) fn note_activity(app: &App, had_input: bool) -> bool {
 }
 
 /// Opens the lock with the recovery kit. The keys are locked, so that a recovery asks for a new passphrase.
-pub(super) fn open_with_kit(app: &App, words: &str) -> Result<Session> {
+pub(super) fn open_with_kit(app: &App, words: &str) -> Result<()> {
     let entered = phrase::parse(words)?;
     let use_kit = || {
         let key = app.local_store.storage_key_by_kit(&entered.seed)?;
@@ -201,7 +260,7 @@ pub(super) fn open_with_kit(app: &App, words: &str) -> Result<Session> {
         *stage = app.stage_on_disk().unwrap_or_else(Stage::Damaged);
     }
     open(app);
-    notify_session_changed(app)
+    Ok(())
 }
 
 impl App {
@@ -236,7 +295,7 @@ impl App {
     pub fn served_workspace(&self) -> Result<Arc<Workspace>> {
         let workspace = self.workspace()?;
         let is_refused = if self.is_beside_window {
-            script_access::is_locked(self, &workspace)?
+            is_window_locked(self, &workspace)?
         } else {
             workspace.is_locked() && is_closed(self)
         };

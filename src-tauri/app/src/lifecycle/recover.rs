@@ -99,7 +99,7 @@ fn reopen_with_new_keystore(
     key: &SecretKey,
     passphrase: Option<String>,
 ) -> Result<Arc<Workspace>> {
-    let lock = session::choose_key_lock(passphrase)?;
+    let lock = lock::choose_key_lock(passphrase)?;
     let escrowed = escrow::open(&locked.local_store, &key.public(), &entered.seed)?;
     let party = locked.party();
     let current = validators::current_validators(&locked.node)?;

@@ -1,20 +1,15 @@
-//! Gives a restored main computer the work since its backup, and tells both users (decision 0089).
+//! Tracks the work that colleagues give back to a restored main computer, and tells both users (decision 0089).
 
-use super::app::{App, Stage};
-use super::session;
 use super::types::{RestoreNotice, ReturnedWork};
-use crate::concurrent_edits;
 use base::convert::saturating_u32;
 use base::error::{Result, UserError};
-use base::logging::run_logged;
 use ledger::{Hash, Record, Time};
 use membership::alliance::validators::{current_validators, is_sole_validator};
 use membership::colleagues::{readmission, works_alone};
-use node::{Mail, Network, RestoredChain};
+use node::{Mail, Network};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
-use std::sync::Arc;
 use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::clerks;
@@ -49,42 +44,12 @@ fn own_key(network: &Network) -> String {
         .unwrap_or_default()
 }
 
-fn restored_chain(stage: &Stage) -> Option<(Arc<Workspace>, RestoredChain)> {
-    match stage {
-        Stage::Ready(workspace) if !workspace.is_locked() => {
-            Some((Arc::clone(workspace), workspace.network()?.restored_chain()?))
-        }
-        _ => None,
-    }
-}
-
-/// On a colleague's computer: reopens the ledger on the restored chain, if there is one.
-pub(super) fn follow(app: &App) -> Result<()> {
-    if app.stage.try_read().as_deref().and_then(restored_chain).is_none() {
-        return Ok(());
-    }
-    let mut stage = app.stage.write();
-    let Some((workspace, chain)) = restored_chain(&stage) else {
-        return Ok(());
-    };
-    let lost = workspace.node.lost_records(&chain)?;
-    let bases = concurrent_edits::bases(&workspace, &lost)?;
-    let note = |closed: &Workspace| {
-        edits::note_returned(closed, &bases)?;
-        let mut ids: BTreeSet<Hash> = closed.local_store.get_as(NAME, RETURNING_KEY)?.unwrap_or_default();
-        ids.extend(lost.iter().map(Record::id));
-        closed.local_store.put(NAME, RETURNING_KEY, &json!(ids))?;
-        show_notice(closed)
-    };
-    let followed = run_logged("follow the restored main computer", || {
-        let reset = || Ok(node::follow_restored_chain(&app.folder, &chain, &lost)?);
-        session::reopen_replaced(app, &mut stage, workspace, note, reset)
-    });
-    drop(stage);
-    app.listeners.emit_session_changed();
-    app.listeners
-        .emit(&json!({ "event": "touched", "height": 0, "subjects": [] }));
-    followed
+/// On a colleague's computer: notes the records that are handed in again, and tells the user.
+pub(super) fn note_returning(workspace: &Workspace, lost: &[Record]) -> Result<()> {
+    let mut ids: BTreeSet<Hash> = workspace.local_store.get_as(NAME, RETURNING_KEY)?.unwrap_or_default();
+    ids.extend(lost.iter().map(Record::id));
+    workspace.local_store.put(NAME, RETURNING_KEY, &json!(ids))?;
+    show_notice(workspace)
 }
 
 /// Reports to the firm's computers once each returned record is confirmed, merged or rejected.

@@ -1,40 +1,14 @@
 //! Lets commands and scripts work beside the open window, once its user has allowed that.
 
-use super::app::{App, Stage};
+use super::app::{App, ScriptEndpoint};
 use super::endpoint::Endpoint;
+use super::lock::require_own_ledger;
 use super::types::ScriptAccess;
-use super::{health, lock};
 use base::error::{ErrorCode, Result, UserError};
 use std::sync::Arc;
-use workspace::open_ledger::Workspace;
 
 /// Exists while scripts are allowed. As a setting in the local store, that would follow a backup to another computer.
 const ALLOWED_FILE: &str = "scripts-allowed";
-
-/// The calls of the person at the window. They open or hold its lock, change its settings, or end it.
-const WINDOW_CALLS: [&str; 11] = [
-    "change-settings",
-    "install-update",
-    "lock",
-    "passphrase-change",
-    "script-access",
-    "set-idle-time",
-    "set-script-access",
-    "settings",
-    "unlock",
-    "unlock-with-kit",
-    "window-activity",
-];
-
-/// The state of a window's endpoint.
-#[derive(Default)]
-pub(super) enum ScriptEndpoint {
-    #[default]
-    NoWindow,
-    Off,
-    Running(Endpoint),
-    Failed(UserError),
-}
 
 impl App {
     /// Marks this application as a window's, and runs its endpoint if the user has allowed scripts. Settings shows a
@@ -47,11 +21,6 @@ impl App {
             tracing::warn!(code = error.code, "no endpoint for scripts");
             ScriptEndpoint::Failed(error)
         });
-    }
-
-    /// Stops that endpoint, and waits for its running calls. The setting stays.
-    pub fn stop_scripts(&self) {
-        *self.scripts.lock() = ScriptEndpoint::NoWindow;
     }
 }
 
@@ -92,39 +61,4 @@ pub(super) fn set(app: &App, allowed: bool) -> Result<()> {
     }
     app.serve_scripts();
     Ok(())
-}
-
-/// What a script wrote into the sample company would be deleted with it.
-fn require_own_ledger(workspace: &Workspace) -> Result<()> {
-    if workspace.is_sample() {
-        return Err(UserError::new(ErrorCode::NotInTheSample));
-    }
-    Ok(())
-}
-
-/// Whether the window is locked, or has not been unlocked since its start. Fails unless it shows our own ledger.
-pub(super) fn is_locked(app: &App, workspace: &Workspace) -> Result<bool> {
-    require_own_ledger(workspace)?;
-    Ok(workspace.is_locked() || lock::is_closed(app))
-}
-
-/// Refuses a script's call, unless the window shows our own ledger unlocked. No passphrase passes this lock.
-pub(super) fn guard(app: &App, name: &str) -> Result<()> {
-    if WINDOW_CALLS.contains(&name) {
-        return Err(ErrorCode::WindowOnly.with("call", name));
-    }
-    let mut error = UserError::new(ErrorCode::WindowLocked);
-    error.retry = true;
-    if matches!(*app.stage.read(), Stage::Locked) {
-        return Err(error);
-    }
-    let workspace = app.workspace()?;
-    // An import goes on behind the lock, and whoever has its id must learn how it ended.
-    if !is_locked(app, &workspace)? || name == "import-progress" {
-        return Ok(());
-    }
-    Err(match health::halt_code(&workspace) {
-        Some(halt) => error.with("halted", halt),
-        None => error,
-    })
 }

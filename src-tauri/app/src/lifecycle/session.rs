@@ -1,7 +1,8 @@
 //! Manages the session: first run, restoring, unlocking, the sample company, and the state shown in the status bar.
 
-use super::app::{App, Stage, as_damage};
-use super::startup::{self, NewLedger, SAMPLE_FOLDER};
+use super::app::{App, Stage};
+use super::lock::{choose_key_lock, key_store_kind};
+use super::startup::{self, NewLedger, SAMPLE_FOLDER, as_damage};
 use super::storage_types::RestoredBackup;
 use super::types::Session;
 use super::{folder_access, folder_place, health, lock, restored_main, restored_validator};
@@ -15,7 +16,7 @@ use membership::alliance::setup::{self, JoinAs};
 use membership::alliance::{stamps, validators};
 use membership::colleagues;
 use membership::parties::{identifiers, mandates, phrase};
-use node::{BackupSecret, DataFolder, Invitation, KeyLock, KeyState, Keystore};
+use node::{BackupSecret, DataFolder, Invitation, KeyLock, Keystore};
 use parking_lot::RwLockWriteGuard;
 use std::path::Path;
 use std::sync::Arc;
@@ -34,20 +35,6 @@ use workspace::query::numbering;
 use workspace::query::views;
 use workspace::records::compose;
 use workspace::signing::sign;
-
-/// Minimum passphrase length in characters. NIST SP 800-63B (2017), 5.1.1.2 requires at least 8.
-const MIN_PASSPHRASE_CHARS: usize = 8;
-
-/// The lock of new keys. There is none without a passphrase, since only that opens a backup on another computer.
-///
-/// # Errors
-/// If it is missing or too short.
-pub fn choose_key_lock(passphrase: Option<String>) -> Result<KeyLock> {
-    let long_enough = passphrase.filter(|text| text.chars().count() >= MIN_PASSPHRASE_CHARS);
-    let too_short = ErrorCode::PassphraseShort.at("passphrase");
-    let text = long_enough.ok_or_else(|| too_short.with("expected", MIN_PASSPHRASE_CHARS))?;
-    Ok(KeyLock::Passphrase(text))
-}
 
 /// Joins the network of an invitation and opens its ledger.
 fn join_by_invitation(
@@ -463,15 +450,6 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
 
 fn party_view(workspace: &Workspace, party: &Party) -> Result<Option<PartyView>> {
     views::party_view(workspace, &Subject::party(party))
-}
-
-pub(super) fn key_store_kind(folder: &DataFolder) -> &'static str {
-    match Keystore::state(folder) {
-        KeyState::None => "none",
-        KeyState::Locked if folder.path().join(protection::STORED_PASSPHRASE_FILE).exists() => "open-file",
-        KeyState::Locked => "file",
-        KeyState::Keychain => "keychain",
-    }
 }
 
 /// Locks the stage for writing, provided that there is no ledger yet.

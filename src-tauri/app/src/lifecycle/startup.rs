@@ -1,6 +1,6 @@
 //! Creates and opens ledgers, and starts their background tasks.
 
-use super::app::Stage;
+use super::app::{App, Stage};
 use super::{background, disclosed_goods, health, reservations, wal};
 use crate::business_systems::SYSTEMS;
 use crate::sample;
@@ -14,10 +14,11 @@ use membership::alliance::{local_state, upgrade};
 use membership::{direct_exchange, mailbox, sealed};
 use node::{
     AttachmentIndex, BlobStore, Clock, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, Node,
-    SimulatedClock, SystemClock,
+    SimulatedClock, StorageKey, SystemClock,
 };
 use std::sync::Arc;
 use workspace::attachments::attach;
+use workspace::backup::losses;
 use workspace::firm_data::time_zone;
 use workspace::keys::{DECRYPTION_KEY, ROOT_KEY_NAME, VOTE_KEY};
 use workspace::listeners::Listeners;
@@ -26,6 +27,29 @@ use workspace::{backup, follow_up, hooks, protection, read_model};
 
 /// The sample's folder inside the data folder.
 pub const SAMPLE_FOLDER: &str = "sample";
+
+const LOCAL_STORE_FILE: &str = "desk.db";
+
+pub(super) fn has_local_store(folder: &DataFolder) -> bool {
+    folder.path().join(LOCAL_STORE_FILE).exists()
+}
+
+/// An encrypted page is lost with any of its bytes, and SQLite then refuses the query. While a folder is opened, that is
+/// damage for which a repair is offered.
+pub(super) fn as_damage(error: UserError) -> UserError {
+    if error.code.as_str() != "node.database" {
+        return error;
+    }
+    let reason = error.values.get("reason").cloned().unwrap_or_default();
+    ErrorCode::NodeDamaged.with("file", "*.db").with("reason", reason)
+}
+
+/// Opening has made an empty store, in which no price or name would be missed.
+pub(super) fn note_lost_store(store: &LocalStore, stage: &Stage) {
+    if matches!(stage, Stage::Ready(workspace) if workspace.height() > 0 && !workspace.is_sample()) {
+        losses::save(store, &[node::Loss::File(LOCAL_STORE_FILE.to_owned())]);
+    }
+}
 
 /// Determines the application's stage right after its data folder is opened.
 pub(crate) fn initial_stage(
@@ -95,6 +119,34 @@ pub(crate) fn initial_stage(
         &sample::root_key_names(),
         node_options,
     )?))
+}
+
+impl App {
+    /// Opens the data folder anew, as at start.
+    pub(super) fn stage_on_disk(&self) -> Result<Stage> {
+        initial_stage(&self.folder, &self.local_store, &self.listeners, self.node_options).map_err(as_damage)
+    }
+
+    /// Takes the storage key, and opens an encrypted folder for reading unless it is open.
+    pub(super) fn use_storage_key(&self, key: Option<StorageKey>) -> Result<()> {
+        if !matches!(*self.stage.read(), Stage::Locked) {
+            return Ok(self.local_store.use_storage_key(key)?);
+        }
+        let key = key.ok_or(ErrorCode::Locked)?;
+        let mut stage = self.stage.write();
+        if matches!(*stage, Stage::Locked) {
+            let had_local_store = has_local_store(&self.folder);
+            let opened = self.local_store.use_storage_key(Some(key));
+            let opened = opened.map_err(|error| as_damage(error.into()));
+            *stage = opened
+                .and_then(|()| self.stage_on_disk())
+                .unwrap_or_else(Stage::Damaged);
+            if !had_local_store {
+                note_lost_store(&self.local_store, &stage);
+            }
+        }
+        Ok(())
+    }
 }
 
 /// Only the sample's invented data stays plain.

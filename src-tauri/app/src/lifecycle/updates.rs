@@ -1,6 +1,6 @@
 //! The calls about program updates, and the daily check that the user can switch on.
 
-use super::app::App;
+use super::app::{App, InstallerOpener};
 use crate::updates::source::UpdateSource;
 use crate::updates::types::{UpdateBackup, Updates};
 use crate::updates::{Updater, VERSION};
@@ -9,11 +9,8 @@ use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
 use ledger::Time;
 use node::{Clock as _, Snapshot, SystemClock};
-use parking_lot::{Mutex, RwLock};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::path::Path;
-use std::sync::OnceLock;
 use std::sync::mpsc::{RecvTimeoutError, TryRecvError};
 use std::time::Duration;
 use workspace::local::proxy;
@@ -24,27 +21,6 @@ const ATTEMPT_KEY: &str = "update-attempt";
 /// How often the thread looks whether a check is due. A terminal command ends before the first look.
 const LOOK_INTERVAL: Duration = Duration::from_secs(120);
 const HOUR_MILLIS: i64 = 3_600_000;
-
-/// Hands a verified installer to the operating system.
-pub type InstallerOpener = Box<dyn Fn(&Path) -> std::io::Result<()> + Send + Sync>;
-
-/// What the handles of one application share.
-pub(crate) struct UpdateState {
-    pub(super) source: RwLock<Result<UpdateSource>>,
-    opener: OnceLock<InstallerOpener>,
-    /// Held during a check or a download.
-    busy: Mutex<()>,
-}
-
-impl UpdateState {
-    pub(super) fn new() -> Self {
-        Self {
-            source: RwLock::new(UpdateSource::configured()),
-            opener: OnceLock::new(),
-            busy: Mutex::new(()),
-        }
-    }
-}
 
 #[derive(Serialize, Deserialize)]
 struct Attempt {

@@ -2,8 +2,8 @@
 //! validator for theirs.
 
 use super::app::{App, Stage};
-use super::session;
 use super::types::Session;
+use super::{lock, session};
 use base::convert::{encode_base64, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n;
@@ -48,7 +48,7 @@ pub(crate) fn found_network(
     at: &str,
     opening: Option<Payload>,
 ) -> Result<Session> {
-    let lock = session::choose_key_lock(passphrase)?;
+    let lock = lock::choose_key_lock(passphrase)?;
     let mut name = checked_text(name.unwrap_or_default(), MAX_NETWORK_NAME_CHARS, "network")?;
     if name.is_empty() {
         name = setup::validator_label(&profile.name);
