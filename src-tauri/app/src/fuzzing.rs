@@ -80,7 +80,7 @@ pub fn rewrite_plots(text: &str) -> Vec<String> {
 /// Reads bytes as a customs declaration, as receipts, as a rule pack and as duty rates, and returns the rates' codes.
 #[must_use]
 pub fn parse_customs_file(bytes: &[u8]) -> Vec<String> {
-    use customs::filings::data_sets::{CustomsFiles, receipts};
+    use customs::data_sets::{CustomsFiles, receipts};
     if let Ok(files) = CustomsFiles::read(&[("file", bytes)]) {
         let _gaps = files.gaps(customs::packs::Packs::bundled());
     }

@@ -8,7 +8,7 @@ use super::types::ExportReply;
 use base::convert::{parse_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
-use customs::cases::pdf::case_pdf;
+use customs::report::pdf::case_pdf;
 use finance::credit::pdf::{inquiry_report, own_report};
 use ledger::disclosure::Audience;
 use ledger::{Opening, Subject};

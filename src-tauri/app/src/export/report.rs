@@ -2,7 +2,7 @@
 
 use base::error::Result;
 use base::i18n::Language;
-use customs::cases::report::CustomsCase;
+use customs::report::CustomsCase;
 use finance::credit::render::CreditReport;
 use print::format::LocaleFormat;
 use print::page::Sheet;

@@ -85,7 +85,7 @@ impl Api {
         // Types of private fields.
         api.visit::<Prices>();
         api.visit::<Money>();
-        api.visit::<customs::export_declaration::types::DeclarationDetails>();
+        api.visit::<customs::cases::types::DeclarationDetails>();
         api
     }
 

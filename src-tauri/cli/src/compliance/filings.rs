@@ -9,7 +9,7 @@ use crate::{CliContext, print_json, read_file};
 use app::{Result, UserError};
 use base::convert::{decode_base64, encode_base64};
 use clap::Args;
-use customs::filings::types::CustomsReceipt;
+use customs::data_sets::types::CustomsReceipt;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 

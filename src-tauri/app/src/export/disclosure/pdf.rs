@@ -2,7 +2,7 @@
 
 use super::DisclosureScan;
 use crate::export::report::{PdfContent, PdfDocument};
-use customs::cases::report::CustomsCase;
+use customs::report::CustomsCase;
 use print::letterhead::Letterhead;
 use systems::shared::goods::LocalText;
 use trade::papers::render::{TradeDocument, TradeKind};

@@ -8,7 +8,7 @@ use app::App;
 use base::convert::{decode_base64, encode_base64};
 use base::i18n::{Language, catalog};
 use customs::checks;
-use customs::filings::data_sets::{CustomsFiles, elements, receipts};
+use customs::data_sets::{CustomsFiles, elements, receipts};
 use customs::filings::duty_rates;
 use customs::packs::Packs;
 use serde_json::{Value, json};

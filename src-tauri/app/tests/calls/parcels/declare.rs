@@ -5,7 +5,7 @@ use crate::testing::call_ok;
 use crate::testing::trade::{pieces, place};
 use app::App;
 use base::convert::{decode_base64, encode_base64};
-use customs::filings::data_sets::CustomsFiles;
+use customs::data_sets::CustomsFiles;
 use customs::packs::Packs;
 use ledger::{DAY_MILLIS, Subject};
 use serde_json::{Value, json};

@@ -1,11 +1,11 @@
 //! The calls of `cases`.
 
 use super::types::{
-    AssumedGoods, CebExport, CertificateFiles, CustomsCase, FilingDocuments, FilingDraft, FilingInput,
-    UnsettledConcerns,
+    AssumedGoods, CebExport, CertificateFiles, CustomsCase, CustomsReceiptFile, CustomsReceiptsRead, CustomsRules,
+    FilingDocuments, FilingDraft, FilingInput, FilingReceipts, UnsettledConcerns,
 };
-use super::{certificate_files, concerns, documents, outdated, receipts, rule_files};
-use crate::filings::types::{CustomsReceipt, CustomsReceiptFile, CustomsReceiptsRead, CustomsRules, FilingReceipts};
+use super::{case, ceb, certificate_files, concerns, documents, draft, filings, outdated, receipts, rule_files};
+use crate::data_sets::types::CustomsReceipt;
 use crate::messages::ceb::Particulars;
 use base::convert::parse_subject;
 use base::error::Result;
@@ -27,7 +27,7 @@ calls!(
         #[ts(optional)]
         goods: Option<Vec<AssumedGoods>>,
     ) -> Result<FilingDraft> {
-        super::draft_declaration(workspace, &shipment, regime, goods.as_deref())
+        draft::draft_declaration(workspace, &shipment, regime, goods.as_deref())
     }
 
     /// Trade documents and risk findings for a draft declaration, for a filing, or else for all filings that await our
@@ -39,7 +39,7 @@ calls!(
         /// A filing.
         filing: Option<String>,
     ) -> Result<Vec<CustomsCase>> {
-        super::check(workspace, typed.as_deref(), filing.as_deref())
+        case::check(workspace, typed.as_deref(), filing.as_deref())
     }
 
     /// Note that what no longer agrees in our filing is settled with customs, which takes it off Home.
@@ -78,7 +78,7 @@ calls!(
         /// The filing.
         filing: String,
     ) -> Result<FilingDocuments> {
-        documents::of_filing(workspace, &super::find_filing(workspace, &filing)?)
+        documents::of_filing(workspace, &filings::find_filing(workspace, &filing)?)
     }
 
     /// The files of a consignment's valid certificates.
@@ -109,7 +109,7 @@ calls!(
         /// Details that only that client needs; none: the last ones used.
         particulars: Option<Box<Particulars>>,
     ) -> Result<CebExport> {
-        super::messages(workspace, &filing, particulars.map(|given| *given))
+        ceb::export(workspace, &filing, particulars.map(|given| *given))
     }
 
     /// The receipts of China's system for a filing, or for a consumer's order.

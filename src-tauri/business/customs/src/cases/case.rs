@@ -1,13 +1,11 @@
 //! Assesses the risk findings of a consignment, in the same way for the declarant and the authority.
 
 use super::earlier::earlier_declarations;
-use super::enclosed::EnclosedFields;
 use super::filings::{find_filing, undecided_filings};
 use super::holds::declarant_holds;
-use super::trade_documents::{BorderSide, Cargo, whole_lots};
+use super::trade_documents::{Cargo, draft_documents, filed_documents, whole_lots};
 use super::types::{CaseCertificate, CaseFile, CaseFinding, CaseOrigin, CustomsCase, FilingInput, LandedCostOptions};
 use super::{actions, ceb, goods, outdated, rule_files};
-use crate::cases;
 use crate::checks::{self, FindingLevel, RequiredCertificates};
 use crate::duty::{self, Consignment, LandedCost};
 use crate::trade_documents::{DeclarationDocument, TradeDocuments};
@@ -26,7 +24,6 @@ use systems::Payload;
 use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
 use systems::marketplace::state::Validity;
-use trade::papers::render::consignment::sum_by_product;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -67,26 +64,6 @@ pub fn pending_cases(workspace: &Workspace) -> Result<Vec<CustomsCase>> {
     let waited = |case: &CustomsCase| case.clock.as_ref().map_or(0, |clock| clock.waited);
     cases.order_by_key(|case| std::cmp::Reverse((case.points, waited(case))));
     Ok(cases)
-}
-
-/// The trade documents of a declaration that is being typed, without earlier declarations.
-pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Result<(Cargo, TradeDocuments)> {
-    let member = |name: &str| input.private.get(name).cloned().unwrap_or_default();
-    let values = base::json::from_value(member("values")).ok();
-    let persons = base::json::from_value(member("persons")).ok();
-    let mut declared = DeclarationDocument::from_json(&input.declaration)
-        .with_private_fields(values.as_ref(), persons.as_ref())
-        .with_terms(base::json::from_value(member("valuation")).ok());
-    declared.number.clone_from(&input.number);
-    declared.date = Some(Day::local(workspace.clock.now()));
-    let side = declared.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
-    let mut cargo = Cargo::find(workspace, input.shipment.as_str(), side, &EnclosedFields::default())?;
-    if side == BorderSide::Europe {
-        cargo.follow_receipt(workspace, Some(&super::source::typed_quantities(&input.declaration)))?;
-    }
-    let cargo = cargo.with_details(base::json::from_value(member(cases::trade_documents::DETAILS_FIELD)).ok());
-    let documents = cargo.documents_with_declaration(workspace, declared)?;
-    Ok((cargo, documents))
 }
 
 fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase> {
@@ -152,38 +129,8 @@ pub(super) fn contradiction_warning(
     (count > 0).then(|| effect_message("consequence.contradicted", []).with_value("count", count))
 }
 
-/// The trade documents of a filing, with the same firm's earlier declarations.
-pub(crate) fn trade_documents(workspace: &Workspace, view: &FilingView) -> Result<(Cargo, TradeDocuments)> {
-    let side = BorderSide::from_regime(view.declaration.regime);
-    let mut cargo = Cargo::find(
-        workspace,
-        &view.shipment,
-        side,
-        &EnclosedFields::for_filing(workspace, view)?,
-    )?;
-    if side == BorderSide::Europe {
-        let declared = view
-            .declaration
-            .lines
-            .iter()
-            .map(|line| (&line.product, &line.quantity));
-        cargo.follow_receipt(workspace, Some(&sum_by_product(declared)))?;
-    }
-    let cargo = cargo.with_details(cases::trade_documents::details_of(workspace, view)?);
-    let declared = cases::trade_documents::declaration_document(workspace, view)?;
-    let latest = view.versions.last();
-    let earlier = earlier_declarations(
-        workspace,
-        &declared,
-        &view.owner,
-        latest.and_then(|version| version.at.parse().ok()),
-    )?;
-    let documents = cargo.documents_with_declaration(workspace, declared)?;
-    Ok((cargo, TradeDocuments { earlier, ..documents }))
-}
-
 pub(crate) fn filing_case(workspace: &Workspace, view: &FilingView, with_file: bool) -> Result<CustomsCase> {
-    let (cargo, documents) = trade_documents(workspace, view)?;
+    let (cargo, documents) = filed_documents(workspace, view)?;
     let findings = if view.owner == workspace.party().to_string() {
         declarant_findings(workspace, &cargo, &documents)?
     } else {
@@ -414,7 +361,7 @@ fn certificate_validity(workspace: &Workspace, subject: &Subject, filed: Time) -
 }
 
 /// The packed lots and their origins, each with its production record.
-pub(super) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOrigin>> {
+pub(crate) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOrigin>> {
     let mut found: BTreeMap<Subject, usize> = BTreeMap::new();
     for lot in cargo.goods.iter().flat_map(|line| &line.lots) {
         let next = found.len();

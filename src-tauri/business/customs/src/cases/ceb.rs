@@ -1,11 +1,10 @@
 //! Exports a filing as CEB messages for China's customs client. Particulars that are the same for all of a firm's
 //! consignments are saved in the local store.
 
-use super::case::trade_documents;
 use super::filings::find_filing;
 use super::form_details::apply_details;
 use super::goods::Goods;
-use super::trade_documents::{BorderSide, Cargo, party_details};
+use super::trade_documents::{BorderSide, Cargo, filed_documents, party_details};
 use super::types::CebExport;
 use super::{codes, fob, units};
 use crate::checks::{Finding, FindingLevel};
@@ -31,7 +30,7 @@ const MAX_WAYBILL_DESCRIPTION_CHARS: usize = 200;
 
 /// Builds the messages. Given particulars are saved; without them the last ones are used.
 pub(crate) fn export(workspace: &Workspace, filing: &str, entered: Option<Particulars>) -> Result<CebExport> {
-    let (cargo, trade_documents) = trade_documents(workspace, &find_filing(workspace, filing)?)?;
+    let (cargo, trade_documents) = filed_documents(workspace, &find_filing(workspace, filing)?)?;
     let particulars = match entered {
         Some(entered) => {
             let at = workspace.clock.now();

@@ -1,8 +1,7 @@
 //! Brings what stands against declared goods to the officer's desk, and to the Home of authority and declarant.
 
 use super::actions::{has_ended, is_open_case};
-use super::derive::{TYPES, data_of};
-use super::filings::find_filing;
+use super::filings::{TYPES, find_filing};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::Done;
@@ -17,7 +16,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
-use workspace::read_model::{Derivation, Role};
+use workspace::read_model::{Derivation, Role, data_of};
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::records::shape::Shape;

@@ -3,20 +3,14 @@
 //! Time alone changes only the points of a hold and what has expired: a request stays open past its deadline, and
 //! waiting times are not stored.
 
+use super::filings::{AWAITING_US, DECLARED_MRN};
 use super::trade_documents::declaration_document;
-use super::{actions, certificate_files, concerns, earlier, holds, list, outdated, precedents, receipts};
-use crate::worklist::{closed, numbers};
-use base::error::{Result, UserError};
-use node::model::Related;
-use serde::de::DeserializeOwned;
+use super::{
+    actions, certificate_files, closed, concerns, earlier, holds, list, numbers, outdated, precedents, receipts,
+};
+use base::error::Result;
 use workspace::query::view_types::View;
-use workspace::read_model::{Derivation, Role};
-
-pub(crate) const TYPES: &[&str] = &["filing"];
-/// The filings on which we must decide, under the empty target.
-pub(super) const AWAITING_US: Role = Role::new("awaiting-authority", TYPES);
-/// Our filings by MRN.
-pub(super) const DECLARED_MRN: Role = Role::new("declared-mrn", TYPES);
+use workspace::read_model::Derivation;
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Some(View::Filing(view)) = derivation.view()? else {
@@ -44,9 +38,4 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         outdated::derive(derivation, view)?;
     }
     Ok(())
-}
-
-/// The JSON that was stored with a relation.
-pub(crate) fn data_of<T: DeserializeOwned>(related: &Related) -> Result<T> {
-    serde_json::from_str(related.data.as_deref().unwrap_or_default()).map_err(UserError::bad_reply)
 }

@@ -1,9 +1,9 @@
 //! Prefills a customs declaration from the order, shipment and trace. Each cell cites its source record, and missing
 //! values are listed.
 
-use super::enclosed::EnclosedFields;
+use super::enclosed::{self, EnclosedFields};
 use super::goods::creating_record_id;
-use super::trade_documents::{self, BorderSide, Cargo, party_details};
+use super::trade_documents::{BorderSide, Cargo, party_details};
 use super::types::{AssumedGoods, ExportModes, FilingDraft, PrefilledCell};
 use super::{import_form, precedents, rule_files, source};
 use crate::duty::modes::{Sale, choose_export_modes};
@@ -243,7 +243,7 @@ impl DraftBuilder<'_> {
             let record = filing
                 .versions
                 .last()
-                .and_then(|version| trade_documents::parse_record_id(&version.record));
+                .and_then(|version| enclosed::parse_record_id(&version.record));
             let persons = record.map(|record| read_private_field::<Persons>(self.workspace, &record, "persons"));
             if let Some(persons) = persons.transpose()?.flatten() {
                 found.push(import_form::without_other_firms(

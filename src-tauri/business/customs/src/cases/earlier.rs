@@ -1,8 +1,7 @@
 //! Finds the earlier declarations that the checks for reused transport documents and split consignments need.
 
-use super::derive::{TYPES, data_of};
+use super::filings::{TYPES, order_numbers};
 use super::rule_files;
-use super::trade_documents::order_numbers;
 use crate::checks::same_buyer;
 use crate::trade_documents::{DeclarationDocument, EarlierDeclaration};
 use base::error::Result;
@@ -12,7 +11,7 @@ use serde_json::json;
 use systems::customs::records::Regime;
 use systems::customs::view::{FilingStatus, FilingView};
 use workspace::open_ledger::Workspace;
-use workspace::read_model::{self, Derivation, Role};
+use workspace::read_model::{self, Derivation, Role, data_of};
 
 /// Filings in force by border and transport document, the last one made first.
 const BY_DOCUMENT: Role = Role::new("transport-document", TYPES);

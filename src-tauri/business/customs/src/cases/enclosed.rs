@@ -2,7 +2,7 @@
 //! Regulation (EU) 2015/2447, Article 145), so that the authority can detect undervaluation. The field is derived and
 //! cannot be edited.
 
-use super::trade_documents::{parse_record_id, shipment_orders};
+use super::filings::shipment_orders;
 use base::error::Result;
 use ledger::{Hash, Subject};
 use serde::Deserialize;
@@ -100,6 +100,11 @@ impl Enclosure {
         }
         Ok(())
     }
+}
+
+/// Parses a record id as it appears in a view.
+pub(crate) fn parse_record_id(record: &str) -> Option<Hash> {
+    record.parse().ok()
 }
 
 /// The openings of these fields of a record, with the pieces of large ones.

@@ -2,7 +2,7 @@
 
 use super::filings::find_filing;
 use super::import_form::filed_elements;
-use crate::filings::data_sets::elements::numbered;
+use crate::data_sets::elements::numbered;
 use base::error::{ErrorCode, Result};
 use workspace::open_ledger::Workspace;
 

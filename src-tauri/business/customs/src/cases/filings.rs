@@ -1,14 +1,22 @@
-//! Reads filings: by subject, by MRN, and those that await our decision.
+//! Reads filings: by subject, by MRN, and those that await our decision; and the orders of their shipments.
 
-use super::derive::{AWAITING_US, DECLARED_MRN};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::customs::view::FilingView;
+use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
+use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
+use workspace::read_model::Role;
+
+pub(crate) const TYPES: &[&str] = &["filing"];
+/// The filings on which we must decide, under the empty target.
+pub(super) const AWAITING_US: Role = Role::new("awaiting-authority", TYPES);
+/// Our filings by MRN.
+pub(super) const DECLARED_MRN: Role = Role::new("declared-mrn", TYPES);
 
 /// The views of those subjects that are filings.
 pub(crate) fn load_filings(
@@ -61,4 +69,27 @@ pub fn by_mrn(workspace: &Workspace, part: &str, limit: usize) -> Result<Vec<Sub
 pub(crate) fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingView> {
     let found = load_filings(workspace, [parse_subject(filing)?])?.pop();
     found.ok_or_else(|| ErrorCode::UnknownSubject.at("filing").with("value", filing))
+}
+
+/// The numbers of the orders in a filing's shipment, without reading the orders.
+pub(super) fn order_numbers(pending: &PendingView<'_>, filing: &FilingView) -> Result<Vec<String>> {
+    let state = pending.state_with_outbox(&parse_subject(&filing.shipment)?)?;
+    let subscribers = state.iter().flat_map(|state| state.subscribers());
+    Ok(subscribers
+        .filter(|subject| subject.type_name() == "order")
+        .map(names::number_of)
+        .collect())
+}
+
+/// The orders whose goods a shipment carries.
+pub(super) fn shipment_orders(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<OrderView>> {
+    let state = pending.state_with_outbox(shipment)?;
+    let mut orders = Vec::new();
+    let subscribers = state.iter().flat_map(|state| state.subscribers());
+    for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
+        if let Some(View::Order(view)) = pending.disclosure_or_view_with_outbox(order)? {
+            orders.push(view);
+        }
+    }
+    Ok(orders)
 }

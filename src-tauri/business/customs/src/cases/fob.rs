@@ -1,7 +1,8 @@
 //! Converts an order and declaration to FOB values, as China's customs messages require.
 
+use crate::trade_documents::costs::Cost;
 use crate::trade_documents::{DeclarationDocument, DeclaredLine, Order, TradeDocuments};
-use crate::valuation::{Cost, Valuation};
+use crate::valuation::Valuation;
 use base::error::{ErrorCode, UserError};
 use formats::decimal::Decimal;
 use systems::shared::money::minor_digits;

@@ -1,7 +1,7 @@
 //! Reads the boxes and cells of an export declaration, and converts them to and from the particulars of its messages.
 
 use super::codes::{POST, mode_of, unit_code, unit_name};
-use crate::export_declaration::types::{DeclarationBox as B, DeclarationCell as C, DeclarationDetails};
+use super::types::{DeclarationBox as B, DeclarationCell as C, DeclarationDetails};
 use crate::messages::ceb::{BondedZone, Particulars, StatutoryUnit, StatutoryUnits};
 use crate::trade_documents::{DeclaredLine, NamedParty};
 use formats::decimal::Decimal;

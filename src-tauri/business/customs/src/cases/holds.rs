@@ -1,7 +1,7 @@
 //! The holds of a declarant's other goods, which add to the risk of a case.
 
 use super::actions::has_ended;
-use super::derive::{TYPES, data_of};
+use super::filings::TYPES;
 use super::types::CaseHold;
 use base::convert::saturating_u32;
 use base::error::Result;
@@ -11,7 +11,7 @@ use serde_json::json;
 use systems::customs::records::Decision;
 use systems::customs::view::FilingView;
 use workspace::open_ledger::Workspace;
-use workspace::read_model::{Derivation, Role};
+use workspace::read_model::{Derivation, Role, data_of};
 
 /// Holds by declarant: those with points and then the others, each the newest first.
 const HOLDS: Role = Role::new("customs-hold", TYPES);

@@ -1,9 +1,10 @@
 //! Completes a declaration to the EU: proposes its private field `import_form`, and lists all its data elements.
 
-use super::trade_documents::{BorderSide, Cargo, parse_record_id, party_details};
+use super::enclosed::parse_record_id;
+use super::rule_files;
+use super::trade_documents::{BorderSide, Cargo, draft_documents, filed_documents, party_details};
 use super::types::FilingInput;
-use super::{case, rule_files};
-use crate::filings::data_sets::elements::{Column, ENTERED, QUALITY_CERTIFICATE, element};
+use crate::data_sets::elements::{Column, ENTERED, QUALITY_CERTIFICATE, element};
 use crate::messages::eu::{self, Declaration, Element};
 use crate::trade_documents::{NamedParty, Persons, TradeDocuments};
 use base::convert::parse_subject;
@@ -197,7 +198,7 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
 
 /// The elements of a filing, for all data sets.
 pub(crate) fn filed_elements(workspace: &Workspace, filing: &FilingView) -> Result<Declaration> {
-    let (cargo, documents) = case::trade_documents(workspace, filing)?;
+    let (cargo, documents) = filed_documents(workspace, filing)?;
     let record = newest_record(filing);
     let form: Option<ImportForm> = match &record {
         Some(record) => read_private_field(workspace, record, FIELD)?,
@@ -208,7 +209,7 @@ pub(crate) fn filed_elements(workspace: &Workspace, filing: &FilingView) -> Resu
 
 /// The elements of a declaration that is being typed, for all data sets.
 pub(crate) fn typed_elements(workspace: &Workspace, input: &FilingInput) -> Result<Declaration> {
-    let (cargo, documents) = case::draft_documents(workspace, input)?;
+    let (cargo, documents) = draft_documents(workspace, input)?;
     let form = input.private.get(FIELD).cloned();
     let form: Option<ImportForm> = form.and_then(|form| base::json::from_value(form).ok());
     complete(&cargo, &documents, &form.unwrap_or_default(), None)

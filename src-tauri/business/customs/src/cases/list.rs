@@ -1,10 +1,9 @@
 //! The client, value and MRN by which declarations are listed, sorted and found.
 
-use super::derive::TYPES;
-use super::filings::find_filing;
+use super::filings::{TYPES, find_filing};
+use super::numbers::recorded_mrn;
 use super::trade_documents::{BorderSide, declaration_document, party_details};
 use crate::trade_documents::DeclarationDocument;
-use crate::worklist::numbers::recorded_mrn;
 use base::convert::parse_subject;
 use base::error::Result;
 use node::{RowPage, RowQuery, SealedIndex, number_key};

@@ -4,8 +4,9 @@
 //! changed since the filing's newest version. A corrected origin reaches Home from its lot: if every filing depended on
 //! its lots, each packing would have all earlier filings derived again.
 
-use super::filings::{find_filing, load_filings};
-use super::trade_documents::{details_of, parse_record_id, shipment_orders};
+use super::enclosed::parse_record_id;
+use super::filings::{find_filing, load_filings, shipment_orders};
+use super::trade_documents::details_of;
 use super::{goods, source};
 use base::convert::parse_subject;
 use base::error::Result;

@@ -1,7 +1,6 @@
 //! Finds our earlier filings from which a draft takes what no record states.
 
-use super::derive::TYPES;
-use super::filings::load_filings;
+use super::filings::{TYPES, load_filings};
 use super::import_form::{self, ImportForm};
 use super::trade_documents::{BorderSide, party_details};
 use crate::trade_documents::Persons;

@@ -2,13 +2,10 @@
 
 pub mod parcels;
 
-use super::derive::TYPES;
-use super::filings::find_filing;
-use super::trade_documents::order_numbers;
-use crate::filings::data_sets::receipts;
-use crate::filings::types::{
-    AnsweredMessage, CustomsOutcome, CustomsReceipt, CustomsReceiptFile, CustomsReceiptsRead, FilingReceipts,
-};
+use super::filings::{TYPES, find_filing, order_numbers};
+use super::types::{CustomsReceiptFile, CustomsReceiptsRead, FilingReceipts};
+use crate::data_sets::receipts;
+use crate::data_sets::types::{AnsweredMessage, CustomsOutcome, CustomsReceipt};
 use base::convert::{decode_base64, parse_subject};
 use base::error::Result;
 use base::sort::IndirectSort;
@@ -18,10 +15,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
 use systems::customs::view::{FilingStatus, FilingView};
 use systems::logistics::state::Stage;
+use trade::consumers;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
+use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_here;
 
@@ -32,6 +31,9 @@ const OPEN: &str = "customs-receipts-open";
 /// Our export filings that are not withdrawn, by the numbers that receipts quote.
 const BY_ORDER: Role = Role::new("exported-order", TYPES);
 const BY_WAYBILL: Role = Role::new("exported-waybill", TYPES);
+
+/// Parcels that were declared under 9610, by the reference of the list and by the order number in it.
+pub const QUOTED_AS: Role = Role::new("parcel-quoted-as", &["order"]);
 
 fn load(workspace: &Workspace, namespace: &str, filing: &str) -> Result<Vec<CustomsReceipt>> {
     Ok(workspace.local_store.get_as(namespace, filing)?.unwrap_or_default())
@@ -100,6 +102,34 @@ fn matching_filings(workspace: &Workspace, receipt: &CustomsReceipt) -> Result<V
     }
 }
 
+/// The one parcel that a receipt answers, and the receipt without the tracking number, which must stay erasable.
+fn matching_parcel(workspace: &Workspace, receipt: &CustomsReceipt) -> Result<Option<(Subject, CustomsReceipt)>> {
+    let mut kept = receipt.clone();
+    let found = match receipt.answers {
+        AnsweredMessage::Other => Vec::new(),
+        AnsweredMessage::Waybill => {
+            Vec::from_iter(consumers::by_tracking(workspace, &std::mem::take(&mut kept.number))?)
+        }
+        _ => QUOTED_AS.subjects(workspace, &receipt.number)?,
+    };
+    let [order] = found.as_slice() else {
+        return Ok(None);
+    };
+    // Most remarks are plain words, and need no look at the order.
+    if kept.info.contains(|c: char| c.is_ascii_digit()) {
+        let parcel = consumers::require(&PendingView::new(workspace), order)?;
+        // An erased tracking number cannot be found in the remark.
+        if parcel.consumer.is_none() {
+            kept.info.clear();
+        }
+        let numbers = parcel.numbers;
+        for number in numbers.tracking.iter().chain(&numbers.last_mile_tracking) {
+            kept.info = kept.info.replace(number.as_str(), "…");
+        }
+    }
+    Ok(Some((order.clone(), kept)))
+}
+
 /// Reads files of receipts, in any order and as often as the user likes. An unreadable file does not stop the others.
 pub(crate) fn import(workspace: &Workspace, files: &[CustomsReceiptFile]) -> Result<CustomsReceiptsRead> {
     let mut result = CustomsReceiptsRead::default();
@@ -112,7 +142,7 @@ pub(crate) fn import(workspace: &Workspace, files: &[CustomsReceiptFile]) -> Res
         });
         for receipt in read {
             let filings = matching_filings(workspace, &receipt)?;
-            if let Some((order, kept)) = parcels::matching(workspace, &receipt)? {
+            if let Some((order, kept)) = matching_parcel(workspace, &receipt)? {
                 matched.entry(order).or_default().push(kept);
             } else if filings.is_empty() && unmatched.insert(json!(receipt).to_string()) {
                 result.unmatched.push(receipt.clone());

@@ -1,7 +1,7 @@
 //! The rule pack and the duty rates in use: the user's own, or else the built-in pack and no rates.
 
+use super::types::{CustomsRules, DutyRatesInfo};
 use crate::duty::Goods;
-use crate::filings::types::{CustomsRules, DutyRatesInfo};
 use crate::packs::{Basis, EuRules, ExportMode, KeywordRules, Packs};
 use base::error::{Result, UserError};
 use formats::day::Day;

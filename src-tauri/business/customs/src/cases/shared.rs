@@ -2,7 +2,7 @@
 
 use super::rule_files::RATES_KEY;
 use super::{ceb, receipts, rule_files, units};
-use crate::filings::types::CustomsReceipt;
+use crate::data_sets::types::CustomsReceipt;
 use crate::sanctions::query::CLEARANCES_NAMESPACE;
 use crate::sanctions::shared::LISTS;
 use base::error::{Result, UserError};

@@ -3,7 +3,7 @@
 use super::codes::{self, tidy};
 use super::form_details::Boxes;
 use super::goods::Goods;
-use crate::export_declaration::types::DeclarationBox as B;
+use super::types::DeclarationBox as B;
 use crate::messages::ceb::country_code;
 use base::convert::{in_language, parse_subject};
 use base::error::Result;

@@ -1,11 +1,12 @@
 //! Collects a consignment's trade documents (orders, payments, waybill, certificates, declaration) from the ledger as
 //! input for checks, forms and exports. Private fields not disclosed to us are omitted.
 
-use super::enclosed::EnclosedFields;
+use super::earlier::earlier_declarations;
+use super::enclosed::{EnclosedFields, parse_record_id};
+use super::filings::shipment_orders;
 use super::goods::{self, Goods, creating_record_id};
 use super::source;
-use super::types::AssumedGoods;
-use crate::export_declaration::types::DeclarationDetails;
+use super::types::{AssumedGoods, DeclarationDetails, FilingInput};
 use crate::trade_documents::{
     Certificate, DeclarationDocument, NamedParty, Order, OrderLine, PackedGoods, Payment, TradeDocuments, Waybill,
 };
@@ -16,7 +17,7 @@ use base::i18n::Language;
 use formats::day::Day;
 use formats::decimal::Decimal;
 use formats::gazetteer::known_country;
-use ledger::{Hash, Subject};
+use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
@@ -29,7 +30,7 @@ use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::money::{Money, Prices, minor_digits};
 use systems::view::OrderView;
 use trade::papers::consignment::values::{self, GoodsValues};
-use trade::papers::render::consignment::{Quantities, are_same_goods};
+use trade::papers::render::consignment::{Quantities, are_same_goods, sum_by_product};
 use trade::pricing::{Calculation, FeeKind, ProductValue};
 use trade::purchases::expected::advised_packing;
 use trade::sales::query::{TERMS_FIELD, calculation_of};
@@ -83,11 +84,6 @@ pub(crate) struct Cargo {
     pub(crate) documents: TradeDocuments,
     /// What its export declaration states beyond the filing.
     pub(crate) details: Option<DeclarationDetails>,
-}
-
-/// Parses a record id as it appears in a view.
-pub(super) fn parse_record_id(record: &str) -> Option<Hash> {
-    record.parse().ok()
 }
 
 fn parse_day(time: &str) -> Option<Day> {
@@ -287,27 +283,54 @@ impl Cargo {
     }
 }
 
-/// The numbers of the orders in a filing's shipment, without reading the orders.
-pub(super) fn order_numbers(pending: &PendingView<'_>, filing: &FilingView) -> Result<Vec<String>> {
-    let state = pending.state_with_outbox(&parse_subject(&filing.shipment)?)?;
-    let subscribers = state.iter().flat_map(|state| state.subscribers());
-    Ok(subscribers
-        .filter(|subject| subject.type_name() == "order")
-        .map(names::number_of)
-        .collect())
+/// The trade documents of a declaration that is being typed, without earlier declarations.
+pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Result<(Cargo, TradeDocuments)> {
+    let member = |name: &str| input.private.get(name).cloned().unwrap_or_default();
+    let values = base::json::from_value(member("values")).ok();
+    let persons = base::json::from_value(member("persons")).ok();
+    let mut declared = DeclarationDocument::from_json(&input.declaration)
+        .with_private_fields(values.as_ref(), persons.as_ref())
+        .with_terms(base::json::from_value(member("valuation")).ok());
+    declared.number.clone_from(&input.number);
+    declared.date = Some(Day::local(workspace.clock.now()));
+    let side = declared.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
+    let mut cargo = Cargo::find(workspace, input.shipment.as_str(), side, &EnclosedFields::default())?;
+    if side == BorderSide::Europe {
+        cargo.follow_receipt(workspace, Some(&source::typed_quantities(&input.declaration)))?;
+    }
+    let cargo = cargo.with_details(base::json::from_value(member(DETAILS_FIELD)).ok());
+    let documents = cargo.documents_with_declaration(workspace, declared)?;
+    Ok((cargo, documents))
 }
 
-/// The orders whose goods a shipment carries.
-pub(super) fn shipment_orders(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<OrderView>> {
-    let state = pending.state_with_outbox(shipment)?;
-    let mut orders = Vec::new();
-    let subscribers = state.iter().flat_map(|state| state.subscribers());
-    for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
-        if let Some(View::Order(view)) = pending.disclosure_or_view_with_outbox(order)? {
-            orders.push(view);
-        }
+/// The trade documents of a filing, with the same firm's earlier declarations.
+pub(crate) fn filed_documents(workspace: &Workspace, view: &FilingView) -> Result<(Cargo, TradeDocuments)> {
+    let side = BorderSide::from_regime(view.declaration.regime);
+    let mut cargo = Cargo::find(
+        workspace,
+        &view.shipment,
+        side,
+        &EnclosedFields::for_filing(workspace, view)?,
+    )?;
+    if side == BorderSide::Europe {
+        let declared = view
+            .declaration
+            .lines
+            .iter()
+            .map(|line| (&line.product, &line.quantity));
+        cargo.follow_receipt(workspace, Some(&sum_by_product(declared)))?;
     }
-    Ok(orders)
+    let cargo = cargo.with_details(details_of(workspace, view)?);
+    let declared = declaration_document(workspace, view)?;
+    let latest = view.versions.last();
+    let earlier = earlier_declarations(
+        workspace,
+        &declared,
+        &view.owner,
+        latest.and_then(|version| version.at.parse().ok()),
+    )?;
+    let documents = cargo.documents_with_declaration(workspace, declared)?;
+    Ok((cargo, TradeDocuments { earlier, ..documents }))
 }
 
 /// What the readable invoices of an order take off its prices.

@@ -2,7 +2,8 @@
 
 use super::Checker;
 use crate::trade_documents::DeclarationDocument;
-use crate::valuation::{Basis, Cost, Valuation};
+use crate::trade_documents::costs::Cost;
+use crate::valuation::{Basis, Valuation};
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     let documents = checker.documents;

@@ -9,7 +9,7 @@ mod tests;
 
 use crate::packs::{Confidence, Duty, DutyCalculation, Fee, FeeUnit, Packs, RuleInfo, VatRate, VatScheme};
 use crate::trade_documents::TradeDocuments;
-use crate::valuation::Cost;
+use crate::trade_documents::costs::Cost;
 use formats::day::Day;
 use formats::decimal::Decimal;
 use formats::tax_numbers::vat_state;

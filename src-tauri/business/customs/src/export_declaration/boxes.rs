@@ -3,9 +3,9 @@
 use super::Issues;
 use super::remembered::{FirmDeclaration, wire_name};
 use super::types::BoxNeed::{self, Messages, Rare, Required, Useful};
-use super::types::DeclarationBox as B;
 use crate::cases::codes::{is_digits, named_transport, tidy};
 use crate::cases::form_details::{Boxes, text_of};
+use crate::cases::types::DeclarationBox as B;
 use base::error::{ErrorCode, UserError};
 use formats::decimal::Decimal;
 use systems::customs::records::Regime;

@@ -1,12 +1,12 @@
 //! Builds the printed form from a declaration and its details, so that it shows exactly what is or would be signed.
 
-use super::types::{
-    DeclarationBox as B, DeclarationCell, DeclarationDetails, DeclarationForm, DeclarationItem, DeclaredAmount,
-};
+use super::types::{DeclarationForm, DeclarationItem, DeclaredAmount};
 use crate::cases::codes;
 use crate::cases::form_details::{Boxes, Cells, statutory_units, text_of};
+use crate::cases::types::{DeclarationBox as B, DeclarationCell, DeclarationDetails};
+use crate::trade_documents::costs::Cost;
 use crate::trade_documents::{DeclarationDocument, DeclaredLine, Measure};
-use crate::valuation::{Cost, Valuation};
+use crate::valuation::Valuation;
 use formats::decimal::{Decimal, apportion};
 use std::collections::BTreeMap;
 use systems::customs::records::Regime;

@@ -3,9 +3,10 @@
 use super::Issues;
 use super::boxes::{grams, too_long};
 use super::remembered::{ProductDeclaration, wire_name};
-use super::types::{DeclarationBox, DeclarationCell as C, DeclarationRow};
+use super::types::DeclarationRow;
 use crate::cases::codes::{is_digits, tidy, unit_code, unit_name};
 use crate::cases::form_details::{Boxes, Cells, UNITS, statutory_units, text_of};
+use crate::cases::types::{DeclarationBox, DeclarationCell as C};
 use crate::trade_documents::DeclaredLine;
 use base::convert::in_language;
 use base::error::{ErrorCode, UserError};

@@ -14,7 +14,7 @@ pub mod retail;
 mod review;
 pub mod types;
 
-use crate::cases::trade_documents::{BorderSide, Cargo};
+use crate::cases::trade_documents::{BorderSide, Cargo, filed_documents};
 use crate::cases::types::FilingDraft;
 use crate::cases::{case, draft, filings, rule_files};
 use crate::checks;
@@ -162,7 +162,7 @@ pub(crate) fn filing_file(workspace: &Workspace, filing: &str, format: Declarati
     if !regime.is_chinese() {
         return Err(UserError::relayed("format.regime").at("subject"));
     }
-    let (mut cargo, documents) = case::trade_documents(workspace, &filing)?;
+    let (mut cargo, documents) = filed_documents(workspace, &filing)?;
     let mut gaps = None;
     if cargo.details.is_none() {
         let input = DeclarationInput {

@@ -3,21 +3,21 @@
 use super::boxes::{self, count, grams};
 use super::goods::{self, Known, Row};
 use super::remembered::{FirmDeclaration, wire_name};
-use super::types::{
-    BoxNeed, DeclarationBox as B, DeclarationCell as C, DeclarationDetails, DeclarationInput, DeclarationRow,
-    DeclaredProduct,
-};
+use super::types::{BoxNeed, DeclarationInput, DeclarationRow};
 use super::{Issues, Prepared, form};
 use crate::cases::earlier::earlier_declarations;
 use crate::cases::filings::find_filing;
 use crate::cases::form_details::{Boxes, Cells, boxes_of, text_of, unit_cells};
 use crate::cases::source::{self, Line};
 use crate::cases::trade_documents::{BorderSide, Cargo, DETAILS_FIELD, declaration_document, details_of};
-use crate::cases::types::{AssumedGoods, FilingDraft};
+use crate::cases::types::{
+    AssumedGoods, DeclarationBox as B, DeclarationCell as C, DeclarationDetails, DeclaredProduct, FilingDraft,
+};
 use crate::cases::{ceb, codes, draft, units};
 use crate::trade_documents::NO_TRANSPORT_DOCUMENT;
+use crate::trade_documents::costs::Terms;
 use crate::trade_documents::{DeclarationDocument, DeclaredLine, Persons, TradeDocuments};
-use crate::valuation::{Terms, Valuation};
+use crate::valuation::Valuation;
 use ::goods::supply_chain::products::articles::units_fit;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};

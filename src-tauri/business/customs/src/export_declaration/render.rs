@@ -2,7 +2,8 @@
 //!
 //! The form exists only in Chinese, so its labels are not in the catalogue.
 
-use super::types::{DeclarationBox as B, DeclarationForm, DeclarationFormat, DeclarationItem, DeclaredAmount};
+use super::types::{DeclarationForm, DeclarationFormat, DeclarationItem, DeclaredAmount};
+use crate::cases::types::DeclarationBox as B;
 use base::error::Result;
 use base::i18n::Language;
 use formats::decimal::Decimal;

@@ -1,9 +1,10 @@
 //! Types of the calls that draft, sign and print an export declaration to China's customs (出口货物报关单).
 
-use crate::cases::types::{AssumedGoods, CaseFinding};
+use crate::cases::types::{AssumedGoods, CaseFinding, DeclarationBox, DeclarationCell};
 use crate::messages::ceb::KnownUnit;
 use crate::packs::ExportMode;
-use crate::valuation::{Cost, Valuation};
+use crate::trade_documents::costs::Cost;
+use crate::valuation::Valuation;
 use base::error::UserError;
 use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};
@@ -13,130 +14,6 @@ use systems::customs::records::Regime;
 use systems::shared::goods::{LocalText, Quantity};
 use ts_rs::TS;
 use workspace::signing::types::Review;
-
-/// A box in the head of the form, or a value that only the e-commerce messages need.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
-#[serde(rename_all = "kebab-case")]
-pub enum DeclarationBox {
-    /// 境内发货人.
-    Shipper,
-    /// Its unified social credit code.
-    CreditCode,
-    /// Its ten-character customs registration code.
-    CustomsCode,
-    /// 出境关别.
-    ExitOffice,
-    /// 境外收货人.
-    Consignee,
-    /// 运输方式.
-    Transport,
-    /// 运输工具名称及航次号.
-    Conveyance,
-    /// 提运单号.
-    Bill,
-    /// 生产销售单位.
-    Producer,
-    /// Its credit code.
-    ProducerCode,
-    /// 监管方式.
-    Mode,
-    /// 征免性质.
-    Levy,
-    /// 许可证号.
-    Licence,
-    /// 合同协议号.
-    Contract,
-    /// 贸易国（地区）.
-    TradeCountry,
-    /// 运抵国（地区）.
-    Destination,
-    /// 指运港.
-    Port,
-    /// 离境口岸.
-    ExitPort,
-    /// 包装种类.
-    PackageKind,
-    /// 件数.
-    Packages,
-    /// 毛重, in kilograms.
-    Gross,
-    /// 净重, in kilograms.
-    Net,
-    /// 成交方式.
-    Terms,
-    /// 运费.
-    Freight,
-    /// 保费.
-    Insurance,
-    /// 杂费.
-    OtherCosts,
-    /// 随附单证及编号.
-    Documents,
-    /// 标记唛码.
-    Marks,
-    /// 备注.
-    Remarks,
-    /// 集装箱号.
-    Containers,
-    /// 境内货源地.
-    SourceRegion,
-    /// 品牌类型, `0` to `4`, for goods whose elements do not begin with one.
-    BrandType,
-    /// 出口享惠情况, `0` to `2`, for all goods.
-    Preference,
-    /// 申报单位.
-    Agent,
-    /// Its code.
-    AgentCode,
-    /// Messages: the office of declaration, four digits.
-    Office,
-    /// Messages: the office of exit, four digits.
-    Border,
-    /// Messages: the code of the destination port.
-    PortCode,
-    /// Messages: the sender's number at the data exchange.
-    Exchange,
-    /// Messages: the platform or the warehouse abroad.
-    Platform,
-    /// Messages: its code.
-    PlatformCode,
-    /// Messages: the carrier.
-    Carrier,
-    /// Messages: its code.
-    CarrierCode,
-    /// Messages of 1210: the firm in the bonded zone.
-    Zone,
-    /// Messages of 1210: its code.
-    ZoneCode,
-    /// Messages of 1210: the number of its account book.
-    Book,
-}
-
-/// A value that a declaration states about a product.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
-#[serde(rename_all = "kebab-case")]
-pub enum DeclarationCell {
-    /// 商品编号, ten digits.
-    Code,
-    /// 商品名称.
-    Name,
-    /// 申报要素, separated by `|`, beginning with brand type and preference.
-    Elements,
-    /// 法定第一单位, by name or code; `个/千克` gives both units.
-    FirstUnit,
-    /// 法定第二单位.
-    SecondUnit,
-    /// How many of the first unit one sales unit holds, where that follows neither from quantity nor from mass.
-    FirstFactor,
-    /// The same for the second.
-    SecondFactor,
-    /// Net mass of all of it in kilograms, where the records lack it.
-    Net,
-    /// Country of origin, where the records lack it.
-    Origin,
-    /// 1210: its number in the account book.
-    BookItem,
-}
 
 /// What the user has entered. Everything else comes from the records, or from earlier declarations.
 #[derive(Clone, Debug, Default, Deserialize, TS)]
@@ -160,33 +37,6 @@ pub struct DeclarationInput {
     /// Why an open filing is amended.
     #[ts(optional)]
     pub reason: Option<String>,
-}
-
-/// The private field `export_form` of a filing: what the form states beyond the declaration.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
-#[serde(default)]
-pub struct DeclarationDetails {
-    /// The boxes that do not follow from the declaration.
-    pub boxes: BTreeMap<DeclarationBox, String>,
-    /// Elements and statutory units of each product.
-    pub goods: Vec<DeclaredProduct>,
-    /// Pallets and loose cartons, if these are counted: the packing records show only cartons.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
-    pub pallets: Option<u32>,
-    /// The quantities were entered, not taken from the orders or the packing.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
-    pub has_own_quantities: Option<bool>,
-}
-
-/// The cells of one product.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-pub struct DeclaredProduct {
-    /// The product's subject.
-    pub product: String,
-    /// The cells that have a value.
-    pub cells: BTreeMap<DeclarationCell, String>,
 }
 
 /// The form as it is printed, in Chinese.

@@ -1,7 +1,7 @@
 //! The calls of `filings`.
 
-use super::types::{CustomsRules, CustomsRulesPart, FilingData, FilingFormat};
-use crate::cases::types::FilingInput;
+use super::types::{CustomsRulesPart, FilingData, FilingFormat};
+use crate::cases::types::{CustomsRules, FilingInput};
 use base::error::Result;
 use base::replies::GeneratedFile;
 use workspace::calls;

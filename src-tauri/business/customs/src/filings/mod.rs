@@ -1,7 +1,6 @@
 //! The declarant's side of customs beyond the filing itself: complete data sets and their files, and the user's rules.
 
 pub mod calls;
-pub mod data_sets;
 pub mod duty_rates;
 mod pack;
 pub mod types;
@@ -9,22 +8,23 @@ pub mod types;
 pub use pack::read_pack;
 
 use crate::cases::filings::find_filing;
-use crate::cases::types::FilingInput;
+use crate::cases::types::{CustomsRules, FilingInput};
 use crate::cases::{import_form, rule_files};
+use crate::data_sets::elements::{Column, numbered};
+use crate::data_sets::review::{danish_problems, review};
+use crate::data_sets::types::DataElement;
+use crate::data_sets::wco::{british, danish};
 use crate::messages::eu::Declaration;
 use crate::packs::Packs;
 use base::convert::{decode_base64, parse_language};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
-use data_sets::elements::Column;
-use data_sets::review::{danish_problems, review};
-use data_sets::wco::{british, danish};
 use formats::day::Day;
 use formats::decimal::Decimal;
 use formats::list_file::{Cell, Sheet, xlsx};
 use serde_json::{Value, json};
-use types::{CustomsRules, CustomsRulesPart, DataElement, FilingData, FilingFormat};
+use types::{CustomsRulesPart, FilingData, FilingFormat};
 use workspace::open_ledger::Workspace;
 
 /// The elements in the currency of the invoice.
@@ -120,7 +120,7 @@ impl<'a> CheckedXml<'a> {
         } else {
             british::write
         };
-        write(&data_sets::elements::numbered(self.declaration)).into_bytes()
+        write(&numbered(self.declaration)).into_bytes()
     }
 }
 

@@ -5,8 +5,8 @@
 //! 2015/2446. Fields without a data element are included unnumbered, because the checks need them.
 
 use super::consignments::CollectedDocuments;
+use super::error::{FormatError, excerpt};
 use super::field_paths::{field_at, set_field};
-use super::{FormatError, excerpt};
 use crate::trade_documents::{DeclarationDocument, DeclaredLine, TradeDocuments};
 use ledger::Hash;
 use serde::de::DeserializeOwned;

@@ -13,6 +13,7 @@
 
 pub mod ceb;
 mod consignments;
+pub mod error;
 pub mod eu;
 mod field_paths;
 #[cfg(test)]
@@ -21,34 +22,8 @@ pub mod xml;
 
 use crate::trade_documents::TradeDocuments;
 use consignments::CollectedDocuments;
-use systems::Violation;
+use error::FormatError;
 use systems::customs::records::Regime;
-
-/// An error in a file or a deviation from its format: `rule` is one of [`ERROR_CODES`], `field` the location.
-pub type FormatError = Violation;
-
-/// All format error codes.
-pub const ERROR_CODES: &[&str] = &[
-    "format.broken",
-    "format.characters",
-    "format.code",
-    "format.encoding",
-    "format.large",
-    "format.length",
-    "format.many",
-    "format.missing",
-    "format.number",
-    "format.order",
-    "format.outside",
-    "format.regime",
-    "format.reply",
-    "format.root",
-    "format.unexpected",
-    "format.unit-factor",
-    "format.unit-twice",
-    "format.unknown",
-    "format.value",
-];
 
 /// The maximum file size, in bytes.
 pub const MAX_FILE_BYTES: usize = 32 << 20;
@@ -117,11 +92,6 @@ pub fn read(files: &[(&str, &[u8])]) -> Result<ParsedFiles, FormatError> {
         consignments: collected.into_consignments(),
         deviations,
     })
-}
-
-/// Truncates a value for an error message.
-fn excerpt(text: &str) -> String {
-    text.chars().take(40).collect()
 }
 
 fn decode_text(bytes: &[u8]) -> Result<&str, FormatError> {

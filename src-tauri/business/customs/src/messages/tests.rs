@@ -5,6 +5,7 @@ mod corpus;
 mod hostile;
 
 use super::ceb::{Document, Message, Particulars, write};
+use super::error::ERROR_CODES;
 use super::*;
 use crate::checks::check;
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! Parses the XML of a customs message.
 
-use super::FormatError;
+use super::error::FormatError;
 use formats::xml_tree::{self, Profile, XmlErrorKind};
 
 pub use formats::xml_tree::Node as Element;

@@ -6,6 +6,7 @@ pub mod model;
 pub(crate) mod prices;
 pub mod table;
 pub mod train;
+pub(crate) mod types;
 
 pub use model::Model;
 pub use table::Declarations;

@@ -2,7 +2,7 @@
 
 use super::prices::Median;
 use super::table::{Column, Declarations, Field};
-use crate::worklist::types::RiskModelSummary;
+use super::types::RiskModelSummary;
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use formats::decimal::Decimal;

@@ -1,7 +1,7 @@
 //! Compares a declared price with the median of the same goods in other declarations.
 
 use super::table::{Declarations, Field};
-use crate::worklist::types::PriceComparison;
+use super::types::PriceComparison;
 use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

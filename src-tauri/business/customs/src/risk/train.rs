@@ -4,7 +4,7 @@ use super::fit::{Fitted, Levels, fit};
 use super::model::{FORMAT, Feature, JOINER, Model, Term};
 use super::prices::Prices;
 use super::table::{Declarations, Field};
-use crate::worklist::types::{RiskModelSummary, RiskTrial};
+use super::types::{RiskModelSummary, RiskTrial};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use formats::decimal::Decimal;

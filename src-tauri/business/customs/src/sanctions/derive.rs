@@ -3,7 +3,6 @@
 //! The hits are no stored tasks: every query of partners would then wait until the lists are indexed.
 
 use super::query::{Catalogue, screen_names};
-use crate::cases::derive::data_of;
 use base::error::Result;
 use ledger::Subject;
 use parking_lot::Mutex;
@@ -12,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
 use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
-use workspace::read_model::{self, Derivation, Role};
+use workspace::read_model::{self, Derivation, Role, data_of};
 
 /// Our partners that are not archived and the other firms of the network, under each of their names and with all.
 const SCREENED: Role = Role::new("screened-name", &["party", "partner"]);

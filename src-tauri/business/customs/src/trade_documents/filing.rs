@@ -1,7 +1,7 @@
 //! Converts a ledger declaration, or an incomplete draft of one, to a trade document.
 
+use super::costs::Terms;
 use super::{DeclarationDocument, DeclaredLine, Persons};
-use crate::valuation::Terms;
 use formats::decimal::Decimal;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};

@@ -7,11 +7,12 @@
 //! A field is named by its path: `declaration.lines.2.net` is the net mass of the third line. [`TradeDocuments::source_record`] finds
 //! the record that a field comes from.
 
+pub mod costs;
 mod filing;
 
 pub use filing::NO_TRANSPORT_DOCUMENT;
 
-use crate::valuation::{Adjustment, Costs};
+use costs::{Adjustment, Costs};
 use formats::day::Day;
 use formats::decimal::Decimal;
 use ledger::Hash;

@@ -10,40 +10,13 @@
 mod tests;
 
 use crate::trade_documents::DeclarationDocument;
+use crate::trade_documents::costs::{Adjustment, Cost, Costs};
 use formats::decimal::{Decimal, apportion};
-use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use serde::Serialize;
 use systems::customs::records::Regime;
 use systems::shared::money::minor_digits;
 use systems::shared::order_terms::Incoterm;
 use ts_rs::TS;
-
-/// A cost incurred between the seller's premises and the buyer's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
-#[serde(rename_all = "kebab-case")]
-#[ts(rename = "ValuationCost")]
-pub enum Cost {
-    /// Freight and insurance that the invoice lists beside the goods. It is never entered as a cost.
-    InvoicedFreight,
-    /// Transport to the place of export, and export clearance.
-    PreCarriage,
-    /// Loading and handling at the place of export.
-    Loading,
-    /// Freight from there to the border of the EU.
-    Freight,
-    /// Transport insurance.
-    Insurance,
-    /// Transport after entry into the EU (Article 72(a)).
-    OnCarriage,
-    /// Unloading at the destination.
-    Unloading,
-    /// Import duties and taxes (Article 72(f)).
-    Duties,
-    /// Selling commissions, packing, assists and royalties that the price lacks (Article 71(1)(a) to (d)).
-    Additions,
-    /// Assembly after import, interest and buying commissions in the price (Article 72(b) to (e) and (g)).
-    Deductions,
-}
 
 /// The costs that a user enters, in the order of the journey.
 const ENTERED_COSTS: [Cost; 9] = [
@@ -57,20 +30,6 @@ const ENTERED_COSTS: [Cost; 9] = [
     Cost::Additions,
     Cost::Deductions,
 ];
-
-/// Amounts by cost, in the currency of the declared values.
-pub type Costs = BTreeMap<Cost, Decimal>;
-
-/// The private field `valuation` of a declaration.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct Terms {
-    /// Without it the Incoterm of the orders applies.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub incoterm: Option<Incoterm>,
-    /// The costs that were entered.
-    pub costs: Costs,
-}
 
 /// The valuation basis that a customs regime requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
@@ -95,17 +54,6 @@ pub struct Step {
     pub amount: Option<Decimal>,
     /// The value cannot be calculated without it.
     pub required: bool,
-}
-
-/// A signed step, as listed in the declaration's data elements.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-#[serde(deny_unknown_fields)]
-#[ts(rename = "ValueAdjustment")]
-pub struct Adjustment {
-    /// The kind of cost.
-    pub cost: Cost,
-    /// Negative if it is subtracted.
-    pub amount: Decimal,
 }
 
 /// The calculation: goods plus invoiced freight, then the steps.
@@ -268,14 +216,5 @@ impl DeclarationDocument {
             }
         }
         self
-    }
-}
-
-impl Cost {
-    /// The cost's field path in the trade documents: `declaration.costs.on-carriage`.
-    #[must_use]
-    pub fn field_path(self) -> String {
-        let name = serde_json::json!(self);
-        format!("declaration.costs.{}", name.as_str().unwrap_or_default())
     }
 }

@@ -1,14 +1,15 @@
 //! Adds to a case's findings what the other cases and the model say of it.
 
 use super::cases::Case;
-use super::closed;
-use super::numbers::{is_eori, parse_mrn};
-use super::types::{PriceComparison, RiskReason, RiskSource};
+use super::types::{RiskReason, RiskSource};
 use super::wording::{figure, history, reason, worded};
-use crate::cases::derive::TYPES;
+use crate::cases::closed;
+use crate::cases::filings::TYPES;
+use crate::cases::numbers::{is_eori, parse_mrn};
 use crate::risk::model::{Model, Pattern};
 use crate::risk::prices::Prices;
 use crate::risk::table::{Declarations, Field};
+use crate::risk::types::PriceComparison;
 use base::error::Result;
 use base::i18n::{Language, catalog, translate};
 use base::sort::IndirectSort;

@@ -1,9 +1,9 @@
 //! The calls of `worklist`.
 
-use super::types::{
-    OfficerCase, OpenedDeclarations, RemovedDeclarations, RiskModelSummary, WorklistPage, WorklistQuery,
-};
-use super::{model, numbers, tables};
+use super::types::{OfficerCase, OpenedDeclarations, RemovedDeclarations, WorklistPage, WorklistQuery};
+use super::{model, tables};
+use crate::cases::numbers;
+use crate::risk::types::RiskModelSummary;
 use base::error::Result;
 use base::replies::{Done, GeneratedFile};
 use workspace::calls;

@@ -1,16 +1,16 @@
 //! Brings filings and declarations from tables into one form.
 
-use super::numbers::recorded_mrn;
 use super::tables::{self, Stored};
 use super::types::{NotedDecision, OfficerCase, RiskReason, RiskSource};
 use super::{concerns, wording};
 use crate::cases::actions::is_open_case;
 use crate::cases::case::filing_case;
+use crate::cases::closed::{filing_lines, filing_offence};
 use crate::cases::concerns::on_desk;
 use crate::cases::filings::{find_filing, load_filings, undecided_filings};
+use crate::cases::numbers::recorded_mrn;
 use crate::cases::trade_documents::declaration_document;
-use crate::risk::table::{Column, Declarations, Field};
-use crate::trade_documents::{DeclarationDocument, DeclaredLine};
+use crate::risk::table::{Declarations, Field};
 use base::convert::{any_language, in_language, parse_subject};
 use base::error::Result;
 use base::i18n::Language;
@@ -96,57 +96,6 @@ fn total_value(lines: &Declarations) -> Option<Money> {
         amount: total.to_minor(minor_digits(currency).into())?,
         currency: currency.to_owned(),
     })
-}
-
-/// A filing's lines. Values are in euros where it states the rate.
-pub(super) fn filing_lines(declared: &DeclarationDocument, declarant: &str) -> Declarations {
-    let importer = declared.consignee.as_ref();
-    let exporter = declared.exporter.as_ref();
-    let is_european = declared.regime.is_some_and(|regime| !regime.is_chinese());
-    let currency = declared
-        .in_euros(1.into())
-        .map(|_| "EUR".to_owned())
-        .or(declared.currency.clone());
-    let figure = |number: Option<Decimal>| number.map(|number| number.to_string());
-    let cells = |line: &DeclaredLine| {
-        [
-            (Field::Date, declared.date.map(|day| day.to_string())),
-            (Field::Declarant, Some(declarant.to_owned())),
-            (Field::Importer, importer.and_then(|firm| firm.name.clone())),
-            (
-                Field::Eori,
-                importer.and_then(|firm| firm.number.clone()).filter(|_| is_european),
-            ),
-            (Field::Exporter, exporter.and_then(|firm| firm.name.clone())),
-            (Field::Tariff, line.tariff.clone()),
-            (Field::Goods, line.description.clone()),
-            (Field::Origin, line.origin.clone()),
-            (
-                Field::Value,
-                figure(line.total.map(|total| declared.in_euros(total).unwrap_or(total))),
-            ),
-            (Field::Currency, currency.clone()),
-            (Field::Net, figure(line.net)),
-            (Field::Gross, figure(line.gross)),
-            (Field::Quantity, figure(line.quantity)),
-            (Field::Unit, line.unit.clone()),
-        ]
-    };
-    let texts = |line: &DeclaredLine| Vec::from(cells(line).map(|(_, text)| text.unwrap_or_default()));
-    Declarations {
-        columns: Vec::from(cells(&DeclaredLine::default()).map(|(field, _)| Column::from(field))),
-        rows: (1_u32..).zip(declared.lines.iter().map(texts)).collect(),
-    }
-}
-
-/// See [`Case::offence`].
-pub(super) fn filing_offence(view: &FilingView) -> Option<bool> {
-    let last = view
-        .decisions
-        .last()
-        .filter(|last| last.decision.is_final() && !is_open_case(view))?;
-    // A release is never the declarant's fault, but the hold before it may have been.
-    Some(last.decision == Decision::Refuse || view.decisions.iter().any(|decision| decision.at_fault))
 }
 
 fn from_filing(pending: &PendingView<'_>, view: &FilingView, language: Language) -> Result<Case> {

@@ -3,11 +3,9 @@
 mod assess;
 pub mod calls;
 mod cases;
-pub(crate) mod closed;
 pub(crate) mod concerns;
 mod merge;
 mod model;
-pub mod numbers;
 mod sanctions;
 mod search;
 pub mod table_check;
@@ -16,6 +14,7 @@ pub(crate) mod types;
 pub mod wording;
 
 use crate::cases::filings::find_filing;
+use crate::cases::numbers;
 use crate::sanctions::query::catalogue;
 use assess::Assessor;
 use base::convert::{check_limit, in_language, parse_language, parse_subject};
@@ -74,14 +73,14 @@ fn select(workspace: &Workspace, query: &WorklistQuery, count: u32) -> Result<Wo
     let mut closed_filings = Vec::new();
     let mut closed_total = 0;
     if is_wanted(OfficerCaseSource::Ledger) {
-        let found = closed::matching(workspace, &mut search, if query.closed { count } else { 0 })?;
+        let found = search::matching(workspace, &mut search, if query.closed { count } else { 0 })?;
         (closed_filings, closed_total) = (found.rows, found.total);
     }
     let mut all = cases::load(workspace, closed_filings.into_iter().map(|related| related.subject))?;
     let undecided = all.iter().filter(|case| case.shown.decisions.is_empty());
     let tables: BTreeSet<String> = undecided.flat_map(|case| case.tables.clone()).collect();
     let has = |wanted| all.iter().any(|case| source(case) == wanted);
-    let has_filings = has(OfficerCaseSource::Ledger) || closed::CLOSED.first(workspace, "")?.is_some();
+    let has_filings = has(OfficerCaseSource::Ledger) || crate::cases::closed::CLOSED.first(workspace, "")?.is_some();
     let mut page = WorklistPage {
         cases: Vec::new(),
         open: 0,

@@ -1,12 +1,12 @@
 //! Trains and keeps the model that orders this computer's worklist.
 
 use super::cases;
-use super::closed::CLOSED;
-use super::types::RiskModelSummary;
+use crate::cases::closed::CLOSED;
 use crate::risk;
 use crate::risk::model::Model;
 use crate::risk::table::{Column, Declarations};
 use crate::risk::train::TrainOptions;
+use crate::risk::types::RiskModelSummary;
 use base::convert::decode_base64;
 use base::error::{Result, UserError};
 use base::replies::Done;

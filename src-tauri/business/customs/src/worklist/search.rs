@@ -1,9 +1,16 @@
 //! Matches the words of a search against a case's numbers, cells, notes and tariff texts.
 
 use super::cases::Case;
+use crate::cases::closed::{CLOSED, declarant_name};
+use base::convert::saturating_u32;
+use base::error::Result;
 use formats::spelling::spelling_key;
 use formats::tariff;
+use node::model::RelatedPage;
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use workspace::open_ledger::Workspace;
+use workspace::read_model::data_of;
 
 /// A spelling key, and the same with `ae`, `oe` and `ue` read as umlauts.
 struct Key(String, String);
@@ -77,4 +84,26 @@ impl Search {
         let described: Vec<&Vec<Key>> = codes.iter().filter_map(|code| self.tariffs.get(code)).collect();
         (self.words.iter()).all(|word| word.is_in(&texts) || described.iter().any(|words| word.is_in(words)))
     }
+}
+
+/// The first of those that match, and their total.
+pub(super) fn matching(workspace: &Workspace, search: &mut Search, limit: u32) -> Result<RelatedPage> {
+    if search.is_empty() {
+        return CLOSED.page(workspace, "", 0, limit);
+    }
+    let mut declarants = BTreeMap::new();
+    let mut rows = Vec::new();
+    for related in CLOSED.page(workspace, "", 0, u32::MAX)?.rows {
+        let declarant: &String = match declarants.entry(related.subject.owner()) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(declarant_name(workspace, &related.subject)?),
+        };
+        let (texts, codes): (Vec<String>, Vec<String>) = data_of(&related)?;
+        if search.matches_texts(texts.iter().chain([declarant]), &codes) {
+            rows.push(related);
+        }
+    }
+    let total = saturating_u32(rows.len() as u64);
+    rows.truncate(limit as usize);
+    Ok(RelatedPage { rows, total })
 }

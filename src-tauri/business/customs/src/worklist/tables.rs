@@ -1,11 +1,11 @@
 //! Keeps declarations that came in a table, and the decisions noted on them, in the local store.
 
 use super::merge::{ChangedCell, merge};
-use super::numbers::parse_mrn;
 use super::types::{NotedDecision, OpenedDeclarations, RemovedDeclarations, RiskReason, RiskSource};
 use super::wording::{cell_text, worded};
 use super::{cases, sanctions, table_check};
 use crate::cases::case::risk_points;
+use crate::cases::numbers::parse_mrn;
 use crate::checks::{self, Finding, FindingLevel};
 use crate::packs::Packs;
 use crate::risk::table::{Declarations, Field};
@@ -295,6 +295,6 @@ pub(crate) fn decide(workspace: &Workspace, id: &str, decision: Decision, at_fau
 }
 
 pub(super) fn save_mrn(workspace: &Workspace, id: &str, mrn: &str) -> Result<Done> {
-    let mrn = super::numbers::entered_mrn(mrn)?;
+    let mrn = crate::cases::numbers::entered_mrn(mrn)?;
     update(workspace, id, |stored| stored.mrn = mrn)
 }

@@ -2,23 +2,17 @@
 
 use super::supplier;
 use super::types::CashReceiptDraft;
-use base::error::{Result, UserError};
+use base::error::Result;
 use chrono::{Datelike as _, NaiveDate, TimeDelta};
 use ledger::Subject;
-use node::model::Related;
-use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use trade::billing::roles::{PAYABLE_BY, RECEIPT_FROM};
 use trade::billing::types::{AccountSide, PayableItem, PaymentLine, REFERENCE_DAYS};
 use workspace::open_ledger::Workspace;
-use workspace::read_model;
+use workspace::read_model::{self, data_of};
 
 /// The oldest items, of which every combination is tried.
 const MAX_COMBINED: usize = 14;
-
-fn data_of<T: DeserializeOwned>(related: &Related) -> Result<T> {
-    serde_json::from_str(related.data.as_deref().unwrap_or_default()).map_err(UserError::bad_reply)
-}
 
 /// A customer's open invoices by their due dates, and then its orders.
 pub(super) fn open_items(workspace: &Workspace, aliases: &[Subject]) -> Result<Vec<PayableItem>> {

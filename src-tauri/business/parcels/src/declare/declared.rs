@@ -7,8 +7,8 @@ use super::types::{ParcelBorder, ParcelDeclaration, ParcelDeclared, ParcelStated
 use crate::batch::run::Exclusive;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use customs::cases::receipts::parcels as receipts;
-use customs::filings::types::CustomsOutcome;
+use customs::cases::receipts::{QUOTED_AS, parcels as receipts};
+use customs::data_sets::types::CustomsOutcome;
 use customs::trade_documents::{DeclarationDocument, DeclaredLine};
 use formats::decimal::Decimal;
 use ledger::{Hash, Subject};
@@ -324,7 +324,7 @@ impl DerivationHooks for ParcelCustoms {
             && stated.under.is_none()
         {
             for number in stated.order.iter().chain([&stated.reference]) {
-                derivation.relate(receipts::QUOTED_AS, number);
+                derivation.relate(QUOTED_AS, number);
             }
         }
         // A parcel whose consumer is erased can no longer be declared.

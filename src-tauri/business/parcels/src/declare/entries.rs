@@ -3,9 +3,9 @@
 use super::types::{ParcelCustomsEntry, ParcelCustomsValue, ParcelEntryGroup};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, catalog, translate};
+use customs::cases::types::{DeclarationBox, DeclarationCell};
 use customs::checks::are_vague;
 use customs::export_declaration::retail::{RetailProduct, box_fault, is_digits, tidy};
-use customs::export_declaration::types::{DeclarationBox, DeclarationCell};
 use customs::packs::Packs;
 use formats::day::Day;
 use formats::decimal::Decimal;

@@ -5,8 +5,8 @@ use super::entries::{Form, Rule, too_vague};
 use super::parcel::{Parcel, product_owner};
 use super::types::ParcelEntryGroup;
 use base::error::Result;
-use customs::cases::receipts::parcels::QUOTED_AS;
-use customs::export_declaration::types::{DeclarationBox as B, DeclarationCell};
+use customs::cases::receipts::QUOTED_AS;
+use customs::cases::types::{DeclarationBox as B, DeclarationCell};
 use customs::messages::ceb::{Particulars, country_code, knows_currency};
 use customs::packs::Packs;
 use customs::trade_documents::{

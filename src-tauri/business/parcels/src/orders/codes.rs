@@ -1,7 +1,7 @@
 //! Finds the parcel that a scanned or pasted code names.
 
 use base::error::Result;
-use customs::cases::receipts::parcels::QUOTED_AS;
+use customs::cases::receipts::QUOTED_AS;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;

@@ -22,10 +22,11 @@ pub use updating::{await_tables, long_backlog, without_waiting};
 use crate::open_ledger::Workspace;
 use crate::query::names;
 use crate::query::pending::PendingView;
-use base::error::Result;
+use base::error::{Result, UserError};
 use ledger::Subject;
-use node::model::{DerivedRows, RelatedPage};
+use node::model::{DerivedRows, Related, RelatedPage};
 use node::{Participation, RowPage, RowQuery};
+use serde::de::DeserializeOwned;
 use std::rc::Rc;
 
 /// The types of the subjects that move stock. A backlog begins with them, since no goods can be picked meanwhile.
@@ -91,4 +92,9 @@ pub fn derived_types(workspace: &Workspace) -> Vec<&'static str> {
         .iter()
         .flat_map(|system| system.derived_types());
     Vec::from_iter(types.copied().collect::<std::collections::BTreeSet<_>>())
+}
+
+/// The JSON that was stored with a relation.
+pub fn data_of<T: DeserializeOwned>(related: &Related) -> Result<T> {
+    serde_json::from_str(related.data.as_deref().unwrap_or_default()).map_err(UserError::bad_reply)
 }

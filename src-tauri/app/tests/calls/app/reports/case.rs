@@ -1,7 +1,7 @@
 //! Fixture: the customs case of the sample trade used in the PDF tests.
 
 use super::samples::{buyer, local_text, order_subject, parse_time, pieces, place, record_id, seller};
-use customs::cases::report::{CustomsCase, Origin};
+use customs::report::{CustomsCase, Origin};
 use customs::trade_documents::{NamedParty, Persons};
 use print::letterhead::Letterhead;
 use systems::customs::records::{Decision, Declaration, FilingLine, Regime};

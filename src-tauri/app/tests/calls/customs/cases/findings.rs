@@ -71,7 +71,7 @@ fn printed_customs_value(trade: &TradeFixture, filing: &str) -> i64 {
     let Some(View::Filing(view)) = confirmed_view(&firm, &filing.parse().unwrap()).unwrap() else {
         panic!("no filing")
     };
-    let case = customs::cases::pdf::case_pdf(&firm, &view).unwrap().content;
+    let case = customs::report::pdf::case_pdf(&firm, &view).unwrap().content;
     case.customs_value.unwrap().1.amount
 }
 

@@ -8,7 +8,7 @@ use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use app::App;
 use base::convert::{decode_base64, encode_base64};
-use customs::worklist::numbers::{is_eori, parse_mrn};
+use customs::cases::numbers::{is_eori, parse_mrn};
 use serde_json::{Value, json};
 
 pub(super) const MRN: &str = "24GB1FR25DIMDJF1M4";

@@ -26,7 +26,8 @@ pub use units::{KnownUnit, StatutoryUnit, StatutoryUnits, known_units};
 pub use write::{BondedZone, Document, Message, Part, Particulars, bundle, write, write_part};
 
 use super::consignments::CollectedDocuments;
-use super::{FormatError, excerpt, xml};
+use super::error::{FormatError, excerpt};
+use super::xml;
 
 const NAMESPACE: &str = "http://www.chinaport.gov.cn/ceb";
 

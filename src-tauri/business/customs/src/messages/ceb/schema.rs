@@ -1,8 +1,8 @@
 //! Validates CEB messages against a compact schema: permitted child elements, their order, counts and lengths.
 
 use super::NAMESPACE;
+use crate::messages::error::{FormatError, excerpt};
 use crate::messages::xml::Element;
-use crate::messages::{FormatError, excerpt};
 use formats::decimal::Decimal;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;

@@ -3,7 +3,7 @@
 //!
 //! The tariff is not bundled, so the user enters the units. Source of the codes: JGS-20 海关业务代码集, 计量单位代码.
 
-use crate::messages::FormatError;
+use crate::messages::error::FormatError;
 use crate::trade_documents::{DeclaredLine, Measure};
 use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};

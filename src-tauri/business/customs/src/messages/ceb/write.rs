@@ -7,7 +7,7 @@ use super::mapping::{
 };
 use super::units::StatutoryUnits;
 use super::{NAMESPACE, schema};
-use crate::messages::FormatError;
+use crate::messages::error::FormatError;
 use crate::messages::field_paths::field_at;
 use crate::trade_documents::{NamedParty, TradeDocuments};
 use formats::day::Day;

@@ -1,11 +1,11 @@
 //! Writes Denmark's national profile, DMS H1 2.3 and H7 1.9, and says which elements its schemas demand.
 
-use super::{INDICATORS, METHOD, NAMESPACE, OFFICES, Paths};
 use super::{
-    amount, certificates, charges, equipment, group, leaf, list, packaging, product_identifiers, sequence, tree,
+    INDICATORS, METHOD, NAMESPACE, OFFICES, Paths, amount, certificates, charges, equipment, group, leaf, list,
+    packaging, product_identifiers, sequence, tree,
 };
-use crate::filings::data_sets::elements::Values;
-use crate::filings::data_sets::measures;
+use crate::data_sets::elements::Values;
+use crate::data_sets::measures;
 use crate::messages::eu::{DataSet, Declaration};
 use formats::decimal::Decimal;
 

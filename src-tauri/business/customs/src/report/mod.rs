@@ -1,6 +1,8 @@
 //! Lays out the PDF of a customs case: the declaration, the goods' origins, the findings, and every step with its
 //! reason.
 
+pub mod pdf;
+
 use crate::trade_documents::{NamedParty, Persons};
 use crate::valuation::Basis;
 use ledger::{Hash, Subject, Time};

@@ -1,10 +1,10 @@
 //! Builds the PDF of a customs case. With its evidence embedded, it is all an officer needs offline.
 
-use super::case::{self, trade_documents, weighted_findings};
-use super::concerns::DeskConcerns;
-use super::report::{CustomsCase, Origin};
-use super::trade_documents::parse_record_id;
-use crate::cases;
+use super::{CustomsCase, Origin};
+use crate::cases::case::{self, weighted_findings};
+use crate::cases::concerns::DeskConcerns;
+use crate::cases::enclosed::parse_record_id;
+use crate::cases::trade_documents::{DETAILS_FIELD, filed_documents};
 use crate::trade_documents::TradeDocuments;
 use crate::valuation::{Basis, Valuation};
 use ::goods::concerns::types::ConcernKind;
@@ -16,16 +16,15 @@ use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Money, minor_digits};
 use trade::papers::report_data::{PdfData, letterhead, subject_number};
 use workspace::open_ledger::Workspace;
-use workspace::query::days;
 use workspace::query::view_types::View;
-use workspace::query::{names, timeline, views};
+use workspace::query::{days, names, timeline, views};
 use workspace::records::private::{self, read_private_field};
 
 /// Builds the PDF content for a declaration and its processing history.
 pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<CustomsCase>> {
     let subject = parse_subject(&view.subject)?;
     let owner = subject.owner().ok_or(ErrorCode::PaperOfAnother)?;
-    let (consignment, documents) = trade_documents(workspace, view)?;
+    let (consignment, documents) = filed_documents(workspace, view)?;
     let newest = view
         .versions
         .last()
@@ -43,13 +42,7 @@ pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<Cust
             .is_some_and(|about| *about == view.subject);
         let shown = match &decoded.payload {
             Payload::FilingMade(_) | Payload::FilingAmended(_) => {
-                vec![
-                    private::ENCLOSED_FIELD,
-                    cases::trade_documents::DETAILS_FIELD,
-                    "persons",
-                    "valuation",
-                    "values",
-                ]
+                vec![private::ENCLOSED_FIELD, DETAILS_FIELD, "persons", "valuation", "values"]
             }
             Payload::DocumentSupplied(_) => vec!["note"],
             _ if about_this_filing => Vec::new(),

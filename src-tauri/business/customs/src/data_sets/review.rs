@@ -2,9 +2,9 @@
 
 use super::elements::{self, Column, Form, Row, Values};
 use super::measures::Measure;
+use super::types::DataElement;
 use super::wco::danish;
 use crate::checks::are_vague;
-use crate::filings::types::DataElement;
 use crate::messages::eu::Declaration;
 use crate::packs::Packs;
 use base::error::{ErrorCode, UserError};

@@ -1,6 +1,6 @@
 //! Checks MRN and EORI numbers, and keeps the MRN of a filing as details that its declarant and authority share.
 
-use crate::cases;
+use super::filings::find_filing;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Party;
@@ -16,8 +16,8 @@ use workspace::records::shape::Shape;
 
 /// The number under which customs accepted a declaration.
 #[derive(Serialize, Deserialize)]
-pub(super) struct Acceptance {
-    pub(super) mrn: String,
+pub(crate) struct Acceptance {
+    pub(crate) mrn: String,
 }
 
 impl Details for Acceptance {
@@ -71,7 +71,7 @@ pub fn parse_mrn(text: &str) -> Result<String> {
 }
 
 /// An empty text takes back a number that was noted by mistake.
-pub(super) fn entered_mrn(text: &str) -> Result<Option<String>> {
+pub(crate) fn entered_mrn(text: &str) -> Result<Option<String>> {
     (!text.trim().is_empty()).then(|| parse_mrn(text)).transpose()
 }
 
@@ -102,6 +102,6 @@ pub(crate) fn recorded_mrn(pending: &PendingView<'_>, view: &FilingView) -> Resu
 
 /// The MRN of a filing.
 pub fn filing_mrn(workspace: &Workspace, filing: &str) -> Result<Option<String>> {
-    let view = cases::find_filing(workspace, filing)?;
+    let view = find_filing(workspace, filing)?;
     recorded_mrn(&PendingView::new(workspace), &view)
 }

@@ -1,8 +1,8 @@
 //! Reads an import declaration in the British or the Danish layout. Their paths do not conflict, so both are tried.
 
 use super::{CONSIGNMENT, DUTY, IDENTIFIERS, IMPORTER, INDICATORS, METHOD, OFFICES, PARTIES, Paths, TERMS, danish};
-use crate::filings::data_sets::elements::{QUALITY_CERTIFICATE, element};
-use crate::filings::data_sets::measures::Measure;
+use crate::data_sets::elements::{QUALITY_CERTIFICATE, element};
+use crate::data_sets::measures::Measure;
 use crate::messages::eu::{DataSet, Declaration, Element};
 use crate::messages::xml;
 use base::error::{Result, UserError};

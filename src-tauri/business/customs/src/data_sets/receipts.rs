@@ -1,6 +1,6 @@
 //! Reads the receipts (回执) of China's cross-border e-commerce system, edition 202205. Signatures are not checked.
 
-use crate::filings::types::{AnsweredMessage, CustomsOutcome, CustomsReceipt};
+use super::types::{AnsweredMessage, CustomsOutcome, CustomsReceipt};
 use crate::messages::MAX_FILE_BYTES;
 use crate::messages::xml::{self, Element};
 use base::error::{ErrorCode, Result, UserError};

@@ -1,11 +1,11 @@
 //! Writes the British layout: names and order of HMRC's profile of the WCO Data Model 3.6, with the EU's codes.
 
-use super::{CONSIGNMENT, DUTY, IMPORTER, INDICATORS, METHOD, NAMESPACE, OFFICES, PARTIES, TERMS};
 use super::{
-    amount, certificates, charges, equipment, group, leaf, list, mass, measured, packaging, product_identifiers, tree,
+    CONSIGNMENT, DUTY, IMPORTER, INDICATORS, METHOD, NAMESPACE, OFFICES, PARTIES, TERMS, amount, certificates, charges,
+    equipment, group, leaf, list, mass, measured, packaging, product_identifiers, tree,
 };
-use crate::filings::data_sets::elements::Values;
-use crate::filings::data_sets::measures;
+use crate::data_sets::elements::Values;
+use crate::data_sets::measures;
 use crate::messages::eu::{DataSet, Declaration};
 
 /// A document with a code such as `N705`.

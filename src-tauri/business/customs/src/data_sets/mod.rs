@@ -6,14 +6,15 @@ pub mod elements;
 mod measures;
 pub mod receipts;
 pub(crate) mod review;
+pub mod types;
 pub(crate) mod wco;
 
-use super::types::DataElement;
 use crate::messages::eu::Declaration;
 use crate::messages::{self, Format, ParsedFiles};
 use crate::packs::Packs;
 use base::error::{Result, UserError};
 use std::borrow::Cow;
+use types::DataElement;
 
 /// Customs files, read for checking.
 pub struct CustomsFiles {
