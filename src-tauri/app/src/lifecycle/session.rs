@@ -428,7 +428,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.no_quorum = (session.shared && !readiness(workspace)?.has_quorum()).then_some(true);
     session.follows_main = (session.shared && colleagues::follows_main_computer(workspace)?).then_some(true);
     // Damaged tables must not keep the window from opening; it then hides nothing.
-    session.works_alone = colleagues::works_alone(workspace).ok().filter(|is_alone| *is_alone);
+    session.works_alone = validators::works_alone(workspace).ok().filter(|is_alone| *is_alone);
     session.unsent = saturating_u32(workspace.node.unsent_count(&workspace.local_store)? as u64);
     session.rejected = Some(workspace.node.rejected_count()?).filter(|count| *count > 0);
     // Damaged notes of a restore must not keep the window from opening.

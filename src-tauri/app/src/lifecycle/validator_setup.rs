@@ -15,8 +15,8 @@ use membership::alliance::local_state::{
     NAMESPACE, PARTY_KEY, PROFILE_KEY, parse_address, read_validator_file, save_validator,
 };
 use membership::alliance::validators::{current_validators, validator_change};
-use membership::alliance::{candidacy, setup, stamps};
-use membership::colleagues::{address, invitations};
+use membership::alliance::{address, candidacy, setup, stamps};
+use membership::colleagues::invitations;
 use membership::parties::mandates;
 use membership::parties::types::KeyAuthority;
 use node::transport::Address;

@@ -1,5 +1,6 @@
 //! Alliance ledgers, which several firms operate together: creating, joining and opening one, and reporting its status.
 
+pub mod address;
 pub mod addresses;
 mod admission;
 pub mod application;

@@ -7,8 +7,7 @@ use super::types::{
     InvitationReply, LightNodeStatus, MemberLine, MemberVouchers, NetworkPage, PeerLine, Quorum, ValidatorLine,
 };
 use super::validators::{current_validators, is_reachable, quorum_weight};
-use super::{stamps, tally, upgrade};
-use crate::colleagues::address;
+use super::{address, stamps, tally, upgrade};
 use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result};
 use base::replies::GeneratedFile;

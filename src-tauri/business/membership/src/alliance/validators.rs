@@ -4,7 +4,7 @@ use base::convert::saturating_u32;
 use base::error::Result;
 use ledger::{CommitCertificate, Party, Profile, PublicKey, Subject, ValidatorSet};
 use node::transport::Presence;
-use node::{Node, ValidatorDescriptor};
+use node::{Node, RowQuery, ValidatorDescriptor};
 use std::collections::BTreeMap;
 use systems::alliance::records::{MemberVote, ValidatorChange, ValidatorEndpoint};
 use workspace::open_ledger::Workspace;
@@ -162,6 +162,22 @@ pub(crate) fn is_reachable(workspace: &Workspace, certificate: Option<&CommitCer
             signed && workspace.node.head().is_some_and(|head| head.time > lost)
         }
     }
+}
+
+/// Whether no other firm is on our ledger, however many of our own computers are.
+pub fn works_alone(workspace: &Workspace) -> Result<bool> {
+    if !workspace.is_alliance() {
+        return Ok(!workspace.is_sample());
+    }
+    let set = current_validators(&workspace.node)?;
+    if !matches!(set.validators(), [only] if only.party == workspace.party()) {
+        return Ok(false);
+    }
+    let parties = RowQuery {
+        type_filter: vec!["party".to_owned()],
+        ..RowQuery::default()
+    };
+    Ok(workspace.node.rows(&parties)?.total <= 1)
 }
 
 #[cfg(test)]

@@ -2,19 +2,17 @@
 
 use crate::alliance::page::current_invitation;
 use crate::alliance::tickets::{self, LIFETIME_MILLIS};
+use crate::parties::invited::{NAMESPACE, open, used_labels};
 use crate::parties::mandates::require_root;
+use crate::parties::types::ColleagueInvitation;
 use base::error::Result;
 use base::replies::GeneratedFile;
-use ledger::{Hash, PublicKey, SecretKey, Subject, Time};
+use ledger::{Hash, PublicKey, SecretKey};
 use node::{Applicant, DeviceTicket, Purpose};
 use parking_lot::Mutex;
-use serde::{Deserialize, Serialize};
 use serde_json::json;
-use systems::parties::capacity::grants_left;
+use systems::Payload;
 use systems::parties::records::{Holder, MandateGranted};
-use systems::sealed_texts::TOKEN_LENGTH;
-use systems::{Payload, RuleSet, State};
-use ts_rs::TS;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::clerks::{self, numbered_label, translated_label};
@@ -22,26 +20,6 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::roles::ColleagueRole;
 use workspace::signing::review;
-
-/// Local store namespace of the invitations, by label.
-const NAMESPACE: &str = "colleague-invitations";
-
-/// An invitation that no computer has used yet.
-#[derive(Clone, Debug, Serialize, Deserialize, TS)]
-pub struct ColleagueInvitation {
-    /// The public label of the mandate that it grants. It is used up once a mandate has that label.
-    pub label: String,
-    /// The colleague's name; may be empty.
-    pub name: String,
-    /// The colleague's role.
-    pub role: ColleagueRole,
-    /// The public key of its secret, which is only in the file.
-    #[ts(type = "string")]
-    pub ticket: PublicKey,
-    /// When it expires.
-    #[ts(type = "string")]
-    pub until: Time,
-}
 
 /// Serialises the making, withdrawing and using of invitations.
 #[derive(Default)]
@@ -70,44 +48,6 @@ impl ColleagueInvitation {
         changes.push(self.grant(key));
         Ok(changes)
     }
-}
-
-/// The labels of all our mandates, past and unconfirmed ones included.
-fn used_labels(workspace: &Workspace) -> Result<Vec<String>> {
-    Ok(
-        match workspace.pending_state(&Subject::party(&workspace.party()))?.as_deref() {
-            Some(State::Party(firm)) => firm.keys.iter().map(|mandate| mandate.label.clone()).collect(),
-            _ => Vec::new(),
-        },
-    )
-}
-
-/// The invitations that can still be used.
-pub(crate) fn open(workspace: &Workspace) -> Result<Vec<ColleagueInvitation>> {
-    let mut open = Vec::new();
-    for (_, invitation, _) in workspace.local_store.list_as::<ColleagueInvitation>(NAMESPACE)? {
-        if workspace.clock.now() <= invitation.until && !used_labels(workspace)?.contains(&invitation.label) {
-            open.push(invitation);
-        }
-    }
-    Ok(open)
-}
-
-/// How many more colleagues can be invited, in the role that takes the most room.
-pub(crate) fn left(workspace: &Workspace, rules: RuleSet) -> Result<usize> {
-    // The room is that of the state as it is stored, in which a label is a token.
-    let entry = workspace.node.entry(&Subject::party(&workspace.party()))?;
-    let Some(State::Party(firm)) = entry.as_ref().map(|entry| &*entry.state) else {
-        return Ok(usize::MAX);
-    };
-    let largest = MandateGranted {
-        key: *workspace.party().root_key(),
-        label: "x".repeat(TOKEN_LENGTH),
-        holder: Holder::Clerk,
-        kinds: ColleagueRole::Logistics.kinds(),
-        until: None,
-    };
-    Ok(grants_left(firm, &largest, rules).saturating_sub(open(workspace)?.len()))
 }
 
 /// Checks that the rules would grant the mandate, and returns the invitation's file.

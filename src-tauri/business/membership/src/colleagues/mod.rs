@@ -1,6 +1,5 @@
 //! Colleagues' computers: their invitations, roles and names (decision 0089).
 
-pub mod address;
 pub mod calls;
 pub mod invitations;
 pub mod readmission;
@@ -11,7 +10,6 @@ use crate::parties::mandates::require_root;
 use base::error::{Result, UserError};
 use base::i18n;
 use ledger::PublicKey;
-use node::RowQuery;
 use systems::Payload;
 use systems::parties::records::{MandateGranted, MandateRevoked};
 use workspace::local::settings;
@@ -25,22 +23,6 @@ use workspace::signing::review::sign_changes;
 pub fn follows_main_computer(workspace: &Workspace) -> Result<bool> {
     let set = current_validators(&workspace.node)?;
     Ok(matches!(set.validators(), [only] if only.party == workspace.party()) && workspace.node.is_light()?)
-}
-
-/// Whether no other firm is on our ledger, however many of our own computers are.
-pub fn works_alone(workspace: &Workspace) -> Result<bool> {
-    if !workspace.is_alliance() {
-        return Ok(!workspace.is_sample());
-    }
-    let set = current_validators(&workspace.node)?;
-    if !matches!(set.validators(), [only] if only.party == workspace.party()) {
-        return Ok(false);
-    }
-    let parties = RowQuery {
-        type_filter: vec!["party".to_owned()],
-        ..RowQuery::default()
-    };
-    Ok(workspace.node.rows(&parties)?.total <= 1)
 }
 
 /// Names the person who works with a key, and gives the key a role.

@@ -1,8 +1,7 @@
 //! Home page entries for keys that expire or run out, and for open recovery kit tasks.
 
 use super::types::KeyAuthority;
-use super::{kit, mandates};
-use crate::colleagues::invitations;
+use super::{invited, kit, mandates};
 use base::error::Result;
 use ledger::{DAY_MILLIS, Time};
 use systems::parties::state::Mandate;
@@ -72,7 +71,7 @@ pub fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Result<()> 
 
 fn add_few_grants(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let rules = workspace.node.rule_status().current;
-    let left = invitations::left(workspace, rules)?;
+    let left = invited::left(workspace, rules)?;
     if left <= FEW_GRANTS {
         home.watch
             .push(home_entry("key-grants-few", None, None, &[("left", left.to_string())]));

@@ -1,8 +1,7 @@
 //! A firm's keys: their mandates and expiry, the key this installation signs with, and the next root key.
 
-use super::kit;
 use super::types::{KeyAuthority, KeyLine, KeysPage, KitLine, MandateStatus, NextKey, OwnKey, PendingKey};
-use crate::colleagues::invitations;
+use super::{invited, kit};
 use base::convert::{saturating_u32, short_hash};
 use base::error::{ErrorCode, Result};
 use ledger::{DAY_MILLIS, Party, PublicKey, Subject, Time};
@@ -171,7 +170,7 @@ pub(crate) fn keys_page(workspace: &Workspace) -> Result<KeysPage> {
         keys: known.iter().rev().filter(listed).map(line).collect(),
         ours: own_key(workspace)?,
         pending: pending_keys(workspace, &identity.party)?,
-        invitations: invitations::open(workspace)?,
+        invitations: invited::open(workspace)?,
         // Never the data folder: a copy of it would hold the keys and what opens them.
         folder: base::platform::personal_folder()
             .filter(|folder| folder.is_dir())

@@ -5,6 +5,7 @@ pub mod calls;
 pub mod duplicates;
 pub mod home;
 pub mod identifiers;
+pub(crate) mod invited;
 pub mod kit;
 pub mod mandates;
 pub mod new_partner;

@@ -1,8 +1,8 @@
 //! Reply types of the key management calls.
 
-use crate::colleagues::invitations::ColleagueInvitation;
 use base::replies::GeneratedFile;
-use serde::Serialize;
+use ledger::{PublicKey, Time};
+use serde::{Deserialize, Serialize};
 use systems::parties::records::Holder;
 use ts_rs::TS;
 use workspace::roles::ColleagueRole;
@@ -119,6 +119,23 @@ pub struct OwnKey {
     pub fingerprint: String,
     /// Its authority for the firm.
     pub standing: KeyAuthority,
+}
+
+/// An invitation that no computer has used yet.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct ColleagueInvitation {
+    /// The public label of the mandate that it grants. It is used up once a mandate has that label.
+    pub label: String,
+    /// The colleague's name; may be empty.
+    pub name: String,
+    /// The colleague's role.
+    pub role: ColleagueRole,
+    /// The public key of its secret, which is only in the file.
+    #[ts(type = "string")]
+    pub ticket: PublicKey,
+    /// When it expires.
+    #[ts(type = "string")]
+    pub until: Time,
 }
 
 /// The keys of our firm.

@@ -1,7 +1,8 @@
 //! Finds the addresses at which colleagues reach the main computer, so that nobody types one.
 
-use crate::alliance::connect::bind_address;
-use crate::alliance::local_state::{NAMESPACE, read_validator_file};
+use super::connect::bind_address;
+use super::local_state::{NAMESPACE, read_validator_file};
+use super::validators::works_alone;
 use base::error::{ErrorCode, Result};
 use node::Invitation;
 use node::transport::{Address, own_address};
@@ -48,7 +49,7 @@ pub(crate) fn update(workspace: &Workspace, invitation: &mut Invitation, for_col
         seat.addresses = addresses(SocketAddr::new(present.unwrap_or(chosen.ip()), chosen.port()), &host);
     } else if let Some(ip) = present
         && for_colleague
-        && super::works_alone(workspace)?
+        && works_alone(workspace)?
     {
         let port = bind_address(stored, None)?.port();
         seat.addresses = with_fallbacks(stored, SocketAddr::new(ip, port), &host);
@@ -82,7 +83,7 @@ fn addresses(present: SocketAddr, host: &str) -> Vec<Address> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use crate::alliance::address::*;
 
     #[test]
     fn typed_address_comes_first_and_once() {
