@@ -1,5 +1,6 @@
 //! Relates inquiries and requests for finance, and declares when the time changes their views and those of guarantees.
 
+use crate::lending::roles::ANSWERED_INQUIRY;
 use base::convert::parse_subject;
 use base::error::Result;
 use systems::State;
@@ -10,8 +11,6 @@ use workspace::read_model::{Derivation, Role};
 
 /// Our inquiries that can still be answered, by the did:key of the firm.
 pub(super) const OPEN_INQUIRY: Role = Role::new("open-inquiry", &["inquiry"]);
-/// Our inquiries that were answered with a report or proof, likewise.
-pub(crate) const ANSWERED_INQUIRY: Role = Role::new("answered-inquiry", &["inquiry"]);
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     use InquiryStage::{Asked, Consented, ProofRead, Proved, Read};

@@ -1,13 +1,11 @@
 //! The calls of `lending`.
 
-use super::guarantees::types::{GuaranteePaymentInput, GuaranteeSheet};
-use super::guarantees::{self, sheet};
-use super::query::{self, schedule};
-use super::sharing;
+use super::query::{self, guarantee, schedule};
 use super::types::{
-    FinanceBalance, FinanceChecks, LendingAssessment, LendingBook, LoanInput, LoanSchedule, LoanSheet, LoanStepInput,
-    LoanTerms,
+    FinanceBalance, FinanceChecks, GuaranteePaymentInput, GuaranteeSheet, LendingAssessment, LendingBook, LoanInput,
+    LoanSchedule, LoanSheet, LoanStepInput, LoanTerms,
 };
+use super::{guarantees, sharing};
 use base::convert::parse_subject;
 use base::error::Result;
 use base::replies::GeneratedFile;
@@ -70,7 +68,7 @@ calls!(
         /// The guarantee.
         subject: String,
     ) -> Result<GuaranteeSheet> {
-        Ok(sheet::read(&PendingView::new(workspace), &parse_subject(&subject)?)?.sheet)
+        Ok(guarantee::read(&PendingView::new(workspace), &parse_subject(&subject)?)?.sheet)
     }
 
     /// Reviews the report or confirmation of a payment under a guarantee.

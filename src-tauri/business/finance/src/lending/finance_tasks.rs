@@ -1,7 +1,7 @@
 //! Tells a lender what stands against the goods that it finances, a seller what its lenders cannot read, and both
 //! what a closed financing leaves to pay.
 
-use super::sharing::{Sharing, open_lenders};
+use super::query::visibility::{Sharing, open_lenders};
 use super::types::FinanceBalance;
 use base::convert::{parse_party, parse_subject};
 use base::error::Result;

@@ -1,20 +1,18 @@
 //! Makes loans and their steps, keeps the lender's limits, and exports its book (protocol section 39).
 
 pub mod calls;
-mod corrections;
-mod derive;
+pub mod corrections;
+pub mod derive;
 pub(crate) mod export;
 mod finance_tasks;
 pub(crate) mod guarantees;
 mod home;
 mod loan_tasks;
 pub mod query;
-mod roles;
+pub(crate) mod roles;
 mod sharing;
 pub(crate) mod types;
 
-pub use corrections::LendingCorrections;
-pub use derive::Lending;
 pub use home::add_home_entries;
 
 use base::convert::parse_subject;

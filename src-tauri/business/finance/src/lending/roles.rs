@@ -16,3 +16,6 @@ pub(super) const ARREARS_OF: Role = Role::new("arrears-of", TYPES);
 pub(super) const LENT: &str = "lent";
 /// The account of the same advances with the buyers of the invoices.
 pub(super) const FINANCED: &str = "financed";
+
+/// Our inquiries that were answered with a report or proof, by the did:key of the firm. `credit` derives it.
+pub(crate) const ANSWERED_INQUIRY: Role = Role::new("answered-inquiry", &["inquiry"]);

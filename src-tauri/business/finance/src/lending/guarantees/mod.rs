@@ -1,11 +1,10 @@
 //! Records the payment of a called guarantee, and its repayment by the debtor.
 
-mod payments;
-pub(crate) mod sheet;
 pub(super) mod sign_preview;
 pub(super) mod tasks;
-pub(crate) mod types;
 
+use super::query::guarantee::VALUE_FIELD;
+use super::types::{GuaranteeDebt, GuaranteePaymentInput};
 use super::{export, note_field, payment_day};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -18,7 +17,6 @@ use systems::shared::money::{Bps, Money};
 use trade::billing::query::invoice::{AMOUNT_FIELD, MAX_BILLED};
 use trade::billing::set_off;
 use trade::sales::query::is_currency;
-use types::{GuaranteeDebt, GuaranteePaymentInput};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
@@ -26,11 +24,11 @@ use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
-/// The private field in which the beneficiary states the contract's value, which the guarantor cannot read.
-const VALUE_FIELD: &str = "contract_value";
-
 pub(super) fn call_fields(workspace: &Workspace, call: &GuaranteeCalled) -> Result<PrivateValues> {
-    let guarantee = if_here(sheet::read(&PendingView::new(workspace), &call.guarantee))?;
+    let guarantee = if_here(super::query::guarantee::read(
+        &PendingView::new(workspace),
+        &call.guarantee,
+    ))?;
     let value = guarantee.and_then(|guarantee| guarantee.sheet.own_value);
     Ok(PrivateValues::from_iter(
         value.map(|value| (VALUE_FIELD.to_owned(), json!(value))),
@@ -40,7 +38,7 @@ pub(super) fn call_fields(workspace: &Workspace, call: &GuaranteeCalled) -> Resu
 /// The report or confirmation of a payment.
 pub(super) fn payment_change(workspace: &Workspace, input: &GuaranteePaymentInput) -> Result<Change> {
     let subject = parse_subject(&input.guarantee)?;
-    let guarantee = sheet::read(&PendingView::new(workspace), &subject)?;
+    let guarantee = super::query::guarantee::read(&PendingView::new(workspace), &subject)?;
     let call = guarantee.sheet.calls.iter().find(|call| call.clause == input.clause);
     let call = call.ok_or_else(|| ErrorCode::LendingNothingToPay.at("clause"))?;
     let mut debts = std::iter::once(&call.claim).chain(&call.recourse);

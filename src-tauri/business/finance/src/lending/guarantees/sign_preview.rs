@@ -1,6 +1,6 @@
 //! Says who pays whom under a guarantee, and warns a creditor that is about to credit the wrong payer.
 
-use super::sheet;
+use crate::lending::query::guarantee;
 use base::error::Result;
 use ledger::{Party, Subject};
 use print::values;
@@ -86,7 +86,7 @@ fn set_off_warnings(workspace: &Workspace, guarantee: &Subject, clause: u8) -> R
 }
 
 fn is_closed(workspace: &Workspace, record: &GuaranteePayment) -> Result<bool> {
-    let guarantee = if_here(sheet::read(&PendingView::new(workspace), &record.guarantee))?;
+    let guarantee = if_here(guarantee::read(&PendingView::new(workspace), &record.guarantee))?;
     let calls = guarantee.map(|guarantee| guarantee.sheet.calls).unwrap_or_default();
     Ok(calls.iter().any(|call| call.clause == record.clause && call.is_closed))
 }
@@ -102,7 +102,7 @@ fn called_warnings(workspace: &Workspace, contract: &Subject, clause: u8, code: 
     }
     let mut warnings = Vec::new();
     for subject in called {
-        if let Some(guarantee) = if_here(sheet::read(&pending, &subject))?
+        if let Some(guarantee) = if_here(guarantee::read(&pending, &subject))?
             && guarantee
                 .sheet
                 .calls

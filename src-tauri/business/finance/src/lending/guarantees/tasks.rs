@@ -1,7 +1,7 @@
 //! The tasks on Home of the three firms of a called guarantee.
 
-use super::sheet::Guarantee;
-use super::types::GuaranteeDebt;
+use crate::lending::query::guarantee::Guarantee;
+use crate::lending::types::GuaranteeDebt;
 use base::error::Result;
 use ledger::Party;
 use print::values;

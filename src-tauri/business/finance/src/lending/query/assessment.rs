@@ -2,8 +2,7 @@
 
 use super::exposure::{Exposures, no_exposure};
 use super::{alerts, book, figures, firm, under_correction};
-use crate::credit::derive::ANSWERED_INQUIRY;
-use crate::lending::roles::{ARREARS_OF, REPAID_BY};
+use crate::lending::roles::{ANSWERED_INQUIRY, ARREARS_OF, REPAID_BY};
 use crate::lending::types::{AssessedFirm, LendingAssessment, PaymentRecord};
 use base::convert::{parse_subject, saturating_u32};
 use base::error::Result;

@@ -3,9 +3,8 @@
 
 use super::exposure::Exposures;
 use super::{alerts, figures, firm, under_correction};
-use crate::lending::guarantees::types::GuaranteeDebt;
 use crate::lending::roles::IN_BOOK;
-use crate::lending::types::{LendingAgeing, LendingAlert, LendingBook, LendingOffer, LendingPosition};
+use crate::lending::types::{GuaranteeDebt, LendingAgeing, LendingAlert, LendingBook, LendingOffer, LendingPosition};
 use base::convert::{parse_party, parse_subject};
 use base::error::Result;
 use base::sort::IndirectSort;

@@ -1,7 +1,6 @@
 //! Checks the invoice of a request for finance: who has signed what, and what this computer cannot know.
 
-use super::invoiced_orders;
-use crate::lending::sharing;
+use super::{invoiced_orders, visibility};
 use crate::lending::types::{FinanceChecks, InvoiceCheck, InvoiceFinding};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -21,7 +20,7 @@ pub(crate) fn read(workspace: &Workspace, subject: &Subject) -> Result<FinanceCh
         return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
     };
     let invoice = parse_subject(&view.invoice)?;
-    let unshared = sharing::unshared(&pending, &view)?;
+    let unshared = visibility::unshared(&pending, &view)?;
     let state = pending.confirmed_or_new_state(&invoice)?;
     // A lender that was passed over keeps a copy that is no longer current.
     let is_current = !workspace.node.is_withheld(&invoice)?;

@@ -1,7 +1,7 @@
 //! The amount, balance and arrears of a financing, a loan or a guarantee, whichever side reads it.
 
-use super::{amount_of, balance, days_after, loan};
-use crate::lending::guarantees::sheet::{self, Guarantee};
+use super::guarantee::Guarantee;
+use super::{amount_of, balance, days_after, guarantee, loan};
 use crate::lending::types::FinanceBalance;
 use base::convert::parse_subject;
 use base::error::Result;
@@ -89,7 +89,7 @@ pub(crate) fn build(
     };
     match view {
         View::Finance(finance) => figures.add_finance(pending.workspace, finance, &found.records)?,
-        View::Guarantee(guarantee) => figures.add_guarantee(guarantee, sheet::build(pending, subject, found)?),
+        View::Guarantee(guarantee) => figures.add_guarantee(guarantee, guarantee::build(pending, subject, found)?),
         View::Loan(_) => figures.add_loan(loan::build(pending.workspace, subject, found)?),
         _ => return Ok(None),
     }

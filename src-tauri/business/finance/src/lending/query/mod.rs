@@ -8,9 +8,12 @@ pub(super) mod checks;
 pub(crate) mod confirmations;
 pub(crate) mod exposure;
 pub mod figures;
+pub(crate) mod guarantee;
+mod guarantee_payments;
 pub mod loan;
 pub(crate) mod schedule;
 pub(crate) mod under_correction;
+pub(crate) mod visibility;
 
 pub(super) use assessment::assess;
 

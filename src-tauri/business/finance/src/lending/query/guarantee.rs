@@ -1,9 +1,8 @@
 //! Reads a guarantee's calls in money: what the guarantor owes the beneficiary, and the debtor the guarantor.
 
-use super::VALUE_FIELD;
-use super::payments::Payments;
-use super::types::{CalledClause, GuaranteeDebt, GuaranteeSheet};
-use crate::lending::query::{amount_of, money_field};
+use super::guarantee_payments::Payments;
+use super::{amount_of, money_field};
+use crate::lending::types::{CalledClause, GuaranteeDebt, GuaranteeSheet};
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use systems::credit::records::GuaranteeStep;
@@ -15,6 +14,9 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
+
+/// The private field in which the beneficiary states the contract's value, which the guarantor cannot read.
+pub(crate) const VALUE_FIELD: &str = "contract_value";
 
 /// A guarantee's state with its amounts.
 pub struct Guarantee {

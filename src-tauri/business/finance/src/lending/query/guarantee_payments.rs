@@ -1,7 +1,7 @@
 //! Adds up the payments on one debt under a guarantee, and matches reports with confirmations.
 
-use super::types::GuaranteeDebt;
-use crate::lending::query::amount_of;
+use super::amount_of;
+use crate::lending::types::GuaranteeDebt;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Hash;
