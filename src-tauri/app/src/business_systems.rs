@@ -36,7 +36,7 @@ pub(crate) static SYSTEMS: Systems = Systems {
         &alliance::Alliance,
         &parcels::page::derive::ParcelPages,
         &partner_files::members::derive::Twins,
-        &partner_files::witnesses::by_mail::Statements,
+        &partner_files::members::statements::Statements,
         &trade::payables::Payables,
         &crate::home::answers::Answers,
     ],

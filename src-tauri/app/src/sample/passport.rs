@@ -6,7 +6,7 @@ use base::i18n::Language;
 use goods::data_sheets::types::DataSheetChange;
 use goods::passport::types::PassportPermissions;
 use goods::passport::{partners, witnesses};
-use partner_files::witnesses::by_mail::WitnessMail;
+use partner_files::members::statements::WitnessMail;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use systems::shared::goods::PartyRef;

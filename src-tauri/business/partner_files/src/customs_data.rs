@@ -2,13 +2,11 @@
 
 use super::advice::Product;
 use super::intake::Intake;
-use super::links::Links;
+use super::links::{CustomsData, Links};
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{DAY_MILLIS, Subject};
-use serde::{Deserialize, Serialize};
 use systems::State;
-use systems::shared::goods::Unit;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
 use workspace::query::names::number_of;
@@ -17,14 +15,6 @@ use workspace::reads::if_here;
 
 /// Ours may differ on purpose, so Home does not say it for good.
 const ON_HOME_MILLIS: i64 = 30 * DAY_MILLIS;
-
-/// What a supplier states of a product.
-#[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) struct CustomsData {
-    hs: Option<String>,
-    net_grams: Option<i64>,
-    unit: Unit,
-}
 
 impl CustomsData {
     fn differences(&self, product: &Subject, state: Option<&State>) -> Vec<UserError> {

@@ -1,8 +1,7 @@
 //! Keeps an advice that goes by itself from repeating to a partner what that partner has said.
 
 use crate::advice::{Advice, Side};
-use crate::links::Link;
-use shipping::tracking::types::StatusEvent;
+use crate::links::{Link, is_among};
 
 /// Takes out what we have from the recipient, which may have changed it since. A customer plans nothing.
 pub(crate) fn remove(advice: &mut Advice, link: &Link) {
@@ -24,11 +23,4 @@ pub(crate) fn mark_statuses(advice: &mut Advice, link: &Link) {
         let events = std::mem::take(&mut shipment.events).into_iter();
         (shipment.repeated_events, shipment.events) = events.partition(|event| is_among(&link.events, event));
     }
-}
-
-/// Whether a list has a status of this kind and time.
-pub(crate) fn is_among(events: &[StatusEvent], event: &StatusEvent) -> bool {
-    events
-        .iter()
-        .any(|one| one.kind == event.kind && one.time == event.time)
 }

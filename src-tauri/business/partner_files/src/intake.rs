@@ -110,7 +110,7 @@ impl<'a> Intake<'a> {
         }
         lots::take_all(&mut intake)?;
         crate::data_sheets::take(&mut intake)?;
-        crate::witnesses::by_file::take(&mut intake)?;
+        crate::statements::take(&mut intake)?;
         notices::take(&mut intake)?;
         if let Some(answer) = &advice.answer {
             answers::take(&mut intake, answer)?;

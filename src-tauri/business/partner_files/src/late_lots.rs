@@ -4,7 +4,7 @@
 
 use super::advice::Lot;
 use super::intake::{Intake, entry};
-use super::links::Link;
+use super::links::{LateLots, Link};
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use goods::serials::query::product_of;
@@ -25,22 +25,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Details, Merge};
-
-/// What the last file of a shipment has added to our receipt.
-#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-#[serde(default)]
-pub(super) struct LateLots {
-    /// The sender's lots of which we have made none.
-    pub lots: Vec<Subject>,
-    /// Ours, each with the supplier's numbers that it may hold, joined by commas.
-    holds: Vec<(Subject, String)>,
-    /// The subject of its [`Statement`].
-    pub statement: Option<Subject>,
-    /// What was received beyond all files, by product. It may be another of the sender's shipments.
-    pub surplus: Vec<(Subject, Quantity)>,
-    /// The sender's lots that no lot of ours holds.
-    absent: Vec<Subject>,
-}
 
 /// All lots of a late file, with our products, for when the receipt changes. In a link they would be nested too deep.
 #[derive(Default, PartialEq, Serialize, Deserialize)]
@@ -66,12 +50,6 @@ pub(super) fn stated_lots(workspace: &Workspace, link: &Link) -> Result<Vec<Lot>
 pub(super) enum Cause {
     File,
     Receipt,
-}
-
-impl LateLots {
-    pub const fn is_empty(&self) -> bool {
-        self.lots.is_empty()
-    }
 }
 
 /// A lot of our receipt.

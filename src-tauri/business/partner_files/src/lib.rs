@@ -46,9 +46,10 @@ pub mod sending;
 pub mod serial_search;
 mod serials;
 mod shipments;
+mod statements;
 mod third_firms;
 pub mod types;
-pub mod witnesses;
+mod witnesses;
 
 use base::convert::{decode_base64, parse_anchor};
 use base::error::{ErrorCode, Result, UserError};

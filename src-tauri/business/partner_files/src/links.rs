@@ -1,8 +1,6 @@
 //! Sealed details that tie our orders, shipments, lots and products to those of partners on other ledgers.
 
 use super::advice::{Lot, Side};
-use super::customs_data::CustomsData;
-use super::late_lots::LateLots;
 use super::types::PartnerCopy;
 use base::error::Result;
 use ledger::{Hash, Subject, Time};
@@ -12,7 +10,7 @@ use shipping::tracking::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::Annotation;
-use systems::shared::goods::{PartyRef, Quantity};
+use systems::shared::goods::{PartyRef, Quantity, Unit};
 use systems::supply_chain::records::Hazard;
 use trade::payables::bookings::Booking;
 use trade::payables::types::StatedInvoice;
@@ -23,6 +21,36 @@ use workspace::query::{names, twins};
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::{Shape, Sides};
+
+/// What a supplier states of a product.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(super) struct CustomsData {
+    pub hs: Option<String>,
+    pub net_grams: Option<i64>,
+    pub unit: Unit,
+}
+
+/// What the last file of a shipment has added to our receipt.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct LateLots {
+    /// The sender's lots of which we have made none.
+    pub lots: Vec<Subject>,
+    /// Ours, each with the supplier's numbers that it may hold, joined by commas.
+    pub holds: Vec<(Subject, String)>,
+    /// The subject of its `late_lots::Statement`.
+    pub statement: Option<Subject>,
+    /// What was received beyond all files, by product. It may be another of the sender's shipments.
+    pub surplus: Vec<(Subject, Quantity)>,
+    /// The sender's lots that no lot of ours holds.
+    pub absent: Vec<Subject>,
+}
+
+impl LateLots {
+    pub const fn is_empty(&self) -> bool {
+        self.lots.is_empty()
+    }
+}
 
 /// What we know of one partner's copy of a subject.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -267,4 +295,11 @@ pub fn stated_recall(workspace: &Workspace, shipment: &Subject) -> Result<Option
     let links = Links::read(workspace, shipment)?;
     let mut hazards = [Hazard::Serious, Hazard::Other, Hazard::Quality].into_iter();
     Ok(hazards.find(|hazard| links.by.values().any(|link| link.recalled == Some(*hazard))))
+}
+
+/// Whether a list has a status of this kind and time.
+pub(crate) fn is_among(events: &[StatusEvent], event: &StatusEvent) -> bool {
+    events
+        .iter()
+        .any(|one| one.kind == event.kind && one.time == event.time)
 }

@@ -2,8 +2,8 @@
 
 use super::advice::{Ids, Lot};
 use super::intake::{Intake, entry};
-use super::late_lots::{LateLots, keep_statement, set_delivery};
-use super::links::{Link, Links};
+use super::late_lots::{keep_statement, set_delivery};
+use super::links::{LateLots, Link, Links};
 use super::numbers;
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};

@@ -139,7 +139,7 @@ pub fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Su
     }
     let partner = outgoing.recipient();
     crate::data_sheets::describe(workspace, &mut outgoing.advice, &partner)?;
-    crate::witnesses::by_file::describe(workspace, outgoing)?;
+    crate::statements::describe(workspace, outgoing)?;
     add_recalls(workspace, &mut outgoing.advice, &partner)
 }
 

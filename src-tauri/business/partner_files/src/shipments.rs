@@ -2,11 +2,10 @@
 
 use super::advice::{Lot, PLAN_FIELDS, Shipment, Side};
 use super::describe::next_version;
-use super::echo::is_among;
 use super::file::unreadable;
 use super::intake::{Intake, entry};
 use super::late_lots::Cause;
-use super::links::{Link, Links, Standing, Target};
+use super::links::{Link, Links, Standing, Target, is_among};
 use super::plans::{self, Adopted};
 use super::returns::{self, Returned};
 use super::types::{PartnerFileChoices, PartnerFileOutcome as Outcome};

@@ -67,7 +67,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
         if derivation.subject.type_name() == "shipment" {
             if_here(ReportedCounts::read(workspace, derivation.subject))?;
             if_here(crate::data_sheets::watch(derivation))?;
-            if_here(crate::witnesses::by_file::watch(derivation, &partner))?;
+            if_here(crate::statements::watch(derivation, &partner))?;
         }
         // A shipment's letter has the goods receipts, which are records of its orders.
         if let Some(State::Shipment(shipment)) = workspace.pending_state(derivation.subject)?.as_deref() {

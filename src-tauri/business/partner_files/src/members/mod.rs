@@ -6,6 +6,7 @@ pub mod derive;
 mod inbox;
 mod meeting;
 mod outbox;
+pub mod statements;
 
 use super::advice::Advice;
 use base::error::Result;
@@ -72,7 +73,7 @@ fn round(workspace: &Workspace, network: &node::Network, progress: &mut Progress
     }
     if is_main {
         bookings::sign_outdated(workspace)?;
-        crate::witnesses::by_mail::exchange(workspace, network)?;
+        statements::exchange(workspace, network)?;
     }
     linked
 }

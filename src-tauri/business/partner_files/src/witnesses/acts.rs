@@ -1,7 +1,6 @@
 //! Answers what we can vouch for ourselves. What another firm has told us is no ground for a statement of ours.
 
-use crate::echo::is_among;
-use crate::links::Links;
+use crate::links::{Links, is_among};
 use base::error::Result;
 use formats::status_words::StatusKind;
 use goods::passport::witnesses::statement::{Act, Stop};
@@ -24,7 +23,7 @@ use workspace::query::{corrected, names, timeline};
 
 /// Something that we did.
 #[derive(Serialize)]
-pub(super) struct Witnessed {
+pub(crate) struct Witnessed {
     pub act: Act,
     /// The lot, if we have seen which it was.
     pub lot: Option<Subject>,
@@ -118,7 +117,7 @@ fn received(pending: &PendingView<'_>, shipment: &Subject, movements: &[&Movemen
 }
 
 /// What we did with a shipment that another firm has consigned, or awaits.
-pub(super) fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Witnessed>> {
+pub(crate) fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Witnessed>> {
     let workspace = pending.workspace;
     let Some(View::Shipment(view)) = pending.view_with_outbox(shipment)? else {
         return Ok(Vec::new());
@@ -136,7 +135,7 @@ pub(super) fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Resu
 }
 
 /// A lot that we have made ourselves on a known day.
-pub(super) fn made(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Witnessed>> {
+pub(crate) fn made(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Witnessed>> {
     let records = LotRecords::read(pending, lot)?.filter(|records| records.maker.is_none() && records.making.is_dated);
     Ok(records.map(|records| {
         single(
@@ -148,7 +147,7 @@ pub(super) fn made(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Wi
 }
 
 /// Our last inspection of a lot, if the lot passed it and we did not only enter it for an inspector.
-pub(super) fn inspected(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Witnessed>> {
+pub(crate) fn inspected(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Witnessed>> {
     let workspace = pending.workspace;
     let mut records = timeline::history_of_kinds(workspace, lot, &[KindId::Inspected])?;
     records.retain(|decoded| *decoded.stored.record.party() == workspace.party());
@@ -166,7 +165,7 @@ pub(super) fn inspected(pending: &PendingView<'_>, lot: &Subject) -> Result<Opti
 }
 
 /// Our release of a declaration, while it is in force.
-pub(super) fn released(pending: &PendingView<'_>, filing: &Subject) -> Result<Option<Witnessed>> {
+pub(crate) fn released(pending: &PendingView<'_>, filing: &Subject) -> Result<Option<Witnessed>> {
     let state = pending.state_with_outbox(filing)?;
     let Some(State::Filing(state)) = state.as_deref() else {
         return Ok(None);

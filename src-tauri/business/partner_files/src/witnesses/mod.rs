@@ -1,8 +1,6 @@
 //! Our witness statements for other firms' passports. They follow from our own records, once we have agreed to it.
 
-mod acts;
-pub(crate) mod by_file;
-pub mod by_mail;
+pub(crate) mod acts;
 
 use crate::advice::Vouched;
 use acts::Witnessed;
@@ -14,10 +12,15 @@ use workspace::open_ledger::Workspace;
 use workspace::records::compose::Signer;
 
 /// Statements about one shipment, which should still fit into a mail.
-const MAX_STATEMENTS: usize = 60;
+pub(crate) const MAX_STATEMENTS: usize = 60;
 
 /// Signs statements that only `brand` can show.
-fn sign(workspace: &Workspace, brand: Party, shipment: Option<Hash>, all: Vec<Witnessed>) -> Result<Vec<Vouched>> {
+pub(crate) fn sign(
+    workspace: &Workspace,
+    brand: Party,
+    shipment: Option<Hash>,
+    all: Vec<Witnessed>,
+) -> Result<Vec<Vouched>> {
     let signer = Signer::new(workspace, &workspace.identity());
     let website = base_url(workspace)?;
     let mut vouched = Vec::new();

@@ -1,10 +1,11 @@
 //! Statements between firms on different ledgers, which travel in the advice of their shipment.
 
-use super::acts::{self, Witnessed};
 use crate::describe::Outgoing;
 use crate::intake::Intake;
 use crate::links::Links;
 use crate::senders::Pin;
+use crate::witnesses::acts::{self, Witnessed};
+use crate::witnesses::{MAX_STATEMENTS, sign};
 use base::error::Result;
 use goods::passport::partners::Permissions;
 use goods::passport::witnesses::{self, Received, lots_in};
@@ -68,7 +69,7 @@ pub(crate) fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>) -> Re
     };
     let all = is_agreed.then(|| witnessed(&PendingView::new(workspace), &shipment.ids.id, outgoing.key()));
     let all = all.transpose()?.unwrap_or_default();
-    outgoing.advice.statements = Some(super::sign(workspace, pin.party, Some(shipment.thread), all)?);
+    outgoing.advice.statements = Some(sign(workspace, pin.party, Some(shipment.thread), all)?);
     Ok(())
 }
 
@@ -95,7 +96,7 @@ pub(crate) fn take(intake: &mut Intake<'_>) -> Result<()> {
         return Ok(());
     };
     let mut received = Vec::new();
-    for one in statements.iter().take(super::MAX_STATEMENTS) {
+    for one in statements.iter().take(MAX_STATEMENTS) {
         let signed = one.signed.clone();
         match &one.lot {
             Some(lot) if lot.owner() != Some(intake.plan.after().party()) => {

@@ -1,8 +1,9 @@
 //! Statements between members of an alliance, which travel through its mailbox.
 
-use super::acts::{self, Witnessed};
+use super::{is_done, mark_done};
 use crate::advice::Vouched;
-use crate::members::{is_done, mark_done};
+use crate::witnesses::acts::{self, Witnessed};
+use crate::witnesses::{MAX_STATEMENTS, sign};
 use base::error::Result;
 use goods::labels::address::base_url;
 use goods::passport::partners::Permissions;
@@ -87,7 +88,7 @@ impl Draft {
         let shipment = (self.about.type_name() == "shipment").then(|| Hash::of(self.about.as_str().as_bytes()));
         Ok(WitnessMail {
             ground: ground.clone(),
-            statements: super::sign(workspace, self.brand, shipment, self.acts)?,
+            statements: sign(workspace, self.brand, shipment, self.acts)?,
             about: self.about,
         })
     }
@@ -107,7 +108,7 @@ impl WitnessMail {
         if !is_ours || workspace.pending_state(&self.about)?.is_none() {
             return Ok(());
         }
-        let statements = self.statements.into_iter().take(super::MAX_STATEMENTS);
+        let statements = self.statements.into_iter().take(MAX_STATEMENTS);
         let received = statements
             .map(|Vouched { lot, signed }| Received { lot, signed })
             .collect();
