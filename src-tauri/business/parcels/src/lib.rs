@@ -13,10 +13,14 @@ pub mod batch;
 pub mod booking;
 pub mod declare;
 pub mod orders;
+pub mod packed;
 pub mod page;
 pub mod papers;
+mod related;
+mod selection;
 pub mod tracking;
 pub mod unknown_lots;
+mod unprinted;
 
 use formats::shop_layouts::ShopLayout;
 use trade::consumers::types::Shop;
@@ -42,4 +46,19 @@ pub fn language_of(country: &str) -> &'static str {
         "CN" => "zh",
         _ => "en",
     }
+}
+
+const LATIN_CARRIERS: [(&str, &str); 6] = [
+    ("云途", "YunExpress"),
+    ("递四方", "4PX"),
+    ("燕文", "Yanwen"),
+    ("菜鸟", "Cainiao"),
+    ("中国邮政", "China Post"),
+    ("顺丰", "SF Express"),
+];
+
+/// The name under which shops and consumers outside China know a carrier.
+fn latin_carrier(name: &str) -> &str {
+    let known = LATIN_CARRIERS.iter().find(|(chinese, _)| name.contains(chinese));
+    known.map_or(name, |(_, latin)| latin)
 }

@@ -16,7 +16,7 @@ fn ship(firm: &ShopFixture, orders: &[Subject], make_lots: bool) -> Value {
 }
 
 fn packed(firm: &ShopFixture, order: &Subject) -> Vec<String> {
-    let contents = parcels::batch::contents(&PendingView::new(&firm.workspace()), &firm.read(order)).unwrap();
+    let contents = parcels::packed::contents(&PendingView::new(&firm.workspace()), &firm.read(order)).unwrap();
     contents
         .iter()
         .map(|content| format!("{} {}", content.quantity.value, number_of(&content.lot)))

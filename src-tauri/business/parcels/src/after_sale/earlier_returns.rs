@@ -3,7 +3,7 @@
 use super::restock;
 use super::returns::{as_sent, booked};
 use super::types::ParcelReturn;
-use crate::batch;
+use crate::packed;
 use base::error::Result;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
@@ -31,7 +31,7 @@ fn void_restocking(
     sent: &ConsumerOrder,
     entry: &ParcelReturn,
 ) -> Result<BTreeSet<(Subject, String)>> {
-    let contents = batch::contents(&PendingView::new(steps.after()), sent)?;
+    let contents = packed::contents(&PendingView::new(steps.after()), sent)?;
     let mut voided = BTreeSet::new();
     for id in &entry.records {
         if let Payload::StockAdjusted(added) = Step::read(steps.after(), id)?.payload

@@ -2,8 +2,10 @@
 
 use base::convert::{parse_subject, saturating_u32};
 use base::error::{ErrorCode, Result};
+use goods::passport::online::website;
 use ledger::{Record, Subject};
 use membership::sealed::{self, types::FieldId};
+use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::annotation::notes_subject;
 use trade::consumers::{CONSUMER_FIELD, PERSONAL_FIELDS, is_shop_subject};
@@ -104,7 +106,7 @@ pub(super) fn erase_chosen(workspace: &Workspace, orders: &[String]) -> Result<u
         }
     });
     let orders = Vec::from_iter(orders.collect::<Result<BTreeSet<_>>>()?);
-    crate::page::online::stop_keeping(workspace, &orders)?;
+    stop_keeping(workspace, &orders)?;
     erase(workspace, orders)
 }
 
@@ -138,4 +140,23 @@ pub(super) fn erase_latecomers(workspace: &Workspace) -> Result<()> {
         erase(workspace, orders)?;
     }
     Ok(())
+}
+
+/// The namespace of the orders whose pages outlast their consumers' data.
+pub(crate) const KEPT: &str = "website-kept-parcels";
+
+/// Keeps the pages of orders whose retention period ends. They name nobody, and their slips must still show a recall.
+pub(crate) fn keep(workspace: &Workspace, orders: &[Subject]) -> Result<()> {
+    if website::connected(workspace)?.is_none() {
+        return Ok(());
+    }
+    let entries = orders.iter().map(|order| (order.to_string(), json!(true)));
+    Ok(workspace.local_store.put_all(KEPT, entries)?)
+}
+
+/// An erasure on request also deletes a page that was kept.
+pub(crate) fn stop_keeping(workspace: &Workspace, orders: &[Subject]) -> Result<()> {
+    Ok(workspace
+        .local_store
+        .delete_all(KEPT, orders.iter().map(Subject::to_string))?)
 }

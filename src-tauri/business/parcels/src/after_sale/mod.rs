@@ -3,9 +3,10 @@
 pub mod calls;
 mod concurrent;
 pub(crate) mod earlier_returns;
-mod erasure;
+pub(crate) mod erasure;
 mod persons;
 mod recalls;
+pub(crate) mod requests;
 mod restock;
 pub mod retention;
 mod returns;

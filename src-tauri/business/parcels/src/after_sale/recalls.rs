@@ -1,8 +1,8 @@
 //! Takes a recall to consumers: the notice on a parcel's page, and the mailing list.
 
 use super::types::ParcelRecall;
-use crate::batch::related::first_of;
 use crate::language_of;
+use crate::related::first_of;
 use base::convert::{in_language, parse_language};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::translate;

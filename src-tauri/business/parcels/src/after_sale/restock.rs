@@ -1,7 +1,7 @@
 //! Brings returned goods back by an ordinary shipment, so that they keep their lot and a recall sees them come back.
 
 use super::types::{ParcelReturn, ParcelReturnReason};
-use crate::batch::{self, ParcelContent};
+use crate::packed::{self, ParcelContent};
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use goods::serials::query::lots_of;
@@ -65,7 +65,7 @@ fn by_lot(
     entry: &ParcelReturn,
 ) -> Result<BTreeMap<(Subject, Unit), Back>> {
     let workspace = pending.workspace;
-    let mut contents = batch::contents(pending, order)?;
+    let mut contents = packed::contents(pending, order)?;
     let mut lots = BTreeMap::<_, Back>::new();
     for line in &entry.lines {
         let Some(sold) = order.sale.lines.get(line.line as usize) else {

@@ -74,7 +74,7 @@ fn older_orders(workspace: &Workspace, days: u32, now: Time) -> Result<Vec<Subje
 }
 
 fn erase_keeping_pages(workspace: &Workspace, orders: Vec<Subject>) -> Result<u32> {
-    crate::page::online::keep(workspace, &orders)?;
+    erasure::keep(workspace, &orders)?;
     erasure::erase(workspace, orders)
 }
 

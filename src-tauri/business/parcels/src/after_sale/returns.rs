@@ -3,8 +3,8 @@
 use super::types::{
     ParcelReturn, ParcelReturnEntry, ParcelReturnLine, ParcelReturnReason as Reason, ParcelReturnable, ParcelReturns,
 };
-use super::{find_order, recalls, restock};
-use crate::{batch, page, tracking};
+use super::{find_order, recalls, requests, restock};
+use crate::{packed, tracking};
 use base::error::{ErrorCode, Result, UserError};
 use base::sort::IndirectSort;
 use chrono::Datelike as _;
@@ -141,13 +141,13 @@ pub(super) fn is_recalled(open: &ParcelReturnable) -> bool {
 
 pub(super) fn returnable(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelReturnable>> {
     let mut lines = Vec::new();
-    let in_parcel = batch::contents(pending, order)?;
+    let in_parcel = packed::contents(pending, order)?;
     for (product, mut open) in lines_out(order, |_, count| count.here + count.elsewhere) {
         let sent = as_sent(pending, order, open.line)?;
         let contents = if sent.shipment == order.shipment {
             &in_parcel
         } else {
-            &batch::contents(pending, &sent)?
+            &packed::contents(pending, &sent)?
         };
         let packed = restock::packed_for(&sent, contents, &product).into_iter();
         let mut lots = Vec::from_iter(BTreeSet::from_iter(packed.map(|content| content.lot.clone())));
@@ -176,7 +176,7 @@ fn proposal(
     let events = tracking::events(pending, order)?;
     let has = |status| events.iter().any(|event| event.status == status);
     let is_undelivered = !has(ParcelStatus::Delivered) && (has(ParcelStatus::Returning) || has(ParcelStatus::Returned));
-    let request = page::return_request(pending, &order.order)?.filter(|_| !is_undelivered);
+    let request = requests::return_request(pending, &order.order)?.filter(|_| !is_undelivered);
     let reason = match &request {
         Some(request) => Reason::deserialize(json!(request.reason)).map_err(UserError::bad_reply)?,
         None if is_undelivered => Reason::Undelivered,
@@ -402,7 +402,7 @@ pub(super) fn book(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry
     if next.lines.is_empty() && next.refund == 0 {
         return Err(ErrorCode::AfterSaleNothing.with("value", &order.sale.number));
     }
-    let dismissal = page::dismissal(&pending, &order.order)?;
+    let dismissal = requests::dismissal(&pending, &order.order)?;
     let mut steps = Plan::new(workspace);
     next.records = bring_back(&mut steps, &order, &next)?;
     let note = details::change(steps.after(), &order.order, &next)?;

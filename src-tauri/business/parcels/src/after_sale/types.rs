@@ -2,6 +2,7 @@
 
 use ledger::{Hash, Time};
 use serde::{Deserialize, Serialize};
+use systems::marketplace::records::ReturnReason;
 use ts_rs::TS;
 
 /// Why goods came back.
@@ -155,4 +156,16 @@ pub struct ParcelRetention {
     pub days: u32,
     /// The orders that are older.
     pub orders: u32,
+}
+
+/// What a consumer has asked for on the served page. This is a stored form.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ParcelReturnRequest {
+    /// When it was received.
+    #[ts(type = "string")]
+    pub at: Time,
+    /// Why the goods go back.
+    pub reason: ReturnReason,
+    /// The index of a line of the sale, and its quantity.
+    pub lines: Vec<(u32, u32)>,
 }

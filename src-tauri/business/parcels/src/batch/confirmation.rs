@@ -1,10 +1,10 @@
 //! Decides which parcels are confirmed to their shops, and how.
 
 use super::confirmation_layout::{ConfirmedParcel, layout_of};
-use super::related::{goods_text, is_replacement, other_parts};
-use super::run::{Run, problem};
 use super::types::{ShopConfirmation, ShopConfirmations, ShopKeyQuestion};
 use crate::page;
+use crate::related::{goods_text, is_replacement, other_parts};
+use crate::selection::{Run, problem};
 use base::convert::saturating_u32;
 use base::error::Result;
 use base::replies::GeneratedFile;
@@ -16,21 +16,6 @@ use trade::consumers::types::{ConsumerOrder, Shop, ShopLine};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::pending::PendingView;
-
-const LATIN_CARRIERS: [(&str, &str); 6] = [
-    ("云途", "YunExpress"),
-    ("递四方", "4PX"),
-    ("燕文", "Yanwen"),
-    ("菜鸟", "Cainiao"),
-    ("中国邮政", "China Post"),
-    ("顺丰", "SF Express"),
-];
-
-/// The name under which shops and consumers outside China know a carrier.
-pub(crate) fn latin_carrier(name: &str) -> &str {
-    let known = LATIN_CARRIERS.iter().find(|(chinese, _)| name.contains(chinese));
-    known.map_or(name, |(_, latin)| latin)
-}
 
 /// Whether one of several parcels holds none of the shop's lines. Its row would confirm the whole order.
 fn is_only_accessory(order: &ConsumerOrder) -> bool {

@@ -1,6 +1,6 @@
 //! Writes the files with which shops mark their orders as shipped. The guide says which layouts are verified.
 
-use super::confirmation::latin_carrier;
+use crate::latin_carrier;
 use base::error::{Result, UserError};
 use formats::list_file::{self, Cell, Sheet};
 use formats::table::template::TemplateFormat;

@@ -1,8 +1,8 @@
 //! Splits goods off an order or sends them again, as a further parcel; and puts a part back.
 
-use super::related::first_of;
-use super::run::{CHUNK, Exclusive, Run, Signed, problem};
 use super::types::{FurtherParcels, ParcelPart};
+use crate::related::first_of;
+use crate::selection::{CHUNK, Exclusive, Run, Signed, problem};
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde_json::json;

@@ -1,7 +1,8 @@
 //! Takes the numbers that orders lack from a carrier's status sheet. It replaces none.
 
-use super::numbers::{both, merge, parse_number};
-use super::run::{CHUNK, Exclusive, Run, problem, sign};
+use super::numbers::{merge, parse_number};
+use crate::selection::{CHUNK, Exclusive, Run, problem, sign};
+use crate::tracking::numbers::both;
 use base::error::Result;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,12 +1,12 @@
 //! Gives orders their tracking numbers. A number belongs to one box, and none is replaced unasked.
 
 use super::number_sheet;
-use super::run::{CHUNK, Exclusive, Run, problem};
 use super::types::{NumberedParcels, ParcelNumberEntry, ParcelNumberProblem};
+use crate::selection::{CHUNK, Exclusive, Run, problem};
+use crate::tracking::numbers::{both, lost_number, normalise};
 use crate::tracking::{is_reported, sign_numbers};
 use base::error::{ErrorCode, Result};
 use formats::table::raw::clean_cell;
-use formats::values::to_half_width;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::codes::S10;
@@ -39,10 +39,6 @@ pub(super) struct NumberOptions {
 
 /// Orders with their new numbers.
 type Assigned = BTreeMap<Subject, (ConsumerOrder, ParcelNumbers)>;
-
-fn normalise(text: &str) -> String {
-    consumers::tracking_key(&to_half_width(text))
-}
 
 fn lists_several(text: &str) -> bool {
     let parts = text.split(|c: char| !c.is_alphanumeric() && c != '-');
@@ -108,19 +104,6 @@ pub(super) fn parse_number(text: &str) -> Result<Option<String>> {
         return Err(ErrorCode::ParcelNumberCheck.with("value", text));
     }
     Ok(Some(number))
-}
-
-pub(super) fn both(numbers: &ParcelNumbers) -> impl Iterator<Item = String> {
-    numbers
-        .tracking
-        .iter()
-        .chain(&numbers.last_mile_tracking)
-        .map(|number| normalise(number))
-}
-
-/// A number of the order that is not among these.
-pub(crate) fn lost_number(order: &ConsumerOrder, numbers: &ParcelNumbers) -> Option<String> {
-    both(&order.numbers).find(|old| both(numbers).all(|new| new != *old))
 }
 
 fn new_numbers(known: &ParcelNumbers, entry: &ParcelNumberEntry, carrier: Option<&String>) -> Result<ParcelNumbers> {

@@ -1,11 +1,12 @@
 //! Ships a selection: the oldest orders get the oldest lots, and an order is packed whole or not at all.
 
 use super::packing;
-use super::run::{CHUNK, Exclusive, Run, problem, sign};
 use super::types::{ParcelPart, ParcelShortage, ShippedParcels};
 use crate::declare::route::{mixes_warehouses, packing_country};
 use crate::orders::refunds;
-use crate::papers::unprinted;
+use crate::selection::{CHUNK, Exclusive, Run, problem, sign};
+use crate::tracking::history::has_original_arrived;
+use crate::unprinted;
 use base::error::{ErrorCode, Result};
 use customs::sanctions::warnings::firm_warnings;
 use formats::decimal::Decimal;
@@ -17,8 +18,8 @@ use systems::logistics::records::{Content, Packed};
 use systems::shared::goods::{EventTime, Place, Quantity, Unit};
 use systems::view::Stage;
 use systems::{Payload, State};
-use trade::consumers::country_place;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
+use trade::consumers::{self, country_place};
 use trade::packing::query::catalogue::Catalogue;
 use trade::packing::{Stock, lot_records};
 use workspace::open_ledger::Workspace;
@@ -61,6 +62,24 @@ pub(super) fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
         ParcelStage::ToShip if !order.conflicts.is_empty() => "parcels.order.conflict",
         ParcelStage::ToShip => return None,
     })
+}
+
+/// The message key of why a part or replacement may no longer be wanted as it is.
+fn doubt(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Option<&'static str>> {
+    let Some(follows) = &order.sale.follows else {
+        return Ok(None);
+    };
+    let Some(source) = consumers::read(pending, &follows.source)? else {
+        return Ok(Some("parcel-batch.part-outdated"));
+    };
+    if follows.is_replacement {
+        return Ok(has_original_arrived(pending, order)?.then_some("parcel-batch.replaced-arrived"));
+    }
+    if source.stage == ParcelStage::ShippedElsewhere {
+        return Ok(Some("parcel-batch.part-sent-elsewhere"));
+    }
+    let is_outdated = !source.covers_parts() || source.latest_address() != order.latest_address();
+    Ok(is_outdated.then_some("parcel-batch.part-outdated"))
 }
 
 fn warnings(order: &ConsumerOrder) -> impl Iterator<Item = &'static str> {
@@ -176,7 +195,7 @@ impl Plan {
         }
         // First without the products that get a lot, so that none is made for an order that stays behind.
         for order in orders {
-            if let Some(key) = super::related::doubt(&pending, &order)? {
+            if let Some(key) = doubt(&pending, &order)? {
                 plan.report.warnings.push(problem(&order, run.text(key, &[])));
             }
             plan.allocate(run, order, &origins);
@@ -289,7 +308,7 @@ impl Plan {
         self.report
             .warnings
             .extend(warnings(&order).map(|key| problem(&order, run.text(key, &[]))));
-        let instructions = super::instructions(&order).map(|text| problem(&order, text));
+        let instructions = crate::packed::instructions(&order).map(|text| problem(&order, text));
         self.report.instructions.extend(instructions);
         self.parcels.push((order, contents));
     }

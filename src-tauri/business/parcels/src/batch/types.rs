@@ -9,16 +9,6 @@ use trade::consumers::types::{ParcelProblem, Shop};
 use ts_rs::TS;
 use workspace::signing::types::SigningEffect;
 
-/// What a parcel holds of one lot.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ParcelContent {
-    pub product: Subject,
-    pub lot: Subject,
-    pub quantity: Quantity,
-    /// The shipment that brought the lot, if it is another firm's.
-    pub received_in: Option<Subject>,
-}
-
 /// A product of which a selection needs more than is free.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ParcelShortage {
@@ -58,15 +48,6 @@ pub struct ShippedParcels {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<SigningEffect>>", optional)]
     pub concerns: Vec<SigningEffect>,
-}
-
-/// What a parcel is among several of one sale.
-#[derive(Clone, Copy, Debug, Serialize, TS)]
-#[serde(rename_all = "kebab-case")]
-pub enum ParcelRole {
-    Part,
-    Replacement,
-    Replaced,
 }
 
 /// The goods for a further parcel.

@@ -1,7 +1,7 @@
 //! Takes back parcels that have not left. Each is a correction of its own.
 
-use super::run::{CHUNK, Exclusive, Run, Signed};
 use super::types::UnshippedParcels;
+use crate::selection::{CHUNK, Exclusive, Run, Signed};
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus};

@@ -133,7 +133,7 @@ impl BookedParcel<'_> {
             F::Ioss => text(self.ioss.as_deref()?),
             F::Method => text(person.shipping_method.as_deref()?),
             F::Service => text(self.service()?),
-            F::Note => text(&crate::batch::short_note(person)),
+            F::Note => text(&crate::packed::short_note(person)),
             F::Value => number(sum(&document.lines, |line| line.total)?),
             F::Description => list(lines, |line| line.description.clone()),
             F::DescriptionZh => list(lines, |line| self.chinese_names.get(line.item.as_ref()?).cloned()),

@@ -3,11 +3,11 @@
 use super::address::Address;
 use super::rows::BookedParcel;
 use super::types::{BookingColumn, BookingField, BookingTemplate, ParcelBooking};
-use crate::batch::run::{Run, problem};
 use crate::declare::boxes::{self, ParcelBox};
 use crate::declare::postal::PostalReader;
 use crate::declare::route::Route;
 use crate::declare::types::{ParcelBorder, ParcelCustomsEntry};
+use crate::selection::{Run, problem};
 use base::error::Result;
 use base::replies::GeneratedFile;
 use customs::cases::types::DeclarationCell;

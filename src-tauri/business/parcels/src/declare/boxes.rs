@@ -2,7 +2,7 @@
 
 use super::route::Route;
 use super::types::ParcelDeclared;
-use crate::batch::{self, ParcelContent};
+use crate::packed::{self, ParcelContent};
 use base::error::Result;
 use ledger::Subject;
 use std::sync::OnceLock;
@@ -37,16 +37,16 @@ impl ParcelBox {
         if let Some(known) = self.packings.get() {
             return Ok(known);
         }
-        let packings = batch::packings(pending, &self.lead)?;
+        let packings = packed::packings(pending, &self.lead)?;
         Ok(self.packings.get_or_init(|| packings))
     }
 
     /// What was packed for one of its orders.
     pub(crate) fn contents(&self, pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelContent>> {
         if order.order == self.lead.order {
-            batch::contents_of(pending, self.packings(pending)?)
+            packed::contents_of(pending, self.packings(pending)?)
         } else {
-            batch::contents(pending, order)
+            packed::contents(pending, order)
         }
     }
 

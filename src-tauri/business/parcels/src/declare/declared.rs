@@ -4,7 +4,7 @@ use super::boxes::{self, ParcelBox};
 use super::entries::stored_entries;
 use super::route::Route;
 use super::types::{ParcelBorder, ParcelDeclaration, ParcelDeclared, ParcelStated, ParcelWritten};
-use crate::batch::run::Exclusive;
+use crate::selection::Exclusive;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use customs::cases::receipts::{QUOTED_AS, parcels as receipts};

@@ -26,7 +26,7 @@ pub(crate) use declared::forget_sent_from;
 pub use declared::{PARCEL_UNDECLARED, ParcelCustoms, add_home_entries, is_declared};
 pub use route::Route;
 
-use crate::batch::run::CHUNK;
+use crate::selection::CHUNK;
 use base::error::{Result, UserError};
 use base::replies::GeneratedFile;
 use customs::messages::ceb;
@@ -102,7 +102,7 @@ fn file_time(workspace: &Workspace) -> String {
 
 fn sign(workspace: &Workspace, changes: Vec<Change>) -> Result<()> {
     for changes in changes.chunks(CHUNK) {
-        let (records, salted) = crate::batch::run::sign(workspace, &mut Composer::new(workspace), changes)?;
+        let (records, salted) = crate::selection::sign(workspace, &mut Composer::new(workspace), changes)?;
         private::store_openings(workspace, &records, salted)?;
         let receipts = submit_with_timeout(workspace, records)?;
         private::discard_refused(workspace, &receipts)?;

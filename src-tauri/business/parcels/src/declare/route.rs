@@ -4,7 +4,7 @@
 
 use super::entries::stored_entries;
 use super::types::{ParcelBorder, ParcelDeclared};
-use crate::batch;
+use crate::packed;
 use base::error::Result;
 use formats::gazetteer::{country_of, known_country};
 use formats::tax_numbers::{is_eu_member, vat_state};
@@ -39,7 +39,7 @@ pub struct Route {
 impl Route {
     pub fn of(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Self> {
         let declared = ParcelDeclared::read(pending, &order.order)?;
-        Self::of_packed(pending, order, &batch::packings(pending, order)?, &declared)
+        Self::of_packed(pending, order, &packed::packings(pending, order)?, &declared)
     }
 
     pub(super) fn of_packed(
@@ -59,7 +59,7 @@ impl Route {
     ) -> Result<Self> {
         struct Warehouse(Option<String>);
         let pending = derivation.pending;
-        Self::read(pending, order, &batch::packings(pending, order)?, declared, &|lot| {
+        Self::read(pending, order, &packed::packings(pending, order)?, declared, &|lot| {
             let read = || read_lot_details(pending, lot, || eu_warehouse(pending, lot)).map(Warehouse);
             let warehouse = derivation.batch.get(lot.as_str(), read)?;
             Ok(warehouse.0.clone())

@@ -13,7 +13,7 @@ use super::types::{
     ParcelEntryGroup, ParcelException, ParcelStated, ParcelWritten,
 };
 use super::{export, full, sheet};
-use crate::batch::run::CHUNK;
+use crate::selection::CHUNK;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::translate;

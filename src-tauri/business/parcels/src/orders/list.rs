@@ -1,8 +1,8 @@
 //! Filters, pages, counts and exports consumers' orders.
 
 use super::types::{ParcelFilter, ParcelRow, ParcelRows};
-use crate::batch::related;
 use crate::declare::PARCEL_UNDECLARED;
+use crate::related;
 use crate::tracking::{self, PARCEL_STATUS, recalled};
 use base::convert::{any_language, check_limit, parse_subject};
 use base::error::{ErrorCode, Result};

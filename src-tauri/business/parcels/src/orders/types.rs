@@ -1,6 +1,6 @@
 //! Types of the list of parcels and of an order's page.
 
-use crate::batch::types::ParcelRole;
+use crate::related::ParcelRole;
 use base::error::UserError;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};

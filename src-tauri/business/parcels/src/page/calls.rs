@@ -3,6 +3,7 @@
 use super::gaps::{self, GapFinder};
 use super::types::{ParcelPageStatus, ParcelSite, ParcelSiteStatus, PrintedCodes};
 use super::{address, content, reminders, set_base_url, site};
+use crate::after_sale;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::passport::online::website;
@@ -17,7 +18,7 @@ fn page_status(workspace: &Workspace, order: &str) -> Result<ParcelPageStatus> {
     let pending = PendingView::new(workspace);
     let mut gaps = GapFinder::default();
     let order = consumers::require(&pending, &parse_subject(order)?)?;
-    let requests = super::requests::read(&pending, &order.order)?;
+    let requests = after_sale::requests::read(&pending, &order.order)?;
     gaps.add(&order);
     Ok(ParcelPageStatus {
         url: address(workspace, &order.sale.page_token)?,
@@ -66,7 +67,7 @@ calls!(
         /// Whether it still needs an answer.
         is_open: bool,
     ) -> Result<ParcelPageStatus> {
-        super::requests::set_open(workspace, &parse_subject(&order)?, is_open)?;
+        after_sale::requests::set_open(workspace, &parse_subject(&order)?, is_open)?;
         page_status(workspace, &order)
     }
 

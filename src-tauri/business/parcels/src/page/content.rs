@@ -3,8 +3,9 @@
 //! What many parcels share, a shop or a lot, is a *part*. A static site has one file for each, so that a recall reaches
 //! all parcels of a lot with one upload.
 
-use super::{SCRIPT, requests};
-use crate::{after_sale, batch, language_of, seller_name, tracking};
+use super::SCRIPT;
+use crate::after_sale::requests;
+use crate::{after_sale, language_of, latin_carrier, packed, seller_name, tracking};
 use base::assets;
 use base::error::{ErrorCode, Result};
 use base::logging::warn_on_error;
@@ -82,7 +83,7 @@ pub(super) fn parcel(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result
         "can_withdraw": EU_COUNTRIES.contains(&country) || SAME_WITHDRAWAL.contains(&country),
         "stage": order.stage,
         "shipped_at": order.shipped_at,
-        "carrier": carrier.map(batch::confirmation::latin_carrier),
+        "carrier": carrier.map(latin_carrier),
         "events": Vec::from_iter(events),
         "lines": Vec::from_iter(lines),
     });
@@ -147,7 +148,7 @@ pub(super) fn current(pending: &PendingView<'_>, order: &ConsumerOrder) -> Resul
     let mut data = data(workspace, order, &parcel(pending, order)?, &lots);
     data["parts"] = parts.into();
     data["returns"] = requests::read(pending, &order.order)?.receipt();
-    let contents = batch::contents(pending, order)?;
+    let contents = packed::contents(pending, order)?;
     let returnable = after_sale::unreturned_lines(order).into_iter().map(|(product, open)| {
         let packed = after_sale::packed_for(order, &contents, &product).into_iter();
         let lots = Vec::from_iter(packed.map(|content| part_name(&content.lot)));

@@ -1,6 +1,8 @@
 //! Puts return requests on Home, and lists the static pages that are out of date.
 
-use super::{online, return_request, site};
+use super::{online, site};
+use crate::after_sale::erasure;
+use crate::after_sale::requests::return_request;
 use base::error::Result;
 use goods::passport::online::SHARED_NAMESPACES;
 use goods::passport::types::PassportChange;
@@ -37,7 +39,7 @@ impl DerivationHooks for ParcelPages {
 impl StorageHooks for ParcelPages {
     fn shared_namespaces(&self) -> Vec<Shared> {
         let mut all = SHARED_NAMESPACES.to_vec();
-        all.push(Shared::new(online::KEPT, PRICES_SCOPE));
+        all.push(Shared::new(erasure::KEPT, PRICES_SCOPE));
         all
     }
 }

@@ -8,14 +8,11 @@ pub mod derive;
 mod gaps;
 pub mod online;
 pub mod reminders;
-mod requests;
 pub mod served;
 mod site;
 pub mod types;
 
-pub use requests::{dismissal, return_request};
-pub use types::ParcelReturnRequest;
-
+use crate::after_sale::requests::Requests;
 use base::error::Result;
 use goods::labels::address::{base_url, base_url_change, parse_base_url};
 use workspace::open_ledger::Workspace;
@@ -23,7 +20,7 @@ use workspace::records::details::Declaration;
 use workspace::signing::review::sign_changes;
 
 /// The types of sealed details that are declared here.
-pub const DETAILS: &[Declaration] = &[Declaration::of::<requests::Requests>()];
+pub const DETAILS: &[Declaration] = &[Declaration::of::<Requests>()];
 
 /// The directory of all pages, below the base URL.
 const DIRECTORY: &str = "t";

@@ -2,6 +2,7 @@
 
 use super::site::LotVersion;
 use super::{DIRECTORY, SCRIPT, content, is_token, path, site};
+use crate::after_sale::erasure::KEPT;
 use base::error::Result;
 use goods::passport::copy::CopyVersion;
 use goods::passport::lost_recalls;
@@ -24,25 +25,6 @@ use workspace::read_model::Derivation;
 
 /// The id of a page's data, by which a file is known as a parcel's page.
 pub const DATA_ID: &str = "parcel-data";
-
-/// The namespace of the orders whose pages outlast their consumers' data.
-pub(super) const KEPT: &str = "website-kept-parcels";
-
-/// Keeps the pages of orders whose retention period ends. They name nobody, and their slips must still show a recall.
-pub(crate) fn keep(workspace: &Workspace, orders: &[Subject]) -> Result<()> {
-    if website::connected(workspace)?.is_none() {
-        return Ok(());
-    }
-    let entries = orders.iter().map(|order| (order.to_string(), json!(true)));
-    Ok(workspace.local_store.put_all(KEPT, entries)?)
-}
-
-/// An erasure on request also deletes a page that was kept.
-pub(crate) fn stop_keeping(workspace: &Workspace, orders: &[Subject]) -> Result<()> {
-    Ok(workspace
-        .local_store
-        .delete_all(KEPT, orders.iter().map(Subject::to_string))?)
-}
 
 /// The file of an order's page; `None` once it is erased.
 fn wanted_path(workspace: &Workspace, order: Option<&ConsumerOrder>) -> Result<Option<String>> {

@@ -1,8 +1,9 @@
 //! Answers the requests of `sealroad passport serve` for parcels, and passes on those for labels.
 
-pub use super::requests::ReturnForm;
+pub use crate::after_sale::requests::ReturnForm;
 
-use super::{DIRECTORY, SCRIPT, content, is_token, requests};
+use super::{DIRECTORY, SCRIPT, content, is_token};
+use crate::after_sale::requests;
 use base::error::Result;
 use goods::passport::copy::PassportCopy;
 use goods::sightings::{self, PassportReply, PassportRequest, PassportVisit};

@@ -1,24 +1,11 @@
 //! Request and reply types of the consumer's page.
 
+use crate::after_sale::types::ParcelReturnRequest;
 use base::replies::GeneratedFile;
 use goods::passport::types::PassportContact;
-use ledger::Time;
 use serde::{Deserialize, Serialize};
-use systems::marketplace::records::ReturnReason;
 use systems::view::Row;
 use ts_rs::TS;
-
-/// What a consumer has asked for on the served page. This is a stored form.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-pub struct ParcelReturnRequest {
-    /// When it was received.
-    #[ts(type = "string")]
-    pub at: Time,
-    /// Why the goods go back.
-    pub reason: ReturnReason,
-    /// The index of a line of the sale, and its quantity.
-    pub lines: Vec<(u32, u32)>,
-}
 
 /// The page of one order, for the clerk.
 #[derive(Clone, Debug, Serialize, TS)]

@@ -41,6 +41,6 @@ calls!(
         #[ts(type = "Array<string>")]
         orders: Vec<Subject>,
     ) -> Result<()> {
-        super::unprinted::settle(workspace, &orders)
+        crate::unprinted::settle(workspace, &orders)
     }
 );

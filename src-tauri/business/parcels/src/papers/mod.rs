@@ -6,11 +6,11 @@ mod postal;
 mod printer;
 mod slip;
 pub mod types;
-pub(crate) mod unprinted;
 
-use crate::batch;
-use crate::batch::run::problem;
 use crate::declare::boxes::ParcelBox;
+use crate::related;
+use crate::selection::problem;
+use crate::unprinted::obstacle;
 use base::error::Result;
 use base::i18n::Language;
 use goods::supply_chain::lot_identity::carton_number;
@@ -23,7 +23,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;
 use systems::supply_chain::view::ProductView;
 use trade::consumers;
-use trade::consumers::types::{ConsumerOrder, ParcelStage};
+use trade::consumers::types::ConsumerOrder;
 use types::{ParcelPaper, ParcelPapers};
 use workspace::open_ledger::Workspace;
 use workspace::query::parallel::read_each;
@@ -53,8 +53,8 @@ struct Parcel {
 
 impl Parcel {
     fn read(pending: &PendingView<'_>, mut order: ConsumerOrder) -> Result<Self> {
-        let is_replacement = batch::related::is_replacement(&order);
-        let apart = batch::related::goods_text(&batch::related::other_parts(pending, &order)?);
+        let is_replacement = related::is_replacement(&order);
+        let apart = related::goods_text(&related::other_parts(pending, &order)?);
         let single = ParcelBox::new(order.clone(), Vec::new());
         (order.sale.lines, order.further) = (order.parcel_lines(), Vec::new());
         order.histories.clear();
@@ -97,19 +97,6 @@ impl Parcel {
             .filter(|line| !line.is_empty())
             .collect::<Vec<_>>()
             .join("\n")
-    }
-}
-
-/// Why an order gets no papers: they would send out goods that must stay.
-fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
-    match order.stage {
-        _ if order.paid_sale().is_called_off() => Some("cancelled"),
-        ParcelStage::Cancelled => Some("cancelled"),
-        ParcelStage::OnHold => Some("on-hold"),
-        ParcelStage::Unpaid => Some("unpaid"),
-        ParcelStage::ShippedElsewhere => Some("elsewhere"),
-        _ if order.is_lot_unknown() => Some("lot-unknown"),
-        _ => order.consumer.is_none().then_some("erased"),
     }
 }
 

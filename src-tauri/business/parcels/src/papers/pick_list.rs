@@ -17,7 +17,7 @@ const NUMBERS_PER_ROW: usize = 40;
 fn add_instructions(printer: &Printer<'_>, parcels: &[Parcel], sheet: &mut Sheet) {
     let mut groups = BTreeMap::<String, Vec<&str>>::new();
     for Parcel { order, .. } in parcels {
-        if let Some(text) = crate::batch::instructions(order) {
+        if let Some(text) = crate::packed::instructions(order) {
             groups.entry(text).or_default().push(&order.sale.number);
         }
     }

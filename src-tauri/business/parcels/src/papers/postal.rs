@@ -4,9 +4,9 @@
 
 use super::Parcel;
 use super::printer::{CodedSheet, Printer, barcode_room};
-use crate::batch::run::problem;
 use crate::declare::boxes::{self, ParcelBox};
 use crate::declare::postal::PostalReader;
+use crate::selection::problem;
 use base::error::Result;
 use base::i18n::Language;
 use customs::trade_documents::{DeclarationDocument, DeclaredLine};

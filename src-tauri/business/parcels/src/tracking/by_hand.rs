@@ -3,7 +3,7 @@
 use super::history::{Entry, History};
 use super::intake::{resolve, to_minute};
 use super::records;
-use crate::batch::run::{CHUNK, Exclusive, Run};
+use crate::selection::{CHUNK, Exclusive, Run};
 use base::error::{ErrorCode, Result};
 use ledger::{Subject, Time};
 use serde::Serialize;

@@ -1,10 +1,9 @@
 //! Lists parcels by their status, and counts on Home those that need attention.
 
-use super::history::History;
+use super::history::{History, has_original_arrived};
 use super::misread::PARCEL_READING;
 use super::{recalled, status_name};
-use crate::batch::related::has_original_arrived;
-use crate::papers::unprinted::lacks_papers;
+use crate::unprinted::lacks_papers;
 use base::error::Result;
 use ledger::DAY_MILLIS;
 use trade::consumers::derive::{derived_order, is_consumer_order};

@@ -306,3 +306,17 @@ pub fn lost_on(pending: &PendingView<'_>, shipment: &Subject, orders: &[Subject]
         .take_while(|event| event.status == ParcelStatus::Lost);
     Ok(losses.last().map(|event| day_of(event.at)))
 }
+
+/// Whether it replaces a parcel that was delivered after all.
+pub(crate) fn has_original_arrived(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
+    let Some(follows) = order.sale.follows.as_ref().filter(|follows| follows.is_replacement) else {
+        return Ok(false);
+    };
+    let Some(source) = consumers::read(pending, &follows.source)? else {
+        return Ok(false);
+    };
+    let events = events(pending, &source)?;
+    let was_lost = events.iter().any(|event| event.status == ParcelStatus::Lost);
+    let delivery = events.last().filter(|event| event.status == ParcelStatus::Delivered);
+    Ok(delivery.is_some_and(|event| was_lost || event.at > order.entered_at))
+}

@@ -3,7 +3,7 @@
 use super::conflicts::EventKey;
 use super::history::{Entry, History};
 use super::{MINUTE_MILLIS, records};
-use crate::batch::run::{CHUNK, Exclusive, Run};
+use crate::selection::{CHUNK, Exclusive, Run};
 use base::error::{ErrorCode, Result};
 use ledger::{DAY_MILLIS, Subject, Time};
 use shipping::tracking::origin::UsedReading;

@@ -4,9 +4,10 @@ mod by_hand;
 pub mod calls;
 pub mod conflicts;
 mod derive;
-mod history;
+pub(crate) mod history;
 mod intake;
 pub mod misread;
+pub(crate) mod numbers;
 pub(crate) mod recalled;
 mod records;
 

@@ -1,8 +1,8 @@
 //! Signs a parcel's new entries. They ride on its departure or delivery where one is due, else on one annotation.
 
 use super::history::{Entry, History, LABEL_FIELD};
-use crate::batch::numbers::lost_number;
-use crate::batch::run::{self, Signed};
+use super::numbers::lost_number;
+use crate::selection::{self, Signed};
 use base::error::Result;
 use ledger::Hash;
 use serde_json::json;
@@ -140,7 +140,7 @@ pub(super) fn sign(
         Some(last) => last.1 = private,
         None => changes.push(consumers::annotate(&order.order, private)),
     }
-    run::sign(workspace, composer, &changes)
+    selection::sign(workspace, composer, &changes)
 }
 
 /// The departure or delivery that the stored statuses call for, if any.
@@ -193,5 +193,5 @@ pub(crate) fn sign_numbers(
         note.1.extend(unsigned_fields(order, &history, Some(delivery)));
         return void_delivery(pending.workspace, &delivery, note);
     }
-    run::sign(pending.workspace, composer, &[note])
+    selection::sign(pending.workspace, composer, &[note])
 }

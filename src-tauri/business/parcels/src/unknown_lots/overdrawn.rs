@@ -2,7 +2,7 @@
 
 use super::naming;
 use super::shelf::{Shelf, Taken, add_carton, add_content};
-use crate::batch::run::Signed;
+use crate::selection::Signed;
 use base::error::Result;
 use goods::supply_chain::inventory::counts::Stock;
 use systems::logistics::records::{Content, Package, Packed};

@@ -1,11 +1,21 @@
 //! Tells how a parcel stands to the other parcels of its sale.
 
-use super::types::ParcelRole;
 use base::error::Result;
 use ledger::Subject;
+use serde::Serialize;
 use trade::consumers;
-use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus, ShopLine};
+use trade::consumers::types::{ConsumerOrder, ParcelStage, ShopLine};
+use ts_rs::TS;
 use workspace::query::pending::PendingView;
+
+/// What a parcel is among several of one sale.
+#[derive(Clone, Copy, Debug, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ParcelRole {
+    Part,
+    Replacement,
+    Replaced,
+}
 
 /// The order as the shop knows it.
 pub(crate) fn first_of(order: &ConsumerOrder) -> &Subject {
@@ -35,38 +45,6 @@ pub(crate) fn role(order: &ConsumerOrder) -> Option<ParcelRole> {
     } else {
         (order.sale.follows.is_some() || order.parcel_lines() != order.valued_lines()).then_some(ParcelRole::Part)
     }
-}
-
-/// Whether it replaces a parcel that was delivered after all.
-pub(crate) fn has_original_arrived(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
-    let Some(follows) = order.sale.follows.as_ref().filter(|follows| follows.is_replacement) else {
-        return Ok(false);
-    };
-    let Some(source) = consumers::read(pending, &follows.source)? else {
-        return Ok(false);
-    };
-    let events = crate::tracking::events(pending, &source)?;
-    let was_lost = events.iter().any(|event| event.status == ParcelStatus::Lost);
-    let delivery = events.last().filter(|event| event.status == ParcelStatus::Delivered);
-    Ok(delivery.is_some_and(|event| was_lost || event.at > order.entered_at))
-}
-
-/// The message key of why a part or replacement may no longer be wanted as it is.
-pub(super) fn doubt(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Option<&'static str>> {
-    let Some(follows) = &order.sale.follows else {
-        return Ok(None);
-    };
-    let Some(source) = consumers::read(pending, &follows.source)? else {
-        return Ok(Some("parcel-batch.part-outdated"));
-    };
-    if follows.is_replacement {
-        return Ok(has_original_arrived(pending, order)?.then_some("parcel-batch.replaced-arrived"));
-    }
-    if source.stage == ParcelStage::ShippedElsewhere {
-        return Ok(Some("parcel-batch.part-sent-elsewhere"));
-    }
-    let is_outdated = !source.covers_parts() || source.latest_address() != order.latest_address();
-    Ok(is_outdated.then_some("parcel-batch.part-outdated"))
 }
 
 /// The other parcels that the sold goods travel in.

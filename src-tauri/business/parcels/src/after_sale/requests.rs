@@ -1,5 +1,6 @@
 //! Keeps consumers' return requests as sealed details of the order, so that they reach every computer of the firm.
 
+use super::returns::unreturned_lines;
 use super::types::ParcelReturnRequest;
 use base::error::Result;
 use base::sort::IndirectSort;
@@ -23,9 +24,9 @@ const MAX_REQUESTS: usize = 5;
 
 /// Earlier requests are kept, because the time of the first decides whether a withdrawal was in time.
 #[derive(Default, Serialize, Deserialize)]
-pub(super) struct Requests {
-    pub(super) all: Vec<ParcelReturnRequest>,
-    pub(super) is_open: bool,
+pub(crate) struct Requests {
+    pub(crate) all: Vec<ParcelReturnRequest>,
+    pub(crate) is_open: bool,
 }
 
 impl Details for Requests {
@@ -51,12 +52,12 @@ impl Requests {
     }
 
     /// What the consumer is shown.
-    pub(super) fn receipt(&self) -> Value {
+    pub(crate) fn receipt(&self) -> Value {
         json!({ "requests": self.all, "is_open": self.is_open, "takes_more": self.all.len() < MAX_REQUESTS })
     }
 }
 
-pub(super) fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Requests> {
+pub(crate) fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Requests> {
     Ok(DetailsReader::sharing(pending)?.read(order)?.unwrap_or_default())
 }
 
@@ -78,7 +79,7 @@ fn open_change(pending: &PendingView<'_>, order: &Subject, is_open: bool) -> Res
     details::change(pending.workspace, order, &Requests { is_open, ..known }).map(Some)
 }
 
-pub(super) fn set_open(workspace: &Workspace, order: &Subject, is_open: bool) -> Result<()> {
+pub(crate) fn set_open(workspace: &Workspace, order: &Subject, is_open: bool) -> Result<()> {
     if let Some(change) = open_change(&PendingView::new(workspace), order, is_open)? {
         sign_changes(workspace, vec![change])?;
     }
@@ -114,8 +115,8 @@ impl ReturnForm {
 }
 
 /// Stores a request and returns its receipt; `None` if it is refused. A late one is taken: the seller decides.
-pub(super) fn take(pending: &PendingView<'_>, order: &ConsumerOrder, body: &str) -> Result<Option<Value>> {
-    let unreturned = crate::after_sale::unreturned_lines(order);
+pub(crate) fn take(pending: &PendingView<'_>, order: &ConsumerOrder, body: &str) -> Result<Option<Value>> {
+    let unreturned = unreturned_lines(order);
     let is_returnable = |&(index, quantity): &(u32, u32)| {
         unreturned
             .iter()
