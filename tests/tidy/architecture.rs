@@ -138,7 +138,7 @@ pub mod crate_edges {
     }
 }
 
-/// In `app` and `node`, imports may form a cycle only among the plain files of one folder. Test code is exempt.
+/// In the crates that it names, imports may form a cycle only among the plain files of one folder. Test code is exempt.
 pub mod no_cycle_crosses_a_folder {
     use super::super::{
         imports::{Crate, Import},
@@ -146,7 +146,16 @@ pub mod no_cycle_crosses_a_folder {
     };
     use std::collections::{BTreeMap, BTreeSet};
 
-    const LAYERED_CRATES: &[&str] = &["src-tauri/app/src/", "src-tauri/node/src/"];
+    const LAYERED_CRATES: &[&str] = &[
+        "src-tauri/node/src/",
+        "src-tauri/business/membership/src/",
+        "src-tauri/business/customs/src/",
+        "src-tauri/business/finance/src/",
+        "src-tauri/business/recall/src/",
+        "src-tauri/business/parcels/src/",
+        "src-tauri/business/partner_files/src/",
+        "src-tauri/app/src/",
+    ];
     /// One direction hides behind a re-export, the other behind `super`.
     pub const BAD: Example = &[
         ("src-tauri/node/src/lib.rs", "pub use runtime::node::Node as Handle;\n"),
