@@ -12,10 +12,9 @@ use parking_lot::{Mutex, RwLock};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 use std::time::{Instant, SystemTime};
-use workspace::backup;
-use workspace::follow_up;
 use workspace::listeners::{Listener, Listeners};
 use workspace::open_ledger::Workspace;
+use workspace::{backup, follow_up};
 
 /// Options for opening the application.
 #[derive(Clone, Debug, Default)]

@@ -193,8 +193,7 @@ pub(super) fn set_idle_time(app: &App, minutes: u32) -> Result<()> {
         let error = ErrorCode::ProtectionIdleTime.at("minutes");
         return Err(error.with("value", minutes).with("expected", MAX_IDLE_MINUTES));
     }
-    app.local_store.put(IDLE_SETTING.0, IDLE_SETTING.1, &json!(minutes))?;
-    Ok(())
+    Ok(app.local_store.put(IDLE_SETTING.0, IDLE_SETTING.1, &json!(minutes))?)
 }
 
 /// Seals the keys under a new passphrase. Keys in the keychain have no current one.

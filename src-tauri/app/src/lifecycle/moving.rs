@@ -1,7 +1,6 @@
 //! Drives a move into an alliance in the background, and reopens the folder on the new ledger.
 
 use super::app::{App, Stage};
-use super::startup;
 use crate::moving::archive::{self, Archive};
 use crate::moving::plan;
 use crate::moving::request::{self, Progress};
@@ -15,8 +14,7 @@ use base::platform::with_large_stack;
 use std::sync::Arc;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
-use workspace::keys::ROOT_KEY_NAME;
-use workspace::open_ledger::{LedgerFolder, Workspace};
+use workspace::open_ledger::Workspace;
 
 const IDLE_PAUSE: Duration = Duration::from_millis(500);
 const COPYING_PAUSE: Duration = Duration::from_millis(100);
@@ -137,18 +135,8 @@ fn switch(
         *stage = Stage::Damaged(ErrorCode::MoveRestart.into());
         return Err(error.into());
     }
-    let opened = keys.ok_or_else(|| ErrorCode::Locked.into()).and_then(|keys| {
-        let place = LedgerFolder::Own(&app.folder, app.node_options.days_ahead);
-        let store = Arc::clone(&app.local_store);
-        startup::open_with(
-            place,
-            store,
-            &app.listeners,
-            keys.with_all_keys(),
-            &[ROOT_KEY_NAME],
-            app.node_options,
-        )
-    });
+    let keys = keys.ok_or_else(|| ErrorCode::Locked.into());
+    let opened = keys.and_then(|keys| app.open_own_ledger(keys.with_all_keys()));
     *stage = match &opened {
         Ok(workspace) => Stage::Ready(Arc::clone(workspace)),
         Err(_) => app.stage_on_disk().unwrap_or_else(Stage::Damaged),

@@ -36,9 +36,7 @@ pub(crate) struct RecoveryRequest {
 pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review> {
     let entered = phrase::parse(&recovery.phrase)?;
     let workspace = app.workspace()?;
-    if workspace.is_sample() {
-        return Err(UserError::new(ErrorCode::NotInTheSample));
-    }
+    lock::require_own_ledger(&workspace)?;
     let key = SecretKey::from_seed(&entered.seed);
     let party = workspace.party();
     if let Some((network, owner)) = entered.owner {

@@ -31,8 +31,7 @@ use workspace::local::trusted_networks::PinnedNetwork;
 use workspace::local::{drafts, settings};
 use workspace::open_ledger::{Identity, LedgerFolder, Workspace};
 use workspace::protection;
-use workspace::query::numbering;
-use workspace::query::views;
+use workspace::query::{numbering, views};
 use workspace::records::compose;
 use workspace::signing::sign;
 
@@ -47,16 +46,7 @@ fn join_by_invitation(
     let invitation = Invitation::parse(&decode_base64(invitation, "invitation")?)?;
     join(&lock, &invitation)?;
     lock::open(app);
-    let folder = LedgerFolder::Own(&app.folder, app.node_options.days_ahead);
-    let local_store = Arc::clone(&app.local_store);
-    *stage = Stage::Ready(startup::open(
-        folder,
-        local_store,
-        &app.listeners,
-        lock,
-        &[ROOT_KEY_NAME],
-        app.node_options,
-    )?);
+    *stage = Stage::Ready(app.open_own_ledger(Keystore::open(&app.folder, &lock)?)?);
     Ok(())
 }
 
@@ -192,14 +182,7 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
 pub(super) fn open_or_read_only(app: &App, stage: &mut Stage, keys: Keystore) -> Result<Arc<Workspace>> {
     // Encrypting replaces the files, which must not be open.
     *stage = Stage::Locked;
-    let opened = startup::open_with(
-        LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
-        Arc::clone(&app.local_store),
-        &app.listeners,
-        keys,
-        &[ROOT_KEY_NAME],
-        app.node_options,
-    );
+    let opened = app.open_own_ledger(keys);
     *stage = match &opened {
         Ok(workspace) => Stage::Ready(Arc::clone(workspace)),
         Err(_) => app.stage_on_disk().unwrap_or_else(Stage::Damaged),
@@ -233,16 +216,7 @@ pub(super) fn reopen_replaced(
     // Some operating systems cannot replace open files.
     drop((std::mem::replace(stage, Stage::FirstRun), workspace));
     let done = done.and_then(|()| replace());
-    let place = LedgerFolder::Own(&app.folder, app.node_options.days_ahead);
-    let local_store = Arc::clone(&app.local_store);
-    match startup::open_with(
-        place,
-        local_store,
-        &app.listeners,
-        keys.with_all_keys(),
-        &[ROOT_KEY_NAME],
-        app.node_options,
-    ) {
+    match app.open_own_ledger(keys.with_all_keys()) {
         Ok(workspace) => {
             *stage = Stage::Ready(workspace);
             done

@@ -4,6 +4,7 @@ use super::app::{App, Stage};
 use super::{background, disclosed_goods, health, reservations, wal};
 use crate::business_systems::SYSTEMS;
 use crate::sample;
+use base::background::BackgroundTask;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
 use import::feeds;
@@ -16,7 +17,7 @@ use node::{
     AttachmentIndex, BlobStore, Clock, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, Node,
     SimulatedClock, StorageKey, SystemClock,
 };
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 use workspace::attachments::attach;
 use workspace::backup::losses;
 use workspace::firm_data::time_zone;
@@ -81,14 +82,9 @@ pub(crate) fn initial_stage(
         return match Keystore::state(folder) {
             KeyState::Keychain => {
                 let place = LedgerFolder::Own(folder, node_options.days_ahead);
-                match open(
-                    place,
-                    Arc::clone(local_store),
-                    listeners,
-                    KeyLock::Keychain,
-                    &[ROOT_KEY_NAME],
-                    node_options,
-                ) {
+                let store = Arc::clone(local_store);
+                let keys = Keystore::open(folder, &KeyLock::Keychain).map_err(UserError::from);
+                match keys.and_then(|keys| open(place, store, listeners, keys, &[ROOT_KEY_NAME], node_options)) {
                     // The keys were in another machine's keychain. Open read-only; the recovery kit restores signing.
                     Err(error) if error.code == ErrorCode::NodeNoKeychain => read_only(),
                     opened => Ok(Stage::Ready(opened?)),
@@ -111,20 +107,24 @@ pub(crate) fn initial_stage(
     }
     let lock = KeyLock::Passphrase(sample::PASSPHRASE.to_owned());
     let clock = Arc::new(SimulatedClock::new(SystemClock.now()));
-    Ok(Stage::Ready(open(
-        LedgerFolder::Sample(folder, clock),
-        local_store,
-        listeners,
-        lock,
-        &sample::root_key_names(),
-        node_options,
-    )?))
+    let keys = Keystore::open(&folder, &lock)?;
+    let place = LedgerFolder::Sample(folder, clock);
+    let roots = sample::root_key_names();
+    open(place, local_store, listeners, keys, &roots, node_options).map(Stage::Ready)
 }
 
 impl App {
     /// Opens the data folder anew, as at start.
     pub(super) fn stage_on_disk(&self) -> Result<Stage> {
         initial_stage(&self.folder, &self.local_store, &self.listeners, self.node_options).map_err(as_damage)
+    }
+
+    /// Opens our own ledger with its unlocked keys.
+    pub(super) fn open_own_ledger(&self, keys: Keystore) -> Result<Arc<Workspace>> {
+        let options = self.node_options;
+        let folder = LedgerFolder::Own(&self.folder, options.days_ahead);
+        let store = Arc::clone(&self.local_store);
+        open(folder, store, &self.listeners, keys, &[ROOT_KEY_NAME], options)
     }
 
     /// Takes the storage key, and opens an encrypted folder for reading unless it is open.
@@ -222,20 +222,7 @@ pub(crate) fn create(
 
 /// Opens the ledger in `folder`, signing with the first of `roots` that is in the keystore. For an alliance it also
 /// starts networking.
-pub(crate) fn open(
-    folder: LedgerFolder,
-    local_store: Arc<LocalStore>,
-    listeners: &Listeners,
-    lock: KeyLock,
-    roots: &[&str],
-    node_options: NodeOptions,
-) -> Result<Arc<Workspace>> {
-    let keys = Keystore::open(folder.folder(), &lock)?;
-    open_with(folder, local_store, listeners, keys, roots, node_options)
-}
-
-/// Like [`open`], with the keystore already unlocked.
-pub(crate) fn open_with(
+fn open(
     folder: LedgerFolder,
     local_store: Arc<LocalStore>,
     listeners: &Listeners,
@@ -358,50 +345,21 @@ fn assemble_workspace(
     warn_on_error("note the restore", backup::restores::register(&workspace));
     warn_on_error("apply the time zone", time_zone::apply(&workspace));
     warn_on_error("restore members' goods", disclosed_goods::restore_on_open(&workspace));
+    let start = |operation, spawn: fn(Weak<Workspace>) -> Result<BackgroundTask>| {
+        let started = spawn(Arc::downgrade(&workspace));
+        warn_on_error(operation, started.map(|task| workspace.add_background(task)));
+    };
     if !workspace.is_sample() {
-        let started = backup::daily::start(Arc::downgrade(&workspace));
-        warn_on_error(
-            "start the daily backups",
-            started.map(|task| workspace.add_background(task)),
-        );
-        let started = parcels::after_sale::retention::start(Arc::downgrade(&workspace));
-        warn_on_error(
-            "watch the retention period",
-            started.map(|task| workspace.add_background(task)),
-        );
-        let started = feeds::start(Arc::downgrade(&workspace));
-        warn_on_error(
-            "start the status feeds",
-            started.map(|task| workspace.add_background(task)),
-        );
-        let started = crate::website::background::start(Arc::downgrade(&workspace));
-        warn_on_error(
-            "start the website's uploads",
-            started.map(|task| workspace.add_background(task)),
-        );
-        let started = partner_files::connections::background::start(Arc::downgrade(&workspace));
-        warn_on_error(
-            "start carrying letters",
-            started.map(|task| workspace.add_background(task)),
-        );
-        let started = health::start(Arc::downgrade(&workspace));
-        warn_on_error(
-            "watch disk and clock",
-            started.map(|task| workspace.add_background(task)),
-        );
-        let started = reservations::start(Arc::downgrade(&workspace));
-        warn_on_error(
-            "watch reserved goods",
-            started.map(|task| workspace.add_background(task)),
-        );
+        start("start the daily backups", backup::daily::start);
+        start("watch the retention period", parcels::after_sale::retention::start);
+        start("start the status feeds", feeds::start);
+        start("start the website's uploads", crate::website::background::start);
+        start("start carrying letters", partner_files::connections::background::start);
+        start("watch disk and clock", health::start);
+        start("watch reserved goods", reservations::start);
     }
-    let started = wal::start(Arc::downgrade(&workspace));
-    warn_on_error(
-        "watch the write-ahead logs",
-        started.map(|task| workspace.add_background(task)),
-    );
-    let started = read_model::start(Arc::downgrade(&workspace));
-    warn_on_error("start deriving", started.map(|task| workspace.add_background(task)));
+    start("watch the write-ahead logs", wal::start);
+    start("start deriving", read_model::start);
     // A validator holds the subjects of all firms, and derives them only if somebody asks.
     if !workspace.is_alliance() || matches!(workspace.node.is_light(), Ok(true)) {
         read_model::request_catch_up(&workspace);
