@@ -17,7 +17,7 @@ use trade::payables::types::StatedInvoice;
 use trade::purchases::advised_packing::AdvisedPacking;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::query::{names, twins};
+use workspace::query::{booking, names, twins};
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge};
 use workspace::records::shape::{Shape, Sides};
@@ -290,7 +290,7 @@ pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCop
 /// in its files.
 pub fn stated_recall(workspace: &Workspace, shipment: &Subject) -> Result<Option<Hazard>> {
     if shipment.owner() != Some(workspace.party()) {
-        return crate::members::bookings::stated_recall(&PendingView::new(workspace), shipment);
+        return booking::Booking::recall_stated_to_us(&PendingView::new(workspace), shipment);
     }
     let links = Links::read(workspace, shipment)?;
     let mut hazards = [Hazard::Serious, Hazard::Other, Hazard::Quality].into_iter();

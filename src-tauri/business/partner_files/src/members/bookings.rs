@@ -5,11 +5,9 @@ use crate::describe::{add_cargo, gravest_recall, next_version};
 use crate::plans;
 use base::error::Result;
 use ledger::Subject;
-use systems::State;
 use systems::logistics::records::{Cargo, Package};
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::PartyRef;
-use systems::supply_chain::records::Hazard;
 use systems::view::Stage;
 use trade::packing::query::packing_list;
 use workspace::open_ledger::Workspace;
@@ -17,7 +15,7 @@ use workspace::query::booking::{Booking, IN_USE};
 use workspace::query::pending::PendingView;
 use workspace::query::{names, shipments};
 use workspace::read_model::{Derivation, Role};
-use workspace::records::details::{self, DetailsReader};
+use workspace::records::details;
 use workspace::signing::review::sign_changes;
 
 /// Our shipments whose forwarder lacks their present packing data, under the empty target.
@@ -77,18 +75,6 @@ pub(super) fn derive(derivation: &Derivation<'_>, state: &ShipmentState) -> Resu
         derivation.relate(OUTDATED, "");
     }
     Ok(())
-}
-
-/// The recall that a member has stated of a shipment that we forward for it.
-pub(crate) fn stated_recall(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Hazard>> {
-    let us = pending.workspace.party();
-    let state = pending.state_with_outbox(shipment)?;
-    let is_forwarded = matches!(state.as_deref(), Some(State::Shipment(state)) if state.is_forwarded_by(&us));
-    let Some(planner) = shipment.owner().filter(|_| is_forwarded) else {
-        return Ok(None);
-    };
-    let booking = DetailsReader::sharing(pending)?.read_of::<Booking>(&planner, shipment)?;
-    Ok(booking.and_then(|booking| booking.recalled))
 }
 
 pub(super) fn sign_outdated(workspace: &Workspace) -> Result<()> {

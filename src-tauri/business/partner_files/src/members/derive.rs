@@ -12,6 +12,7 @@ use systems::shared::goods::PartyRef;
 use systems::{Payload, State};
 use workspace::hooks::traits::{DerivationHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
+use workspace::query::booking::Booking;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::{FLAGGED, RECALLED};
 use workspace::query::{names, parties, recalls, twins};
@@ -137,7 +138,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
 
 /// Lists a member's shipment that we forward as recalled, if its booking says so.
 fn derive_forwarded(derivation: &Derivation<'_>) -> Result<()> {
-    let stated = if_here(super::bookings::stated_recall(derivation.pending, derivation.subject))?;
+    let stated = if_here(Booking::recall_stated_to_us(derivation.pending, derivation.subject))?;
     if stated.flatten().is_some() && !derivation.row.recalled {
         derivation.relate(FLAGGED, RECALLED);
     }

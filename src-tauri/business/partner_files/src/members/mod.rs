@@ -1,6 +1,6 @@
 //! Goes on with business that began by file once both firms are in one alliance: the mailbox carries the advices.
 
-pub(crate) mod bookings;
+mod bookings;
 pub mod calls;
 pub mod derive;
 mod inbox;

@@ -9,13 +9,13 @@ use base::error::Result;
 use ledger::{Party, Subject};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::{Cargo, Package};
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::Hazard;
 use systems::view::ShipmentView;
+use systems::{Payload, State};
 
 /// Local store namespace and key of the mark that the firm has named a forwarder in its alliance.
 pub const IN_USE: (&str, &str) = ("desk", "has-forwarder");
@@ -56,6 +56,18 @@ impl Booking {
         };
         let stated = if_here(DetailsReader::sharing(pending)?.read_of(&planner, &shipment))?;
         Ok(Some(stated.flatten().unwrap_or_default()))
+    }
+
+    /// The recall that a member has stated of a shipment that we forward for it.
+    pub fn recall_stated_to_us(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Hazard>> {
+        let us = pending.workspace.party();
+        let state = pending.state_with_outbox(shipment)?;
+        let is_forwarded = matches!(state.as_deref(), Some(State::Shipment(state)) if state.is_forwarded_by(&us));
+        let Some(planner) = shipment.owner().filter(|_| is_forwarded) else {
+            return Ok(None);
+        };
+        let booking = DetailsReader::sharing(pending)?.read_of::<Self>(&planner, shipment)?;
+        Ok(booking.and_then(|booking| booking.recalled))
     }
 
     /// Shows packed lots as described cargo.
