@@ -49,7 +49,10 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
     let workspace = derivation.workspace;
     let status = &derivation.row.status;
     for firm in firms.iter().filter(|firm| matches!(firm, PartyRef::Partner(_))) {
-        let Some(partner) = status::connected_as(workspace, firm)? else {
+        // Most documents of a batch are with the same few firms.
+        let key = format!("{} connected as", names::id_of(firm));
+        let connected = derivation.batch.get(&key, || status::connected_as(workspace, firm))?;
+        let Some(partner) = &*connected else {
             continue;
         };
         let rank = -workspace.clock.now().millis();
@@ -59,7 +62,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
         {
             let we_sell = order.seller == PartyRef::Party(workspace.party());
             let quantities = order.lines.iter().map(|line| &line.ordered);
-            derivation.relate(OPEN_ORDERS, &likeness(&partner, we_sell, quantities));
+            derivation.relate(OPEN_ORDERS, &likeness(partner, we_sell, quantities));
         }
         // Read, so that a new one brings the document to the top.
         super::notes::shared_on(workspace, derivation.subject)?;
@@ -67,7 +70,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
         if derivation.subject.type_name() == "shipment" {
             if_here(ReportedCounts::read(workspace, derivation.subject))?;
             if_here(crate::data_sheets::watch(derivation))?;
-            if_here(crate::statements::watch(derivation, &partner))?;
+            if_here(crate::statements::watch(derivation, partner))?;
         }
         // A shipment's letter has the goods receipts, which are records of its orders.
         if let Some(State::Shipment(shipment)) = workspace.pending_state(derivation.subject)?.as_deref() {

@@ -36,8 +36,8 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let (Some(found), Some(View::Shipment(view))) = (derivation.found()?, derivation.view()?) else {
         return derivation.or_mark(facts::derive(derivation, None)).map(drop);
     };
-    let fields = derivation.or_mark(PlanFields::read(derivation.workspace, &found.records))?;
-    let fields = fields.unwrap_or_default();
+    let fields = derivation.read_once(|| PlanFields::read(derivation.workspace, &found.records));
+    let fields = derivation.or_mark(fields)?.unwrap_or_default();
     if let Some(plan) = found.records.iter().rev().find_map(|record| plan_of(&record.payload)) {
         numbers::derive(derivation, plan, &fields);
     }

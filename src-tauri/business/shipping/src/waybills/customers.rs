@@ -62,7 +62,8 @@ fn relate_to_customers(derivation: &Derivation<'_>) -> Result<()> {
             derivation.relate_ranked(SHIPPED_FOR, &json!(name).to_string(), 0, None);
         }
     }
-    if let Some(customer) = PlanFields::read(derivation.workspace, &found.records)?.text("customer") {
+    let fields = derivation.read_once(|| PlanFields::read(derivation.workspace, &found.records))?;
+    if let Some(customer) = fields.text("customer") {
         derivation.relate_ranked(IMPORTED_FOR, &customer, 0, None);
     }
     Ok(())

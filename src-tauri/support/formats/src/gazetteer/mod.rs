@@ -176,11 +176,14 @@ fn entry_of(place: &Place) -> Option<GazetteerEntry> {
 
 /// Whether a place's name is just that of a town, port or country, or its code.
 pub fn knows_name(place: &Place) -> bool {
+    static BY_NAME: LazyLock<Memo<bool>> = LazyLock::new(Memo::default);
     let name = place.name.as_str();
-    !trade_places_named(name).is_empty()
-        || !by_official_name(name).is_empty()
-        || crate::countries::parse_exact(name).is_some()
-        || place.locode.as_deref() == Some(name)
+    let is_listed = || {
+        !trade_places_named(name).is_empty()
+            || !by_official_name(name).is_empty()
+            || crate::countries::parse_exact(name).is_some()
+    };
+    place.locode.as_deref() == Some(name) || BY_NAME.get(name, is_listed)
 }
 
 /// Like [`country_of`], and also for a trade place that was only typed by name.

@@ -67,7 +67,7 @@ pub struct PackedContainer {
 }
 
 /// Each field from the newest version that has it.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct PlanFields {
     texts: BTreeMap<String, String>,
     changed: BTreeMap<String, Time>,
