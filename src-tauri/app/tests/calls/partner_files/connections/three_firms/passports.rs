@@ -158,11 +158,12 @@ fn the_importer_completes_the_sheet_that_came_with_the_goods() {
 
     allow(seller, &trade.buyer_at_seller(), json!({ "restricted_values": true }));
     trade.until("the restricted value", || value(buyer, LOT, None, "lifetime") == "7");
-    save(seller, "BAT", None, &json!({ "values": { "capacity": "14.25" } }));
-    trade.until("the correction", || value(buyer, LOT, None, "capacity") == "14.25");
+    // No time of day on the forwarder's page has these digits.
+    save(seller, "BAT", None, &json!({ "values": { "capacity": "74.25" } }));
+    trade.until("the correction", || value(buyer, LOT, None, "capacity") == "74.25");
     let shown = evidence(buyer, None).0.to_string();
-    assert!(shown.contains("14.25") && !shown.contains("lifetime"));
-    assert!(!page(&trade.forwarders[0]).to_string().contains("14.25"));
+    assert!(shown.contains("74.25") && !shown.contains("lifetime"));
+    assert!(!page(&trade.forwarders[0]).to_string().contains("74.25"));
 }
 
 #[test]
