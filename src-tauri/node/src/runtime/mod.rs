@@ -13,6 +13,8 @@ pub mod light;
 pub mod metrics;
 pub mod node;
 pub mod offline_evidence;
+#[cfg(test)]
+mod outbox_tests;
 mod prepare;
 pub mod profiles;
 mod queries;
@@ -24,6 +26,8 @@ mod retry;
 mod serving_tests;
 mod snapshot;
 mod solo;
+#[cfg(test)]
+mod testing;
 mod upgrade;
 mod vouching;
 mod waiters;

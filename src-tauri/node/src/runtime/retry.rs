@@ -132,9 +132,12 @@ impl RetryQueue {
         warn_on_error("reject refused records", driver.reject(&refused));
     }
 
-    /// The backed-off records that `new` depends on, which must be submitted first.
-    pub fn dependencies_of(&self, driver: &Driver, new: &[Arc<Candidate>]) -> Vec<Arc<Candidate>> {
-        if self.backoffs.is_empty() {
+    /// The outbox records that `new` depends on and that the mempool lacks, which must be submitted first. Otherwise a
+    /// correction could be confirmed before the version that it replaces, and lose to it.
+    ///
+    /// Such a record is backing off, or a gate has held it and it awaits the next scan.
+    pub fn dependencies_of(&self, driver: &Driver, new: &[Arc<Candidate>], has_gate: bool) -> Vec<Arc<Candidate>> {
+        if self.backoffs.is_empty() && !has_gate {
             return Vec::new();
         }
         let named = |candidate: &Candidate| -> Vec<Subject> {
@@ -144,7 +147,7 @@ impl RetryQueue {
         };
         let mut needed: HashSet<Subject> = new.iter().flat_map(|one| named(one)).collect();
         let mut steps: HashSet<Hash> = new.iter().flat_map(|next| next.required_records()).copied().collect();
-        // After a read error the records wait until their back-off ends.
+        // After a read error the records wait for a scan.
         let mut records = driver.outbox_not_in_mempool().unwrap_or_default();
         records.reverse();
         records.retain(|one| {

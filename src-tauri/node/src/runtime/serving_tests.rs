@@ -2,101 +2,17 @@
 
 use super::driver::Driver;
 use super::light::server::serve_page;
-use super::node::Node;
 use super::reading::Asking;
+use super::testing::Firm;
 use crate::bft::encode_decided_blocks;
 use crate::chain::Snapshot;
 use crate::chain::evidence::EvidenceDraft;
 use crate::error::{NodeError, Result};
-use crate::{DataFolder, Outcome, SimulatedClock};
 use ledger::light::page::{Known, PageRequest};
-use ledger::{
-    Clock, Evidence, Genesis, Party, Profile, RecordDraft, SecretKey, Subject, Time, Trust, Validator, ValidatorSet,
-    Verdict,
-};
-use serde_json::{Value, json};
-use std::collections::BTreeMap;
-use std::sync::Arc;
-use systems::Payload;
-
-/// A solo node with one registered firm.
-struct Firm {
-    node: Node,
-    folder: DataFolder,
-    key: SecretKey,
-    party: Party,
-    now: Time,
-}
-
-impl Drop for Firm {
-    fn drop(&mut self) {
-        self.node.close();
-        let _still_open = std::fs::remove_dir_all(self.folder.path());
-    }
-}
+use ledger::{Evidence, Profile, Subject, Trust, Verdict};
+use serde_json::json;
 
 impl Firm {
-    fn new(name: &str) -> Self {
-        let now: Time = "2026-03-01T12:00:00.000Z".parse().unwrap();
-        let key = SecretKey::from_seed(&[1; 32]);
-        let vote = SecretKey::from_seed(&[2; 32]);
-        let party = Party::of(key.public());
-        let validators = ValidatorSet::new(vec![Validator {
-            key: vote.public(),
-            party,
-            weight: 1,
-        }]);
-        let genesis = Genesis::new(name, Profile::Solo, Clock::System, now, [3; 16], validators.unwrap()).unwrap();
-        let path = std::env::temp_dir().join(format!("sealroad-{name}-{}", std::process::id()));
-        let folder = DataFolder::open(&path).unwrap();
-        let firm = Self {
-            node: Node::create(&folder, &genesis, vote, Arc::new(SimulatedClock::new(now))).unwrap(),
-            folder,
-            key,
-            party,
-            now,
-        };
-        let profile = json!({"name": {"en": "Firm"}, "country": "DE", "identifiers": [], "roles": ["manufacturer"]});
-        firm.confirm("parties.registered.1", &json!({ "profile": profile }));
-        firm
-    }
-
-    fn confirm(&self, kind: &str, body: &Value) {
-        let payload = Payload::parse(&kind.parse().unwrap(), &body.to_string()).unwrap();
-        let access = payload
-            .access_set_with_subscribers(&self.party, |_: &Subject| None)
-            .unwrap();
-        let exclusive = access
-            .writes
-            .iter()
-            .filter(|write| write.access == systems::Access::Exclusive);
-        let turn = |subject: &Subject| self.node.entry(subject).unwrap().map_or(0, |entry| entry.turn);
-        let seen: BTreeMap<_, _> = exclusive
-            .map(|write| (write.subject.clone(), turn(&write.subject)))
-            .collect();
-        let draft = RecordDraft {
-            network: self.node.network(),
-            kind: payload.kind(),
-            party: self.party,
-            subjects: access.subjects(),
-            reads: access.reads.clone(),
-            seen,
-            refers: Vec::new(),
-            claimed: self.now,
-            until: self.now.plus_millis(60_000),
-            nonce: [0; 16],
-            body: payload.body(),
-            commits: Vec::new(),
-        };
-        let outcome = self
-            .node
-            .submit(vec![draft.sign(&self.key).unwrap()])
-            .unwrap()
-            .remove(0)
-            .outcome;
-        assert!(matches!(outcome, Outcome::Confirmed { .. }), "{outcome:?}");
-    }
-
     fn product(&self, number: u32) -> Subject {
         Subject::owned("product", &self.party, &number.to_string()).unwrap()
     }
@@ -121,7 +37,7 @@ impl Firm {
 
 #[test]
 fn records_are_confirmed_while_evidence_is_held_open() {
-    let firm = Firm::new("snapshot-held");
+    let firm = Firm::new(Profile::Solo, "snapshot-held");
     // Part of the index is in the file and part only in memory.
     (0..20).for_each(|number| firm.define(number));
     firm.flush();
@@ -150,7 +66,7 @@ fn records_are_confirmed_while_evidence_is_held_open() {
 
 #[test]
 fn evidence_built_during_writes_verifies() {
-    let firm = Firm::new("snapshot-writes");
+    let firm = Firm::new(Profile::Solo, "snapshot-writes");
     let first = firm.node.head().unwrap().height + 1;
     std::thread::scope(|scope| {
         let writing = scope.spawn(|| {
@@ -172,7 +88,7 @@ fn evidence_built_during_writes_verifies() {
 
 #[test]
 fn a_damaged_block_is_not_served() {
-    let firm = Firm::new("serving-damage");
+    let firm = Firm::new(Profile::Solo, "serving-damage");
     let first = firm.node.head().unwrap().height + 1;
     (0..5).for_each(|number| firm.define(number));
     let damage = format!(

@@ -528,7 +528,8 @@ impl Writer<'_> {
         let candidates: Vec<Arc<Candidate>> = checked.candidates.iter().flatten().cloned().collect();
         match checked.origin {
             Origin::Local(answer) => {
-                let mut all = self.retries.dependencies_of(&self.driver, &candidates);
+                let has_gate = self.shared.active_gate().is_some();
+                let mut all = self.retries.dependencies_of(&self.driver, &candidates, has_gate);
                 let stored = self.driver.persist_candidates(&candidates);
                 let receipts = checked.candidates.iter().map(|one| match one {
                     Ok(candidate) => known_receipt(&stored, candidate),
