@@ -125,8 +125,8 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         return open_disclosed(workspace, goods, row);
     }
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
-    let pending = PendingView::new(workspace);
-    let Some(found) = pending.find_with_outbox(&subject)? else {
+    let pending = workspace.pending();
+    let Some(found) = pending.find(&subject)? else {
         // Request it, so that a user who was referred to it, such as a contract's guarantor, sees it once the
         // validators respond.
         workspace.request_subjects(vec![subject.clone()])?;
@@ -291,8 +291,8 @@ fn find_disclosed(workspace: &Workspace, subject: &Subject) -> Result<Option<(Di
 /// The page of a lot or item whose records are withheld. All its recalls are in `inherited_recalls`.
 fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods, row: Row) -> Result<Detail> {
     let received = first_received(workspace, &goods.subject)?;
-    let expires = expiry::of(&PendingView::new(workspace), &goods.subject)?.map(|day| day.to_string());
-    let stocktaking = Stocktaking::of(&PendingView::new(workspace), &goods.subject)?.if_any();
+    let expires = expiry::of(&workspace.pending(), &goods.subject)?.map(|day| day.to_string());
+    let stocktaking = Stocktaking::of(&workspace.pending(), &goods.subject)?.if_any();
     let inherited_recalls = disclosed::recalls(&goods);
     let mentioned = serde_json::json!([goods, goods.subject.owner(), row.shipment]);
     let view = View::Disclosed(Box::new(goods));

@@ -9,7 +9,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::supply_chain::records::made_goods;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 
 fn visit_lots(value: &mut Value, visit: &mut impl FnMut(&mut String)) {
     match value {
@@ -39,11 +38,11 @@ pub(crate) fn resolve(app: &App, request: &mut Value) -> Result<()> {
     // The call itself reports a ledger or lot that it cannot read.
     let Ok(workspace) = app.workspace() else { return Ok(()) };
     let us = workspace.party();
-    let pending = PendingView::new(&workspace);
+    let pending = workspace.pending();
     named.retain(|lot| {
         lot.owner() == Some(us)
             && matches!(workspace.node.entry(lot), Ok(None))
-            && matches!(pending.state_with_outbox(lot), Ok(None))
+            && matches!(pending.state(lot), Ok(None))
     });
     if named.is_empty() {
         return Ok(());

@@ -165,7 +165,7 @@ fn add_purchases(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<R
 
 /// Shows lots under their carton numbers, and adds those that only such a number finds.
 fn add_lots(workspace: &Workspace, query: &ParsedQuery, limit: u32, rows: &mut Vec<Row>) -> Result<()> {
-    names::show_carton_numbers(&PendingView::new(workspace), rows)?;
+    names::show_carton_numbers(&workspace.pending(), rows)?;
     let may_be_number =
         !matches!(query.read_as, "digital-link" | "label" | "record") && query.text.contains(char::is_alphanumeric);
     if may_be_number {
@@ -182,7 +182,7 @@ fn find_parcel(workspace: &Workspace, code: &str) -> Result<Option<SearchResults
     let Some(order) = order_with_code(workspace, code)? else {
         return Ok(None);
     };
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut row = names::row(workspace, &order)?;
     show_stage(&pending, &mut row);
     let sent = consumers::require(&pending, &order)?.parcels;
@@ -222,7 +222,7 @@ fn search_pages(tables: &Tables<'_>, text: &str, limit: u32) -> Result<Vec<Row>,
 }
 
 fn is_parcel_or_return(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
-    if let Some(State::Shipment(state)) = pending.confirmed_or_new_state(shipment)?.as_deref()
+    if let Some(State::Shipment(state)) = pending.state(shipment)?.as_deref()
         && matches!(&state.consignor, PartyRef::Partner(partner) if is_shop(partner))
     {
         return Ok(true);
@@ -232,7 +232,7 @@ fn is_parcel_or_return(pending: &PendingView<'_>, shipment: &Subject) -> Result<
 
 /// Exact numbers first. A parcel's shipment comes after the consumer's order, whose page is the one to work on.
 fn ranked(workspace: &Workspace, text: &str, rows: Vec<Row>) -> Result<Vec<Row>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut keyed = Vec::new();
     let has_order = rows.iter().any(|row| row.r#type == "order");
     for row in rows {
@@ -246,7 +246,7 @@ fn ranked(workspace: &Workspace, text: &str, rows: Vec<Row>) -> Result<Vec<Row>>
 
 /// A shop's number such as `#1001` is not in the index, and would find only the order's return.
 fn add_returned_order(workspace: &Workspace, text: &str, rows: &mut Vec<Row>) -> Result<()> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let Some(first) = rows.first().filter(|row| row.r#type == "shipment") else {
         return Ok(());
     };
@@ -345,7 +345,7 @@ fn search_subjects(workspace: &Workspace, text: &str, limit: u32) -> Result<Sear
     }
     add_container(workspace, &query, (&mut rows, &mut exact), &mut resolved.known)?;
     rows.truncate(limit as usize);
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
     rows.iter_mut().for_each(|row| show_deadline(&pending, row));
     rows.iter_mut().for_each(|row| hide_unstated_place(&pending, row));

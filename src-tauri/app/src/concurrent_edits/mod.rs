@@ -40,7 +40,7 @@ pub(crate) fn catch_up(workspace: &Workspace) -> Result<()> {
         return Ok(());
     }
     // The outbox first, or a record that leaves it in between would be nowhere.
-    let view = PendingView::new(workspace);
+    let view = workspace.pending();
     let pending: BTreeSet<Target> = view
         .outbox()?
         .iter()

@@ -6,8 +6,7 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use workspace::open_ledger::Workspace;
-use workspace::query::amendment::initial_amendment;
-use workspace::query::pending::PendingView;
+use workspace::query::amendment;
 use workspace::records::details::Change;
 use workspace::records::edits::Target;
 use workspace::records::merge::{Merger, rows};
@@ -69,7 +68,7 @@ impl Reversal {
                 && history.iter().all(|known| known.id() != record.id())
         });
         history.extend(pending);
-        let voided = versions::voided(&PendingView::new(workspace), target)?;
+        let voided = versions::voided(&workspace.pending(), target)?;
         history.retain(|version| !voided.contains(&version.id()));
         let newest = history.last().ok_or(ErrorCode::DetailsNotHere)?;
         if !versions::has_arrived(workspace, newest)? {
@@ -97,8 +96,7 @@ impl Reversal {
             Some(_) if !values::is_consistent(workspace, &rules, about, &wanted)? => return Ok(None),
             Some(_) => versions::opened(workspace, newest)?,
             None => {
-                let found = PendingView::new(workspace).find_with_pending_deals(&target.subject)?;
-                let next = found.and_then(|found| initial_amendment(&found.entry.state, &found.records));
+                let next = amendment::after_confirmed(workspace, &target.subject)?;
                 next.ok_or(ErrorCode::BadRecord)?
             }
         };

@@ -11,7 +11,7 @@ use systems::sealed_texts::TEXTS_FIELD;
 use systems::shared::void::voided_by;
 use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
-use workspace::query::amendment::initial_amendment;
+use workspace::query::amendment;
 use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
@@ -144,8 +144,7 @@ pub(super) fn changes(
     if let Some(name) = target.name() {
         return values::changes(workspace, name, &target.rules(workspace)?, ours, current, wanted);
     }
-    let found = PendingView::new(workspace).find_with_pending_deals(&target.subject)?;
-    let next = found.and_then(|found| initial_amendment(&found.entry.state, &found.records));
+    let next = amendment::after_confirmed(workspace, &target.subject)?;
     let mut body = next.ok_or(ErrorCode::BadRecord)?.body();
     // Only what differs, since the next amendment also holds the ETA of a later exception.
     for name in [current, wanted]

@@ -17,7 +17,6 @@ use trade::papers::render::wording::Languages;
 use trade::papers::types::PdfKind;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 
 /// The document that this partner would be mailed anyway.
 fn usual_paper(advice: &Advice) -> Option<PdfKind> {
@@ -92,7 +91,7 @@ pub(super) fn make(workspace: &Workspace, about: &str, partner: &str, is_bare: b
     sending::describe(workspace, &mut outgoing, &subject)?;
     let paper = match subject.type_name() {
         _ if is_bare => None,
-        "invoice" => (!read_invoice(&PendingView::new(workspace), &subject)?.cancelled).then_some(PdfKind::Invoice),
+        "invoice" => (!read_invoice(&workspace.pending(), &subject)?.cancelled).then_some(PdfKind::Invoice),
         _ => usual_paper(&outgoing.advice),
     };
     let omitted = outgoing.advice.lots.iter().filter(|lot| lot.omitted_serials.is_some());

@@ -8,7 +8,6 @@ use base::error::{ErrorCode, Result};
 use shipping::tracking::dcsa;
 use shipping::waybills;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::views;
 
@@ -22,7 +21,7 @@ pub(super) fn export(workspace: &Workspace, subject: Option<&str>, kind: &str) -
     if workspace.is_locked() {
         return Err(ErrorCode::Locked.into());
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut findings = DisclosureScan::default();
     findings.add_subject(&subject);
     if kind == "efti" {
@@ -32,7 +31,7 @@ pub(super) fn export(workspace: &Workspace, subject: Option<&str>, kind: &str) -
         return export_reply(workspace, file_name(&subject, "efti.xml"), text.as_bytes(), findings);
     }
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
-    let found = pending.find_with_outbox(&subject)?.ok_or_else(unknown)?;
+    let found = pending.find(&subject)?.ok_or_else(unknown)?;
     let Some(View::Shipment(view)) = views::build_view(&pending, &subject, &found.entry, &found.records)? else {
         return Err(unknown());
     };

@@ -35,7 +35,6 @@ use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::local::drafts;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::{calls, read_model};
 
 /// Entries of one page of a group.
@@ -72,7 +71,7 @@ pub fn home_page(
         let further = entry.further.iter_mut().flatten();
         entry.row.iter_mut().chain(further.filter_map(|one| one.row.as_mut()))
     });
-    working_status::rows::show_in_all(&PendingView::new(workspace), rows)?;
+    working_status::rows::show_in_all(&workspace.pending(), rows)?;
     Ok(home)
 }
 

@@ -377,7 +377,7 @@ impl Reader<'_> {
     fn shipment_lines(&self, row: &Row, subject: &Subject, mut line: FieldValues) -> Result<Vec<FieldValues>> {
         let entries = self.amendable(subject, &mut line)?;
         line.extend(field_values::collect(entries));
-        let found = self.pending.find_with_outbox(subject)?;
+        let found = self.pending.find(subject)?;
         let mut records = found.iter().flat_map(|found| &found.records).rev();
         let Some((found, plan)) = found.as_ref().zip(records.find_map(|record| plan_of(&record.payload))) else {
             return Ok(vec![line]);
@@ -415,7 +415,7 @@ impl Reader<'_> {
 
     /// Adds the fields of a product or shipment that an import compares, and returns the countries of its firms.
     fn amendable(&self, subject: &Subject, line: &mut FieldValues) -> Result<FieldEntries> {
-        let Some(found) = self.pending.find_with_outbox(subject)? else {
+        let Some(found) = self.pending.find(subject)? else {
             return Ok(Vec::new());
         };
         let private = amendment::private_fields(self.pending.workspace, &found.records)?;
@@ -473,7 +473,7 @@ impl Reader<'_> {
     }
 
     fn firm(&self, subject: &Subject) -> Result<FieldEntries> {
-        let Some(View::Party(firm) | View::Partner(firm)) = self.pending.view_with_outbox(subject)? else {
+        let Some(View::Party(firm) | View::Partner(firm)) = self.pending.view(subject)? else {
             return Ok(Vec::new());
         };
         let mut entries = field_values::profile_entries(&firm.profile);
@@ -486,7 +486,7 @@ impl Reader<'_> {
 
     fn lot(&self, subject: &Subject, row: &Row) -> Result<FieldEntries> {
         let left = ("left", row.quantity.as_ref().map(quantity_value));
-        let Some(View::Lot(lot)) = self.pending.view_with_outbox(subject)? else {
+        let Some(View::Lot(lot)) = self.pending.view(subject)? else {
             let unstated = Stocktaking::of(self.pending, subject)?;
             let place = row.place.as_ref().filter(|_| !unstated.place);
             let unit = row.quantity.as_ref().map(|held| ImportValue::Unit(held.unit));

@@ -50,7 +50,7 @@ pub(crate) fn review(workspace: &Workspace, subjects: &[String], change: &RowCha
     let rows = subjects.iter().map(|subject| names::row(workspace, subject));
     let mut rows = rows.collect::<Result<Vec<_>>>()?;
     (workspace.node).with_outbox(|tables| names::refresh_rows(workspace, tables, &mut rows))?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut changes = Vec::new();
     let mut edits = RowEdits {
         review: None,
@@ -80,7 +80,7 @@ pub(crate) fn review(workspace: &Workspace, subjects: &[String], change: &RowCha
 
 fn amend(pending: &PendingView<'_>, subject: &Subject, change: &RowChange) -> Result<Outcome> {
     let is_ours = subject.owner() == Some(pending.workspace.party());
-    let Some(found) = pending.find_with_outbox(subject)?.filter(|_| is_ours) else {
+    let Some(found) = pending.find(subject)?.filter(|_| is_ours) else {
         return Ok(Outcome::PassedOver);
     };
     let Some(current) = amendment::initial_amendment(&found.entry.state, &found.records) else {

@@ -20,7 +20,7 @@ use workspace::reads::Lookups;
 
 /// The figures of each subject, in order.
 pub(super) fn read(workspace: &Workspace, table: Table, subjects: &[Subject]) -> Result<Vec<RowFigures>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     // One row must not fail the list.
     let or_marked = |read: Result<RowFigures>| {
         read.unwrap_or_else(|_| RowFigures {
@@ -53,12 +53,12 @@ fn order(pending: &PendingView<'_>, subject: &Subject) -> Result<RowFigures> {
 }
 
 fn listing(pending: &PendingView<'_>, subject: &Subject) -> Result<RowFigures> {
-    let state = pending.state_with_outbox(subject)?;
+    let state = pending.state(subject)?;
     let Some(State::Listing(listing)) = state.as_deref() else {
         return Ok(RowFigures::default());
     };
     let views = Lookups::run(|lookups| {
-        let lookup = |other: &Subject| lookups.value(pending.confirmed_or_new_state(other));
+        let lookup = |other: &Subject| lookups.value(pending.state(other));
         evaluate_claims(subject, listing, pending.workspace.clock.now(), &lookup)
     })?;
     let mut backed = Vec::new();

@@ -190,7 +190,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
 
 /// One page of a list; `trade` adds each row's date, amounts and references.
 pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: u32, trade: bool) -> Result<Rows> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let page = select(&pending, list, offset, check_limit(limit, MAX_PAGE_ROWS)?, trade)?;
     let derived = trade.then(|| shipment_facts::derived_references(workspace, &page.rows));
     let derived = derived.transpose()?;
@@ -230,7 +230,7 @@ pub(crate) fn export(
     language: &str,
 ) -> Result<GeneratedFile> {
     let language = parse_language(language)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let too_long = || ErrorCode::ListTooLong.with("most", MAX_FILE_ROWS);
     let mut page = select(&pending, list, 0, MAX_FILE_ROWS, false)?;
     page.rows.iter_mut().try_for_each(|row| mark_answered(&pending, row))?;

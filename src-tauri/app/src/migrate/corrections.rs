@@ -15,7 +15,7 @@ use workspace::signing::sign::submit_if_valid;
 
 fn migrated(workspace: &Workspace, source: &SourceLedger, old: &Subject) -> Result<Option<(Subject, LotState)>> {
     let lot = rewrite::map_subject(workspace, source, old)?;
-    Ok(match workspace.pending_state(&lot)?.as_deref() {
+    Ok(match workspace.pending().state(&lot)?.as_deref() {
         Some(State::Lot(state)) => Some((lot, state.clone())),
         _ => None,
     })

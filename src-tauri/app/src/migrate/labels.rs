@@ -49,7 +49,7 @@ impl<'a> Missing<'a> {
     /// `None` unless the goods are here.
     fn of(workspace: &'a Workspace, source: &'a SourceLedger, old: &'a Subject) -> Result<Option<Self>> {
         let new = rewrite::map_subject(workspace, source, old)?;
-        if workspace.pending_state(&new)?.is_none() {
+        if workspace.pending().state(&new)?.is_none() {
             return Ok(None);
         }
         // A lot that was entered here by hand may only share its number.
@@ -87,7 +87,7 @@ impl<'a> Missing<'a> {
         }
         match (
             self.source.lots.get(self.old),
-            self.workspace.pending_state(&self.new)?.as_deref(),
+            self.workspace.pending().state(&self.new)?.as_deref(),
         ) {
             (None, _) => self.add_product_past(&mut past)?,
             (Some(old), Some(State::Lot(new))) if old.serials() > 0 && known == FormerLabels::default() => {

@@ -26,7 +26,6 @@ use systems::{KindId, Payload, State};
 use workspace::keys::ROOT_KEY_NAME;
 use workspace::listeners::Listeners;
 use workspace::open_ledger::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
-use workspace::query::pending::PendingView;
 use workspace::query::timeline;
 use workspace::records::profiles;
 use workspace::records::subjects::created_subjects;
@@ -260,7 +259,7 @@ impl SourceLedger {
 
     /// Calculates the amount to migrate per lot. Outputs are newer than their inputs, so it goes from newest to oldest.
     fn calculate_amounts(&mut self) -> Result<()> {
-        let pending = PendingView::new(&self.ledger);
+        let pending = self.ledger.pending();
         let mut used: BTreeMap<&Subject, i64> = BTreeMap::new();
         for creation in self.creations.iter().rev() {
             let mut has_remainder = false;

@@ -92,7 +92,7 @@ impl Copies {
         let mut name = None;
         let mut lines = Vec::<Value>::new();
         for subject in parts.subjects() {
-            match old.pending_state(&subject)?.as_deref() {
+            match old.pending().state(&subject)?.as_deref() {
                 Some(State::DeclarationPart(part)) => lines.extend(self.rewritten::<Vec<Value>>(&part.lines)?),
                 Some(State::OrderPart(part)) => {
                     for (list, entries) in self.rewritten::<HashMap<String, Vec<Value>>>(&part.content)? {

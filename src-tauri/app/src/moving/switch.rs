@@ -124,7 +124,7 @@ pub(crate) fn conclude(workspace: &Workspace) -> Result<()> {
         return Ok(());
     };
     let us = Subject::party(&workspace.party());
-    if matches!(workspace.pending_state(&us)?.as_deref(), Some(State::Party(firm)) if firm.moving) {
+    if matches!(workspace.pending().state(&us)?.as_deref(), Some(State::Party(firm)) if firm.moving) {
         let mut versions = profiles::confirmed_versions(&workspace.node, &us)?;
         let records = versions.iter_mut().map(|(record, payload)| (&*record, payload));
         profiles::open_with(records, |record| profiles::held_openings(workspace, record))?;

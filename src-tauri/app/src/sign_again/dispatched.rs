@@ -103,12 +103,12 @@ impl<'a> Rejected<'a> {
                 output.map(|output| output.product.clone())
             }
             _ => {
-                let links = pending.confirmed_or_new_state(goods)?.map(|state| state.links());
+                let links = pending.state(goods)?.map(|state| state.links());
                 return Ok(links.into_iter().flatten().find(|link| link.type_name() == "product"));
             }
         };
         let Some(product) = product else { return Ok(None) };
-        Ok(pending.confirmed_or_new_state(&product)?.map(|_| product))
+        Ok(pending.state(&product)?.map(|_| product))
     }
 
     /// The product of each lot; `None` if the ledger lacks one.
@@ -253,7 +253,7 @@ impl<'a> Rejected<'a> {
             // A colleague has shipped the same order.
             let number = second_number(&plan.number, original);
             let second = Subject::owned("shipment", &workspace.party(), &number).map_err(UserError::bad_reply)?;
-            if pending.state_with_outbox(&second)?.is_none() {
+            if pending.state(&second)?.is_none() {
                 let plan = ShipmentPlanned { number, ..plan.clone() };
                 changes.push((Payload::ShipmentPlanned(plan), PrivateValues::new()));
             }
@@ -363,7 +363,7 @@ fn restorable(workspace: &Workspace, originals: &[Original]) -> Result<BTreeSet<
 /// Returns false while something is left for a later pass.
 pub(super) fn settle(workspace: &Workspace) -> Result<bool> {
     // The outbox first, or a record that leaves it in between would be nowhere.
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     pending.outbox()?;
     let originals = load_all(workspace)?;
     let numbers = Numbers::load(workspace, &originals)?;

@@ -11,7 +11,6 @@ use systems::Payload;
 use systems::view::Row;
 use trade::series::{self, infer::Example};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::{days, numbering};
 use workspace::records::subjects::{created_subjects, main_subject, parse_payload};
 use workspace::records::texts;
@@ -142,7 +141,7 @@ impl Numbers {
         workspace: &Workspace,
         originals: impl Iterator<Item = &'a Original>,
     ) -> Result<()> {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let mut planned = BTreeMap::<&str, Vec<String>>::new();
         // The shop numbers its orders.
         for original in originals.filter(|original| original.shop_subject().is_none()) {
@@ -153,7 +152,7 @@ impl Numbers {
             else {
                 continue;
             };
-            if pending.confirmed_or_new_state(subject)?.is_none() {
+            if pending.state(subject)?.is_none() {
                 continue;
             }
             let planned = planned.entry(subject.type_name()).or_default();

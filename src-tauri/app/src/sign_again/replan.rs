@@ -60,7 +60,7 @@ impl Replan<'_> {
     pub(super) fn sign(&self, workspace: &Workspace, originals: &[Original]) -> Result<bool> {
         let shipment =
             Subject::owned("shipment", &workspace.party(), &self.plan.number).map_err(UserError::bad_reply)?;
-        if workspace.pending_state(&shipment)?.is_none() && !self.sign_plan(workspace)? {
+        if workspace.pending().state(&shipment)?.is_none() && !self.sign_plan(workspace)? {
             return Ok(false);
         }
         if shipment != *self.former {

@@ -72,8 +72,8 @@ pub(super) fn void_order<'a>(workspace: &Workspace, original: &'a Original) -> R
     if let Payload::ShipmentPlanned(plan) = &original.payload
         && original.needs.is_empty()
         && let Some(order) = plan.orders.iter().flatten().next()
-        && consumers::is_shop_subject(&PendingView::new(workspace), order)?
-        && workspace.pending_state(order)?.is_some_and(|state| state.is_vacant())
+        && consumers::is_shop_subject(&workspace.pending(), order)?
+        && workspace.pending().state(order)?.is_some_and(|state| state.is_vacant())
     {
         return Ok(Some(order));
     }
@@ -82,7 +82,7 @@ pub(super) fn void_order<'a>(workspace: &Workspace, original: &'a Original) -> R
 
 /// Makes the QR codes on the copies' packing slips lead to the pages of their orders.
 fn keep_page_addresses(workspace: &Workspace, originals: &[Original]) -> Result<()> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut changes = Vec::<Change>::new();
     for original in originals {
         if let Some(order) = original.copy_of.as_ref().filter(|one| one.type_name() == "order")
@@ -114,7 +114,7 @@ pub(super) fn settle(workspace: &Workspace, originals: &[Original]) -> Result<bo
     if originals.iter().any(is_awaited) {
         return Ok(false);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let copied = BTreeSet::from_iter(originals.iter().filter_map(|one| one.copy_of.as_ref()));
     let mut redundant = Vec::new();
     let mut work = BTreeSet::<Hash>::new();

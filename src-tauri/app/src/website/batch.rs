@@ -16,7 +16,6 @@ use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 /// The files that are sent before a recall can overtake.
 pub(super) const FILES_PER_STEP: usize = 64;
@@ -40,7 +39,7 @@ impl Batch<'_> {
     /// Renders the pages of the first of these subjects.
     pub(super) fn render(&self, subjects: Vec<Subject>, outcomes: &mut Outcomes) -> Vec<(Subject, Page)> {
         let started = Instant::now();
-        let pending = PendingView::new(self.workspace);
+        let pending = self.workspace.pending();
         let mut pages = Vec::new();
         for subject in subjects {
             let page = match self.kind {

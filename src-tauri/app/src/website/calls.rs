@@ -41,7 +41,7 @@ fn state(pending: &PendingView<'_>, subject: &Subject) -> Result<PageState> {
 }
 
 fn pages(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<WebsitePage>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut pages = Vec::new();
     for subject in subjects {
         pages.push(WebsitePage {
@@ -67,7 +67,7 @@ fn unconfirmed_pages(pending: &PendingView<'_>, base_url: &str) -> Result<Vec<Su
 
 fn check(workspace: &Workspace, subjects: Option<&[String]>) -> Result<Vec<WebsitePage>> {
     let base_url = require_base_url(workspace, None)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let subjects = subjects.map_or_else(
         || unconfirmed_pages(&pending, &base_url),
         |texts| parse_subjects(workspace, texts),

@@ -86,7 +86,7 @@ pub fn read<T: Publication>(workspace: &Workspace, about: &Subject) -> Result<BT
             .collect());
     }
     let confirmed = workspace.node.history_of_kinds(about, &[KindId::Published])?;
-    let pending = PendingView::new(workspace).unconfirmed(about)?;
+    let pending = workspace.pending().unconfirmed(about)?;
     let pending = pending.into_iter().map(|decoded| decoded.stored.record);
     let mut current = BTreeMap::new();
     for record in confirmed.into_iter().map(|stored| stored.record).chain(pending) {

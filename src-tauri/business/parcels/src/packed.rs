@@ -45,10 +45,7 @@ pub(crate) fn packings(pending: &PendingView<'_>, order: &ConsumerOrder) -> Resu
     let Some(shipment) = &order.shipment else {
         return Ok(Vec::new());
     };
-    let records = pending
-        .find_with_outbox(shipment)?
-        .into_iter()
-        .flat_map(|found| found.records);
+    let records = pending.find(shipment)?.into_iter().flat_map(|found| found.records);
     let packings = records.filter_map(|decoded| match decoded.payload {
         Payload::Packed(packed) if packed.shipment == *shipment => Some(packed),
         _ => None,
@@ -65,7 +62,7 @@ pub(crate) fn contents_of(pending: &PendingView<'_>, packings: &[Packed]) -> Res
     let mut contents = Vec::new();
     for packed in packings {
         for content in packed.total_contents() {
-            let state = pending.confirmed_or_new_state(&content.subject)?;
+            let state = pending.state(&content.subject)?;
             let product = state
                 .iter()
                 .flat_map(|state| state.links())

@@ -90,7 +90,7 @@ fn remove(steps: &mut Plan, bought: &[Bought]) -> Result<Vec<Step>> {
     let mut seen = BTreeSet::new();
     let mut taking = Vec::new();
     for one in bought {
-        for decoded in PendingView::new(steps.after()).history(&one.lot)? {
+        for decoded in steps.after().pending().history(&one.lot)? {
             let can_move = match &decoded.payload {
                 Payload::StockAdjusted(entry) => entry.reason == AdjustmentReason::Scrap,
                 payload => matches!(payload, Payload::Packed(_)),
@@ -212,7 +212,7 @@ pub(super) fn review(workspace: &Workspace, shipment: &Subject, is_returned: boo
     let mut steps = Plan::new(workspace);
     for (partner, link) in &mut links.by {
         let partner = parse_subject(partner)?;
-        let bought = doubtful_lots(&PendingView::new(steps.after()), &partner, link)?;
+        let bought = doubtful_lots(&steps.after().pending(), &partner, link)?;
         match is_returned {
             _ if bought.is_empty() => {}
             true => put_right(&mut steps, shipment, &partner, link, &bought)?,

@@ -13,7 +13,6 @@ use systems::shared::goods::Quantity;
 use trade::purchases::expected::advised_lots;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::reads::if_here;
 
@@ -36,13 +35,13 @@ pub fn bought_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Bought
         return Ok(found);
     }
     for lot in if_here(advised_lots(workspace, shipment))?.unwrap_or_default() {
-        if let Some(State::Lot(state)) = workspace.pending_state(&lot)?.as_deref() {
+        if let Some(State::Lot(state)) = workspace.pending().state(&lot)?.as_deref() {
             let product = state.links.iter().find(|link| link.type_name() == "product");
             let links = if_here(Links::read(workspace, &lot))?.unwrap_or_default();
             let runs = links.by.values().flat_map(|link| &link.serials);
             found.push(BoughtInLot {
                 lot: lot.to_string(),
-                number: carton_number(&PendingView::new(workspace), &lot)?,
+                number: carton_number(&workspace.pending(), &lot)?,
                 article: product.map(number_of).unwrap_or_default(),
                 advised: Quantity::from_millionths(state.made, state.unit),
                 left: Quantity::from_millionths(state.left, state.unit),
@@ -65,7 +64,7 @@ pub fn supplier_numbers(workspace: &Workspace, view: &View) -> Result<Vec<String
     for lot in packed.into_iter().filter(|one| one.type_name() == "lot") {
         let links = if_here(Links::read(workspace, lot))?.unwrap_or_default();
         for theirs in links.by.values().filter_map(Link::carton_number) {
-            let number = carton_number(&PendingView::new(workspace), lot)?;
+            let number = carton_number(&workspace.pending(), lot)?;
             if number.starts_with(&theirs) && !numbers.contains(&number) {
                 numbers.push(number);
             }

@@ -48,7 +48,7 @@ pub(super) fn compare(intake: &mut Intake<'_>, theirs: &Product, number: &str) -
         net_grams: theirs.net_grams,
         unit: theirs.unit,
     };
-    let found = stated.differences(&ours, workspace.pending_state(&ours)?.as_deref());
+    let found = stated.differences(&ours, workspace.pending().state(&ours)?.as_deref());
     let differing = (!found.is_empty()).then_some(stated);
     let mut link = intake.stored_link(&ours)?;
     if link.customs_data == differing {
@@ -75,7 +75,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         if derivation.is_past(since.plus_millis(ON_HOME_MILLIS)) {
             continue;
         }
-        let state = derivation.pending.state_with_outbox(derivation.subject)?;
+        let state = derivation.pending.state(derivation.subject)?;
         for difference in stated.differences(derivation.subject, state.as_deref()) {
             let is_code = difference.code == ErrorCode::PartnerFileProductCode;
             let code = if is_code {

@@ -27,7 +27,7 @@ pub(super) fn describe(workspace: &Workspace, advice: &mut Advice, partner: &Sub
     // Goods that go back to their maker need no sheet.
     for lot in advice.lots.iter().filter(|lot| lot.yours.is_none()) {
         let shipped = BTreeSet::from_iter(lot.serials.iter().flat_map(expand));
-        let state = workspace.pending_state(&lot.id)?;
+        let state = workspace.pending().state(&lot.id)?;
         let is_whole =
             matches!(state.as_deref(), Some(State::Lot(all)) if all.made == lot.quantity.millionths_in(all.unit));
         let delivery = Delivery {

@@ -57,7 +57,7 @@ pub struct Outgoing<'a> {
 
 fn profile(workspace: &Workspace, who: &PartyRef) -> Result<Profile> {
     let subject = names::subject_of(who);
-    let Some(View::Party(view) | View::Partner(view)) = PendingView::new(workspace).view_with_outbox(&subject)? else {
+    let Some(View::Party(view) | View::Partner(view)) = workspace.pending().view(&subject)? else {
         return Err(ErrorCode::UnknownSubject.at("partner").with("value", subject));
     };
     Ok(view.profile)
@@ -97,7 +97,7 @@ pub(super) fn add_cargo(plan: &mut ShipmentPlanned, packed: Cargo) {
 
 /// The next version of a shipment, with nothing changed; none if its plan is void.
 pub(super) fn next_version(workspace: &Workspace, shipment: &Subject) -> Result<Option<Amendment<ShipmentPlanned>>> {
-    let found = PendingView::new(workspace).find_with_outbox(shipment)?;
+    let found = workspace.pending().find(shipment)?;
     Ok(
         match found.and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records)) {
             Some(Payload::ShipmentAmended(next)) => Some(next),
@@ -210,10 +210,10 @@ impl<'a> Outgoing<'a> {
     fn products(&self, subjects: BTreeSet<&Subject>) -> Result<Vec<Product>> {
         let articles = Articles::read(self.workspace, &self.key)?.0.into_iter();
         let theirs: BTreeMap<String, String> = articles.map(|(theirs, ours)| (ours, theirs)).collect();
-        let pending = PendingView::new(self.workspace);
+        let pending = self.workspace.pending();
         let mut products = Vec::new();
         for id in subjects {
-            let state = pending.state_with_outbox(id)?;
+            let state = pending.state(id)?;
             let Some(State::Product(product)) = state.as_deref() else {
                 return Err(ErrorCode::UnknownSubject.with("value", id));
             };
@@ -378,7 +378,7 @@ impl<'a> Outgoing<'a> {
     /// Adds the plan, goods and statuses of a shipment that stands.
     fn add_contents(&mut self, shipment: &mut Shipment, mut plan: ShipmentPlanned, sides: &[Side; 2]) -> Result<()> {
         let subject = &shipment.ids.id.clone();
-        let pending = PendingView::new(self.workspace);
+        let pending = self.workspace.pending();
         let packages = shipments::shipment_view(&pending, subject)?.packages;
         let mut lots = lots(&pending, subject, &plan, &packages)?;
         let list = if_here(packing_list(self.workspace, subject))?;
@@ -426,7 +426,7 @@ impl<'a> Outgoing<'a> {
 
     pub fn add_shipment(&mut self, subject: &Subject) -> Result<()> {
         let subject = &Links::whole_shipment(self.workspace, subject, &self.key)?;
-        let state = self.workspace.pending_state(subject)?;
+        let state = self.workspace.pending().state(subject)?;
         let Some(State::Shipment(state)) = state.as_deref() else {
             return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
         };
@@ -491,7 +491,7 @@ fn lots(
             "item" => unit_of(workspace, &content.subject)?.map_or(content.subject.clone(), |(lot, _)| lot),
             _ => content.subject.clone(),
         };
-        let state = pending.state_with_outbox(&id)?;
+        let state = pending.state(&id)?;
         let origin = state.as_ref().map(|state| lot_origin(pending, &id, state));
         let product = product_of(workspace, &id)?;
         let (Some(State::Lot(state)), Some(product), Some(leg)) = (state.as_deref(), product, plan.legs.first()) else {

@@ -15,7 +15,6 @@ use trade::payables::types::StatedInvoice;
 use trade::payables::{is_currency, statement_key};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::parse_day;
-use workspace::query::pending::PendingView;
 use workspace::records::details;
 
 /// With more, a sum of their amounts could overflow.
@@ -23,7 +22,7 @@ const MAX_BOOKINGS: usize = 10_000;
 
 /// Adds those that are not void, unless this computer lacks one of their amounts.
 pub(super) fn describe(workspace: &Workspace, order: &mut Order) -> Result<()> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let Some(book) = OrderBook::find(&pending, &order.ids.id)? else {
         return Ok(());
     };

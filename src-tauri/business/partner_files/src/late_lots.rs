@@ -23,7 +23,6 @@ use trade::purchases::expected::{goods_of, is_received};
 use trade::purchases::types::LotSource;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Details, Merge};
 
 /// All lots of a late file, with our products, for when the receipt changes. In a link they would be nested too deep.
@@ -106,7 +105,7 @@ pub(super) fn beyond(goods: &[(Subject, Quantity)], others: &[(Subject, Quantity
 
 /// The lots of which a shipment's receipts have found something.
 fn received_in(workspace: &Workspace, shipment: &Subject) -> Result<BTreeSet<Subject>> {
-    let all = receipts::read(&PendingView::new(workspace), shipment)?;
+    let all = receipts::read(&workspace.pending(), shipment)?;
     let lines = all.into_iter().flat_map(|receipt| receipt.lines);
     let mut lots = BTreeSet::from_iter(lines.filter(|line| line.received.value > 0).map(|line| line.lot));
     // Receipts of earlier releases have no lines.
@@ -120,10 +119,10 @@ fn received_in(workspace: &Workspace, shipment: &Subject) -> Result<BTreeSet<Sub
 }
 
 fn describe(workspace: &Workspace, shipment: &Subject, lots: BTreeSet<Subject>) -> Result<Vec<ReceivedLot>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = Vec::new();
     for lot in lots {
-        if let Some(State::Lot(state)) = pending.state_with_outbox(&lot)?.as_deref()
+        if let Some(State::Lot(state)) = pending.state(&lot)?.as_deref()
             && !state.void
             && let Some(product) = product_of(workspace, &lot)?
         {
@@ -165,7 +164,7 @@ fn contents<'a>(ours: &ReceivedLot, all: &[&ReceivedLot], sent: &[&'a Lot]) -> V
 fn identify(intake: &mut Intake<'_>, ours: &ReceivedLot, inside: &[&Lot], numbers: &BTreeSet<String>) -> Result<()> {
     let workspace = intake.plan.after();
     let mut changes = vec![may_hold(workspace, &ours.lot, numbers.clone())?];
-    let shown = carton_number(&PendingView::new(workspace), &ours.lot)?;
+    let shown = carton_number(&workspace.pending(), &ours.lot)?;
     if numbers.len() > 1 {
         let stated = BTreeSet::from_iter(inside.iter().map(|theirs| theirs.carton_number()));
         let warning = ErrorCode::PartnerFileLotMixed.with("number", &shown);
@@ -225,7 +224,7 @@ fn adopt(
         .map(|theirs| theirs.expiry())
         .collect::<Result<Vec<_>>>()?;
     let earliest = days.into_iter().flatten().min();
-    let known = expiry::of(&PendingView::new(intake.plan.after()), &ours.lot)?;
+    let known = expiry::of(&intake.plan.after().pending(), &ours.lot)?;
     // A date that is typed after the file corrects it.
     let may_date = cause == Cause::File || (is_new && known.is_none());
     if may_date && earliest.is_some() && known.is_none_or(|known| earliest < Some(known)) {
@@ -237,7 +236,7 @@ fn adopt(
         Outcome::Same
     };
     intake.report.entries.push(PartnerFileEntry {
-        number: carton_number(&PendingView::new(intake.plan.after()), &ours.lot)?,
+        number: carton_number(&intake.plan.after().pending(), &ours.lot)?,
         goods: vec![(number_of(&ours.product), ours.quantity.clone())],
         advised: advised_otherwise(ours, inside),
         ..entry("lot", &ours.lot, outcome)

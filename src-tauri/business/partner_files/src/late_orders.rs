@@ -50,7 +50,7 @@ pub(super) fn plan(intake: &mut Intake<'_>, theirs: &Ids) -> Result<()> {
         let Some((order, shipment)) = intake.find(theirs)?.zip(intake.find(&Ids::of(&id))?) else {
             continue;
         };
-        let state = intake.plan.after().pending_state(&shipment)?;
+        let state = intake.plan.after().pending().state(&shipment)?;
         let Some(State::Shipment(state)) = state.as_deref() else {
             continue;
         };

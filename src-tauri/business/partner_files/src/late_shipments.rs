@@ -41,7 +41,7 @@ const PARTS_TOLERANCE: i128 = 10;
 
 pub(super) fn derive(derivation: &Derivation<'_>, links: &Links) -> Result<()> {
     let workspace = derivation.workspace;
-    if let Some(State::Shipment(state)) = derivation.pending.state_with_outbox(derivation.subject)?.as_deref()
+    if let Some(State::Shipment(state)) = derivation.pending.state(derivation.subject)?.as_deref()
         && state.stage != Stage::Cancelled
         && state.consignee == PartyRef::Party(workspace.party())
         && state.amounts.is_empty()
@@ -126,7 +126,7 @@ impl<'a> Stated<'a> {
     fn exceeds_orders(&self, pending: &PendingView<'_>) -> Result<bool> {
         let mut open = Vec::new();
         for order in &self.orders {
-            let Some(View::Order(view)) = pending.view_with_outbox(order)? else {
+            let Some(View::Order(view)) = pending.view(order)? else {
                 continue;
             };
             for line in &view.lines {
@@ -197,7 +197,7 @@ fn compare(
     if !has_order && delivered.is_some_and(|time| (time.millis() - sent).abs() > WINDOW_MILLIS) {
         return Ok(None);
     }
-    let pending = PendingView::new(intake.plan.after());
+    let pending = intake.plan.after().pending();
     let has_file = link.theirs.is_some();
     let received = goods_of(intake.plan.after(), ours)?;
     let mut goods = link.late.surplus;
@@ -269,7 +269,7 @@ fn candidates(intake: &Intake<'_>, stated: &Stated<'_>, known_consignor: Option<
     for ours in UNADVISED.subjects(intake.plan.before(), &names::id_of(&consignor))? {
         let link = intake.stored_link(&ours)?;
         if (link.theirs.is_none() || (!link.late.surplus.is_empty() && !stated.goods.is_empty()))
-            && let Some(State::Shipment(state)) = intake.plan.after().pending_state(&ours)?.as_deref()
+            && let Some(State::Shipment(state)) = intake.plan.after().pending().state(&ours)?.as_deref()
         {
             found.extend(compare(intake, stated, &ours, state, link)?);
         }

@@ -16,7 +16,6 @@ use trade::payables::bookings::Booking;
 use trade::payables::types::StatedInvoice;
 use trade::purchases::advised_packing::AdvisedPacking;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::{booking, names, twins};
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge};
@@ -290,7 +289,7 @@ pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCop
 /// in its files.
 pub fn stated_recall(workspace: &Workspace, shipment: &Subject) -> Result<Option<Hazard>> {
     if shipment.owner() != Some(workspace.party()) {
-        return booking::Booking::recall_stated_to_us(&PendingView::new(workspace), shipment);
+        return booking::Booking::recall_stated_to_us(&workspace.pending(), shipment);
     }
     let links = Links::read(workspace, shipment)?;
     let mut hazards = [Hazard::Serious, Hazard::Other, Hazard::Quality].into_iter();

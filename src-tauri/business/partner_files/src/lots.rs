@@ -27,7 +27,6 @@ use systems::supply_chain::state::LotState;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Details, Merge};
 
 /// Whether a supplier's lots get our own numbers, so that our customers do not learn its.
@@ -60,7 +59,7 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
     let product = intake.product(&lot.product)?;
     let mut new = new_delivery(workspace, &product, &number, &mut BTreeSet::new())?;
     let stated = Some(lot.origin.clone()).filter(|origin| !origin.is_empty());
-    let origin = Origin::decide(&PendingView::new(workspace), &product, stated)?;
+    let origin = Origin::decide(&workspace.pending(), &product, stated)?;
     let unknown = || ErrorCode::PartnerFileOrigin.with("number", &number);
     let origin = origin
         .country()
@@ -93,7 +92,7 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
             .push(may_hold(intake.plan.after(), &new.lot, [lot.carton_number()].into())?);
     }
     // The subject may have been that of a void lot with an expiry date.
-    if expiry::of(&PendingView::new(intake.plan.after()), &new.lot)? != lot.expiry()? {
+    if expiry::of(&intake.plan.after().pending(), &new.lot)? != lot.expiry()? {
         new.changes.push(expiry::change(&new.lot, lot.expiry()?));
     }
     intake.plan.add(new.changes)?;
@@ -103,7 +102,7 @@ fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Sub
 /// Applies another carton number or expiry date. A number of our own stays.
 fn follow_labels(intake: &mut Intake<'_>, ours: &Subject, lot: &Lot, link: &mut Link) -> Result<()> {
     let workspace = intake.plan.after();
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut changes = Vec::new();
     if let Some(before) = link.carton_number().filter(|before| *before != lot.carton_number()) {
         if carton_number(&pending, ours)? == before {
@@ -123,7 +122,7 @@ fn follow_labels(intake: &mut Intake<'_>, ours: &Subject, lot: &Lot, link: &mut 
 
 /// The stated quantity, or what our receipts have found of the lot if that is more.
 fn at_least_received(workspace: &Workspace, ours: &Subject, stated: &Quantity) -> Result<Quantity> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut received = 0_i64;
     if let Some(shipment) = receipts::delivery_of(&pending, &Stock::new(ours, None))? {
         let all = receipts::read(&pending, &shipment)?;
@@ -144,11 +143,11 @@ fn entered_by_hand(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
         return Ok(None);
     };
     // The receipt of another delivery has made it.
-    let delivery = receipts::delivery_of(&PendingView::new(workspace), &Stock::new(&ours, None))?;
+    let delivery = receipts::delivery_of(&workspace.pending(), &Stock::new(&ours, None))?;
     if delivery.is_some() && shipment.is_some() && intake.link(&ours)?.theirs.is_none() {
         return Ok(None);
     }
-    let state = workspace.pending_state(&ours)?;
+    let state = workspace.pending().state(&ours)?;
     let is_equal =
         matches!(state.as_deref(), Some(State::Lot(state)) if state.made == lot.quantity.millionths_in(state.unit));
     if !is_equal && state.is_some_and(|state| !state.is_vacant()) && intake.link(&ours)?.theirs.is_none() {
@@ -193,7 +192,7 @@ pub(super) fn take_all(intake: &mut Intake<'_>) -> Result<()> {
 /// `shipment` is ours that brings the lot.
 pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject>) -> Result<()> {
     let product = intake.product(&lot.product)?;
-    let unit = match intake.plan.after().pending_state(&product)?.as_deref() {
+    let unit = match intake.plan.after().pending().state(&product)?.as_deref() {
         Some(State::Product(ours)) if ours.unit.grams().and(lot.quantity.unit.grams()).is_some() => ours.unit,
         _ => lot.quantity.unit,
     };
@@ -244,7 +243,7 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot, shipment: Option<&Subject
     note_shipment(intake, &ours, shipment, outcome)?;
     let goods = vec![(number_of(&product), quantity)];
     intake.report.entries.push(PartnerFileEntry {
-        number: carton_number(&PendingView::new(intake.plan.after()), &ours)?,
+        number: carton_number(&intake.plan.after().pending(), &ours)?,
         goods,
         ..entry("lot", &ours, outcome)
     });
@@ -330,7 +329,7 @@ fn remove(intake: &mut Intake<'_>, lot: &Subject, shipment: &Subject) -> Result<
     let Some(ours) = deliveries.0.remove(shipment.as_str()) else {
         return Ok(());
     };
-    match intake.plan.after().pending_state(&ours)?.as_deref() {
+    match intake.plan.after().pending().state(&ours)?.as_deref() {
         Some(State::Lot(state))
             if state.left == state.made && state.series.is_none() && state.standing.recalls.is_empty() =>
         {

@@ -24,7 +24,8 @@ const LETTERS: &[u8] = b"BCDFGHJKLMNPQRSTVWXZ";
 fn derived(workspace: &Workspace, type_name: &str, source: &str, spell: impl Fn(&Hash) -> String) -> Result<String> {
     let mut hash = Hash::of(format!("number {} {source}", workspace.party()).as_bytes());
     while workspace
-        .pending_state(&own_subject(workspace, type_name, &spell(&hash))?)?
+        .pending()
+        .state(&own_subject(workspace, type_name, &spell(&hash))?)?
         .is_some()
     {
         hash = Hash::of(hash.as_bytes());

@@ -78,7 +78,7 @@ pub(super) fn find(
     }
     for thread in threads {
         if let Some(order) = order_of(workspace, thread)?
-            && let Some(State::Order(state)) = workspace.pending_state(&order)?.as_deref()
+            && let Some(State::Order(state)) = workspace.pending().state(&order)?.as_deref()
             && state.stage == OrderStage::Agreed
         {
             let firms = [

@@ -98,7 +98,7 @@ fn find(intake: &Intake<'_>, order: &Order) -> Result<Option<Subject>> {
     else {
         return Ok(None);
     };
-    let state = workspace.pending_state(&ours)?.filter(|state| !state.is_vacant());
+    let state = workspace.pending().state(&ours)?.filter(|state| !state.is_vacant());
     let Some(State::Order(state)) = state.as_deref() else {
         return Ok(None);
     };

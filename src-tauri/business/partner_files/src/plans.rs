@@ -65,7 +65,7 @@ fn forwarder_name(workspace: &Workspace, history: &[DecodedRecord]) -> Result<Op
 
 /// Those of [`FREIGHT_FIELDS`] that the plan or the packing has. A cleared one is empty.
 pub(super) fn freight(workspace: &Workspace, shipment: &Subject) -> Result<PrivateValues> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let history = pending.history(shipment)?;
     let fields = PlanFields::read(workspace, &history)?;
     let mut texts = BTreeMap::new();

@@ -14,7 +14,6 @@ use systems::Payload;
 use systems::shared::amendment::Lifecycle;
 use systems::supply_chain::records::ProductDefined;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::{amendment, names};
 use workspace::records::compose::PrivateValues;
 
@@ -39,7 +38,7 @@ fn propose(catalog: &Catalog<'_>, product: &Product, number: &str) -> (String, b
 
 /// The record that defines a product, or brings back an archived one.
 fn definition(workspace: &Workspace, product: &Product, number: &str) -> Result<Payload> {
-    let found = PendingView::new(workspace).find_with_outbox(&own_subject(workspace, "product", number)?)?;
+    let found = workspace.pending().find(&own_subject(workspace, "product", number)?)?;
     let amendment = found.and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records));
     if let Some(Payload::ProductAmended(mut next)) = amendment {
         next.lifecycle = Lifecycle::Active;

@@ -20,7 +20,6 @@ use workspace::hooks;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::query::view_types::View;
 use workspace::records::compose::PrivateValues;
@@ -33,7 +32,7 @@ const MAX_NAMED: usize = 8;
 /// The standing receipts of an order for one shipment, oldest first.
 fn signed(workspace: &Workspace, order: &Subject, shipment: &Subject) -> Result<Vec<(Hash, Received)>> {
     let mut found = Vec::new();
-    for decoded in PendingView::new(workspace).history(order)? {
+    for decoded in workspace.pending().history(order)? {
         if let Payload::GoodsReceived(receipt) = decoded.payload
             && receipt.order == *order
             && receipt.shipment == *shipment
@@ -108,7 +107,7 @@ pub(super) fn awaited_parts(workspace: &Workspace, whole: &Subject, link: &Link)
         return Ok(awaited);
     }
     for part in std::iter::once(whole).chain(&link.parts) {
-        let state = workspace.pending_state(part)?;
+        let state = workspace.pending().state(part)?;
         if matches!(state.as_deref(), Some(State::Shipment(state)) if state.stage != Stage::Cancelled)
             && !is_received(workspace, part)?
         {
@@ -120,7 +119,7 @@ pub(super) fn awaited_parts(workspace: &Workspace, whole: &Subject, link: &Link)
 
 /// Our order with its packed quantities, if we are its seller.
 fn sale(workspace: &Workspace, order: &Subject) -> Result<Option<OrderView>> {
-    let Some(mut view) = PendingView::new(workspace).view_with_outbox(order)? else {
+    let Some(mut view) = workspace.pending().view(order)? else {
         return Ok(None);
     };
     hooks::complete_view(workspace, &mut view)?;
@@ -263,7 +262,7 @@ fn raise(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt, short: &[St
         findings.push((ExceptionCode::Shortage, note, &first.at));
     }
     let notes: Vec<String> = findings.iter().map(|(_, note, _)| note.clone()).collect();
-    let view = shipment_view(&PendingView::new(intake.plan.after()), ours)?;
+    let view = shipment_view(&intake.plan.after().pending(), ours)?;
     for open in &view.exceptions {
         if link.findings.contains(&open.note) && !notes.contains(&open.note) {
             intake.add(Payload::ExceptionResolved(ExceptionResolved {
@@ -378,7 +377,7 @@ fn note_count(intake: &mut Intake<'_>, ours: &Subject, receipt: &Receipt) -> Res
     let partner = intake.partner.to_string();
     let before = counts.0.remove(&partner);
     let mut stated = receipt.packages.clone().filter(|_| receipt.further.is_empty());
-    let state = intake.plan.after().pending_state(ours)?;
+    let state = intake.plan.after().pending().state(ours)?;
     if let (Some(count), Some(facts)) = (&mut stated, state.as_deref().and_then(State::shipment)) {
         // Only the consignee can say so, and the consignor that passes its count on.
         count.by_consignee &= [facts.consignee, facts.consignor].contains(&&intake.sender);

@@ -25,7 +25,6 @@ use trade::returns::from_customer::{add_goods, returned_in, returns_of, total, w
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 
 /// A lot of a partner that may be our own goods.
 pub(super) struct Claim {
@@ -60,10 +59,10 @@ pub(super) fn sold_under(
 
 impl Claim {
     fn read(intake: &Intake<'_>, lot: &Lot) -> Result<Option<Self>> {
-        let pending = PendingView::new(intake.plan.after());
+        let pending = intake.plan.after().pending();
         let mut ours = Vec::new();
         if let Some(named) = &lot.yours
-            && let Some(State::Lot(state)) = pending.state_with_outbox(named)?.as_deref()
+            && let Some(State::Lot(state)) = pending.state(named)?.as_deref()
             && !state.void
             && units_fit(state.unit, lot.quantity.unit)
             && !is_supplied_by(&pending, named, &intake.sender)?
@@ -155,7 +154,7 @@ pub(super) fn typed_returns(workspace: &Workspace, customer: &PartyRef, claims: 
         if links.part_of.is_none()
             && links.by.values().all(|link| link.returned.is_empty())
             && advised::is_typed(workspace, &shipment)?
-            && let Some(State::Shipment(state)) = workspace.pending_state(&shipment)?.as_deref()
+            && let Some(State::Shipment(state)) = workspace.pending().state(&shipment)?.as_deref()
         {
             found.push(TypedReturn {
                 goods: returned_in(workspace, &shipment)?,
@@ -362,7 +361,7 @@ impl Returned {
         let Some(delivery) = self.goods.first().and_then(|goods| goods.received_in.as_ref()) else {
             return Ok(None);
         };
-        let state = workspace.pending_state(delivery)?;
+        let state = workspace.pending().state(delivery)?;
         Ok(state.and_then(|state| Some(state.shipment()?.consignee.clone())))
     }
 
@@ -400,7 +399,7 @@ impl Returned {
                 .iter()
                 .filter(|claim| differs && claim.ours.contains(&goods.subject));
             intake.report.entries.push(PartnerFileEntry {
-                number: carton_number(&PendingView::new(intake.plan.after()), &goods.subject)?,
+                number: carton_number(&intake.plan.after().pending(), &goods.subject)?,
                 goods: vec![by_article(intake.plan.after(), &goods)?],
                 advised: stated
                     .map(|claim| (claim.number.clone(), claim.quantity.clone()))

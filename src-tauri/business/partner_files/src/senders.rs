@@ -104,7 +104,7 @@ impl Pin {
 pub(super) fn is_our_partner(workspace: &Workspace, subject: &Subject) -> Result<bool> {
     Ok(subject.type_name() == "partner"
         && subject.owner() == Some(workspace.party())
-        && workspace.pending_state(subject)?.is_some()
+        && workspace.pending().state(subject)?.is_some()
         && !names::row(workspace, subject)?.number.starts_with(UNDONE_MARK))
 }
 

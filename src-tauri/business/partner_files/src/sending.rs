@@ -20,7 +20,6 @@ use systems::shared::goods::PartyRef;
 use trade::billing::query::read_invoice;
 use workspace::hooks::traits::StorageHooks;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::{disclosures, recalls};
 use workspace::records::details::{self, Details, DetailsReader, Merge};
 use workspace::records::private;
@@ -116,7 +115,7 @@ fn add_recalls(workspace: &Workspace, advice: &mut Advice, partner: &Subject) ->
 
 /// An invoice travels with its first order.
 pub(crate) fn order_of(workspace: &Workspace, invoice: &Subject) -> Result<Subject> {
-    let invoice = read_invoice(&PendingView::new(workspace), invoice)?;
+    let invoice = read_invoice(&workspace.pending(), invoice)?;
     parse_subject(invoice.orders().next().ok_or(ErrorCode::PartnerFileNoOrder)?)
 }
 

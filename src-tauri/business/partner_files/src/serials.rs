@@ -15,7 +15,6 @@ use systems::logistics::records::Package;
 use systems::supply_chain::records::SerialMade;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
@@ -53,14 +52,14 @@ pub(super) fn add_shipped(
 
 /// The records of the items that our lot lacks. None once unnamed units have left it, which may have been these.
 fn new_items(workspace: &Workspace, lot: &Subject, serials: &[String]) -> Result<Vec<Change>> {
-    let records = LotRecords::read(&PendingView::new(workspace), lot)?;
+    let records = LotRecords::read(&workspace.pending(), lot)?;
     let mut changes = Vec::new();
     let Some((records, product)) = records.zip(product_of(workspace, lot)?) else {
         return Ok(changes);
     };
-    if let Some(State::Lot(state)) = workspace.pending_state(lot)?.as_deref()
+    if let Some(State::Lot(state)) = workspace.pending().state(lot)?.as_deref()
         && state.left + state.singled == state.made
-        && let Some(State::Product(defined)) = workspace.pending_state(&product)?.as_deref()
+        && let Some(State::Product(defined)) = workspace.pending().state(&product)?.as_deref()
     {
         let origin = country_as_place(state.origin.as_deref().unwrap_or_default());
         let place = records.making.place.unwrap_or(origin);

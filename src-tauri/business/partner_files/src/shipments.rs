@@ -25,7 +25,6 @@ use systems::shared::goods::PartyRef;
 use systems::view::Stage;
 use systems::{Payload, State};
 use trade::purchases::advised_packing::{AdvisedMass, AdvisedPacking};
-use workspace::query::pending::PendingView;
 use workspace::query::{names, shipments};
 use workspace::records::details;
 
@@ -157,7 +156,7 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
         changed.retain(|_, value| !value.is_null());
     }
     // The partner's cargo is what we have packed.
-    if !shipments::shipment_view(&PendingView::new(workspace), ours)?
+    if !shipments::shipment_view(&workspace.pending(), ours)?
         .packages
         .is_empty()
     {
@@ -190,7 +189,7 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
 /// A forwarder that drops its job does not cancel our shipment, nor a customer the return that we have counted.
 fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcome> {
     let number = names::number_of(ours);
-    let history = PendingView::new(intake.plan.after()).history(ours)?;
+    let history = intake.plan.after().pending().history(ours)?;
     let may_cancel = link.is_source && !returns::is_counted(intake.plan.after(), ours, link)?;
     let Some(plan) = history.first().filter(|_| may_cancel) else {
         intake
@@ -209,7 +208,7 @@ fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcom
 
 /// A delivery can only be voided, which no status does. One that we have counted ourselves stays.
 fn take_back_delivery(intake: &mut Intake<'_>, ours: &Subject) -> Result<()> {
-    let view = shipments::shipment_view(&PendingView::new(intake.plan.after()), ours)?;
+    let view = shipments::shipment_view(&intake.plan.after().pending(), ours)?;
     let delivery = view.movements.iter().find(|moved| moved.event == "delivered");
     if let Some(record) = delivery.and_then(|moved| moved.record.parse().ok())
         && shipping::receiving::outcome::own_receipt(intake.plan.after(), ours)?.is_none()
@@ -232,7 +231,7 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
         withdrawn,
         ..StatusEvent::default()
     };
-    let held = shipping::containers::events::as_events(&PendingView::new(intake.plan.after()), ours)?;
+    let held = shipping::containers::events::as_events(&intake.plan.after().pending(), ours)?;
     let is_new = |event: &&StatusEvent| !is_among(&link.events, event);
     intake.report.events = saturating_u32(shipment.events.iter().filter(is_new).count() as u64);
     // An estimate that is merely repeated must not replace a later one.
@@ -286,12 +285,12 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
 }
 
 fn is_cancelled(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
-    let state = intake.plan.after().pending_state(ours)?;
+    let state = intake.plan.after().pending().state(ours)?;
     Ok(!matches!(state.as_deref(), Some(State::Shipment(state)) if state.stage != Stage::Cancelled))
 }
 
 fn is_forwarder(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
-    let state = intake.plan.after().pending_state(ours)?;
+    let state = intake.plan.after().pending().state(ours)?;
     let forwarder = state
         .as_deref()
         .and_then(State::shipment)

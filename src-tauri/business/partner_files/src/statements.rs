@@ -21,7 +21,7 @@ use workspace::read_model::Derivation;
 /// What we did with a shipment that a partner sends or gets. A lot that came from the partner has its id.
 fn witnessed(pending: &PendingView<'_>, shipment: &Subject, partner: &Subject) -> Result<Vec<Witnessed>> {
     let workspace = pending.workspace;
-    let state = pending.state_with_outbox(shipment)?;
+    let state = pending.state(shipment)?;
     let Some(State::Shipment(state)) = state.as_deref() else {
         return Ok(Vec::new());
     };
@@ -67,7 +67,7 @@ pub(crate) fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>) -> Re
     let Some(pin) = Pin::of_partner(workspace, &firm)? else {
         return Ok(());
     };
-    let all = is_agreed.then(|| witnessed(&PendingView::new(workspace), &shipment.ids.id, outgoing.key()));
+    let all = is_agreed.then(|| witnessed(&workspace.pending(), &shipment.ids.id, outgoing.key()));
     let all = all.transpose()?.unwrap_or_default();
     outgoing.advice.statements = Some(sign(workspace, pin.party, Some(shipment.thread), all)?);
     Ok(())

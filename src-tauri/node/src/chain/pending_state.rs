@@ -266,6 +266,11 @@ impl Chain {
         Ok(entry.map_or_else(Vec::new, |entry| entry.state.subscribers().to_vec()))
     }
 
+    /// The state of a subject, according to evidence or the local ledger.
+    pub fn proved_entry(&mut self, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+        self.overlay.committed_entry(&self.store, subject)
+    }
+
     /// Adds a subject's state as proved by evidence, for validating pending records.
     pub fn add_proved_state(&mut self, subject: Subject, entry: Entry) {
         self.overlay.add_proved_state(subject, entry);

@@ -106,6 +106,28 @@ impl Node {
         })
     }
 
+    /// Whether a record of the outbox writes a subject.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn outbox_writes(&self, subject: &Subject) -> Result<bool> {
+        let stored = self.read(Store::pending_records)?;
+        let mut records = stored.iter().chain(self.planned().records());
+        Ok(records.any(|record| record.subjects().contains(subject)))
+    }
+
+    /// A subject's state as evidence has proved it for the records of the outbox. `None` if the outbox is empty.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn proved_entry(&self, subject: &Subject) -> Result<Option<Entry>> {
+        if self.read(Store::pending_count)? == 0 {
+            return Ok(None);
+        }
+        let subject = subject.clone();
+        self.with_driver(move |driver| driver.chain.proved_entry(&subject))
+    }
+
     fn planned_entries(&self) -> Result<&BTreeMap<Subject, Entry>> {
         self.planned().entries(|candidates| {
             self.with_driver(move |driver| {

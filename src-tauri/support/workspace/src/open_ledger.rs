@@ -238,12 +238,6 @@ impl Workspace {
         entry.map(|entry| self.named_state(subject, entry.state)).transpose()
     }
 
-    /// The state of a subject with the records of the outbox applied.
-    pub fn pending_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>> {
-        let entry = self.node.pending_entry(subject)?;
-        entry.map(|entry| self.named_state(subject, entry.state)).transpose()
-    }
-
     /// Fills in a sealed name: the opened one, or else the neutral one. Opens sealed places and labels.
     pub fn named_state(&self, subject: &Subject, state: Arc<systems::State>) -> Result<Arc<systems::State>> {
         let state = texts::open_state(self, state)?;

@@ -226,7 +226,7 @@ fn lots_are_migrated_as_they_were_corrected_and_counted() {
     assert_eq!(done["refused"], json!([]));
     let state = |number: &str| {
         let lot = own_subject(&app, "lot", number).parse().unwrap();
-        json!(app.workspace().unwrap().pending_state(&lot).unwrap().as_deref())
+        json!(app.workspace().unwrap().pending().state(&lot).unwrap().as_deref())
     };
     for (number, left) in [("L-1", 55), ("TYPO", 20), ("L-2-S1", 3)] {
         assert_eq!(

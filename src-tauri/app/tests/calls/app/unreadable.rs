@@ -12,7 +12,6 @@ use serde_json::{Value, json};
 use trade::sales::order::order_changes;
 use workspace::local::{contacts, drafts};
 use workspace::query::days;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::{Composer, PrivateValues};
 use workspace::signing::review::sign_changes;
 
@@ -501,7 +500,7 @@ fn a_damaged_request_does_not_look_unanswered() {
     // A state that cannot be parsed has no type, so any subject serves.
     let mut row = systems::view::Row::from_subject(&damaged.parse().unwrap());
     (row.r#type, row.status) = ("finance".to_owned(), "asked".to_owned());
-    mark_answered(&PendingView::new(&workspace), &mut row).unwrap();
+    mark_answered(&workspace.pending(), &mut row).unwrap();
     assert_eq!(row.status, "unreadable");
 }
 

@@ -11,7 +11,6 @@ use std::path::Path;
 use trade::consumers::types::{Consumer, ParcelNumbers, ParcelStage};
 use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
 use workspace::query::days::today;
-use workspace::query::pending::PendingView;
 use workspace::signing::plan::Plan;
 
 fn ship(firm: &ShopFixture, orders: &[&Subject]) {
@@ -53,7 +52,7 @@ fn export_again(firm: &ShopFixture, order: &Subject, refunded: i64, who: &Consum
     let known = firm.read(order);
     let mut sale = known.sale.clone();
     (sale.refunded_in_shop, sale.refunded_here) = (refunded, 0);
-    firm.sign(consumers::update(&PendingView::new(&workspace), &known, &sale, Some(who)).unwrap());
+    firm.sign(consumers::update(&workspace.pending(), &known, &sale, Some(who)).unwrap());
 }
 
 #[test]
@@ -412,10 +411,7 @@ fn consumer_of_a_void_order_is_erased_and_not_entered_again() {
     let firm = ShopFixture::new();
     let order = firm.order("#1", &[("LAMP", 1)]);
     let workspace = firm.workspace();
-    let entered = PendingView::new(&workspace).history(&order).unwrap()[0]
-        .stored
-        .record
-        .id();
+    let entered = workspace.pending().history(&order).unwrap()[0].stored.record.id();
     let mut undo = Plan::new(&workspace);
     undo.take_back(&entered).unwrap();
     firm.call(json!({ "call": "sign", "review": undo.review().unwrap().review }));

@@ -5,7 +5,6 @@ use super::declare::fill_gaps_of;
 use crate::import::files::preview::import_with;
 use crate::testing::network::{Machine, TestNetwork};
 use serde_json::{Value, json};
-use workspace::query::pending::PendingView;
 
 const GOODS: [(&str, &str); 2] = [
     (
@@ -80,7 +79,7 @@ fn sign_late_number(computer: &Machine, order: &Value) {
         ..Default::default()
     };
     let workspace = computer.app().workspace().unwrap();
-    let known = trade::consumers::require(&PendingView::new(&workspace), &order.as_str().unwrap().parse().unwrap());
+    let known = trade::consumers::require(&workspace.pending(), &order.as_str().unwrap().parse().unwrap());
     let change = trade::consumers::set_numbers(&known.unwrap(), &late);
     workspace::signing::review::sign_changes(&workspace, vec![change]).unwrap();
 }

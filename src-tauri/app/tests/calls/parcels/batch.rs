@@ -9,14 +9,13 @@ use serde_json::{Value, json};
 use trade::consumers::types::{ParcelStage, ShopSale};
 use workspace::query::days::day_of;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 
 fn ship(firm: &ShopFixture, orders: &[Subject], make_lots: bool) -> Value {
     firm.call(json!({ "call": "parcels-ship", "orders": orders, "make_lots": make_lots }))
 }
 
 fn packed(firm: &ShopFixture, order: &Subject) -> Vec<String> {
-    let contents = parcels::packed::contents(&PendingView::new(&firm.workspace()), &firm.read(order)).unwrap();
+    let contents = parcels::packed::contents(&firm.workspace().pending(), &firm.read(order)).unwrap();
     contents
         .iter()
         .map(|content| format!("{} {}", content.quantity.value, number_of(&content.lot)))
@@ -267,7 +266,7 @@ fn an_order_is_shipped_in_parts_and_stays_one_sale() {
         is_cancelled: true,
         ..sale
     };
-    firm.sign(trade::consumers::update(&PendingView::new(&firm.workspace()), &known, &cancelled, None).unwrap());
+    firm.sign(trade::consumers::update(&firm.workspace().pending(), &known, &cancelled, None).unwrap());
     assert_eq!(waiting(), json!([]));
 }
 

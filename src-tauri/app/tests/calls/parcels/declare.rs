@@ -12,7 +12,6 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use trade::consumers;
 use trade::consumers::types::{ParcelNumbers, Shop, ShopSale};
-use workspace::query::pending::PendingView;
 
 /// The answer to each gap, by the entry's name up to its dot, or by article number and name.
 const ANSWERS: &str = "packaging-grams=50;credit-code=91220201MA17XRJF2E;office=5314;exchange=DXPENT0000012345;list=A;\
@@ -35,7 +34,7 @@ pub(super) fn track(shop: &ShopFixture, orders: &[Subject], prefix: &str) {
 
 fn ship(shop: &ShopFixture, sales: &[ShopSale]) -> Vec<Subject> {
     let workspace = shop.workspace();
-    let pending = PendingView::new(&workspace);
+    let pending = workspace.pending();
     let enter = |sale: &ShopSale| {
         let mut person = consumer("Anna <Weber> & Co");
         match sale.number.as_str() {

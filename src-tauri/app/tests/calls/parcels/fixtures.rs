@@ -10,7 +10,6 @@ use trade::consumers;
 use trade::consumers::types::{Consumer, ConsumerOrder, Shop, ShopAmounts, ShopLine, ShopSale};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
-use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 use workspace::signing::review::sign_changes;
 
@@ -139,7 +138,7 @@ impl ShopFixture {
 
     pub(crate) fn enter(&self, sale: &ShopSale, consumer: &Consumer) -> Subject {
         let workspace = self.workspace();
-        self.sign(consumers::enter(&PendingView::new(&workspace), &self.partner, &self.shop, sale, consumer).unwrap());
+        self.sign(consumers::enter(&workspace.pending(), &self.partner, &self.shop, sale, consumer).unwrap());
         consumers::order_subject(&workspace, &self.shop, &sale.number).unwrap()
     }
 
@@ -160,6 +159,6 @@ impl ShopFixture {
     }
 
     pub(crate) fn read(&self, order: &Subject) -> ConsumerOrder {
-        consumers::require(&PendingView::new(&self.workspace()), order).unwrap()
+        consumers::require(&self.workspace().pending(), order).unwrap()
     }
 }

@@ -7,7 +7,6 @@ use base::convert::decode_base64;
 use serde_json::{Value, json};
 use trade::consumers;
 use trade::consumers::types::{Consumer, ParcelNumbers, ParcelStage, ShopSale};
-use workspace::query::pending::PendingView;
 
 fn file_text(file: &Value) -> String {
     String::from_utf8(decode_base64(file["content"].as_str().unwrap(), "content").unwrap()).unwrap()
@@ -104,7 +103,7 @@ fn corrections_reach_the_ledger_until_the_order_is_shipped() {
         is_cancelled: true,
         ..known.sale.clone()
     };
-    firm.sign(consumers::update(&PendingView::new(&workspace), &known, &sale, None).unwrap());
+    firm.sign(consumers::update(&workspace.pending(), &known, &sale, None).unwrap());
     assert!(
         firm.call(json!({ "call": "home" }))
             .to_string()
@@ -145,7 +144,7 @@ fn edits_of_the_same_state_merge_and_a_conflict_holds_the_parcel() {
         let mut sale = seen.sale.clone();
         let mut person = seen.consumer.clone().unwrap();
         change(&mut sale, &mut person);
-        firm.sign(consumers::update(&PendingView::new(&workspace), &seen, &sale, Some(&person)).unwrap());
+        firm.sign(consumers::update(&workspace.pending(), &seen, &sale, Some(&person)).unwrap());
     };
     let is_on_home = || {
         firm.call(json!({ "call": "home" }))

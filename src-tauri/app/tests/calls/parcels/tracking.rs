@@ -7,7 +7,6 @@ use ledger::Subject;
 use serde_json::{Value, json};
 use trade::consumers::types::{ParcelNumbers, ParcelStage, ShopSale};
 use workspace::query::days;
-use workspace::query::pending::PendingView;
 
 fn day(shop: &ShopFixture, ago: u64) -> String {
     (days::today(&shop.workspace()) - chrono::Days::new(ago)).to_string()
@@ -263,7 +262,7 @@ fn trouble_shows_at_once_and_a_notice_is_news() {
         is_cancelled: true,
         ..known.sale.clone()
     };
-    shop.sign(trade::consumers::update(&PendingView::new(&shop.workspace()), &known, &cancelled, None).unwrap());
+    shop.sign(trade::consumers::update(&shop.workspace().pending(), &known, &cancelled, None).unwrap());
     let sheet = "Tracking number,Status,Time\nYT1,Damaged in transit,@3\nYT1,Delivered,@2\nYT2,海关查验,@2\n\
         YT3,Delivery attempt failed,@2\nYT4,Departed,@12\nYT4,Will be delivered tomorrow,@2\nYT5,Delivered,@2\n";
     import(&shop, sheet);

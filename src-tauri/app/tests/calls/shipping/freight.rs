@@ -5,7 +5,6 @@ use crate::import::files::run::{import, preview};
 use crate::testing::network::Machine;
 use crate::testing::{TestFolder, app_with_firm, read_model};
 use serde_json::{Value, json};
-use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
 
 pub(super) fn forwarder() -> Machine {
@@ -47,7 +46,7 @@ pub(super) fn texts(list: &Value, path: &str) -> String {
 fn signed(firm: &Machine, number: &str, names: &str) -> String {
     let workspace = firm.app().workspace().unwrap();
     let subject = firm.subject("shipment", number);
-    let records = PendingView::new(&workspace).history(&subject.parse().unwrap()).unwrap();
+    let records = workspace.pending().history(&subject.parse().unwrap()).unwrap();
     let fields = PlanFields::read(&workspace, &records).unwrap();
     let plan = json!(
         records

@@ -23,7 +23,6 @@ use trade::billing::query::due;
 use trade::sales::order::order_changes;
 use workspace::hooks::home_types::HomeEntry;
 use workspace::query::days;
-use workspace::query::pending::PendingView;
 use workspace::signing::review::{self, sign_changes};
 
 const OLD_IBAN: &str = "DE89370400440532013000";
@@ -240,7 +239,7 @@ fn balance_against_documents_is_not_due_or_late_before_the_departure() {
     let period = &review["records"][0]["payload"]["body"]["after_departure"];
     assert_eq!(json!([period["shipment"], period["days"]]), json!([planned, 0]));
     let invoice = firm.subject("invoice", "R1").parse().unwrap();
-    let pending = PendingView::new(&workspace);
+    let pending = workspace.pending();
     let sheet = trade::billing::query::read_invoice(&pending, &invoice).unwrap();
     let counted_from = due::due_by_departure(&pending, &sheet).unwrap();
     assert_eq!(counted_from.unwrap().to_string(), day(20));

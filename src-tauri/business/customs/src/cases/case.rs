@@ -26,7 +26,6 @@ use systems::customs::view::FilingView;
 use systems::marketplace::state::Validity;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{names, timeline, views};
 use workspace::reads::if_here;
@@ -138,7 +137,7 @@ pub(crate) fn filing_case(workspace: &Workspace, view: &FilingView, with_file: b
     };
     let holds = declarant_holds(workspace, view)?;
     let mut agreed = checks::verified_aspects(&documents, findings.iter().map(|found| &found.finding));
-    let outdated = outdated::describe(&PendingView::new(workspace), view, &mut agreed)?;
+    let outdated = outdated::describe(&workspace.pending(), view, &mut agreed)?;
     let found = findings.iter().map(|finding| finding.points);
     Ok(CustomsCase {
         row: Some(names::row(workspace, &parse_subject(&view.subject)?)?),
@@ -251,7 +250,7 @@ pub(super) fn cited_certificates(view: &FilingView) -> BTreeSet<Subject> {
 fn case_badges(workspace: &Workspace, view: &FilingView, cargo: &Cargo) -> Result<Vec<Badge>> {
     let lines = &view.declaration.lines;
     let packed = cargo.goods.iter().flat_map(|line| &line.lots);
-    let lots = whole_lots(&PendingView::new(workspace), packed)?;
+    let lots = whole_lots(&workspace.pending(), packed)?;
     let products = BTreeSet::from_iter(lines.iter().map(|line| &line.product));
     let cited = cited_certificates(view);
     let is_product = |goods: &BadgeGoods| goods.subject.starts_with("product:");
@@ -383,15 +382,13 @@ pub(crate) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<Ca
 /// Where and when a lot was made. A withheld lot has no record to show.
 fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>> {
     Ok(match views::confirmed_view(workspace, lot)? {
-        Some(View::Lot(view)) => {
-            goods::creating_record_id(&PendingView::new(workspace), lot)?.map(|record| CaseOrigin {
-                lot: view.subject,
-                record: record.to_string(),
-                place: view.place,
-                at: view.at,
-                origin: view.origin,
-            })
-        }
+        Some(View::Lot(view)) => goods::creating_record_id(&workspace.pending(), lot)?.map(|record| CaseOrigin {
+            lot: view.subject,
+            record: record.to_string(),
+            place: view.place,
+            at: view.at,
+            origin: view.origin,
+        }),
         Some(View::Disclosed(goods)) if lot.as_str().starts_with("lot:") => {
             let place = goods.place();
             goods.facts.map(|facts| CaseOrigin {

@@ -21,7 +21,6 @@ use systems::customs::records::Regime;
 use systems::shared::goods::{LocalText, Mode, PartyRef};
 use trade::papers::report_data::subject_number;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 pub(crate) const NAMESPACE: &str = "customs";
 const PARTICULARS_KEY: &str = "ceb";
@@ -182,7 +181,7 @@ pub(crate) fn default_particulars(
     trade_documents: &TradeDocuments,
 ) -> Result<Particulars> {
     let us = party_details(
-        &PendingView::new(workspace),
+        &workspace.pending(),
         &PartyRef::Party(workspace.party()),
         BorderSide::China,
     )?;

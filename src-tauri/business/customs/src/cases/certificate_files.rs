@@ -23,7 +23,6 @@ use workspace::hooks::system::HomeColumn;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
 use workspace::records::details::other_parties;
 use workspace::{attachments, notes};
@@ -61,7 +60,7 @@ fn has_issuers_file(derivation: &Derivation<'_>, certificate: &Subject) -> Resul
     if issuer == derivation.workspace.party() || sent.iter().all(|note| documents::committed_files(note) == 0) {
         return Ok(false);
     }
-    let state = derivation.pending.confirmed_or_new_state(certificate)?;
+    let state = derivation.pending.state(certificate)?;
     let facts = state.as_deref().and_then(|state| state.certificate());
     Ok(facts.is_some_and(|facts| !facts.revoked && !derivation.is_past(facts.valid_until)))
 }
@@ -139,7 +138,7 @@ fn originals(workspace: &Workspace, shipment: &Subject) -> Result<Originals> {
 
 /// The notes in which a firm has passed certificates on to a shipment's other parties.
 fn passed_on(workspace: &Workspace, author: &Party, shipment: &Subject) -> Result<Vec<Record>> {
-    let mut found = notes::notes_of(&PendingView::new(workspace), author, shipment, true)?;
+    let mut found = notes::notes_of(&workspace.pending(), author, shipment, true)?;
     found.retain(|note| note.commits().iter().any(|commitment| commitment.name == MARK_FIELD));
     Ok(found)
 }

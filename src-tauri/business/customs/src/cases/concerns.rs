@@ -80,7 +80,7 @@ fn watching_part(derivation: &Derivation<'_>, view: &FilingView) -> Result<Optio
     if !derivation.is_ours() || view.status == FilingStatus::Withdrawn {
         return Ok(None);
     }
-    let state = derivation.pending.state_with_outbox(&parse_subject(&view.shipment)?)?;
+    let state = derivation.pending.state(&parse_subject(&view.shipment)?)?;
     let Some(shipment) = state.as_deref().and_then(State::shipment) else {
         return Ok(None);
     };

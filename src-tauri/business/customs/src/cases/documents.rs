@@ -8,7 +8,6 @@ use node::ATTACHMENT_PREFIX;
 use systems::Payload;
 use systems::customs::view::FilingView;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::private::read_private_field;
 use workspace::{attachments, notes};
 
@@ -28,7 +27,7 @@ pub(super) fn of_filing(workspace: &Workspace, view: &FilingView) -> Result<Fili
     if !sides.contains(&workspace.party()) {
         return Ok(found);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut records = Vec::new();
     for decoded in pending.history(&filing)? {
         let record = decoded.stored.record;

@@ -93,7 +93,7 @@ pub(crate) fn prefill(
         Some(regime) => regime,
         None => default_regime(&packs, &cargo, side, sold_to_consumers(workspace, &cargo)?),
     };
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let decoded = pending.history(&parse_subject(shipment)?)?;
     let packing = decoded
         .iter()
@@ -153,7 +153,7 @@ fn home_side(workspace: &Workspace, party: &Party) -> Result<BorderSide> {
 /// a right of withdrawal. In doubt H1 is proposed, which fits any import.
 fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool> {
     for order in &cargo.shipment_orders {
-        let buyer = PendingView::new(workspace).view_with_outbox(&names::subject_of(&order.buyer))?;
+        let buyer = workspace.pending().view(&names::subject_of(&order.buyer))?;
         let private = matches!(buyer, Some(View::Party(buyer) | View::Partner(buyer))
             if buyer.profile.identifiers.is_empty() && buyer.profile.roles == [Role::Buyer]);
         if !private || order.periods.as_ref().is_none_or(|periods| periods.withdrawal == 0) {

@@ -18,7 +18,6 @@ use trade::sales::query::TERMS_FIELD;
 use trade::sales::types::OrderTerms;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::pieces::field_of;
@@ -80,7 +79,7 @@ impl Enclosure {
 
     /// Adds the invoices if they depart from the orders' prices. One that also bills other orders stays private.
     fn add_invoices(&mut self, workspace: &Workspace, shipment: &Subject, orders: &[OrderView]) -> Result<()> {
-        let invoices = if_here(invoices_of(&PendingView::new(workspace), shipment))?.unwrap_or_default();
+        let invoices = if_here(invoices_of(&workspace.pending(), shipment))?.unwrap_or_default();
         let mut billed = invoices.iter().filter_map(|invoice| invoice.billed.as_ref());
         let departs = billed.any(|billed| billed.adjustment != 0 || billed.parts.iter().any(|part| part.repriced));
         // Customs learn from an order whether its invoice stands, so one without an order has to be attached.
@@ -120,7 +119,7 @@ fn enclosure(workspace: &Workspace, payload: &Payload) -> Result<Enclosure> {
     let shipment = match payload {
         Payload::FilingMade(record) if record.declaration.authority.is_some() => Some(record.shipment.clone()),
         Payload::FilingAmended(record) if record.declaration.authority.is_some() => {
-            let entry = workspace.node.pending_entry(&record.filing)?;
+            let entry = workspace.pending().entry(&record.filing)?;
             entry.and_then(|entry| Some(entry.state.filing()?.shipment.clone()))
         }
         _ => None,
@@ -128,7 +127,7 @@ fn enclosure(workspace: &Workspace, payload: &Payload) -> Result<Enclosure> {
     let Some(shipment) = shipment else {
         return Ok(enclosure);
     };
-    let orders = shipment_orders(&PendingView::new(workspace), &shipment)?;
+    let orders = shipment_orders(&workspace.pending(), &shipment)?;
     for order in &orders {
         enclosure.add_prices(workspace, order)?;
     }

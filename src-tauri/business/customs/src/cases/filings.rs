@@ -23,10 +23,10 @@ pub(crate) fn load_filings(
     workspace: &Workspace,
     subjects: impl IntoIterator<Item = Subject>,
 ) -> Result<Vec<FilingView>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = Vec::new();
     for subject in subjects {
-        if let Some(View::Filing(view)) = pending.view_with_outbox(&subject)? {
+        if let Some(View::Filing(view)) = pending.view(&subject)? {
             found.push(*view);
         }
     }
@@ -40,12 +40,10 @@ pub(crate) fn undecided_filings(workspace: &Workspace) -> Result<Vec<FilingView>
 
 /// The lots and items on which we have yet to decide.
 pub fn undecided_goods(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut goods = BTreeSet::new();
     for filing in undecided_filings(workspace)? {
-        if let Some(View::Shipment(shipment)) =
-            pending.disclosure_or_view_with_outbox(&parse_subject(&filing.shipment)?)?
-        {
+        if let Some(View::Shipment(shipment)) = pending.view_or_disclosure(&parse_subject(&filing.shipment)?)? {
             let contents = shipment.packages.iter().flat_map(|package| &package.contents);
             goods.extend(contents.map(|content| content.subject.clone()));
         }
@@ -73,7 +71,7 @@ pub(crate) fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingV
 
 /// The numbers of the orders in a filing's shipment, without reading the orders.
 pub(super) fn order_numbers(pending: &PendingView<'_>, filing: &FilingView) -> Result<Vec<String>> {
-    let state = pending.state_with_outbox(&parse_subject(&filing.shipment)?)?;
+    let state = pending.state(&parse_subject(&filing.shipment)?)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     Ok(subscribers
         .filter(|subject| subject.type_name() == "order")
@@ -83,11 +81,11 @@ pub(super) fn order_numbers(pending: &PendingView<'_>, filing: &FilingView) -> R
 
 /// The orders whose goods a shipment carries.
 pub(super) fn shipment_orders(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<OrderView>> {
-    let state = pending.state_with_outbox(shipment)?;
+    let state = pending.state(shipment)?;
     let mut orders = Vec::new();
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
-        if let Some(View::Order(view)) = pending.disclosure_or_view_with_outbox(order)? {
+        if let Some(View::Order(view)) = pending.view_or_disclosure(order)? {
             orders.push(view);
         }
     }

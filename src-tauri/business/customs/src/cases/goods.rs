@@ -71,7 +71,7 @@ pub(super) fn creating_record_id(pending: &PendingView<'_>, subject: &Subject) -
 impl Product {
     pub(crate) fn find(pending: &PendingView<'_>, subject: &str) -> Result<Option<Self>> {
         let subject = parse_subject(subject)?;
-        let Some(View::Product(view)) = pending.disclosure_or_view_with_outbox(&subject)? else {
+        let Some(View::Product(view)) = pending.view_or_disclosure(&subject)? else {
             return Ok(None);
         };
         let listing = view.listing.as_deref().map(parse_subject).transpose()?;
@@ -89,8 +89,7 @@ impl Product {
     /// owner's tariff, so they count only if the owner is in the EU.
     pub(super) fn eu_tariff(&self, pending: &PendingView<'_>) -> Result<Option<String>> {
         let article = our_product(pending, &parse_subject(&self.view.subject)?)?;
-        let Some((View::Product(view), owner)) = pending.disclosure_or_view_with_outbox(&article)?.zip(article.owner())
-        else {
+        let Some((View::Product(view), owner)) = pending.view_or_disclosure(&article)?.zip(article.owner()) else {
             return Ok(self.view.hs.clone());
         };
         if let Some(tariff) = &view.tariff
@@ -123,7 +122,7 @@ impl Product {
 
 /// Loads a listing's current page, reading only the record that contains it.
 fn listing_page(pending: &PendingView<'_>, listing: &Subject) -> Result<Option<(Hash, Page)>> {
-    let state = pending.state_with_outbox(listing)?;
+    let state = pending.state(listing)?;
     let Some(State::Listing(state)) = state.as_deref() else {
         return Ok(None);
     };
@@ -158,7 +157,7 @@ fn add_quantities(one: &Quantity, other: &Quantity) -> Quantity {
 
 /// The product and origin of a lot or item; `None` for any other subject.
 fn line_key(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<LineKey>> {
-    Ok(match pending.disclosure_or_view_with_outbox(goods)? {
+    Ok(match pending.view_or_disclosure(goods)? {
         Some(View::Lot(lot)) => Some(LineKey {
             // Processed goods originate where they were processed.
             origin: lot.origin.or_else(|| known_country(lot.place.as_ref()?)),

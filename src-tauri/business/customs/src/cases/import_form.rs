@@ -18,7 +18,6 @@ use systems::customs::view::FilingView;
 use systems::marketplace::records::Delivery;
 use systems::shared::goods::{Mode, PartyRef};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{names, views};
 use workspace::records::private::{read_private_field, readable_fields};
@@ -138,7 +137,7 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
     let us = PartyRef::Party(workspace.party());
     // Only a firm in the EU can declare there.
     let declarant = if country(&us)?.is_some_and(is_member) {
-        party_details(&PendingView::new(workspace), &us, BorderSide::Europe)?
+        party_details(&workspace.pending(), &us, BorderSide::Europe)?
     } else {
         NamedParty::default()
     };

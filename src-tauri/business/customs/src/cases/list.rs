@@ -29,7 +29,7 @@ const INDEX: SealedIndex = SealedIndex {
 
 /// The exporter of an export or the consignee of an import, if the declarant neither sends nor receives the goods.
 fn client(pending: &PendingView<'_>, view: &FilingView, declared: &DeclarationDocument) -> Result<Option<String>> {
-    let state = pending.state_with_outbox(&parse_subject(&view.shipment)?)?;
+    let state = pending.state(&parse_subject(&view.shipment)?)?;
     let Some(shipment) = state.as_deref().and_then(State::shipment) else {
         return Ok(None);
     };

@@ -86,7 +86,7 @@ pub(crate) fn recorded_mrn(pending: &PendingView<'_>, view: &FilingView) -> Resu
     {
         // A reader loads the whole outbox.
         if pending
-            .confirmed_or_new_state(&notes_subject(&author, &subject, Acceptance::IS_SHARED))?
+            .state(&notes_subject(&author, &subject, Acceptance::IS_SHARED))?
             .is_none()
         {
             continue;
@@ -103,5 +103,5 @@ pub(crate) fn recorded_mrn(pending: &PendingView<'_>, view: &FilingView) -> Resu
 /// The MRN of a filing.
 pub fn filing_mrn(workspace: &Workspace, filing: &str) -> Result<Option<String>> {
     let view = find_filing(workspace, filing)?;
-    recorded_mrn(&PendingView::new(workspace), &view)
+    recorded_mrn(&workspace.pending(), &view)
 }

@@ -150,7 +150,7 @@ fn corrected_code(pending: &PendingView<'_>, product: &Subject, declared: &str) 
 }
 
 fn subscribers(pending: &PendingView<'_>, shipment: &Subject, type_name: &str) -> Result<Vec<Subject>> {
-    let state = pending.state_with_outbox(shipment)?;
+    let state = pending.state(shipment)?;
     let all = state.iter().flat_map(|state| state.subscribers());
     Ok(all
         .filter(|subject| subject.type_name() == type_name)
@@ -311,7 +311,7 @@ impl<'a> Filed<'a> {
         {
             let correction = origin_correction(self.pending, lot)?.filter(|decoded| self.precedes(decoded));
             let now = correction.as_ref().and_then(|decoded| corrected_origin(decoded, lot));
-            let Some((now, state)) = now.zip(self.pending.confirmed_or_new_state(lot)?) else {
+            let Some((now, state)) = now.zip(self.pending.state(lot)?) else {
                 continue;
             };
             let mut lines = self.view.declaration.lines.iter();
@@ -411,7 +411,7 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
 
 /// A released filing cannot be amended here. A further change flags it again.
 pub(super) fn settle(workspace: &Workspace, filing: &str) -> Result<SignResult> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let view = find_filing(workspace, filing)?;
     let Some(found) = Filed::read(&pending, &view)?
         .map(|filed| filed.differences())
@@ -427,7 +427,7 @@ pub(super) fn settle(workspace: &Workspace, filing: &str) -> Result<SignResult> 
 
 /// Names the filings that a correction outdates.
 pub(super) fn explain(correction: &Plan) -> Result<Vec<SigningEffect>> {
-    let pending = PendingView::new(correction.after());
+    let pending = correction.after().pending();
     let mut effects = Vec::new();
     for shipment in affected_subjects(correction)?
         .iter()
@@ -435,7 +435,7 @@ pub(super) fn explain(correction: &Plan) -> Result<Vec<SigningEffect>> {
     {
         for view in load_filings(correction.after(), subscribers(&pending, shipment, "filing")?)? {
             let Some(found) = find(&pending, &view)? else { continue };
-            if find(&PendingView::new(correction.before()), &view)?.as_ref() != Some(&found) {
+            if find(&correction.before().pending(), &view)?.as_ref() != Some(&found) {
                 let lots = found.lot_numbers(&pending)?;
                 let first =
                     in_each_language(|language| found.lines(language, &lots).into_iter().next().unwrap_or_default());

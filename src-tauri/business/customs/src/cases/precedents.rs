@@ -31,7 +31,7 @@ const fn persons_field(side: BorderSide) -> &'static str {
 }
 
 fn firms_of(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<(&'static str, PartyRef)>> {
-    Ok(match pending.state_with_outbox(shipment)?.as_deref() {
+    Ok(match pending.state(shipment)?.as_deref() {
         Some(State::Shipment(state)) => vec![
             ("exporter", state.consignor.clone()),
             ("consignee", state.consignee.clone()),

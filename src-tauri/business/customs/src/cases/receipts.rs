@@ -20,7 +20,6 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_here;
 
@@ -117,7 +116,7 @@ fn matching_parcel(workspace: &Workspace, receipt: &CustomsReceipt) -> Result<Op
     };
     // Most remarks are plain words, and need no look at the order.
     if kept.info.contains(|c: char| c.is_ascii_digit()) {
-        let parcel = consumers::require(&PendingView::new(workspace), order)?;
+        let parcel = consumers::require(&workspace.pending(), order)?;
         // An erased tracking number cannot be found in the remark.
         if parcel.consumer.is_none() {
             kept.info.clear();
@@ -243,10 +242,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<(
     let mut open = load(derivation.workspace, OPEN, &view.subject)?;
     // The delivery implies the release, whose receipt may never be imported.
     if !open.is_empty()
-        && let Some(State::Shipment(shipment)) = derivation
-            .pending
-            .state_with_outbox(&parse_subject(&view.shipment)?)?
-            .as_deref()
+        && let Some(State::Shipment(shipment)) = derivation.pending.state(&parse_subject(&view.shipment)?)?.as_deref()
         && shipment.stage == Stage::Delivered
     {
         open.retain(|receipt| receipt.outcome != CustomsOutcome::Held);

@@ -45,7 +45,7 @@ fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Ve
         return Ok(lines);
     }
     for filing in of("filing:").filter(|filing| **filing != record.filing) {
-        let filing = workspace.node.pending_entry(filing)?;
+        let filing = workspace.pending().entry(filing)?;
         let facts = filing.as_ref().and_then(|entry| entry.state.filing());
         if facts.is_some_and(|facts| facts.held.is_some()) {
             lines.push(effect_message("consequence.goods-held-elsewhere", []));
@@ -57,10 +57,10 @@ fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Ve
 
 /// The subscribers of a filing's shipment: its orders and all its filings.
 fn shipment_subscribers(workspace: &Workspace, filing: &Subject) -> Result<Vec<Subject>> {
-    let filing = workspace.node.pending_entry(filing)?;
+    let filing = workspace.pending().entry(filing)?;
     let shipment = filing.and_then(|entry| Some(entry.state.filing()?.shipment.clone()));
     let shipment = shipment
-        .map(|shipment| workspace.node.pending_entry(&shipment))
+        .map(|shipment| workspace.pending().entry(&shipment))
         .transpose()?;
     let shipment = shipment.flatten();
     let facts = shipment.as_ref().and_then(|entry| entry.state.shipment());

@@ -100,7 +100,7 @@ fn money_decimal(amount: i64, currency: &str) -> Decimal {
 
 /// A firm's name, number and address as the documents of `side` state them.
 pub(crate) fn party_details(pending: &PendingView<'_>, who: &PartyRef, side: BorderSide) -> Result<NamedParty> {
-    let party = match pending.view_with_outbox(&names::subject_of(who))? {
+    let party = match pending.view(&names::subject_of(who))? {
         Some(View::Party(view) | View::Partner(view)) => Some(view),
         _ => None,
     };
@@ -128,8 +128,8 @@ impl Cargo {
         enclosed: &EnclosedFields,
     ) -> Result<Self> {
         let subject = parse_subject(shipment)?;
-        let pending = &PendingView::new(workspace);
-        let Some(View::Shipment(shipment)) = pending.disclosure_or_view_with_outbox(&subject)? else {
+        let pending = &workspace.pending();
+        let Some(View::Shipment(shipment)) = pending.view_or_disclosure(&subject)? else {
             return Err(ErrorCode::UnknownSubject.at("shipment").with("value", subject));
         };
         let orders = shipment_orders(pending, &subject)?;
@@ -190,7 +190,7 @@ impl Cargo {
         if self.assumed.is_empty() {
             return Err(ErrorCode::CustomsGoodsKnown.at("goods"));
         }
-        let pending = &PendingView::new(workspace);
+        let pending = &workspace.pending();
         goods::restate(&mut self.assumed, stated)?;
         self.goods = goods::lines_from_assumed(pending, &self.assumed)?;
         self.revalue(pending)
@@ -199,7 +199,7 @@ impl Cargo {
     /// Takes what our receipt has found in place of what was sent, unless other quantities are `declared`. Returns
     /// whether that is a difference.
     pub(super) fn follow_receipt(&mut self, workspace: &Workspace, declared: Option<&Quantities>) -> Result<bool> {
-        let pending = &PendingView::new(workspace);
+        let pending = &workspace.pending();
         let arrived = goods::lines_from_receipt(pending, &parse_subject(&self.shipment.subject)?)?;
         let found = source::quantities(&arrived)?;
         if arrived.is_empty()
@@ -258,7 +258,7 @@ impl Cargo {
         mut declared: DeclarationDocument,
     ) -> Result<TradeDocuments> {
         let mut documents = self.documents.clone();
-        let pending = &PendingView::new(workspace);
+        let pending = &workspace.pending();
         if let [order] = documents.orders.as_slice() {
             declared.order.clone_from(&order.number);
         }
@@ -340,7 +340,7 @@ fn invoiced_discount(
     currency: &str,
     enclosed: &EnclosedFields,
 ) -> Result<i64> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut discount = 0_i64;
     let mut invoices = enclosed.invoices(workspace, std::slice::from_ref(order))?;
     for invoice in &order.invoices {
@@ -584,10 +584,7 @@ pub(super) fn whole_lots<'a>(
     for one in packed {
         let mut lot = None;
         if one.type_name() == "item" {
-            let links = pending
-                .confirmed_or_new_state(one)?
-                .map(|state| state.links())
-                .unwrap_or_default();
+            let links = pending.state(one)?.map(|state| state.links()).unwrap_or_default();
             lot = links.into_iter().find(|link| link.type_name() == "lot");
         }
         lots.insert(lot.unwrap_or_else(|| one.clone()));
@@ -621,7 +618,7 @@ fn load_certificates(pending: &PendingView<'_>, goods: &Subject) -> Result<Vec<C
 /// Loads a certificate that does not belong to the packed goods.
 fn other_certificate(pending: &PendingView<'_>, subject: &str) -> Result<Option<Certificate>> {
     let subject = parse_subject(subject)?;
-    let Some(View::Certificate(view)) = pending.disclosure_or_view_with_outbox(&subject)? else {
+    let Some(View::Certificate(view)) = pending.view_or_disclosure(&subject)? else {
         return Ok(None);
     };
     Ok(Some(Certificate {

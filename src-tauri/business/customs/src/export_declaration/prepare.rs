@@ -34,7 +34,6 @@ use trade::papers::consignment;
 use trade::papers::render::consignment::Consignment;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::records::details::DetailsReader;
 
 /// The boxes that an amendment takes over from the version before, unless the records fill them by now.
@@ -177,7 +176,7 @@ fn stated_goods(
 
 /// Our export filing on the shipment that can still be amended, if it has this regime.
 fn open_filing(workspace: &Workspace, shipment: &Subject, regime: Option<Regime>) -> Result<Option<FilingView>> {
-    let state = PendingView::new(workspace).state_with_outbox(shipment)?;
+    let state = workspace.pending().state(shipment)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     let is_ours = |one: &&Subject| one.as_str().starts_with("filing:") && one.owner() == Some(workspace.party());
     for subject in subscribers.filter(is_ours) {

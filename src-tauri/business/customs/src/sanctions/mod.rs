@@ -58,7 +58,7 @@ pub(crate) fn screen(
         (Some(texts), _) => screen_names(workspace, &texts.iter().map(String::as_str).collect::<Vec<_>>()),
         (None, Some(subject)) => {
             let subject = parse_subject(subject)?;
-            if workspace.pending_state(&subject)?.is_none() {
+            if workspace.pending().state(&subject)?.is_none() {
                 return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
             }
             screen_subjects(workspace, &[subject])

@@ -64,7 +64,7 @@ impl NamedFirms {
 
     /// Adds the firms of an order and of its shipments, which its invoices print.
     pub(crate) fn add_invoiced(&mut self, pending: &PendingView<'_>, order: &Subject) -> Result<()> {
-        if let Some(View::Order(view)) = pending.view_with_pending_deals(order)? {
+        if let Some(View::Order(view)) = pending.view(order)? {
             for shipment in &view.shipments {
                 self.add(pending, &parse_subject(&shipment.subject)?)?;
             }
@@ -81,7 +81,7 @@ impl NamedFirms {
         if !self.visited.insert(subject.clone()) {
             return Ok(());
         }
-        let (workspace, Some(found)) = (pending.workspace, pending.find_with_outbox(subject)?) else {
+        let (workspace, Some(found)) = (pending.workspace, pending.find(subject)?) else {
             return Ok(());
         };
         match views::build_view(pending, subject, &found.entry, &found.records)? {

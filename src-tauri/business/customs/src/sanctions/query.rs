@@ -295,7 +295,7 @@ fn stated_on_documents(workspace: &Workspace) -> Result<BTreeMap<String, Option<
     })?
     .hits;
     let listed: BTreeSet<String> = hits.into_iter().map(|hit| hit.name).collect();
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut all = BTreeMap::new();
     for (text, records) in records {
         if Screened::stated(&text).names.iter().all(|name| !listed.contains(name)) {
@@ -343,7 +343,7 @@ pub fn screen_firms(
 ) -> Result<SanctionsScreening> {
     screen(workspace, || {
         let mut firms = NamedFirms::default();
-        collect(&mut firms, &PendingView::new(workspace))?;
+        collect(&mut firms, &workspace.pending())?;
         firms.parties.remove(&Subject::party(&workspace.party()));
         let mut all = Vec::new();
         let mut known = own_names(workspace)?;

@@ -160,7 +160,7 @@ pub(super) fn from_table((key, stored): (String, Stored)) -> Case {
 
 /// Our open and reopened filings, those among `closed` that we have closed, and the declarations from tables.
 pub(super) fn load(workspace: &Workspace, closed: impl IntoIterator<Item = Subject>) -> Result<Vec<Case>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let language = settings::language(&workspace.local_store)?;
     let concerned = on_desk(workspace)?;
     let reopened = concerned.iter().filter(|(_, found)| found.is_reopened);

@@ -20,7 +20,6 @@ use workspace::hooks::effects::effect_message;
 use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::subjects::main_subject;
 use workspace::signing::plan::{Plan, Step};
@@ -106,7 +105,7 @@ fn set_aside(correction: &mut Plan, record: Hash) -> Result<()> {
 
 /// Takes all money off an invoice, the newest first.
 fn clear(correction: &mut Plan, subject: &Subject) -> Result<()> {
-    let pending = PendingView::new(correction.after());
+    let pending = correction.after().pending();
     let (annotated, is_incomplete) = account_payments(&pending, subject)?;
     if is_incomplete {
         return Err(ErrorCode::BillingNoPrices.with("value", names::number_of(subject)));
@@ -127,14 +126,14 @@ fn closes(payload: &Payload) -> bool {
 }
 
 fn reopen(correction: &mut Plan, invoice: &Subject) -> Result<()> {
-    let history = PendingView::new(correction.after()).history(invoice)?;
+    let history = correction.after().pending().history(invoice)?;
     let closing = history.iter().find(|decoded| closes(&decoded.payload));
     closing.map_or(Ok(()), |closing| set_aside(correction, closing.stored.record.id()))
 }
 
 /// A credit note on an invoice that was paid already leaves nothing open, unless its money has been paid out.
 fn reopen_for_credit(correction: &mut Plan, invoice: &Subject, note: Hash) -> Result<()> {
-    let pending = PendingView::new(correction.after());
+    let pending = correction.after().pending();
     let history = pending.history(invoice)?;
     let mut earlier = history.iter().take_while(|decoded| decoded.stored.record.id() != note);
     if earlier.any(|decoded| closes(&decoded.payload)) && account_payments(&pending, invoice)?.0.is_empty() {
@@ -148,7 +147,7 @@ fn reopen_for_credit(correction: &mut Plan, invoice: &Subject, note: Hash) -> Re
 fn replacement(correction: &Plan, part: &Part, voided: &Step) -> Result<Option<Subject>> {
     let is_invoice = |step: &&Step| matches!(step.payload, Payload::Invoiced(_));
     let workspace = correction.after();
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let customer = names::resolve(workspace, &part.customer)?;
     let mut found = Vec::new();
     for step in correction.added.iter().filter(is_invoice) {
@@ -200,7 +199,7 @@ pub(super) fn enter_again(correction: &mut Plan) -> Result<()> {
             }
         }
         for part in [part].into_iter().chain(refunded) {
-            correction.add(part.into_changes(&PendingView::new(correction.after()))?)?;
+            correction.add(part.into_changes(&correction.after().pending())?)?;
         }
     }
     Ok(())
@@ -208,7 +207,7 @@ pub(super) fn enter_again(correction: &mut Plan) -> Result<()> {
 
 pub(super) fn close_if_paid(correction: &mut Plan, subject: &Subject) -> Result<()> {
     if subject.type_name() == "invoice" {
-        let sheet = read_invoice(&PendingView::new(correction.after()), subject)?;
+        let sheet = read_invoice(&correction.after().pending(), subject)?;
         let is_paid = sheet.balance.as_ref().is_some_and(|balance| balance.open <= 0);
         if is_paid && sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none() {
             correction.add(vec![settlement(correction.after(), subject, &sheet.payments)?])?;
@@ -256,7 +255,7 @@ fn require_covered(workspace: &Workspace, subject: &Subject) -> Result<()> {
 }
 
 fn explain(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect>> {
-    let read = |workspace: &Workspace| MoneyHolder::read(&PendingView::new(workspace), subject);
+    let read = |workspace: &Workspace| MoneyHolder::read(&workspace.pending(), subject);
     let after = read(workspace)?;
     let number = names::number_of(subject);
     let party = names::display_name(workspace, &after.customer)?;

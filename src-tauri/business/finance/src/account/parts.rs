@@ -56,7 +56,7 @@ pub(super) fn record_of(line: &PaymentLine) -> Result<Hash> {
 
 /// Like [`MoneyHolder::read`], for a change that would lose what this device cannot read.
 pub(super) fn read_complete(workspace: &Workspace, subject: &Subject) -> Result<MoneyHolder> {
-    let holder = MoneyHolder::read(&PendingView::new(workspace), subject)?;
+    let holder = MoneyHolder::read(&workspace.pending(), subject)?;
     if holder.is_incomplete {
         Err(ErrorCode::BillingNoPrices.with("value", names::row(workspace, subject)?.number))
     } else {

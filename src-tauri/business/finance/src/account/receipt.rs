@@ -515,7 +515,7 @@ pub(super) fn draft(
     if side == AccountSide::Supplier {
         payables::current(workspace)?;
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut replaced = replaced_parts(workspace, side, corrects)?;
     // A reversal follows from its payment.
     replaced.retain(|part| part.line.gross() >= 0 || part.line.transfer.returned.is_none());
@@ -629,7 +629,7 @@ pub(super) fn review(workspace: &Workspace, input: CashReceiptInput, corrects: O
         // A waiver closes its invoice, so other payments must come before it.
         corrections::enter_again(&mut correction)?;
     }
-    let pending = PendingView::new(correction.after());
+    let pending = correction.after().pending();
     let mut changes = Vec::new();
     for part in parts {
         changes.extend(part.into_changes(&pending)?);

@@ -16,7 +16,6 @@ use trade::billing::roles::RECEIPT_FROM;
 use trade::billing::types::{AccountSide, PaymentLine};
 use trade::payables;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 
 /// The invoice, the order or the account on which an entry is made.
@@ -256,7 +255,7 @@ pub fn read(
     if to < from {
         return Err(ErrorCode::BillingEarlyDay.at("to").with("expected", from));
     }
-    let firm = MoneyHolder::read(&PendingView::new(workspace), &parse_subject(firm)?)?.customer;
+    let firm = MoneyHolder::read(&workspace.pending(), &parse_subject(firm)?)?.customer;
     let aliases = subjects_of_firm(workspace, &firm)?;
     let model = side.read_model(workspace)?;
     for alias in &aliases {

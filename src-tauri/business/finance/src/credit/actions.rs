@@ -9,7 +9,6 @@ use systems::marketplace::view::InvoiceStatus;
 use systems::view::{ContractView, FinanceView, GuaranteeView, InquiryView, InvoiceView};
 use systems::{KindId, State};
 use workspace::hooks::system::{AvailableAction, HomeColumn, HomeNote, PendingAction, Viewer};
-use workspace::query::pending::PendingView;
 
 /// The action on a firm or its credit file: asking for its report.
 pub(crate) fn firm_actions(is_ours: bool) -> Vec<AvailableAction> {
@@ -34,8 +33,7 @@ pub(crate) fn invoice_actions(view: &InvoiceView, viewer: &Viewer<'_>) -> Vec<Av
         return Vec::new();
     }
     // The view does not tell of credit notes and part payments.
-    let state = parse_subject(&view.subject)
-        .and_then(|invoice| PendingView::new(viewer.workspace).confirmed_or_new_state(&invoice));
+    let state = parse_subject(&view.subject).and_then(|invoice| viewer.workspace.pending().state(&invoice));
     let state = viewer.lookups.value(state);
     let is_reduced = state
         .as_deref()

@@ -28,9 +28,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         }
         Some(View::Guarantee(view)) if matches!(view.stage, GuaranteeStage::Offered | GuaranteeStage::Standing) => {
             derivation.expire_after_each([&view.until]);
-            let contract = derivation
-                .pending
-                .confirmed_or_new_state(&parse_subject(&view.contract)?)?;
+            let contract = derivation.pending.state(&parse_subject(&view.contract)?)?;
             if let Some(contract) = contract.as_deref().and_then(State::contract) {
                 // What is open of a call follows the claims that can no longer be disputed.
                 for due in contract.due.iter().flatten().flatten() {

@@ -21,7 +21,6 @@ use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::reads::if_here;
 use workspace::signing::types::SigningEffect;
@@ -31,7 +30,7 @@ pub(super) fn unread_terms_error(workspace: &Workspace, payload: &Payload) -> Op
     let Payload::LoanUpdated(record) = payload else {
         return None;
     };
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let is_read = || loan::read(&pending, &record.loan).is_ok_and(|loan| loan.sheet.schedule.is_some());
     (record.step == LoanStep::Accepted && !is_read()).then(|| UserError {
         retry: true,
@@ -42,12 +41,12 @@ pub(super) fn unread_terms_error(workspace: &Workspace, payload: &Payload) -> Op
 /// Whether the buyer of a financed invoice has reported a payment that awaits the lender's confirmation. Closing the
 /// financing first would leave that money out of its balance.
 pub(super) fn has_reported_payment(workspace: &Workspace, finance: &FinanceView) -> Result<bool> {
-    let invoice = PendingView::new(workspace).view_with_pending_deals(&parse_subject(&finance.invoice)?)?;
+    let invoice = workspace.pending().view(&parse_subject(&finance.invoice)?)?;
     Ok(matches!(invoice, Some(View::Invoice(invoice)) if invoice.standing == InvoiceStatus::Reported))
 }
 
 pub(super) fn early_repayment_error(workspace: &Workspace, finance: &Subject) -> Result<Option<UserError>> {
-    let Some(View::Finance(view)) = PendingView::new(workspace).view_with_pending_deals(finance)? else {
+    let Some(View::Finance(view)) = workspace.pending().view(finance)? else {
         return Ok(None);
     };
     Ok(has_reported_payment(workspace, &view)?.then(|| ErrorCode::LendingPaymentReported.into()))
@@ -123,7 +122,7 @@ fn agreement_effects(
 
 fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Vec<SigningEffect>> {
     // The loan may be signed together with this step.
-    let Some(loan) = if_here(loan::read(&PendingView::new(signing.workspace), &record.loan))? else {
+    let Some(loan) = if_here(loan::read(&signing.workspace.pending(), &record.loan))? else {
         return Ok(Vec::new());
     };
     let state = &loan.state;
@@ -166,8 +165,8 @@ fn payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed) -> R
     if record.invoice.owner() == Some(*signing.us) {
         return Ok(Vec::new());
     }
-    let pending = PendingView::new(signing.workspace);
-    let Some(View::Invoice(invoice)) = pending.view_with_pending_deals(&record.invoice)? else {
+    let pending = signing.workspace.pending();
+    let Some(View::Invoice(invoice)) = pending.view(&record.invoice)? else {
         return Ok(Vec::new());
     };
     let Some(finance) = &invoice.pledged else {
@@ -196,7 +195,7 @@ fn payment_effects(signing: &SigningContext<'_>, record: &PaymentConfirmed) -> R
 }
 
 fn repayment_effects(workspace: &Workspace, finance: &Subject) -> Result<Vec<SigningEffect>> {
-    let balance = if_here(balance::read(&PendingView::new(workspace), finance))?.flatten();
+    let balance = if_here(balance::read(&workspace.pending(), finance))?.flatten();
     closing_effects(workspace, finance, balance, Some(0), "consequence.loan-repaid")
 }
 
@@ -225,7 +224,7 @@ fn closing_effects(
 }
 
 fn advance_limit_effects(workspace: &Workspace, offer: &FinanceOffered) -> Result<Vec<SigningEffect>> {
-    let Some(found) = figures::read(&PendingView::new(workspace), &offer.finance)? else {
+    let Some(found) = figures::read(&workspace.pending(), &offer.finance)? else {
         return Ok(Vec::new());
     };
     let View::Finance(view) = found.view else {
@@ -241,7 +240,7 @@ fn payout_limit_effects(signing: &SigningContext<'_>, position: &Subject) -> Res
     if !signing.workspace.node.planned().is_empty() {
         return Ok(Vec::new());
     }
-    let Some(found) = if_here(figures::read(&PendingView::new(signing.workspace), position))?.flatten() else {
+    let Some(found) = if_here(figures::read(&signing.workspace.pending(), position))?.flatten() else {
         return Ok(Vec::new());
     };
     let (Some((borrower, debtor)), Some(amount)) = (book::obligors(&found.view, signing.us), found.amount) else {
@@ -278,7 +277,7 @@ fn limit_effects(
         warnings.push(effect_message("consequence.lending-limits-unchecked", []));
     }
     for exposure in exposures {
-        if let Some(numbers) = under_correction::numbers(&PendingView::new(workspace), Some(&exposure.firm.id))? {
+        if let Some(numbers) = under_correction::numbers(&workspace.pending(), Some(&exposure.firm.id))? {
             warnings.push(
                 effect_message("consequence.lending-under-correction", []).with_value("numbers", numbers.join(", ")),
             );

@@ -14,8 +14,8 @@ use trade::billing::roles::FINANCING_ASKED;
 use workspace::hooks::effects::{contract_order, effect_message, invoice_amount, order_total_by_subject, party_effect};
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
+use workspace::query::names;
 use workspace::query::view_types::View;
-use workspace::query::{names, views};
 use workspace::records::private::read_private_field;
 use workspace::records::subjects::creating_record;
 use workspace::signing::types::SigningEffect;
@@ -44,7 +44,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
             ])
         }
         Payload::GuaranteeAccepted(record) => {
-            let Some(View::Guarantee(view)) = views::view_with_pending_deals(workspace, &record.guarantee)? else {
+            let Some(View::Guarantee(view)) = workspace.pending().view(&record.guarantee)? else {
                 return Ok(Vec::new());
             };
             let (Some(guarantor), Ok(until)) = (parse_party(&view.guarantor), view.until.parse::<Time>()) else {
@@ -56,10 +56,9 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
             ])
         }
         Payload::GuaranteeCalled(record) => {
-            let (Some(View::Guarantee(view)), Some(guarantor)) = (
-                views::view_with_pending_deals(workspace, &record.guarantee)?,
-                record.guarantee.owner(),
-            ) else {
+            let (Some(View::Guarantee(view)), Some(guarantor)) =
+                (workspace.pending().view(&record.guarantee)?, record.guarantee.owner())
+            else {
                 return Ok(Vec::new());
             };
             let values = guarantee_values(
@@ -102,7 +101,7 @@ fn guarantee_values(
 
 /// Before a guarantee is accepted there is nothing to give up.
 fn release_effects(workspace: &Workspace, guarantee: &Subject) -> Result<Vec<SigningEffect>> {
-    match (views::view_with_pending_deals(workspace, guarantee)?, guarantee.owner()) {
+    match (workspace.pending().view(guarantee)?, guarantee.owner()) {
         (Some(View::Guarantee(view)), Some(guarantor)) if view.stage == GuaranteeStage::Standing => {
             Ok(vec![party_effect(
                 workspace,
@@ -149,7 +148,7 @@ fn offer_effects(workspace: &Workspace, record: &FinanceOffered) -> Result<Vec<S
 
 /// The effect of transferring the advance from one side to the other.
 fn transfer_effects(workspace: &Workspace, us: &Party, subject: &Subject, code: &str) -> Result<Vec<SigningEffect>> {
-    let Some(View::Finance(finance)) = views::view_with_pending_deals(workspace, subject)? else {
+    let Some(View::Finance(finance)) = workspace.pending().view(subject)? else {
         return Ok(Vec::new());
     };
     let Some(offer) = finance.offers.first() else {
@@ -170,8 +169,8 @@ fn transfer_effects(workspace: &Workspace, us: &Party, subject: &Subject, code: 
 
 /// The effect of accepting a lender's offer.
 fn acceptance_effects(workspace: &Workspace, record: &FinanceAccepted) -> Result<Vec<SigningEffect>> {
-    let finance = views::view_with_pending_deals(workspace, &record.finance)?;
-    let invoice = views::view_with_pending_deals(workspace, &record.invoice)?;
+    let finance = workspace.pending().view(&record.finance)?;
+    let invoice = workspace.pending().view(&record.invoice)?;
     let (Some(View::Finance(finance)), Some(View::Invoice(invoice))) = (finance, invoice) else {
         return Ok(Vec::new());
     };

@@ -14,7 +14,6 @@ use workspace::call::Host;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::ListFormat;
-use workspace::query::pending::PendingView;
 use workspace::signing::plan::Plan;
 use workspace::signing::types::{Correcting, Review, SignResult};
 
@@ -68,7 +67,7 @@ calls!(
         /// The guarantee.
         subject: String,
     ) -> Result<GuaranteeSheet> {
-        Ok(guarantee::read(&PendingView::new(workspace), &parse_subject(&subject)?)?.sheet)
+        Ok(guarantee::read(&workspace.pending(), &parse_subject(&subject)?)?.sheet)
     }
 
     /// Reviews the report or confirmation of a payment under a guarantee.
@@ -123,7 +122,7 @@ calls!(
         /// The request.
         subject: String,
     ) -> Result<Option<FinanceBalance>> {
-        query::balance::read(&PendingView::new(workspace), &parse_subject(&subject)?)
+        query::balance::read(&workspace.pending(), &parse_subject(&subject)?)
     }
 
     /// Payment history, exposure and limits behind a request to us.

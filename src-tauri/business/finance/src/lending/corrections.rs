@@ -17,7 +17,6 @@ use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::overwritten::void_with_figures;
-use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::records::subjects::main_subject;
 use workspace::signing::plan::{Plan, Step};
@@ -84,7 +83,7 @@ impl CorrectionHooks for LendingCorrections {
                 .map(|_| effect_message("consequence.pledged-again", []))
                 .collect());
         };
-        let sheet = loan::read(&PendingView::new(correction.after()), subject)?.sheet;
+        let sheet = loan::read(&correction.after().pending(), subject)?.sheet;
         Ok(Vec::from_iter(sheet.schedule.as_ref().map(|schedule| {
             let [paid, open] = [sheet.paid, sheet.open].map(|amount| {
                 let currency = schedule.amount.currency.clone();
@@ -105,7 +104,7 @@ fn corrected_loan(correction: &Plan) -> Option<&Subject> {
 
 /// What stands after a record on its loan or financing, newest first.
 fn later_records(workspace: &Workspace, original: &Step) -> Result<Vec<DecodedRecord>> {
-    let history = PendingView::new(workspace).history(&main_subject(&original.record)?)?;
+    let history = workspace.pending().history(&main_subject(&original.record)?)?;
     let is_later = |decoded: &DecodedRecord| decoded.stored.record.id() != original.record.id();
     Ok(history.into_iter().rev().take_while(is_later).collect())
 }
@@ -113,7 +112,7 @@ fn later_records(workspace: &Workspace, original: &Step) -> Result<Vec<DecodedRe
 fn add_void(correction: &mut Plan, original: &Step) -> Result<()> {
     let mut void = void_with_figures(correction.after(), &original.record)?;
     if let Payload::FinanceRepaid(repaid) = &original.payload
-        && let Some(State::Finance(finance)) = correction.after().pending_state(&repaid.finance)?.as_deref()
+        && let Some(State::Finance(finance)) = correction.after().pending().state(&repaid.finance)?.as_deref()
     {
         void.pledge = Some(finance.invoice.clone());
     }

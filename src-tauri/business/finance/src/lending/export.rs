@@ -14,7 +14,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::list_file::sheet_file;
 use workspace::query::list_types::ListFormat;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 
 const COLUMNS: [&str; 11] = [
     "type",
@@ -111,7 +110,7 @@ fn book_sheet(workspace: &Workspace, language: Language) -> Result<Sheet> {
 /// A row for each instalment.
 fn schedule_sheet(workspace: &Workspace, subject: &str, language: Language) -> Result<Sheet> {
     let subject = parse_subject(subject)?;
-    let loan = loan::read(&PendingView::new(workspace), &subject)?;
+    let loan = loan::read(&workspace.pending(), &subject)?;
     let schedule = loan.sheet.schedule.ok_or(ErrorCode::LendingTermsUnread)?;
     let number = Row::from_subject(&subject).number;
     let mut head = vec![Cell::Text(number.clone())];
@@ -173,7 +172,7 @@ pub(crate) fn export(
         Some(loan) => schedule_sheet(workspace, loan, language)?,
         None => book_sheet(workspace, language)?,
     };
-    let mut numbers = under_correction::numbers(&PendingView::new(workspace), None)?.unwrap_or_default();
+    let mut numbers = under_correction::numbers(&workspace.pending(), None)?.unwrap_or_default();
     if let Some(loan) = loan {
         let number = names::number_of(&parse_subject(loan)?);
         numbers.retain(|other| *other == number);

@@ -44,9 +44,7 @@ pub(super) fn add(derivation: &Derivation<'_>, view: &FinanceView) -> Result<()>
             derivation.expire_after(expiry);
         }
     } else if derivation.is_ours() && view.obstacle.as_deref() == Some("credit.invoice-over") {
-        let state = derivation
-            .pending
-            .confirmed_or_new_state(&parse_subject(&view.invoice)?)?;
+        let state = derivation.pending.state(&parse_subject(&view.invoice)?)?;
         let invoice = state.as_deref().and_then(State::invoice);
         if invoice.is_some_and(|invoice| !invoice.settled && !derivation.is_past(invoice.due)) {
             derivation.add_task(HomeColumn::Now, home_entry("finance-lapsed", None, None, &[]));

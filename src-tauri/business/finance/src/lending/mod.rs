@@ -31,7 +31,6 @@ use trade::sales::query::is_currency;
 use types::{LoanInput, LoanStepInput};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, resolve};
-use workspace::query::pending::PendingView;
 use workspace::query::{days, numbering};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details;
@@ -146,7 +145,7 @@ fn add_payment(record: &mut LoanUpdated, loan: &Loan, amount: i64) -> Result<Opt
 fn step_change(workspace: &Workspace, input: &LoanStepInput) -> Result<details::Change> {
     use LoanStep::{Defaulted, PaidOut, Received, RepaymentConfirmed, RepaymentReported, Settled};
     let mut record = plain_step(parse_subject(&input.loan)?, input.step);
-    let loan = query::loan::read(&PendingView::new(workspace), &record.loan)?;
+    let loan = query::loan::read(&workspace.pending(), &record.loan)?;
     let mut fields = note_field(input.note.as_deref());
     let is_repayment = matches!(input.step, RepaymentReported | RepaymentConfirmed | Settled);
     if is_repayment && let Some(money) = add_payment(&mut record, &loan, input.amount.unwrap_or_default())? {
@@ -181,7 +180,7 @@ pub(crate) fn save_limit(
     }
     let subject = names::subject_of(firm);
     let firm = resolve(workspace, firm)?;
-    if workspace.pending_state(&subject)?.is_none() {
+    if workspace.pending().state(&subject)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("firm").with("value", &subject));
     }
     let mut all = read_limits(workspace)?;

@@ -24,7 +24,7 @@ fn grant(subject: Subject, reader: Party, until: Time) -> Payload {
 
 /// A grant that lasts longer already is left as it is.
 fn missing_grants(pending: &PendingView<'_>, invoice: &Subject, lenders: &[Party]) -> Result<Vec<Payload>> {
-    let state = pending.confirmed_or_new_state(invoice)?;
+    let state = pending.state(invoice)?;
     let Some(facts) = state.as_deref().and_then(State::invoice) else {
         return Ok(Vec::new());
     };
@@ -54,7 +54,7 @@ pub(super) fn review_request(
         payloads.extend(request.lenders.iter().map(|lender| grant(file.clone(), *lender, until)));
     }
     payloads.extend(missing_grants(
-        &PendingView::new(workspace),
+        &workspace.pending(),
         &request.invoice,
         &request.lenders,
     )?);
@@ -63,8 +63,8 @@ pub(super) fn review_request(
 
 /// Reviews the grants that the lenders of an open request or financing lack.
 pub(super) fn review_grants(workspace: &Workspace, finance: &Subject) -> Result<Review> {
-    let pending = PendingView::new(workspace);
-    let Some(View::Finance(view)) = pending.view_with_pending_deals(finance)? else {
+    let pending = workspace.pending();
+    let Some(View::Finance(view)) = pending.view(finance)? else {
         return Err(ErrorCode::UnknownSubject.at("finance").with("value", finance));
     };
     let grants = missing_grants(&pending, &parse_subject(&view.invoice)?, &open_lenders(&view))?;

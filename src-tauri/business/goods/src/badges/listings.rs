@@ -11,7 +11,6 @@ use systems::State;
 use systems::marketplace::records::ClaimAbout;
 use systems::marketplace::view::{ClaimStatus, evaluate_claims};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::reads::Lookups;
 
 pub(super) fn report(workspace: &Workspace, subject: &Subject) -> Result<BadgeReport> {
@@ -19,13 +18,13 @@ pub(super) fn report(workspace: &Workspace, subject: &Subject) -> Result<BadgeRe
         badges: Vec::new(),
         claims: Vec::new(),
     };
-    let pending = PendingView::new(workspace);
-    let state = pending.state_with_outbox(subject)?;
+    let pending = workspace.pending();
+    let state = pending.state(subject)?;
     let Some(State::Listing(listing)) = state.as_deref() else {
         return Ok(report);
     };
     let views = Lookups::run(|lookups| {
-        let lookup = |other: &Subject| lookups.value(pending.confirmed_or_new_state(other));
+        let lookup = |other: &Subject| lookups.value(pending.state(other));
         evaluate_claims(subject, listing, workspace.clock.now(), &lookup)
     })?;
     for (claim, view) in listing.claims.iter().zip(views) {

@@ -18,7 +18,6 @@ use systems::marketplace::state::Validity;
 use types::{Badge, BadgeGoods, BadgeKind, BadgeReport, BadgeStatus, Issuer, IssuerStanding};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 
 impl Badge {
     fn new(kind: BadgeKind, issuer: Issuer, goods: Vec<BadgeGoods>) -> Self {
@@ -93,7 +92,7 @@ pub fn of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Badge>> {
 }
 
 fn of_certificate(workspace: &Workspace, subject: &Subject) -> Result<Option<Badge>> {
-    let state = PendingView::new(workspace).state_with_outbox(subject)?;
+    let state = workspace.pending().state(subject)?;
     let Some(State::Certificate(certificate)) = state.as_deref() else {
         return Ok(None);
     };

@@ -18,7 +18,6 @@ use systems::shared::goods::Outcome;
 use systems::supply_chain::records::Inspected;
 use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::{days, names, timeline};
 
@@ -113,7 +112,7 @@ fn mark_superseded(mut inspections: Vec<(Time, Badge)>) -> Vec<Badge> {
 /// The confirmed records of [`KINDS`], then the pending ones.
 fn history(workspace: &Workspace, about: &Subject) -> Result<Vec<DecodedRecord>> {
     // In this order, or a record that is confirmed in between would be in neither.
-    let mut pending = PendingView::new(workspace).unconfirmed(about)?;
+    let mut pending = workspace.pending().unconfirmed(about)?;
     let mut records = Vec::new();
     for stored in workspace.node.history_of_kinds(about, &KINDS)? {
         pending.retain(|one| one.stored.record.id() != stored.record.id());

@@ -30,7 +30,7 @@ pub struct Finder<'a> {
 impl<'a> Finder<'a> {
     pub fn new(workspace: &'a Workspace) -> Self {
         Self {
-            pending: PendingView::new(workspace),
+            pending: workspace.pending(),
             derivation: None,
             reads: Rc::default(),
             revisions: RefCell::default(),

@@ -192,7 +192,7 @@ fn is_by_outsider(pending: &PendingView<'_>, goods: &Subject, inspection: &Inspe
         return Ok(false);
     }
     let inspects = |role: &Role| matches!(role, Role::Inspector | Role::Authority);
-    let state = pending.confirmed_or_new_state(&Subject::party(&author))?;
+    let state = pending.state(&Subject::party(&author))?;
     Ok(matches!(state.as_deref(), Some(State::Party(firm)) if !firm.roles.iter().any(inspects)))
 }
 

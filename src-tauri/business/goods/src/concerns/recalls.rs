@@ -54,7 +54,7 @@ impl Origins {
                 findings.add(with_record(pending, recall, open)?);
             }
             let State::Lot(lot) = &*state else { continue };
-            let expanded = expand(&state, |part| pending.state_with_outbox(part))?;
+            let expanded = expand(&state, |part| pending.state(part))?;
             if expanded.is_incomplete {
                 findings.unknown.insert(MaterialRecall);
             }

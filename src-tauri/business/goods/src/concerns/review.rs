@@ -99,7 +99,7 @@ impl<'a> Reviewed<'a> {
     fn new(workspace: &'a Workspace, finder: &Finder<'a>) -> Self {
         Self {
             scope: finder.scope(),
-            pending: PendingView::new(workspace),
+            pending: workspace.pending(),
             new_lots: BTreeMap::new(),
             new_shipments: BTreeMap::new(),
             arrivals: BTreeMap::new(),
@@ -129,8 +129,7 @@ impl<'a> Reviewed<'a> {
 
     /// Whether the subject exists only once the review is signed, so that nothing about it is unknown.
     fn is_new(&self, subject: &Subject) -> Result<bool> {
-        Ok(subject.owner() == Some(self.pending.workspace.party())
-            && self.pending.state_with_outbox(subject)?.is_none())
+        Ok(subject.owner() == Some(self.pending.workspace.party()) && self.pending.state(subject)?.is_none())
     }
 
     fn add_goods(&mut self, goods: &Subject, country: Option<&str>, day: Option<NaiveDate>) -> Result<()> {
@@ -156,7 +155,7 @@ impl<'a> Reviewed<'a> {
             Payload::QuotationIssued(body) => Some(body.buyer.clone()),
             Payload::OrderEntered(body) => Some(body.buyer.clone()),
             Payload::Quoted(body) => {
-                let order = self.pending.state_with_outbox(&body.order)?;
+                let order = self.pending.state(&body.order)?;
                 order.as_deref().and_then(State::order).map(|order| order.buyer.clone())
             }
             _ => Some(PartyRef::Party(self.pending.workspace.party())),
@@ -166,7 +165,7 @@ impl<'a> Reviewed<'a> {
     fn add(&mut self, payload: &Payload, target: &Target<'_>) -> Result<()> {
         // In a correction the delivery has ended reported holds already.
         if let Payload::Delivered(delivery) = payload
-            && let Some(State::Shipment(shipment)) = self.pending.state_with_outbox(&delivery.shipment)?.as_deref()
+            && let Some(State::Shipment(shipment)) = self.pending.state(&delivery.shipment)?.as_deref()
         {
             holds::check_exceptions(&self.pending, shipment, &mut self.scope.findings)?;
         }

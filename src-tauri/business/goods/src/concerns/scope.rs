@@ -27,7 +27,7 @@ use workspace::reads::if_here;
 /// The state of a subject, unless the reader lacks it or has only the copy of a grant that has ended.
 pub(super) fn current_state(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Arc<State>>> {
     let workspace = pending.workspace;
-    let state = pending.state_with_outbox(subject)?;
+    let state = pending.state(subject)?;
     let is_foreign = state.is_some() && subject.owner() != Some(workspace.party());
     if is_foreign && workspace.node.is_withheld(subject)? {
         return Ok(None);
@@ -139,13 +139,13 @@ impl<'a> Scope<'a> {
     fn view(&self, subject: &Subject) -> Result<Option<View>> {
         match self.derivation.filter(|derivation| derivation.subject == subject) {
             Some(derivation) => Ok(derivation.view()?.cloned()),
-            None => self.pending.view_with_outbox(subject),
+            None => self.pending.view(subject),
         }
     }
 
     /// The country to which a shipment or an order goes.
     pub(super) fn destination(&self, subject: &Subject) -> Result<Option<String>> {
-        if let Some(State::Shipment(shipment)) = self.pending.state_with_outbox(subject)?.as_deref()
+        if let Some(State::Shipment(shipment)) = self.pending.state(subject)?.as_deref()
             && let Some(code) = &shipment.destination.locode
         {
             return Ok(code.get(..2).map(str::to_owned));
@@ -248,7 +248,7 @@ impl<'a> Scope<'a> {
             self.findings.add_unseen_goods();
             return self.add_stated_recall(subject);
         }
-        let expanded = expand(state, |part| self.pending.state_with_outbox(part))?;
+        let expanded = expand(state, |part| self.pending.state(part))?;
         let mut contents = expanded.links;
         contents.retain(|link| matches!(link.type_name(), "lot" | "item"));
         // A supplier on another ledger has packed nothing here. The goods receipt names its lots, and until then its file.
@@ -297,7 +297,7 @@ impl<'a> Scope<'a> {
 
     /// The day of arrival that was last announced for a shipment.
     pub(super) fn arrival(&self, shipment: &Subject) -> Result<Option<NaiveDate>> {
-        let records = self.pending.find_with_outbox(shipment)?.map(|found| found.records);
+        let records = self.pending.find(shipment)?.map(|found| found.records);
         let mut planned = None;
         let mut announced = None;
         for decoded in records.iter().flatten() {
@@ -308,7 +308,7 @@ impl<'a> Scope<'a> {
                 announced = Some(day);
             }
         }
-        let state = self.pending.state_with_outbox(shipment)?;
+        let state = self.pending.state(shipment)?;
         if matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.container.is_some()) {
             let questions = &self.pending.workspace.systems.questions;
             let eta = if_here((questions.last_container_eta)(&self.pending, shipment))?.flatten();

@@ -26,7 +26,6 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of_event;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::read_model::{Derivation, Role};
 use workspace::records::details::{self, Details, DetailsReader, Merge};
@@ -143,7 +142,7 @@ fn possible_days(all: &[Delivery], serial: Option<&str>) -> Vec<Option<Day>> {
 }
 
 fn deliveries(workspace: &Workspace, unit: &Subject) -> Result<Vec<Delivery>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let us = PartyRef::Party(workspace.party());
     let mut found = Vec::new();
     for shipment in goods::shipments_of(workspace, unit)? {

@@ -20,7 +20,6 @@ use serde_json::{Value, json};
 use systems::shared::goods::LocalText;
 use systems::supply_chain::records::serial_id;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 /// Attributes with their values.
 #[derive(Clone, Copy)]
@@ -118,7 +117,7 @@ fn derived(
     let passport_id = format!("urn:sealroad:{}", serial_id(lot, serial));
     let address = Address::of(workspace, lot)?;
     let url = base_url(workspace)?.map(|base| address.url(&base, Some(serial)));
-    let made_on = making::stated_day(&PendingView::new(workspace), lot)?;
+    let made_on = making::stated_day(&workspace.pending(), lot)?;
     let row = |key: &str, of: AttributeType| {
         let text = |language| Some(translate(language, &format!("data-sheet.derived.{key}"), &[]));
         let [en, zh, de] = [Language::En, Language::Zh, Language::De].map(text);

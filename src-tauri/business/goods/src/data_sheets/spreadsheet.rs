@@ -24,7 +24,6 @@ use rust_xlsxwriter::{Format, Workbook, Worksheet, XlsxError};
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 const ARTICLE_HEADERS: &[&str] = &["article", "articlenumber", "sku", "artikel", "artikelnummer", "货号"];
 const LOT_HEADERS: &[&str] = &["lot", "lotnumber", "batch", "charge", "chargennummer", "批号"];
@@ -146,7 +145,8 @@ fn goods_of(workspace: &Workspace, value: &FiledValue, open: &Subject) -> Result
     let product = value.article.as_deref().map(|article| {
         let product = Subject::owned("product", &workspace.party(), article).map_err(|_| unknown(article))?;
         workspace
-            .pending_state(&product)?
+            .pending()
+            .state(&product)?
             .map(|_| product)
             .ok_or_else(|| unknown(article))
     });
@@ -318,10 +318,6 @@ pub(super) fn export(workspace: &Workspace, subject: &str, language: Language) -
     let bytes = written
         .and_then(|()| book.save_to_buffer())
         .map_err(UserError::bad_reply)?;
-    let name = file_name(
-        "data-sheet",
-        &carton_number(&PendingView::new(workspace), &goods)?,
-        "xlsx",
-    );
+    let name = file_name("data-sheet", &carton_number(&workspace.pending(), &goods)?, "xlsx");
     Ok(GeneratedFile::inline(name, &bytes))
 }

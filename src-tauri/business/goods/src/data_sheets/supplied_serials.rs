@@ -13,7 +13,6 @@ use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Details, Merge};
 use workspace::signing::review::sign_changes;
 
@@ -33,7 +32,7 @@ impl Details for ListedSerials {
 
 /// Those of its shipment, and those for which it has sent values.
 fn supplied(workspace: &Workspace, lot: &Subject) -> Result<BTreeSet<String>> {
-    let filed = filed_serials(&PendingView::new(workspace), lot)?;
+    let filed = filed_serials(&workspace.pending(), lot)?;
     let units = units::read_all(workspace, lot, &StoredSheet::read(workspace, lot)?)?;
     let described = units.into_iter().filter(|(_, unit)| !unit.supplied.is_empty());
     Ok(filed

@@ -4,7 +4,6 @@ use super::event::{Event, Goods, combine, gln_of};
 use super::log::EventLog;
 use super::replay::{Role, ShippedChange};
 use super::resolver::Resolver;
-use crate::serials;
 use base::error::Result;
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
@@ -245,7 +244,7 @@ pub(crate) fn firms_by_gln(workspace: &Workspace) -> Result<BTreeMap<String, Par
 
 /// Whether `to` is a lot that was made, and its records do not name `from` as an input.
 fn is_missing_link(workspace: &Workspace, from: &Subject, to: &Subject) -> Result<bool> {
-    let state = serials::query::state(workspace, to)?;
+    let state = workspace.pending().state(to)?;
     let Some(state) = state.filter(|state| matches!(&**state, State::Lot(lot) if !lot.void)) else {
         return Ok(false);
     };

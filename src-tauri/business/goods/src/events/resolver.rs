@@ -56,7 +56,7 @@ impl<'a> Resolver<'a> {
             }
         }
         Ok(Self {
-            pending: PendingView::new(workspace),
+            pending: workspace.pending(),
             by_gtin,
             by_article,
             lots: BTreeMap::new(),
@@ -91,12 +91,7 @@ impl<'a> Resolver<'a> {
 
     pub fn lot_state(&self, lot: &Subject) -> Result<Option<LotState>> {
         Ok(
-            match self
-                .pending
-                .confirmed_or_new_state(lot)?
-                .as_deref()
-                .filter(|state| !state.is_vacant())
-            {
+            match self.pending.state(lot)?.as_deref().filter(|state| !state.is_vacant()) {
                 Some(State::Lot(state)) => Some(state.clone()),
                 _ => None,
             },
@@ -122,11 +117,7 @@ impl<'a> Resolver<'a> {
             closed => closed.insert(LotIndex::open(self.pending.workspace)?),
         };
         for lot in index.own_lots(&name.number, None)? {
-            let links = self
-                .pending
-                .confirmed_or_new_state(&lot)?
-                .map(|state| state.links())
-                .unwrap_or_default();
+            let links = self.pending.state(&lot)?.map(|state| state.links()).unwrap_or_default();
             if self.products(name).iter().any(|(product, _)| links.contains(product)) {
                 return Ok(Some(lot));
             }
@@ -136,7 +127,7 @@ impl<'a> Resolver<'a> {
 
     fn find_lot(&self, lookups: &Lookups, name: &LotName) -> Option<Subject> {
         let links_of = |lot: &Subject| match lookups
-            .value(self.pending.confirmed_or_new_state(lot))
+            .value(self.pending.state(lot))
             .as_deref()
             .filter(|state| !state.is_vacant())
         {
@@ -197,7 +188,7 @@ impl<'a> Resolver<'a> {
 
     fn lot_of_item(&self, item: Option<Subject>) -> Result<Option<Subject>> {
         let Some(item) = item else { return Ok(None) };
-        Ok(match self.pending.confirmed_or_new_state(&item)?.as_deref() {
+        Ok(match self.pending.state(&item)?.as_deref() {
             Some(State::Serial(state)) if !state.void => {
                 let mut links = state.links.iter();
                 links.find(|link| link.as_str().starts_with("lot:")).cloned()

@@ -23,7 +23,6 @@ use systems::shared::context::type_of;
 use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::query::timeline;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::shape::Shape;
@@ -140,7 +139,7 @@ impl Address {
             "product" => Some(goods.clone()),
             _ => serials::query::product_of(workspace, goods)?,
         };
-        let printed = carton_number(&PendingView::new(workspace), goods)?;
+        let printed = carton_number(&workspace.pending(), goods)?;
         let gtin = product.map(|product| gtin(workspace, &product)).transpose()?.flatten();
         let has_lot_link = match gtin.as_ref().filter(|_| type_of(goods) == "lot") {
             Some(gtin) if printed == stored_plain(workspace, goods)? && !barcodes::is_shared(workspace, gtin)? => {
@@ -193,7 +192,7 @@ impl Address {
     /// and on an old ledger, and under each of its numbers.
     pub(crate) fn all_directories(&self, workspace: &Workspace) -> Result<BTreeSet<String>> {
         let mut all = BTreeSet::from([self.directory(), self.own_directory()]);
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         for stored in void_predecessors(&pending, &self.goods)?.iter().chain([&self.goods]) {
             for goods in former_subjects(workspace, stored)?.into_iter().chain([stored.clone()]) {
                 let number = ids::decode(serials::query::local_part(&goods));
@@ -275,7 +274,7 @@ fn gtin(workspace: &Workspace, product: &Subject) -> Result<Option<String>> {
         let code = goods.facts.and_then(|facts| facts.code);
         return Ok(code.and_then(|code| Some(code.as_str().strip_prefix("gs1:01/")?.to_owned())));
     }
-    Ok(match workspace.pending_state(product)?.as_deref() {
+    Ok(match workspace.pending().state(product)?.as_deref() {
         Some(State::Product(product)) => product.gtin.clone(),
         _ => None,
     })
@@ -284,7 +283,7 @@ fn gtin(workspace: &Workspace, product: &Subject) -> Result<Option<String>> {
 /// Every GTIN that a product, or any product as which a lot was entered, has had.
 pub fn all_gtins(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<String>> {
     let product = serials::query::product_of(workspace, goods)?.unwrap_or_else(|| goods.clone());
-    let mut products = former_products(&PendingView::new(workspace), goods)?;
+    let mut products = former_products(&workspace.pending(), goods)?;
     products.insert(product);
     let mut all = BTreeSet::new();
     for product in &products {
@@ -479,7 +478,7 @@ impl LabelData {
 fn numbered(workspace: &Workspace, kind: &str, number: &str) -> Result<Vec<Subject>> {
     let mut found = Vec::new();
     if let Ok(ours) = Subject::owned(kind, &workspace.party(), number)
-        && workspace.pending_state(&ours)?.is_some()
+        && workspace.pending().state(&ours)?.is_some()
     {
         found.push(ours);
     }
@@ -496,7 +495,7 @@ fn numbered(workspace: &Workspace, kind: &str, number: &str) -> Result<Vec<Subje
 pub(crate) fn products_with(workspace: &Workspace, gtin: &str) -> Result<Vec<Subject>> {
     let code = format!("01/{gtin}");
     if let Ok(subject) = format!("gs1:{code}").parse::<Subject>()
-        && let Some(State::Code(state)) = workspace.pending_state(&subject)?.as_deref()
+        && let Some(State::Code(state)) = workspace.pending().state(&subject)?.as_deref()
     {
         return Ok(state.claims.iter().map(|claim| claim.subject.clone()).collect());
     }

@@ -6,7 +6,6 @@ use crate::supply_chain::lot_identity::{LotIndex, is_void};
 use base::error::Result;
 use ledger::Subject;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::recalls::collect_recalls;
 
 /// A GTIN and a lot number on a label.
@@ -32,7 +31,7 @@ impl LotLabel<'_> {
 
     /// The first that is not void and has the serial number, or else the first.
     pub(super) fn find(&self, workspace: &Workspace, serial: Option<&str>) -> Result<Option<Subject>> {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let is_meant = |lot: &Subject| -> Result<bool> {
             let has_serial = serial.map_or(Ok(None), |serial| is_made(workspace, lot, serial))?;
             Ok(has_serial != Some(false) && !is_void(&pending, lot)?)

@@ -76,7 +76,7 @@ struct Template {
 impl Template {
     fn new(workspace: &Workspace, request: &LabelRequest) -> Result<Self> {
         let goods = find_goods(workspace, &request.subject)?;
-        let is_void = match serials::query::state(workspace, &goods)?.as_deref() {
+        let is_void = match workspace.pending().state(&goods)?.as_deref() {
             Some(State::Lot(lot)) => lot.void,
             Some(State::Serial(item)) => item.void,
             _ => false,
@@ -90,7 +90,7 @@ impl Template {
         let product = product.or_else(|| Some(goods.clone()).filter(|goods| type_of(goods) == "product"));
         let name = match product
             .as_ref()
-            .map(|one| serials::query::state(workspace, one))
+            .map(|one| workspace.pending().state(one))
             .transpose()?
             .flatten()
             .as_deref()

@@ -18,7 +18,6 @@ use systems::{KindId, Payload};
 use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::origins::nearest_origins;
-use workspace::query::pending::PendingView;
 use workspace::query::recalls;
 use workspace::records::subjects::parse_payload;
 
@@ -224,9 +223,7 @@ pub fn all(workspace: &Workspace) -> Result<Vec<LostRecall>> {
             });
             for goods in recalled_goods(workspace, &page, &notice)? {
                 if !all[position].about.contains(&goods.to_string()) {
-                    all[position]
-                        .numbers
-                        .push(carton_number(&PendingView::new(workspace), &goods)?);
+                    all[position].numbers.push(carton_number(&workspace.pending(), &goods)?);
                     all[position].about.push(goods.to_string());
                 }
             }

@@ -45,7 +45,6 @@ use std::collections::BTreeSet;
 use systems::shared::context::type_of;
 use types::{PassportShipment, PassportStatus, PassportWitness};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::details::Declaration;
 use workspace::records::private::find_record;
@@ -83,7 +82,7 @@ pub fn our_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
         if goods.owner() != Some(us) || !matches!(type_of(&goods), "product" | "lot" | "item") {
             return Err(ErrorCode::PassportNotOurs.at("subject"));
         }
-        if workspace.pending_state(&goods)?.is_some() {
+        if workspace.pending().state(&goods)?.is_some() {
             return Ok(goods);
         }
     }
@@ -119,13 +118,13 @@ pub(crate) fn lacks_suppliers_recall(workspace: &Workspace, goods: &Subject) -> 
 fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
     moved::require_here(workspace, goods)?;
     if lacks_suppliers_recall(workspace, goods)? {
-        let number = lot_identity::carton_number(&PendingView::new(workspace), goods)?;
+        let number = lot_identity::carton_number(&workspace.pending(), goods)?;
         return Err(ErrorCode::PassportSuppliersRecall.with("value", number));
     }
     journey::refresh(workspace, goods)?;
     // Earlier releases published no numbers.
     if type_of(goods) == "lot" && !workspace.is_locked() {
-        let numbers = lot_identity::all_numbers(&PendingView::new(workspace), goods)?;
+        let numbers = lot_identity::all_numbers(&workspace.pending(), goods)?;
         if let Some(change) = lot_identity::publish(workspace, goods, &numbers)? {
             sign_changes(workspace, vec![change])?;
         }
@@ -161,10 +160,7 @@ fn publish_data_sheet(workspace: &Workspace, goods: &Subject) -> Result<()> {
 fn witnesses_of(workspace: &Workspace, lot: &Subject, shipments: &[PassportShipment]) -> Result<Vec<PassportWitness>> {
     let permissions = partners::Permissions::read(workspace)?;
     let mut sources = vec![lot.clone()];
-    sources.extend(receipts::delivery_of(
-        &PendingView::new(workspace),
-        &Stock::new(lot, None),
-    )?);
+    sources.extend(receipts::delivery_of(&workspace.pending(), &Stock::new(lot, None))?);
     sources.extend(shipments.iter().filter_map(|one| one.subject.parse().ok()));
     let mut found: Vec<PassportWitness> = Vec::new();
     for source in &sources {
@@ -248,7 +244,7 @@ pub(crate) fn file(workspace: &Workspace, subject: &str, serial: Option<&str>) -
     };
     settle(workspace, &goods)?;
     let mut data = PageData::of(workspace, &goods)?;
-    let mut number = lot_identity::carton_number(&PendingView::new(workspace), &goods)?;
+    let mut number = lot_identity::carton_number(&workspace.pending(), &goods)?;
     if let Some(serial) = serial {
         if !serials::query::made(workspace, &goods, &serial)?.is_made() {
             return Err(ErrorCode::PassportNoSerial.at("serial").with("value", serial));

@@ -72,7 +72,7 @@ pub(super) fn unconfirmed(workspace: &Workspace, goods: &Subject) -> Result<BTre
     let mut named = published::items(workspace, goods)?;
     named.extend(own_product(workspace, goods)?);
     for subject in named.iter().chain([goods]) {
-        let pending = open_recalls(workspace.pending_state(subject)?.as_deref());
+        let pending = open_recalls(workspace.pending().state(subject)?.as_deref());
         if !pending.is_empty() {
             found.extend(&pending - &open_recalls(workspace.confirmed_state(subject)?.as_deref()));
         }
@@ -84,7 +84,7 @@ pub(super) fn unconfirmed(workspace: &Workspace, goods: &Subject) -> Result<BTre
 pub(super) fn lacking(workspace: &Workspace, goods: &Subject, facts: &AttestedFacts) -> Result<Vec<Record>> {
     let mut ids = unconfirmed(workspace, goods)?;
     for subject in own_product(workspace, goods)?.iter().chain([goods]) {
-        ids.extend(open_recalls(workspace.pending_state(subject)?.as_deref()));
+        ids.extend(open_recalls(workspace.pending().state(subject)?.as_deref()));
     }
     ids.retain(|id| facts.notices.iter().all(|shown| shown.record != Some(*id)));
     let records = ids.iter().map(|id| find_record(workspace, id));

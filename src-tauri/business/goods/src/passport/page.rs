@@ -13,7 +13,6 @@ use serde::Serialize;
 use systems::projection::AttestedFacts;
 use workspace::open_ledger::Workspace;
 use workspace::query::disclosures;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 
 /// What a passport page holds. The default is the page for an unknown label.
@@ -100,7 +99,7 @@ impl PageData {
             notices: notices.iter().map(|record| record.text().to_owned()).collect(),
             url: base_url.as_deref().map(|base| address.url(base, None)),
             base_url,
-            former_numbers: all_numbers(&PendingView::new(workspace), goods)?.former,
+            former_numbers: all_numbers(&workspace.pending(), goods)?.former,
             picture: content::picture(workspace, own_product(workspace, goods)?.as_ref())?,
             ..Self::default()
         })

@@ -208,7 +208,7 @@ pub(super) fn remember(workspace: &Workspace, pages: &[(Subject, Entry)], folder
     workspace.local_store.put_all(ENTRIES, entries)?;
     // The addresses of the lots that they replace forward now.
     for (goods, page) in pages {
-        for old in void_predecessors(&PendingView::new(workspace), goods)? {
+        for old in void_predecessors(&workspace.pending(), goods)? {
             if entry(workspace, &old)?.is_some_and(|known| known.base_url == page.base_url) {
                 workspace.local_store.delete(ENTRIES, old.as_str())?;
             }

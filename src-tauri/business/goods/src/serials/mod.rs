@@ -61,7 +61,7 @@ pub fn find_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
         .chain(ours.into_iter().flatten())
     {
         let is_goods = matches!(type_of(&goods), "product" | "lot" | "item");
-        if is_goods && query::state(workspace, &goods)?.is_some() {
+        if is_goods && workspace.pending().state(&goods)?.is_some() {
             return Ok(goods);
         }
     }
@@ -69,7 +69,7 @@ pub fn find_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
 }
 
 fn lot_state(workspace: &Workspace, lot: &Subject) -> Result<LotState> {
-    match query::state(workspace, lot)?.as_deref() {
+    match workspace.pending().state(lot)?.as_deref() {
         Some(State::Lot(state)) => Ok(state.clone()),
         _ => Err(ErrorCode::SerialsNeedLot.at("subject")),
     }

@@ -20,7 +20,6 @@ use systems::shared::context::type_of;
 use systems::supply_chain::records::{MAX_SERIALS, SerialRange, SerialSeries};
 use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::details::{Details, DetailsReader, Merge};
 use workspace::records::documents;
 use workspace::records::private::read_private_field;
@@ -41,7 +40,11 @@ pub fn series(workspace: &Workspace, lot: &Subject) -> Result<Vec<AttestedSeries
     }
     let mut found = labels::former::series(workspace, lot)?;
     let has_series = |state: &State| matches!(state, State::Lot(lot) if lot.series.is_some());
-    if !workspace.pending_state(lot)?.is_some_and(|state| has_series(&state)) {
+    if !workspace
+        .pending()
+        .entry(lot)?
+        .is_some_and(|entry| has_series(&entry.state))
+    {
         return Ok(found);
     }
     let kinds = [KindId::SeriesMade, KindId::GoodsCorrected, KindId::SupplyChainVoided];
@@ -136,7 +139,7 @@ impl LotSerials {
     pub fn read(workspace: &Workspace, lot: &Subject) -> Result<Option<Self>> {
         let mut series = series(workspace, lot)?;
         series.retain(|one| one.series.range.is_some() || lot.owner() == Some(workspace.party()));
-        let filed = filed_serials(&PendingView::new(workspace), lot)?;
+        let filed = filed_serials(&workspace.pending(), lot)?;
         let has_any = !series.is_empty() || !filed.is_empty();
         Ok(has_any.then(|| Self {
             lot: lot.clone(),
@@ -204,7 +207,9 @@ pub fn made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Made> 
         }
     }
     if let Some(item) = product_of(workspace, lot)?.and_then(|product| item_subject(lot, &product, serial))
-        && matches!(state(workspace, &item)?.as_deref(), Some(State::Serial(it)) if !it.void && it.links.contains(lot))
+        && let Some(State::Serial(state)) = workspace.pending().state(&item)?.as_deref()
+        && !state.void
+        && state.links.contains(lot)
     {
         return Ok(Made::AsItem(item));
     }
@@ -214,16 +219,8 @@ pub fn made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Made> 
     Ok(if is_decided { Made::Never } else { Made::Undecided })
 }
 
-/// The state of goods, from their disclosure or with the outbox applied.
-pub(crate) fn state(workspace: &Workspace, goods: &Subject) -> Result<Option<Arc<State>>> {
-    match workspace.node.disclosed_goods(goods)? {
-        Some(_) => workspace.confirmed_state(goods),
-        None => workspace.pending_state(goods),
-    }
-}
-
 fn link(workspace: &Workspace, goods: &Subject, wanted: &str) -> Result<Option<Subject>> {
-    Ok(match state(workspace, goods)?.as_deref() {
+    Ok(match workspace.pending().state(goods)?.as_deref() {
         Some(State::Lot(lot)) => lot.links.iter().find(|one| type_of(one) == wanted).cloned(),
         Some(State::Serial(item)) => item.links.iter().find(|one| type_of(one) == wanted).cloned(),
         _ => None,
@@ -327,9 +324,9 @@ pub fn is_hidden_code(workspace: &Workspace, lot: &Subject, serial: &str, typed:
 /// The serial numbers of a lot's items that are not void, in order.
 pub fn item_numbers(workspace: &Workspace, lot: &Subject) -> Result<Vec<String>> {
     let mut found = Vec::new();
-    if matches!(state(workspace, lot)?.as_deref(), Some(State::Lot(lot)) if lot.items > 0) {
+    if matches!(workspace.pending().state(lot)?.as_deref(), Some(State::Lot(lot)) if lot.items > 0) {
         for item in workspace.node.derived_from(lot)? {
-            if matches!(state(workspace, &item)?.as_deref(), Some(State::Serial(item)) if !item.void) {
+            if matches!(workspace.pending().state(&item)?.as_deref(), Some(State::Serial(item)) if !item.void) {
                 found.extend(unit_of(workspace, &item)?.map(|(_, serial)| serial));
             }
         }
@@ -385,12 +382,12 @@ fn first_taken(
         if let Some(serial) = taken
             && !matches!(workspace.confirmed_state(&lot)?.as_deref(), Some(State::Lot(lot)) if lot.void)
         {
-            return Ok(Some((serial, carton_number(&PendingView::new(workspace), &lot)?)));
+            return Ok(Some((serial, carton_number(&workspace.pending(), &lot)?)));
         }
     }
     for (lot, series) in rejected_series(workspace, product)? {
         if let Some(serial) = first_in_series(workspace, &lot, series, new)? {
-            return Ok(Some((serial, carton_number(&PendingView::new(workspace), &lot)?)));
+            return Ok(Some((serial, carton_number(&workspace.pending(), &lot)?)));
         }
     }
     Ok(None)

@@ -1,6 +1,6 @@
 //! Enters which serial numbers of its lots went into a shipment, typed, pasted or scanned.
 
-use super::query::{self, LotSerials};
+use super::query::LotSerials;
 use super::series::excerpt;
 use super::shipped_query::{ShippedSerials, repeated_elsewhere};
 use crate::labels::address::LabelData;
@@ -16,14 +16,13 @@ use systems::logistics::records::Package;
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::MAX_SERIALS;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::records::details;
 use workspace::signing::review::sign_changes;
 
 /// The lots with serial numbers that are ours or that we ship on, with their packed units if they are counted.
 fn packed_lots(workspace: &Workspace, shipment: &Subject) -> Result<BTreeMap<Subject, Option<u32>>> {
-    let Some(View::Shipment(view)) = PendingView::new(workspace).view_with_outbox(shipment)? else {
+    let Some(View::Shipment(view)) = workspace.pending().view(shipment)? else {
         return Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment));
     };
     let mut millionths: BTreeMap<Subject, u64> = BTreeMap::new();
@@ -35,7 +34,7 @@ fn packed_lots(workspace: &Workspace, shipment: &Subject) -> Result<BTreeMap<Sub
     let mut lots = BTreeMap::new();
     for (lot, amount) in millionths {
         if (lot.owner() == Some(us) || view.consignor == PartyRef::Party(us))
-            && let Some(State::Lot(state)) = query::state(workspace, &lot)?.as_deref()
+            && let Some(State::Lot(state)) = workspace.pending().state(&lot)?.as_deref()
             && LotSerials::read(workspace, &lot)?.is_some()
         {
             lots.insert(lot, state.units().map(|_| saturating_u32(amount / 1_000_000)));
@@ -67,7 +66,7 @@ pub(crate) fn lines(workspace: &Workspace, shipment: &str) -> Result<Vec<Shipped
         let serials = BTreeSet::from_iter(runs.iter().copied().flat_map(expand));
         Ok(ShippedSerialsLine {
             also_in: repeated_elsewhere(workspace, &shipment, &lot, &serials)?,
-            number: carton_number(&PendingView::new(workspace), &lot)?,
+            number: carton_number(&workspace.pending(), &lot)?,
             lot: lot.to_string(),
             packed,
             count: runs.iter().map(|(_, count)| count).sum(),
@@ -94,7 +93,7 @@ fn span(text: &str) -> Option<Vec<String>> {
 pub(crate) fn save(workspace: &Workspace, subject: &str, text: &str) -> Result<Vec<ShippedSerialsLine>> {
     let shipment = parse_subject(subject)?;
     let lots = packed_lots(workspace, &shipment)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut known: BTreeMap<String, Vec<&Subject>> = BTreeMap::new();
     for lot in lots.keys() {
         if let Some(serials) = LotSerials::read(workspace, lot)? {

@@ -19,7 +19,6 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 /// Pages kept, each until the next block.
 const MAX_CACHED: usize = 64;
@@ -155,10 +154,7 @@ fn is_public(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     if goods.owner() != Some(workspace.party()) {
         return Ok(false);
     }
-    for one in void_predecessors(&PendingView::new(workspace), goods)?
-        .iter()
-        .chain([goods])
-    {
+    for one in void_predecessors(&workspace.pending(), goods)?.iter().chain([goods]) {
         if passport::published::is_published(workspace, one)? || serials::query::is_labelled(workspace, one)? {
             return Ok(true);
         }

@@ -54,7 +54,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SightingsPage
     let mut countries = Vec::from_iter(store::totals(workspace, goods)?);
     countries.retain(|(_, count)| *count > 0);
     countries.order_by_key(|(country, count)| (country.is_empty(), Reverse(*count)));
-    let state = workspace.pending_state(goods)?;
+    let state = workspace.pending().entry(goods)?.map(|entry| entry.state);
     let has_serials = matches!(state.as_deref(), Some(State::Lot(lot)) if lot.series.is_some() || lot.items > 0)
         || !labels::former::series(workspace, goods)?.is_empty();
     Ok(SightingsPage {
@@ -82,7 +82,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
 /// Applies a decision to serials of one of our lots.
 pub(crate) fn mark(workspace: &Workspace, subject: &str, serials: &[String], mark: SerialMark) -> Result<Done> {
     let goods = parse_subject(subject)?;
-    if goods.owner() != Some(workspace.party()) || workspace.pending_state(&goods)?.is_none() {
+    if goods.owner() != Some(workspace.party()) || workspace.pending().state(&goods)?.is_none() {
         return Err(ErrorCode::SightingsNotOurs.at("subject"));
     }
     let too_many = || ErrorCode::SightingsTooMany.at("serials").with("most", MAX_WARNINGS);

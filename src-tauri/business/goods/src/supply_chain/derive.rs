@@ -51,11 +51,7 @@ fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
     if read.is_some() {
         derivation.set_facts(lot_facts(records), None);
     }
-    let state = if derivation.is_ours() {
-        pending.state_with_outbox(subject)?
-    } else {
-        pending.confirmed_or_new_state(subject)?
-    };
+    let state = pending.state(subject)?;
     let lot = match state.as_deref() {
         Some(State::Lot(lot)) => Some(lot),
         _ => None,

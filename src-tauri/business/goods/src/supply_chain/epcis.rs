@@ -22,7 +22,6 @@ use systems::view::Row;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::corrected;
-use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::records::captured;
 
@@ -92,7 +91,7 @@ fn record_events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<V
         Payload::LotMade(made) => {
             let subject = own("lot", &made.number)?;
             let lot = ExportedLot::of(workspace, &subject, Some(&made.quantity))?;
-            let making = making::of(&PendingView::new(workspace), &subject)?;
+            let making = making::of(&workspace.pending(), &subject)?;
             Vec::from_iter(lot.zip(making).map(|(lot, making)| lot.first_event(&record, &making)))
         }
         Payload::SerialMade(made) => {
@@ -217,7 +216,7 @@ impl ExportedLot {
 
 /// A lot's carton number, without the GTIN that is added to one that is taken.
 fn lot_number(workspace: &Workspace, lot: &Subject, gtin: Option<&str>) -> Result<String> {
-    let number = carton_number(&PendingView::new(workspace), lot)?;
+    let number = carton_number(&workspace.pending(), lot)?;
     let plain = gtin.and_then(|gtin| number.strip_suffix(&qualified_number("", gtin)));
     Ok(plain.unwrap_or(&number).to_owned())
 }

@@ -290,7 +290,7 @@ fn trace_node(workspace: &Workspace, subject: &Subject, step: i32) -> Result<Tra
     if let (Some(firm), Some(goods)) = (&mut node.firm, disclosed::view(workspace, subject)?) {
         firm.name = goods.maker;
     }
-    let pending = workspace::query::pending::PendingView::new(workspace);
+    let pending = workspace.pending();
     let day = match &founding {
         Some(Payload::SerialMade(made)) => Some(making::local_day(Some(&made.at), time)),
         _ if subject.type_name() == "item" => Some(making::local_day(None, time)),

@@ -92,7 +92,7 @@ impl Sent {
     pub(super) fn follow(&mut self, workspace: &Workspace, shipments: &[&CarriedShipment]) -> Result<()> {
         self.closed = None;
         self.upgrade(shipments);
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         for shipment in shipments {
             if let Some(removal) = last_removal(&pending, shipment)?
                 && self.removals.insert(shipment.number.clone(), removal) != Some(removal)

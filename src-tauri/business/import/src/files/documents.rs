@@ -408,7 +408,7 @@ pub(super) fn changes_of(workspace: &Workspace, documents: &[Document]) -> Resul
     for document in documents {
         if let Some(new) = &document.partner
             && partners.insert(&new.subject)
-            && workspace.node.pending_entry(&new.subject)?.is_none()
+            && workspace.pending().entry(&new.subject)?.is_none()
         {
             let record = completion::completed(&new.record, &stated.remove(&new.subject).unwrap_or_default());
             changes.push((Payload::PartnerNamed(record), PrivateValues::new()));
@@ -420,7 +420,7 @@ pub(super) fn changes_of(workspace: &Workspace, documents: &[Document]) -> Resul
             changes.extend(shop.creation.iter().cloned());
         }
         for (product, defined) in &document.products {
-            if products.insert(product) && workspace.node.pending_entry(product)?.is_none() {
+            if products.insert(product) && workspace.pending().entry(product)?.is_none() {
                 changes.push((Payload::ProductDefined(defined.clone()), PrivateValues::new()));
             }
         }

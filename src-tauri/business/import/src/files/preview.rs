@@ -110,7 +110,7 @@ fn fill_party_names(workspace: &Workspace, partners: &[Payload], rows: &mut [Imp
 /// The name and country of a firm; empty if it is not stored.
 pub(super) fn stored_profile(workspace: &Workspace, subject: &str) -> Result<(LocalText, String)> {
     let subject = subject.parse::<Subject>().ok();
-    let state = subject.map(|subject| workspace.pending_state(&subject)).transpose()?;
+    let state = subject.map(|subject| workspace.pending().state(&subject)).transpose()?;
     Ok(match state.flatten().as_deref() {
         Some(State::Party(party)) => (party.name.clone(), party.country.clone()),
         Some(State::Partner(partner)) => (partner.name.clone(), partner.country.clone()),

@@ -27,7 +27,6 @@ use workspace::hooks::home_types::Home;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::read_model::Role;
 
 /// The changed readings, by where their earlier meanings were used.
@@ -130,7 +129,7 @@ fn freight_statuses(workspace: &Workspace, shipment: &Subject, changes: &Changes
 }
 
 fn parcel_statuses(workspace: &Workspace, subject: &Subject, changed: &ChangedReadings) -> Result<Vec<MisreadStatus>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let order = consumers::require(&pending, subject)?;
     let destination = consumers::country_place(&order.sale.country);
     let found = parcel::list(&pending, &order, changed)?.into_iter();

@@ -41,7 +41,7 @@ pub(crate) fn removes(payload: &Payload) -> bool {
 
 /// Whether a product or shipment is out of use only because its import was undone.
 pub(crate) fn is_removed(workspace: &Workspace, subject: &Subject) -> Result<bool> {
-    let version = workspace.pending_state(subject)?.and_then(|state| state.version());
+    let version = workspace.pending().state(subject)?.and_then(|state| state.version());
     let record = version
         .map(|version| find_record(workspace, &version.record))
         .transpose()?;

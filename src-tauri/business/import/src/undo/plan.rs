@@ -158,7 +158,11 @@ fn is_gone(workspace: &Workspace, subject: &Subject, record: &Hash) -> Result<bo
         .node
         .record_position(record)?
         .is_some_and(|position| Some(position) < created);
-    Ok(is_older || workspace.pending_state(subject)?.is_some_and(|state| state.is_vacant()))
+    Ok(is_older
+        || workspace
+            .pending()
+            .state(subject)?
+            .is_some_and(|state| state.is_vacant()))
 }
 
 fn collect_texts<'a>(value: &'a Value, texts: &mut Vec<&'a str>) {
@@ -246,7 +250,7 @@ impl LaterWork {
         if named.is_empty() || !marks::stands(workspace, record)? || is_gone(workspace, &own, &record.id())? {
             return Ok(());
         }
-        let version = workspace.pending_state(&own)?.and_then(|state| state.version());
+        let version = workspace.pending().state(&own)?.and_then(|state| state.version());
         // Nothing rests on what was cancelled or archived since.
         if version.is_some_and(|version| version.lifecycle != Lifecycle::Active) {
             return Ok(());

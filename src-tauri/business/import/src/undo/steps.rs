@@ -13,7 +13,7 @@ use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment::private_fields;
 use workspace::query::parties::is_shop;
-use workspace::query::pending::{PendingSubject, PendingView};
+use workspace::query::pending::PendingSubject;
 use workspace::records::compose::SaltedFields;
 use workspace::records::details::Change;
 use workspace::signing::plan::{Plan, Step};
@@ -47,7 +47,7 @@ impl<'a> Undoing<'a> {
             .iter()
             .any(|step| step.payload.creates(step.record.party(), &unit.subject));
         let shop_order = if !is_new && unit.subject.type_name() == "order" {
-            consumers::read(&PendingView::new(workspace), &unit.subject)?
+            consumers::read(&workspace.pending(), &unit.subject)?
         } else {
             None
         };

@@ -84,7 +84,7 @@ fn vouch_for_admitted(workspace: &Workspace, votes: &[Payload], vouching: Vouchi
             Payload::MemberVoted(vote) if vote.standing == MemberVote::Admitted => vote.party,
             _ => continue,
         };
-        let vouchers = match workspace.pending_state(&Subject::member(&party))?.as_deref() {
+        let vouchers = match workspace.pending().state(&Subject::member(&party))?.as_deref() {
             Some(State::Member(member)) => member.vouchers.clone(),
             _ => Vouchers::default(),
         };

@@ -13,15 +13,15 @@ use node::{Applicant, ApplyResponse, Purpose, ValidatorDescriptor, short_code};
 use parking_lot::Mutex;
 use serde_json::json;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use systems::alliance::records::MemberVote;
 use systems::alliance::state::{MemberState, MemberStatus, Proposal, ValidatorsState, is_operator};
 use systems::alliance::view::key_of;
 use systems::shared::goods::{LocalText, PartyRef};
-use systems::{Entry, Payload, State};
+use systems::{Payload, State};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::query::{names, rows};
 use workspace::read_model::{Derivation, Role};
 use workspace::records::private::find_record;
@@ -95,19 +95,12 @@ fn vote_id(party: &Party, standing: MemberVote) -> String {
 struct Governance<'a> {
     workspace: &'a Workspace,
     set: ValidatorSet,
-    outbox: BTreeMap<Subject, Entry>,
+    pending: PendingView<'a>,
 }
 
 impl Governance<'_> {
-    fn state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
-        match self.outbox.get(subject) {
-            Some(entry) => Ok(Some(Arc::clone(&entry.state))),
-            None => self.workspace.confirmed_state(subject),
-        }
-    }
-
     fn member(&self, party: &Party) -> Result<MemberState> {
-        Ok(match self.state(&Subject::member(party))?.as_deref() {
+        Ok(match self.pending.state(&Subject::member(party))?.as_deref() {
             Some(State::Member(member)) => member.clone(),
             _ => MemberState::default(),
         })
@@ -115,7 +108,7 @@ impl Governance<'_> {
 
     /// The decided set and the proposals that are still open.
     fn validators(&self) -> Result<ValidatorsState> {
-        let mut state = match self.state(&Subject::validators())?.as_deref() {
+        let mut state = match self.pending.state(&Subject::validators())?.as_deref() {
             Some(State::Validators(state)) => state.clone(),
             _ => ValidatorsState::default(),
         };
@@ -167,7 +160,7 @@ impl Governance<'_> {
         }
         if application.purpose == Purpose::Device {
             line.kind = DecisionKind::Device;
-            let own = self.state(&Subject::party(&party))?;
+            let own = self.pending.state(&Subject::party(&party))?;
             let is_granted = matches!(own.as_deref(), Some(State::Party(own)) if own.keys.iter().any(|one| one.key == applicant.key));
             return Ok((party == self.workspace.party() && !is_granted).then_some(decision));
         }
@@ -270,8 +263,12 @@ fn pending_among(workspace: &Workspace, members: impl FnOnce() -> Result<Vec<Sub
     if applicants.is_empty() && !we_operate {
         return Ok(Vec::new());
     }
-    let outbox = workspace.node.pending_entries()?;
-    let governance = Governance { workspace, set, outbox };
+    let pending = workspace.pending();
+    let governance = Governance {
+        workspace,
+        set,
+        pending,
+    };
     let validators = governance.validators()?;
     let mut decisions = Vec::new();
     for applicant in &applicants {
@@ -381,7 +378,7 @@ pub fn page(workspace: &Workspace, fresh: bool) -> Result<ApplicationsPage> {
 }
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
-    let state = derivation.pending.state_with_outbox(derivation.subject)?;
+    let state = derivation.pending.state(derivation.subject)?;
     if matches!(state.as_deref(), Some(State::Member(member)) if !member.votes.is_empty()) {
         derivation.relate(VOTED_ON, "");
     }

@@ -52,7 +52,7 @@ pub(crate) fn is_held_by(workspace: &Workspace, ticket: &PublicKey, applicant: &
 /// Returns the secret of a new ticket, which replaces the partner's earlier one.
 pub(crate) fn issue(workspace: &Workspace, partner: &Subject) -> Result<Hash> {
     let is_ours = partner.type_name() == "partner" && partner.owner() == Some(workspace.party());
-    if !is_ours || workspace.pending_state(partner)?.is_none() {
+    if !is_ours || workspace.pending().state(partner)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("partner").with("value", partner));
     }
     let secret = Hash(node::random()?);
@@ -104,7 +104,8 @@ pub fn link_partner(workspace: &Workspace, partner: &Subject, party: Party) -> R
     }
     let partner = names::subject_of(&names::survivor(workspace, &PartyRef::Partner(partner.clone()))?);
     if workspace
-        .pending_state(&partner)?
+        .pending()
+        .state(&partner)?
         .is_some_and(|state| state.linked_party().is_none())
     {
         let linked = Payload::PartnerLinked(PartnerLinked { partner, party });

@@ -18,7 +18,6 @@ use workspace::hooks::traits::{CorrectionHooks, DerivationHooks, ReviewHooks, Si
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::overwritten::void_with_figures;
-use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
@@ -47,7 +46,7 @@ impl SigningHooks for Consents {
         let Payload::ConsentAnswered(ConsentAnswered { request, agreed: true }) = payload else {
             return Ok(None);
         };
-        for asked in Request::read(&PendingView::new(workspace), request)?.asked.voids {
+        for asked in Request::read(&workspace.pending(), request)?.asked.voids {
             let is_true = match workspace.node.known_record(&asked.record)? {
                 Some(original) => void_with_figures(workspace, &original)?.overwritten == asked.overwritten,
                 None => asked.overwritten.is_empty(),
@@ -74,7 +73,7 @@ impl ReviewHooks for Consents {
         let effect = |party| party_effect(signing.workspace, code, &PartyRef::Party(party));
         let mut effects = party.into_iter().map(effect).collect::<Result<Vec<_>>>()?;
         if let Payload::ConsentAnswered(answer) = signing.payload {
-            let request = if_here(Request::read(&PendingView::new(signing.workspace), &answer.request))?;
+            let request = if_here(Request::read(&signing.workspace.pending(), &answer.request))?;
             let number = request.map(|request| names::number_of(&request.asked.about));
             effects.extend(
                 number.map(|number| effect_message("consequence.consent-about", []).with_value("number", number)),

@@ -31,7 +31,7 @@ pub(super) struct Request {
 
 impl Request {
     pub(super) fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Self> {
-        if let Some(found) = pending.find_with_outbox(subject)?
+        if let Some(found) = pending.find(subject)?
             && let (State::Consent(state), Some(first)) = (&*found.entry.state, found.records.first())
             && let Payload::ConsentAsked(asked) = &first.payload
         {
@@ -71,7 +71,7 @@ impl Request {
 }
 
 pub(super) fn page(workspace: &Workspace, subject: &Subject) -> Result<VoidRequestPage> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let request = Request::read(&pending, subject)?;
     let mut originals = Vec::new();
     let mut records = Vec::new();

@@ -300,7 +300,7 @@ impl<'a> PageContext<'a> {
             .map(node::Network::contact_statuses)
             .unwrap_or_default();
         let refused = exchanges.into_values().flat_map(|exchange| exchange.refused);
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         Ok(Self {
             own_party: workspace.party(),
             contact_cards: contact_cards(workspace)?,
@@ -405,7 +405,16 @@ impl<'a> PageContext<'a> {
         if *record.party() == self.own_party || last.map(Record::id) != Some(record.id()) {
             return Ok(false);
         }
-        let view = self.pending.view_with_pending_deals(&about)?;
+        // Two firms can agree on a deal without a validator. Anything else asks for an answer once it is confirmed.
+        let is_deal = matches!(
+            about.type_name(),
+            "order" | "invoice" | "contract" | "inquiry" | "guarantee" | "finance" | "loan"
+        );
+        let view = if is_deal {
+            self.pending.view(&about)?
+        } else {
+            workspace::query::views::confirmed_view(self.workspace, &about)?
+        };
         let owed = view
             .as_ref()
             .map(|view| hooks::pending_actions(self.workspace, view))

@@ -68,7 +68,7 @@ fn parties_to(workspace: &Workspace, subject: &Subject) -> Result<BTreeSet<Party
     if systems::is_sink(subject) {
         return Ok(subject.owner().into_iter().collect());
     }
-    let Some(state) = workspace.pending_state(subject)? else {
+    let Some(state) = workspace.pending().entry(subject)?.map(|entry| entry.state) else {
         return Ok(BTreeSet::new());
     };
     Lookups::run(|lookups| {

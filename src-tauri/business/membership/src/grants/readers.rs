@@ -10,7 +10,7 @@ use workspace::query::names;
 
 pub(super) fn of_subject(workspace: &Workspace, subject: &str) -> Result<SubjectReaders> {
     let subject = parse_subject(subject)?;
-    if workspace.pending_state(&subject)?.is_none() {
+    if workspace.pending().entry(&subject)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("subject").with("value", &subject));
     }
     let mut readers = workspace.node.readers_of(&subject)?;

@@ -29,7 +29,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         Some(until) => effect("consequence.grant-until")?.with_value("until", until),
         None => effect("consequence.grant-open-ended")?,
     });
-    let earlier = workspace.pending_state(&grant_subject(us, &grant.reader))?;
+    let earlier = workspace.pending().state(&grant_subject(us, &grant.reader))?;
     let now = workspace.clock.now();
     if is_granted(us, &grant.reader, &grant.subject, now, &|_| earlier.clone()) {
         effects.push(effect("consequence.grant-replaces")?);

@@ -17,7 +17,6 @@ use workspace::hooks::system::HomeColumn;
 use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
 
@@ -144,7 +143,7 @@ pub(crate) fn send(workspace: &Workspace, subject: &str, to: &str, text: &str) -
             .with("value", length)
             .with("expected", MAX_TEXT_CHARS));
     }
-    let view = PendingView::new(workspace).view_with_outbox(&subject)?;
+    let view = workspace.pending().view(&subject)?;
     let found = view
         .map_or(Ok(None), |view| participants(workspace, &view))?
         .zip(to.parse::<Party>().ok());
@@ -195,7 +194,7 @@ impl DerivationHooks for UnreadMessages {
 /// Adds a task for each party of a subject that has sent any of these messages.
 fn add_tasks(derivation: &Derivation<'_>, subject: &Subject, messages: &[Message]) -> Result<()> {
     let workspace = derivation.workspace;
-    let view = derivation.pending.view_with_outbox(subject)?;
+    let view = derivation.pending.view(subject)?;
     if let Some((topic, parties)) = view.map_or(Ok(None), |view| participants(workspace, &view))? {
         for party in parties {
             let is_theirs = |message: &&Message| message.other == party && message.mail.topic == topic;

@@ -6,7 +6,6 @@ use systems::parties::records::{Identifier, IdentifierScheme, Profile};
 use systems::parties::sealed::profile_of;
 use systems::shared::codes::is_eori;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::records::compose::profile_error;
 
@@ -32,14 +31,14 @@ pub(super) fn check_payload(workspace: &Workspace, payload: &Payload) -> Result<
     let Some(profile) = profile_of(payload).filter(|profile| !profile.identifiers.is_empty()) else {
         return Ok(());
     };
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut stored = Vec::new();
     let access = payload.access_set(&workspace.party());
     for subject in access
         .map_err(|violation| profile_error(profile, violation))?
         .subjects()
     {
-        if let Some(View::Party(firm) | View::Partner(firm)) = pending.view_with_outbox(&subject)? {
+        if let Some(View::Party(firm) | View::Partner(firm)) = pending.view(&subject)? {
             stored.extend(firm.profile.identifiers);
         }
     }

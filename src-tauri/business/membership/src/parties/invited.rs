@@ -16,7 +16,11 @@ pub(crate) const NAMESPACE: &str = "colleague-invitations";
 /// The labels of all our mandates, past and unconfirmed ones included.
 pub(crate) fn used_labels(workspace: &Workspace) -> Result<Vec<String>> {
     Ok(
-        match workspace.pending_state(&Subject::party(&workspace.party()))?.as_deref() {
+        match workspace
+            .pending()
+            .state(&Subject::party(&workspace.party()))?
+            .as_deref()
+        {
             Some(State::Party(firm)) => firm.keys.iter().map(|mandate| mandate.label.clone()).collect(),
             _ => Vec::new(),
         },

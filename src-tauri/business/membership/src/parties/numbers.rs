@@ -9,7 +9,6 @@ use std::collections::BTreeSet;
 use systems::parties::records::{PartnerNamed, Role};
 use systems::view::RowFilter;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
 /// The partners among which a number means one firm.
@@ -36,7 +35,7 @@ impl NumberSeries {
 
 /// The roles of a firm, with unconfirmed changes.
 pub fn roles_of(workspace: &Workspace, firm: &Subject) -> Result<Vec<Role>> {
-    Ok(match PendingView::new(workspace).view_with_outbox(firm)? {
+    Ok(match workspace.pending().view(firm)? {
         Some(View::Party(view) | View::Partner(view)) => view.profile.roles,
         _ => Vec::new(),
     })

@@ -240,7 +240,7 @@ pub(crate) fn preview_erasure(
 /// The validated amendment that archives a partner and leaves it no name.
 fn archiving_record(workspace: &Workspace, person: &Person) -> Result<Vec<Record>> {
     let newest = person.versions.last().and_then(|(_, payload)| payload.partner());
-    let Some((partner, state)) = newest.zip(workspace.pending_state(&person.subject)?) else {
+    let Some((partner, state)) = newest.zip(workspace.pending().state(&person.subject)?) else {
         return Ok(Vec::new());
     };
     let unlisted = Profile {

@@ -11,7 +11,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::parties::introductions::{Introduction, introductions};
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::reads::Lookups;
 use workspace::records::profiles::{self, PendingVersions};
 use workspace::records::subjects::parse_payload;
@@ -79,15 +78,13 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
         return Ok(());
     };
     let us = workspace.party();
-    let states = PendingView::new(workspace);
+    let states = workspace.pending();
     let mut needs: BTreeMap<Subject, Vec<Introduction>> = BTreeMap::new();
     for record in records.iter().filter(|record| *record.party() == us) {
         let Some(payload) = parse_payload(record) else { continue };
-        for introduction in Lookups::run(|lookups| {
-            introductions(&payload, &us, &|subject| {
-                lookups.value(states.confirmed_or_new_state(subject))
-            })
-        })? {
+        for introduction in
+            Lookups::run(|lookups| introductions(&payload, &us, &|subject| lookups.value(states.state(subject))))?
+        {
             needs
                 .entry(introduction.profile.clone())
                 .or_default()

@@ -11,7 +11,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::parties::introductions::text_readers;
 use systems::sealed_texts::TEXTS_FIELD;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::reads::Lookups;
 use workspace::records::subjects::parse_payload;
 use workspace::records::{texts, transport_numbers};
@@ -35,15 +34,12 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
         return Ok(());
     };
     let us = workspace.party();
-    let states = PendingView::new(workspace);
+    let states = workspace.pending();
     let mut needs: BTreeMap<Subject, BTreeSet<Party>> = BTreeMap::new();
     for record in records {
         let Some(payload) = parse_payload(record) else { continue };
-        let readers = Lookups::run(|lookups| {
-            text_readers(record, &payload, &|subject| {
-                lookups.value(states.confirmed_or_new_state(subject))
-            })
-        })?;
+        let readers =
+            Lookups::run(|lookups| text_readers(record, &payload, &|subject| lookups.value(states.state(subject))))?;
         for (subject, reader) in readers {
             if *record.party() == us || subject.owner() == Some(us) {
                 needs.entry(subject).or_default().insert(reader);

@@ -12,7 +12,6 @@ use systems::Payload;
 use systems::shared::void::Void;
 use systems::supply_chain::records::AdjustmentReason;
 use trade::consumers::{self, types::ConsumerOrder};
-use workspace::query::pending::PendingView;
 use workspace::records::details;
 use workspace::signing::plan::{Plan, Step};
 
@@ -31,14 +30,14 @@ fn void_restocking(
     sent: &ConsumerOrder,
     entry: &ParcelReturn,
 ) -> Result<BTreeSet<(Subject, String)>> {
-    let contents = packed::contents(&PendingView::new(steps.after()), sent)?;
+    let contents = packed::contents(&steps.after().pending(), sent)?;
     let mut voided = BTreeSet::new();
     for id in &entry.records {
         if let Payload::StockAdjusted(added) = Step::read(steps.after(), id)?.payload
             && added.reason == AdjustmentReason::Count
             && let Some(content) = contents.iter().find(|content| content.lot == added.lot)
         {
-            let number = carton_number(&PendingView::new(steps.after()), &content.lot)?;
+            let number = carton_number(&steps.after().pending(), &content.lot)?;
             voided.insert((content.product.clone(), number));
             steps.take_back(id)?;
         }
@@ -52,9 +51,9 @@ pub(crate) fn add(steps: &mut Plan, order: &Subject, restocking: Restocking) -> 
         Payload::Packed(packed) => Some(packed.shipment.clone()),
         _ => None,
     });
-    let returns = booked(&PendingView::new(steps.after()), order)?;
+    let returns = booked(&steps.after().pending(), order)?;
     for (id, mut entry) in returns {
-        let pending = PendingView::new(steps.after());
+        let pending = steps.after().pending();
         let known = consumers::require(&pending, order)?;
         let mut lines = Vec::new();
         for back in &entry.lines {

@@ -60,7 +60,7 @@ pub(super) fn erase(workspace: &Workspace, orders: Vec<Subject>) -> Result<u32> 
             rejected.entry(subject.clone()).or_default().push(one.record.clone());
         }
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let us = workspace.party();
     let mut found = Vec::new();
     for order in orders {
@@ -96,7 +96,7 @@ pub(super) fn erase(workspace: &Workspace, orders: Vec<Subject>) -> Result<u32> 
 }
 
 pub(super) fn erase_chosen(workspace: &Workspace, orders: &[String]) -> Result<u32> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let orders = orders.iter().map(|text| {
         let order = parse_subject(text)?;
         if order.type_name() == "order" && is_shop_subject(&pending, &order)? {

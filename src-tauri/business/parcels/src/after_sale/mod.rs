@@ -55,7 +55,7 @@ impl ReviewHooks for AfterSale {
         let Payload::Packed(packed) = signing.payload else {
             return Ok(Vec::new());
         };
-        Ok(if_here(wrong_goods::warnings(&PendingView::new(signing.workspace), packed))?.unwrap_or_default())
+        Ok(if_here(wrong_goods::warnings(&signing.workspace.pending(), packed))?.unwrap_or_default())
     }
 }
 

@@ -132,7 +132,7 @@ fn candidates(
     }
     let mut found = Vec::new();
     for subject in orders {
-        let Some(order) = pending.find_with_outbox(&subject)? else {
+        let Some(order) = pending.find(&subject)? else {
             continue;
         };
         let current = consumers::read_found(pending, &subject, &order)?;
@@ -165,7 +165,7 @@ fn candidates(
 
 /// The orders of the consumer with this e-mail address or order.
 pub(super) fn find(workspace: &Workspace, text: &str) -> Result<ParcelErasure> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let nobody = || ErrorCode::AfterSalePerson.at("person").with("value", text);
     let by_email = Keys::of(&Consumer {
         email: text.to_owned(),

@@ -29,7 +29,6 @@ use trade::papers::set::zip_files;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::parties::is_shop;
-use workspace::query::pending::PendingView;
 use workspace::query::recalls::collect_recalls;
 use workspace::records::private::find_record;
 use workspace::records::subjects::parse_payload;
@@ -96,7 +95,7 @@ pub(super) fn recalled(workspace: &Workspace, goods: &[Subject]) -> Result<Vec<S
             if !terms_of(workspace, std::slice::from_ref(one))?.is_empty() {
                 let is_lot = one.type_name() == "lot";
                 numbers.push(if is_lot {
-                    carton_number(&PendingView::new(workspace), one)?
+                    carton_number(&workspace.pending(), one)?
                 } else {
                     names::number_of(one)
                 });
@@ -145,7 +144,7 @@ fn by_order<'a>(workspace: &Workspace, lines: &'a [ImpactLine]) -> Result<BTreeM
 }
 
 fn recipients(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Recipient>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let known = page.holdings.customers.iter().map(|holder| (&holder.id, &holder.lines));
     let possible = page.holdings.possible_holders.iter().flatten();
     let mut found = Vec::new();

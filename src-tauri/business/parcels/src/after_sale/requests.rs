@@ -80,7 +80,7 @@ fn open_change(pending: &PendingView<'_>, order: &Subject, is_open: bool) -> Res
 }
 
 pub(crate) fn set_open(workspace: &Workspace, order: &Subject, is_open: bool) -> Result<()> {
-    if let Some(change) = open_change(&PendingView::new(workspace), order, is_open)? {
+    if let Some(change) = open_change(&workspace.pending(), order, is_open)? {
         sign_changes(workspace, vec![change])?;
     }
     Ok(())

@@ -85,7 +85,7 @@ fn by_lot(
             .flat_map(|product| packed_for(order, &contents, product))
         {
             let held = Lookups::run(|lookups| {
-                let lookup = |subject: &Subject| lookups.value(workspace.pending_state(subject));
+                let lookup = |subject: &Subject| lookups.value(workspace.pending().state(subject));
                 received(&workspace.party(), parcel, &content.lot, &lookup)
             })?;
             let back = lots.entry((content.lot.clone(), content.quantity.unit)).or_default();
@@ -132,7 +132,7 @@ fn return_of(lots: BTreeMap<(Subject, Unit), Back>, parcel: &Subject, plan: Ship
 
 /// The stocks that can take goods of an unknown lot, by the lot's number: ours, and received ones that are on hand.
 pub(super) fn stocks_of(workspace: &Workspace, product: &Subject) -> Result<BTreeMap<String, Stock>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = BTreeMap::new();
     for held in on_hand(workspace, [product])? {
         found.insert(
@@ -142,7 +142,7 @@ pub(super) fn stocks_of(workspace: &Workspace, product: &Subject) -> Result<BTre
     }
     for lot in lots_of(workspace, product)? {
         if lot.owner() == Some(workspace.party())
-            && matches!(workspace.pending_state(&lot)?.as_deref(), Some(State::Lot(state)) if !state.void)
+            && matches!(workspace.pending().state(&lot)?.as_deref(), Some(State::Lot(state)) if !state.void)
         {
             found.insert(carton_number(&pending, &lot)?, Stock::new(&lot, None));
         }
@@ -184,9 +184,9 @@ pub(super) fn bring_back(steps: &mut Plan, order: &ConsumerOrder, entry: &Parcel
     let Some(parcel) = order.shipment.as_ref().filter(|_| !entry.lines.is_empty()) else {
         return take_in(steps, order, entry);
     };
-    let pending = PendingView::new(steps.after());
+    let pending = steps.after().pending();
     let history = pending.history(parcel)?;
-    let state = steps.after().pending_state(parcel)?;
+    let state = steps.after().pending().state(parcel)?;
     let plan = history.iter().rev().find_map(|decoded| plan_of(&decoded.payload));
     let (Some(plan), Some(out), Some(State::Shipment(state))) =
         (plan, plan.and_then(|plan| plan.legs.last()), state.as_deref())

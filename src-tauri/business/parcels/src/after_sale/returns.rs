@@ -117,7 +117,7 @@ pub(super) fn as_sent(pending: &PendingView<'_>, order: &ConsumerOrder, line: u3
 
 /// Brings each line back from the shipment by which it left.
 fn bring_back(steps: &mut Plan, order: &ConsumerOrder, entry: &ParcelReturn) -> Result<Vec<Hash>> {
-    let pending = PendingView::new(steps.after());
+    let pending = steps.after().pending();
     let mut by_shipment = BTreeMap::new();
     for back in &entry.lines {
         if order.is_lot_unknown() && is_in_parcel(order, back.line) {
@@ -381,7 +381,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
 }
 
 pub(super) fn preview(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry) -> Result<ParcelReturns> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     plan(&pending, &find_order(&pending, order)?, entry)
 }
 
@@ -393,7 +393,7 @@ fn sign(workspace: &Workspace, steps: Plan, order: Subject) -> Result<SignResult
 }
 
 pub(super) fn book(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry, seen: u32) -> Result<SignResult> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let order = find_order(&pending, order)?;
     if booked(&pending, &order.order)?.len() != seen as usize {
         return Err(ErrorCode::AfterSaleChanged.into());
@@ -417,7 +417,7 @@ pub(super) fn correct(
     refund: Option<i64>,
     day: Option<&str>,
 ) -> Result<SignResult> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let known = find_order(&pending, order)?;
     let order = known.order.clone();
     let sale = known.paid_sale();
@@ -450,7 +450,7 @@ pub(super) fn take_back_goods(steps: &mut Plan, original: &Step) -> Result<()> {
         return Ok(());
     };
     let wrong = ParcelReturn::deserialize(value).map_err(UserError::bad_reply)?;
-    let all = booked(&PendingView::new(steps.after()), &note.about)?;
+    let all = booked(&steps.after().pending(), &note.about)?;
     if !wrong.lines.is_empty() && all.iter().any(|(_, one)| one.at > wrong.at && !one.lines.is_empty()) {
         return Err(ErrorCode::AfterSaleStands.into());
     }

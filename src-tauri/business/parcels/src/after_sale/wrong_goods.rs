@@ -14,7 +14,7 @@ use workspace::query::pending::PendingView;
 use workspace::signing::types::SigningEffect;
 
 pub(super) fn warnings(pending: &PendingView<'_>, packed: &Packed) -> Result<Vec<SigningEffect>> {
-    let found = pending.state_with_outbox(&packed.shipment)?;
+    let found = pending.state(&packed.shipment)?;
     let Some(State::Shipment(state)) = found.as_deref() else {
         return Ok(Vec::new());
     };
@@ -27,7 +27,7 @@ pub(super) fn warnings(pending: &PendingView<'_>, packed: &Packed) -> Result<Vec
     let mut sent = BTreeSet::new();
     for content in packed.total_contents() {
         let links = pending
-            .confirmed_or_new_state(&content.subject)?
+            .state(&content.subject)?
             .map(|state| state.links())
             .unwrap_or_default();
         if let Some(product) = links.iter().find(|link| link.type_name() == "product") {

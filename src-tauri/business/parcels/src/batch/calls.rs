@@ -10,7 +10,6 @@ use ledger::Subject;
 use trade::consumers::{self, types::ShopLine};
 use workspace::calls;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 calls!(
     /// Which consumers' orders the stock covers, and what is short.
@@ -61,7 +60,7 @@ calls!(
         #[ts(type = "string")]
         order: Subject,
     ) -> Result<Vec<ShopLine>> {
-        Ok(consumers::require(&PendingView::new(workspace), &order)?.unreplaced_lines())
+        Ok(consumers::require(&workspace.pending(), &order)?.unreplaced_lines())
     }
 
     /// Enter further parcels, which wait to be shipped.

@@ -133,7 +133,7 @@ pub(super) fn write(
 ) -> Result<ShopConfirmations> {
     let mut writer = Writer {
         run: Run::new(workspace)?,
-        pending: PendingView::new(workspace),
+        pending: workspace.pending(),
         reply: ShopConfirmations::default(),
         has_links,
     };

@@ -10,7 +10,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use trade::consumers::types::{Consumer, ConsumerOrder, ParcelFollows, ParcelStage, ShopLine, ShopSale};
 use trade::consumers::{self, FURTHER_FIELD};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::subjects::creating_record;
 use workspace::signing::plan::Plan;
 
@@ -72,7 +71,7 @@ fn enter(
     follows: ParcelFollows,
     keeps_address: bool,
 ) -> Result<((Subject, String), Signed)> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let whole = order.paid_sale();
     let shop = consumers::shop(workspace, &order.shop)?.ok_or(ErrorCode::DetailsNotHere)?;
     let mut count = 1_u32;
@@ -80,7 +79,7 @@ fn enter(
         count += 1;
         let number = format!("{}-P{count}", whole.number);
         let subject = consumers::order_subject(workspace, &shop, &number)?;
-        if pending.state_with_outbox(&subject)?.is_none() {
+        if pending.state(&subject)?.is_none() {
             break (subject, number);
         }
     };
@@ -114,7 +113,7 @@ pub(super) fn add(workspace: &Workspace, parts: &[ParcelPart], is_replacement: b
     let mut run = Run::new(workspace)?;
     let mut report = FurtherParcels::default();
     let parts = BTreeMap::from_iter(parts.iter().map(|part| (part.order.clone(), part)));
-    let mut waiting = run.read(&PendingView::new(workspace), &Vec::from_iter(parts.keys().cloned()))?;
+    let mut waiting = run.read(&workspace.pending(), &Vec::from_iter(parts.keys().cloned()))?;
     while !waiting.is_empty() {
         // Parcels of one sale take turns, since each needs the next number.
         let mut firsts = BTreeSet::new();
@@ -173,7 +172,7 @@ pub(super) fn rejoin(workspace: &Workspace, orders: &[Subject]) -> Result<Furthe
     let mut run = Run::new(workspace)?;
     let mut report = FurtherParcels::default();
     for subject in orders {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let order = consumers::require(&pending, subject)?;
         let Some(follows) = order.sale.follows.as_ref().filter(|follows| !follows.is_replacement) else {
             run.skip(&order, "parcel-batch.no-part");

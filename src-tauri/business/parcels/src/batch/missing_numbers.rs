@@ -10,7 +10,6 @@ use trade::consumers::types::{ParcelNumbers, ParcelProblem};
 use trade::consumers::{self, NUMBERS_FIELD};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::Composer;
 
 /// By order: the tracking and the last-mile number of each of its rows, empty where it has no new one.
@@ -37,7 +36,7 @@ pub fn complete(workspace: &Workspace, reported: &Reported, signs: bool) -> Resu
     let exclusive = workspace.extension::<Exclusive>();
     let _held = signs.then(|| exclusive.0.lock());
     let mut run = Run::new(workspace)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = Vec::new();
     let mut listed = BTreeMap::new();
     for order in run.read(&pending, &Vec::from_iter(reported.keys().cloned()))? {

@@ -348,7 +348,7 @@ pub(super) fn save(
     let _held = exclusive.0.lock();
     let mut numbering = Numbering {
         run: Run::new(workspace)?,
-        pending: PendingView::new(workspace),
+        pending: workspace.pending(),
         shops: crate::orders::list::shops_named(workspace, options.shop.as_deref())?,
         options,
         report: NumberedParcels::default(),

@@ -152,7 +152,7 @@ impl Plan {
     fn make(run: &mut Run<'_>, orders: &[Subject], make_lots: bool) -> Result<Self> {
         let workspace = run.workspace;
         let mut catalogue = Catalogue::default();
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let time = workspace.clock.now();
         let mut report = ShippedParcels::default();
         let orders = shippable(run, &pending, orders, &mut report)?;
@@ -230,7 +230,7 @@ impl Plan {
     }
 
     fn warn_of_mixed_warehouses(&mut self, run: &Run<'_>) -> Result<()> {
-        let pending = PendingView::new(run.workspace);
+        let pending = run.workspace.pending();
         for (order, contents) in &self.parcels {
             if mixes_warehouses(&pending, &self.home, contents)? {
                 let text = run.text("parcel-customs.mixed-warehouses", &[]);
@@ -442,7 +442,7 @@ pub fn ship(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Resul
     for parcels in plan.parcels.chunks(CHUNK) {
         let mut composer = Composer::new(workspace);
         let mut signed = Vec::new();
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         for (order, contents) in parcels {
             let changes = plan.changes(&pending, &composer, order, contents);
             signed.push((
@@ -458,7 +458,7 @@ pub fn ship(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Resul
         // A refusal of the packing alone has the same result whether it comes now or a second later.
         for (order, first) in firsts.into_iter().filter(|(order, _)| !accepted.contains(&order.order)) {
             if workspace.node.known_record(&first)?.is_some()
-                && trade::consumers::require(&PendingView::new(workspace), &order.order)?.is_lot_unknown()
+                && trade::consumers::require(&workspace.pending(), &order.order)?.is_lot_unknown()
             {
                 run.problems.retain(|problem| problem.order != order.order);
                 plan.report

@@ -33,7 +33,7 @@ pub(super) fn unship(workspace: &Workspace, orders: &[Subject], force: bool) -> 
     let exclusive = workspace.extension::<Exclusive>();
     let _held = exclusive.0.lock();
     let mut run = Run::new(workspace)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut report = UnshippedParcels::default();
     for orders in run.read(&pending, orders)?.chunks(CHUNK) {
         let mut signed = Vec::new();

@@ -35,7 +35,7 @@ struct Reader<'a> {
 impl<'a> Reader<'a> {
     fn new(workspace: &'a Workspace, packs: &'a Packs) -> Result<Self> {
         Ok(Self {
-            pending: PendingView::new(workspace),
+            pending: workspace.pending(),
             postal: PostalReader::new(workspace, packs)?,
             products: BTreeMap::new(),
         })

@@ -190,7 +190,7 @@ fn change_all<T>(
 ) -> Result<()> {
     let exclusive = workspace.extension::<Exclusive>();
     let _turn = exclusive.0.lock();
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut changes = Vec::new();
     let standing = read_each(&Vec::from_iter(orders.keys()), |order| {
         ParcelDeclared::standing(&pending, &consumers::require(&pending, order)?)
@@ -226,7 +226,7 @@ pub(super) fn note_saved(workspace: &Workspace, written: &[ParcelWritten]) -> Re
 
 /// These orders and the others in their boxes.
 fn with_their_boxes(workspace: &Workspace, orders: &[String]) -> Result<Vec<Subject>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let orders = read_each(orders, |order| consumers::require(&pending, &parse_subject(order)?))?;
     let mut all = Vec::new();
     for packed in boxes::of_orders(&pending, orders)? {
@@ -285,7 +285,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     if PARCEL_UNDECLARED.targets(workspace, "")?.is_empty() {
         return Ok(());
     }
-    let entries = stored_entries(&PendingView::new(workspace), &Subject::party(&workspace.party()))?;
+    let entries = stored_entries(&workspace.pending(), &Subject::party(&workspace.party()))?;
     let mut kinds = vec![
         ("rejected", "parcels-rejected"),
         ("held", "parcels-held"),

@@ -145,7 +145,7 @@ pub(super) struct Form<'a> {
 impl<'a> Form<'a> {
     pub(super) fn new(workspace: &'a Workspace) -> Result<Self> {
         Ok(Self {
-            pending: PendingView::new(workspace),
+            pending: workspace.pending(),
             language: settings::language(&workspace.local_store)?,
             today: Day::local(workspace.clock.now()),
             entries: Vec::new(),
@@ -244,7 +244,7 @@ pub(super) fn save(workspace: &Workspace, entries: Vec<ParcelCustomsValue>) -> R
         };
         typed.entry(about).or_default().insert(name, value);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut changes = Vec::new();
     for (about, mut values) in typed {
         if about.type_name() == "product" {

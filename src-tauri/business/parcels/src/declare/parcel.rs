@@ -172,12 +172,12 @@ impl ParcelReader {
 }
 
 fn origin_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<String>> {
-    Ok(match pending.state_with_outbox(subject)?.as_deref() {
+    Ok(match pending.state(subject)?.as_deref() {
         Some(State::Lot(lot)) => lot
             .origin
             .clone()
             .or_else(|| lot.place.as_ref()?.locode.as_ref()?.get(..2).map(str::to_owned)),
-        _ => match pending.disclosure_or_view_with_outbox(subject)? {
+        _ => match pending.view_or_disclosure(subject)? {
             Some(View::Disclosed(lot)) => lot.facts.and_then(|facts| facts.origin),
             _ => None,
         },

@@ -158,7 +158,7 @@ pub(super) fn eu_warehouse(pending: &PendingView<'_>, subject: &Subject) -> Resu
     if subject.owner() != Some(pending.workspace.party()) {
         return Ok(None);
     }
-    let state = pending.state_with_outbox(subject)?;
+    let state = pending.state(subject)?;
     let Some(State::Lot(lot)) = state.as_deref() else {
         return Ok(None);
     };

@@ -8,7 +8,6 @@ use node::RowQuery;
 use serde::Serialize;
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::read_model;
 
 const MAX_ORDERS: u32 = 500;
@@ -29,7 +28,7 @@ pub(super) fn of_orders(workspace: &Workspace, orders: &[Subject]) -> Result<Vec
     if orders.len() > MAX_ORDERS as usize {
         return Err(ErrorCode::ListTooLong.with("most", MAX_ORDERS));
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut statuses = Vec::new();
     for order in orders {
         let declared = ParcelDeclared::read(&pending, order);

@@ -27,7 +27,7 @@ pub(super) fn version_of(order: &ConsumerOrder) -> String {
 }
 
 pub(super) fn sheet(workspace: &Workspace, order: &Subject) -> Result<ParcelSheet> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let order = consumers::require(&pending, order)?;
     let products: BTreeSet<&Subject> = order
         .sale
@@ -109,7 +109,8 @@ fn edit_line(workspace: &Workspace, sale: &mut ShopSale, edit: &ParcelLineEdit) 
         .or_else(|_| Subject::owned("product", &workspace.party(), text))
         .map_err(|_| unknown())?;
     workspace
-        .pending_state(&product)?
+        .pending()
+        .state(&product)?
         .filter(|state| state.product().is_some())
         .ok_or_else(unknown)?;
     if line.product.as_ref() != Some(&product) {
@@ -122,7 +123,7 @@ fn edit_line(workspace: &Workspace, sale: &mut ShopSale, edit: &ParcelLineEdit) 
 }
 
 pub(super) fn edit(workspace: &Workspace, order: &Subject, edit: ParcelEdit) -> Result<ParcelSheet> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let known = consumers::require(&pending, order)?;
     if edit.version.is_some_and(|seen| seen != version_of(&known)) {
         return Err(ErrorCode::ConsumerChanged.into());
@@ -168,7 +169,7 @@ pub(super) fn mark(workspace: &Workspace, mut orders: Vec<Subject>, mark: Parcel
     orders.dedup();
     let mut marked = ParcelsMarked::default();
     for batch in orders.chunks(BATCH_ORDERS) {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let mut updates = Vec::new();
         for order in batch {
             let known = consumers::require(&pending, order)?;

@@ -52,7 +52,7 @@ pub(crate) fn shops_named(workspace: &Workspace, text: Option<&str>) -> Result<V
 }
 
 fn order_numbered(workspace: &Workspace, shops: &[(Subject, Shop)], number: &str) -> Result<String> {
-    let mut found = consumers::by_number_in(&PendingView::new(workspace), shops, number)?;
+    let mut found = consumers::by_number_in(&workspace.pending(), shops, number)?;
     if found.is_empty() {
         found.extend(consumers::by_tracking(workspace, number)?);
     }
@@ -209,7 +209,7 @@ fn list_row(pending: &PendingView<'_>, row: Row) -> ParcelRow {
 
 pub(super) fn page(workspace: &Workspace, filter: &ParcelFilter, offset: u32, limit: u32) -> Result<ParcelRows> {
     let page = rows(workspace, filter, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let counts = |role: Role| read_model::without_collecting(|| role.targets(workspace, ""));
     Ok(ParcelRows {
         rows: page.rows.into_iter().map(|row| list_row(&pending, row)).collect(),
@@ -223,7 +223,7 @@ pub(super) fn page(workspace: &Workspace, filter: &ParcelFilter, offset: u32, li
 
 /// The amounts of each order, for the books. It names nobody, since no erasure reaches a file.
 pub(super) fn sheet(workspace: &Workspace, filter: &ParcelFilter, language: Language) -> Result<Sheet> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let word = |key: String| translate(language, &key, &[]);
     let cells = |row: &Row| -> Result<Vec<Cell>> {
         let order = consumers::require(&pending, &parse_subject(&row.subject)?)?;

@@ -102,7 +102,7 @@ pub(crate) fn question(pending: &PendingView<'_>, order: &ConsumerOrder) -> Resu
 }
 
 pub(super) fn assign(workspace: &Workspace, order: &Subject, version: &str, refunded: &[(u32, u32)]) -> Result<()> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let known = consumers::require(&pending, order)?;
     if version != version_of(&known) || question(&pending, &known)?.is_none() {
         return Err(ErrorCode::ConsumerChanged.into());

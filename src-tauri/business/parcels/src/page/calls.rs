@@ -12,10 +12,9 @@ use goods::passport::types::PassportContact;
 use trade::consumers;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 fn page_status(workspace: &Workspace, order: &str) -> Result<ParcelPageStatus> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut gaps = GapFinder::default();
     let order = consumers::require(&pending, &parse_subject(order)?)?;
     let requests = after_sale::requests::read(&pending, &order.order)?;
@@ -51,7 +50,7 @@ calls!(
         /// The order.
         order: String,
     ) -> Result<String> {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let mut data = content::current(&pending, &consumers::require(&pending, &parse_subject(&order)?)?)?;
         if site::target(workspace)?.is_some() || website::on_labels(workspace)?.is_some() {
             data["returns"] = serde_json::Value::Null;

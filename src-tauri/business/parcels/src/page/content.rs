@@ -44,7 +44,7 @@ pub(super) fn lots(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<B
     let Some(shipment) = &order.shipment else {
         return Ok(lots);
     };
-    let found = pending.find_with_outbox(shipment)?;
+    let found = pending.find(shipment)?;
     for decoded in found.iter().flat_map(|found| &found.records) {
         if let Payload::Packed(packed) = &decoded.payload
             && packed.shipment == *shipment

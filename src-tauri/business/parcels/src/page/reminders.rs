@@ -28,7 +28,7 @@ pub(super) fn printed_codes(workspace: &Workspace, most: usize) -> Result<Printe
     if is_served(workspace)? {
         return Ok(PrintedCodes::default());
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let label_status = |goods: &Subject| online::passport_state(workspace, goods).map(CodeStatus::from);
     let labels = Printed::Labels.unconfirmed(workspace, most, label_status)?;
     let slips = Printed::Slips.unconfirmed(workspace, most, |order| slip_status(&pending, order))?;

@@ -10,7 +10,6 @@ use goods::sightings::{self, PassportReply, PassportRequest, PassportVisit};
 use serde_json::json;
 use trade::consumers;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 /// The name of a file in the directory of the pages, under any base path.
 pub fn file_name(path: &str) -> Option<&str> {
@@ -32,7 +31,7 @@ pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<Passpo
         .map(|token| consumers::by_token(workspace, token))
         .transpose()?
         .flatten();
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let Some(order) = subject
         .map(|subject| consumers::read(&pending, &subject))
         .transpose()?

@@ -259,7 +259,7 @@ pub(super) fn write(workspace: &Workspace, out: Option<&str>, all: bool) -> Resu
     let mut lots = BTreeSet::from_iter(OUTDATED_LOT.subjects(workspace, "any")?);
     lots.extend(forgotten_lots(workspace, &files)?);
     let outdated = OUTDATED_PAGE.subjects(workspace, "any")?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut gaps = GapFinder::default();
     let mut written = Vec::new();
     for subject in outdated {

@@ -104,7 +104,7 @@ fn products(pending: &PendingView<'_>, parcels: &[Parcel]) -> Result<Products> {
     let all = parcels.iter().flat_map(|parcel| &parcel.goods).map(|goods| &goods.0);
     let mut products = Products::new();
     for subject in all.collect::<BTreeSet<_>>() {
-        if let Some(View::Product(view)) = pending.disclosure_or_view_with_outbox(subject)? {
+        if let Some(View::Product(view)) = pending.view_or_disclosure(subject)? {
             products.insert(subject.clone(), view);
         }
     }
@@ -118,7 +118,7 @@ fn print(
     stock: LabelStock,
     language: Language,
 ) -> Result<ParcelPapers> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut printer = Printer::new(workspace, language)?;
     let mut parcels = Vec::new();
     let mut seen = BTreeSet::new();

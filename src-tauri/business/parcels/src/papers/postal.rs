@@ -19,7 +19,6 @@ use systems::shared::money::minor_digits;
 use trade::papers::consignment::letterhead;
 use workspace::query::names::number_of;
 use workspace::query::parallel::read_each;
-use workspace::query::pending::PendingView;
 
 /// CN22 covers letter post up to 300 SDR. These amounts are rounded well down, since rates move and CN23 is never wrong.
 #[rustfmt::skip]
@@ -39,7 +38,7 @@ pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_pos
     let f = LocaleFormat::new(Language::En);
     let us = letterhead(workspace, &PartyRef::Party(workspace.party()), None)?;
     let packs = customs::cases::packs(workspace)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut reader = PostalReader::new(workspace, &packs)?;
     let mut forms = Vec::new();
     let shipped = Vec::from_iter(parcels.iter().filter(|parcel| parcel.order.shipment.is_some()));

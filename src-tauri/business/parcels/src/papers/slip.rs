@@ -72,7 +72,7 @@ pub(super) fn print(
         slips.sheet(parcel, shops.get(&parcel.order.shop).unwrap_or(&no_shop), words)
     })?;
     if slips.website.is_some() {
-        printer.reply.missing_pages = note_missing_pages(&PendingView::new(printer.workspace), parcels)?;
+        printer.reply.missing_pages = note_missing_pages(&printer.workspace.pending(), parcels)?;
     }
     Ok(())
 }

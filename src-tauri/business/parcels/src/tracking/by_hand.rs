@@ -45,7 +45,7 @@ pub struct ParcelEventLine {
 }
 
 pub(super) fn lines(workspace: &Workspace, order: &Subject, with_earlier: bool) -> Result<Vec<ParcelEventLine>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let order = consumers::require(&pending, order)?;
     let history = History::read(&pending, &order, true)?;
     let line = |(entry, status): (&Entry, _)| {
@@ -94,7 +94,7 @@ pub(super) fn edit(
     let exclusive = workspace.extension::<Exclusive>();
     let _held = exclusive.0.lock();
     let mut run = Run::new(workspace)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     for orders in run.read(&pending, orders)?.chunks(CHUNK) {
         let mut composer = Composer::new(workspace);
         let mut sign = |order: &ConsumerOrder| {

@@ -11,7 +11,6 @@ use trade::consumers::types::ParcelStatus::{
     self, Announced, AtPickupPoint, Damaged, Delivered, InTransit, Notice, OutForDelivery, Returned, Returning,
 };
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 
 /// Scans of one day come out of order, since sheets mix time zones and days without an hour.
@@ -141,7 +140,7 @@ pub fn find<'a>(
     for report in reports {
         by_order.entry(&report.order).or_default().push(report);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut conflicts = Vec::new();
     for (subject, reports) in by_order {
         let order = consumers::require(&pending, subject)?;

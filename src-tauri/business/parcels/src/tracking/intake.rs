@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus};
 use trade::consumers::{self, country_place};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::Composer;
 
 /// Characters kept of a place or a text.
@@ -185,7 +184,7 @@ fn group_by_order<'a>(
     for report in reports {
         named.entry(report.order.clone()).or_default().push(report);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut all = named.clone();
     for (subject, own) in &named {
         for other in consumers::in_same_box(&pending, &consumers::require(&pending, subject)?)? {
@@ -203,7 +202,7 @@ pub fn take_in(workspace: &Workspace, source: &str, reports: &[ParcelReport], si
     let by_order = group_by_order(workspace, reports)?;
     let mut intake = ParcelIntake::default();
     for chunk in Vec::from_iter(&by_order).chunks(CHUNK) {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let mut composer = Composer::new(workspace);
         let mut signed = Vec::new();
         let orders = chunk.iter().map(|(order, _)| consumers::require(&pending, order));

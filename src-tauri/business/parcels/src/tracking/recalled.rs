@@ -18,7 +18,6 @@ use trade::dispatches::unknown;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
 
 /// The status by which the list of parcels is filtered for them.
@@ -56,7 +55,7 @@ pub(super) fn derive(derivation: &Derivation<'_>, order: &ConsumerOrder, last: O
         );
     }
     for subject in &shipments {
-        let state = derivation.pending.state_with_outbox(subject)?;
+        let state = derivation.pending.state(subject)?;
         if let Some(State::Shipment(shipment)) = state.as_deref() {
             carried.extend(shipment.contents().cloned());
         }
@@ -69,16 +68,13 @@ pub(super) fn derive(derivation: &Derivation<'_>, order: &ConsumerOrder, last: O
 
 /// Our products of which an open recall names any goods.
 fn products_in_recall(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let cases = recall_cases::all(workspace)?;
     let open = cases.iter().filter(|case| case.status() == RecallStatus::Open);
     let mut products = BTreeSet::new();
     for text in open.flat_map(|case| &case.details.scope.subjects) {
         let named = parse_subject(text)?;
-        let links = pending
-            .confirmed_or_new_state(&named)?
-            .map(|state| state.links())
-            .unwrap_or_default();
+        let links = pending.state(&named)?.map(|state| state.links()).unwrap_or_default();
         for product in links.iter().chain([&named]).filter(|one| one.type_name() == "product") {
             products.insert(our_product(&pending, product)?);
         }

@@ -47,7 +47,7 @@ fn movements(pending: &PendingView<'_>, order: &ConsumerOrder, events: &[ParcelE
     let (Some(shipment), Some(event), ParcelStage::Shipped) = (order.shipment.clone(), event, order.stage) else {
         return Ok(Vec::new());
     };
-    let Some(found) = pending.find_with_outbox(&shipment)?.filter(|_| !order.is_lot_unknown()) else {
+    let Some(found) = pending.find(&shipment)?.filter(|_| !order.is_lot_unknown()) else {
         return Ok(Vec::new());
     };
     let leg = found

@@ -38,7 +38,7 @@ fn describe_product(pending: &PendingView<'_>, product: &Subject, stocks: &[Held
 }
 
 pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<UnknownLots> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let products = match only {
         Some(product) => unit_of(&pending, &product).map(|_| BTreeSet::from([product]))?,
         None => unknown::products(workspace)?,
@@ -55,7 +55,7 @@ pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<Unkno
     let mut known = BTreeMap::new();
     for product in BTreeSet::from_iter(all.iter().map(|goods| &goods.product)) {
         // The SKU of an unexplained line may be that of a gift card.
-        if pending.confirmed_or_new_state(product)?.is_some() {
+        if pending.state(product)?.is_some() {
             let stocks = stocks_of(&pending, product)?;
             let since = included_since(stock_model(workspace)?, &our_product(&pending, product)?)?;
             known.insert(product, (unit_of(&pending, product)?, since));

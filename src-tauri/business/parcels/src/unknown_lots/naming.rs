@@ -169,7 +169,7 @@ fn next_shipment(pending: &PendingView<'_>, order: &Subject) -> Result<(Subject,
         suffix += 1;
         let shipment = Subject::owned("shipment", &pending.workspace.party(), &format!("{stem}-E{suffix}"));
         let shipment = shipment.map_err(UserError::bad_reply)?;
-        match pending.state_with_outbox(&shipment)?.as_deref() {
+        match pending.state(&shipment)?.as_deref() {
             None => return Ok((shipment, true)),
             Some(State::Shipment(state)) if state.stage == Stage::Planned => return Ok((shipment, false)),
             Some(_) => {}

@@ -9,7 +9,6 @@ use systems::logistics::records::{Content, Package, Packed};
 use systems::shared::goods::Quantity;
 use trade::dispatches::overdrawn::Overdraft;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::signing::late_entry;
 use workspace::signing::plan::Plan;
 
@@ -62,7 +61,7 @@ pub(super) fn replace(
         reserved: None,
         ..first.packed.clone()
     };
-    let changes = naming::replacement(&PendingView::new(workspace), packed, &taken)?;
+    let changes = naming::replacement(&workspace.pending(), packed, &taken)?;
     let in_count = late_entry::answer(workspace).or(taken.is_counted_since.then_some(true));
     let signed = late_entry::answering(workspace, in_count, |workspace| {
         let mut correction = Plan::new(workspace);

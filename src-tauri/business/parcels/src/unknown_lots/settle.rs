@@ -98,7 +98,7 @@ fn sign_with_returns(workspace: &Workspace, order: &Subject, naming: &Naming) ->
 
 fn name_lots(run: &mut Run<'_>, shelf: &mut Shelf, entries: &[Entry]) -> Result<usize> {
     let workspace = run.workspace;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut composer = Composer::new(workspace);
     let mut signed = Vec::new();
     let mut counted = Vec::new();
@@ -137,7 +137,7 @@ fn replace_packings(run: &mut Run<'_>, shelf: &mut Shelf, overdrafts: &[Overdraf
 
 /// An empty shipment could not depart, whatever the carrier reported.
 fn follow_tracking(run: &mut Run<'_>, entries: &[Entry]) -> Result<()> {
-    let pending = PendingView::new(run.workspace);
+    let pending = run.workspace.pending();
     let mut composer = Composer::new(run.workspace);
     let mut signed = Vec::new();
     for entry in entries {
@@ -173,7 +173,7 @@ fn reopen(pending: &PendingView<'_>, (subject, goods): &Entry) -> Result<Vec<Cha
 }
 
 fn take_back(workspace: &Workspace, entry: &Entry) -> Result<Signed> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let subject = &entry.0;
     if let Some(order) = parcel_order(&pending, entry)? {
         if order.shipment.as_ref() == Some(subject) && unship::has_left(&pending, &order)? {
@@ -233,7 +233,7 @@ pub(super) fn settle(
     let exclusive = workspace.extension::<Exclusive>();
     let _held = exclusive.0.lock();
     let mut run = Run::new(workspace)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut entries = Vec::<Entry>::new();
     let mut unread = Vec::new();
     let mut overdrafts = dispatches::overdrawn::all(workspace)?;

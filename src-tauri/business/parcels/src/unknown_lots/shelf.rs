@@ -48,7 +48,7 @@ pub(super) fn stocks_of(pending: &PendingView<'_>, product: &Subject) -> Result<
     let mut all = Vec::new();
     for balance in model.stock_balances(&our_product(pending, product)?, true)? {
         let stock = Stock::new(&balance.lot, balance.received_in.as_ref());
-        let made = match pending.confirmed_or_new_state(&stock.lot)?.as_deref() {
+        let made = match pending.state(&stock.lot)?.as_deref() {
             Some(State::Lot(lot)) => Some(lot.at),
             _ => None,
         };

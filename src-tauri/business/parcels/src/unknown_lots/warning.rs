@@ -30,7 +30,7 @@ impl ReviewHooks for UnknownLotWarning {
         if !matches!(signing.payload, Payload::Packed(_) | Payload::Processed(_)) {
             return Ok(Vec::new());
         }
-        Ok(if_here(warnings(&PendingView::new(signing.workspace), signing.payload))?.unwrap_or_default())
+        Ok(if_here(warnings(&signing.workspace.pending(), signing.payload))?.unwrap_or_default())
     }
 }
 
@@ -48,7 +48,7 @@ fn taken_by(pending: &PendingView<'_>, payload: &Payload) -> Result<BTreeMap<Sto
         }
     }
     if let Payload::Packed(packed) = payload
-        && pending.state_with_outbox(&packed.shipment)?.is_some()
+        && pending.state(&packed.shipment)?.is_some()
     {
         for former in dispatches::packings_with_marks(pending, &packed.shipment, &packed.packages)? {
             for used in uses(&Payload::Packed(former)) {

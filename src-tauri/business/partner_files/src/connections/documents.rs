@@ -73,9 +73,9 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
             if_here(crate::statements::watch(derivation, partner))?;
         }
         // A shipment's letter has the goods receipts, which are records of its orders.
-        if let Some(State::Shipment(shipment)) = workspace.pending_state(derivation.subject)?.as_deref() {
+        if let Some(State::Shipment(shipment)) = workspace.pending().state(derivation.subject)?.as_deref() {
             for order in shipment.tells.iter().filter(|link| link.type_name() == "order") {
-                workspace.pending_state(order)?;
+                workspace.pending().state(order)?;
             }
         }
     }

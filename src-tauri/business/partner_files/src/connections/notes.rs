@@ -10,17 +10,16 @@ use workspace::attachments::{self, attach};
 use workspace::notes::{self, MAX_TEXT_CHARS};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 
 /// Our shared notes on a document that are not taken back.
 pub(super) fn shared_on(workspace: &Workspace, document: &Subject) -> Result<Vec<Hash>> {
-    let records = notes::notes_of(&PendingView::new(workspace), &workspace.party(), document, true)?;
+    let records = notes::notes_of(&workspace.pending(), &workspace.party(), document, true)?;
     Ok(records.iter().map(ledger::Record::id).collect())
 }
 
 /// The topics of a document's notes for a partner. A forwarder is no side, and a shared file may have prices.
 pub(super) fn topics(workspace: &Workspace, document: &Subject, partner: &Subject) -> Result<Vec<String>> {
-    let sides = match workspace.pending_state(document)?.as_deref() {
+    let sides = match workspace.pending().state(document)?.as_deref() {
         Some(State::Order(order)) => [order.buyer.clone(), order.seller.clone()],
         Some(State::Shipment(shipment)) => [shipment.consignor.clone(), shipment.consignee.clone()],
         _ => return Ok(Vec::new()),

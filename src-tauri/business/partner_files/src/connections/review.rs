@@ -28,7 +28,7 @@ fn other_side(workspace: &Workspace, sides: [&PartyRef; 2]) -> Option<PartyRef> 
 /// The firms that follow an existing order or shipment.
 fn followers(workspace: &Workspace, row: &Row, is_invoiced: bool) -> Result<Vec<PartyRef>> {
     let subject = parse_subject(&row.subject)?;
-    let side = match workspace.pending_state(&subject)?.as_deref() {
+    let side = match workspace.pending().state(&subject)?.as_deref() {
         Some(State::Order(order)) if order.stage == OrderStage::Agreed => {
             other_side(workspace, [&order.buyer, &order.seller])
         }

@@ -83,7 +83,7 @@ pub(super) fn sign_outdated(workspace: &Workspace) -> Result<()> {
         return Ok(());
     }
     let outdated = OUTDATED.page(workspace, "", 0, BOOKINGS_PER_ROUND)?.rows;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut changes = Vec::new();
     for row in outdated {
         if let Some(booking) = changed(&pending, &row.subject)? {

@@ -13,7 +13,6 @@ use systems::{Payload, State};
 use workspace::hooks::traits::{DerivationHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::booking::Booking;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::{FLAGGED, RECALLED};
 use workspace::query::{names, parties, recalls, twins};
 use workspace::read_model::{Derivation, Role};
@@ -63,7 +62,7 @@ fn is_with_others(workspace: &Workspace, theirs: &Subject) -> Result<bool> {
         }
     }
     // A carrier is neither side.
-    let history = PendingView::new(workspace).history(theirs)?;
+    let history = workspace.pending().history(theirs)?;
     let id = us.to_string();
     let mut records = history.iter().map(|decoded| &decoded.stored.record);
     Ok(!records.any(|record| *record.party() == us || record.body_json().contains(&id)))
@@ -94,7 +93,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
         row,
         ..
     } = *derivation;
-    let mut firms = sides(pending.confirmed_or_new_state(subject)?.as_deref());
+    let mut firms = sides(pending.state(subject)?.as_deref());
     if row.r#type == "shipment" && !firms.iter().any(|firm| parties::is_shop(&names::subject_of(firm))) {
         let links = if_here(Links::read(workspace, subject))?.unwrap_or_default();
         if !links.by.is_empty() {
@@ -105,7 +104,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
             if_here(bought_returns::derive(derivation, &links))?;
         }
         late_shipments::derive(derivation, &links)?;
-        if let Some(State::Shipment(state)) = pending.state_with_outbox(subject)?.as_deref() {
+        if let Some(State::Shipment(state)) = pending.state(subject)?.as_deref() {
             firms.extend(state.forwarder.clone());
             if_here(super::bookings::derive(derivation, state))?;
         }
@@ -197,7 +196,7 @@ pub fn repeats_ours(workspace: &Workspace, subject: &Subject) -> Result<bool> {
     match subject.type_name() {
         "partner" => Ok(true),
         // Its bought-in lot of our goods.
-        "lot" => match LotRecords::read(&PendingView::new(workspace), subject)?.and_then(|records| records.maker) {
+        "lot" => match LotRecords::read(&workspace.pending(), subject)?.and_then(|records| records.maker) {
             Some(maker @ PartyRef::Partner(_)) => Ok(names::resolve(workspace, &maker)? == us),
             _ => Ok(false),
         },

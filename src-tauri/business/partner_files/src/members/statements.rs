@@ -57,7 +57,7 @@ impl Draft {
         if permissions.is_empty() {
             return Ok(None);
         }
-        let about = match pending.state_with_outbox(ground)?.as_deref() {
+        let about = match pending.state(ground)?.as_deref() {
             Some(State::Filing(filing)) => filing.shipment.clone(),
             _ => ground.clone(),
         };
@@ -97,7 +97,7 @@ impl Draft {
 impl WitnessMail {
     /// What we now state on the ground of a member's shipment, lot or declaration.
     pub fn of(workspace: &Workspace, ground: &Subject) -> Result<Option<Self>> {
-        let draft = Draft::of(&PendingView::new(workspace), ground)?;
+        let draft = Draft::of(&workspace.pending(), ground)?;
         draft.map(|draft| draft.sign(workspace, ground)).transpose()
     }
 
@@ -105,7 +105,7 @@ impl WitnessMail {
     pub fn keep(self, workspace: &Workspace, from: Party) -> Result<()> {
         let is_ours =
             self.about.owner() == Some(workspace.party()) && matches!(self.about.type_name(), "shipment" | "lot");
-        if !is_ours || workspace.pending_state(&self.about)?.is_none() {
+        if !is_ours || workspace.pending().state(&self.about)?.is_none() {
             return Ok(());
         }
         let statements = self.statements.into_iter().take(MAX_STATEMENTS);
@@ -155,7 +155,7 @@ fn send(workspace: &Workspace, network: &Network) -> Result<()> {
         return Ok(());
     }
     for row in UNSENT.page(workspace, "", 0, MAILS_PER_ROUND)?.rows {
-        if let Some(draft) = Draft::of(&PendingView::new(workspace), &row.subject)? {
+        if let Some(draft) = Draft::of(&workspace.pending(), &row.subject)? {
             let (brand, digest) = (draft.brand, draft.digest);
             network.send_mail(&[brand], TOPIC, json!(draft.sign(workspace, &row.subject)?))?;
             workspace

@@ -119,7 +119,7 @@ fn received(pending: &PendingView<'_>, shipment: &Subject, movements: &[&Movemen
 /// What we did with a shipment that another firm has consigned, or awaits.
 pub(crate) fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Witnessed>> {
     let workspace = pending.workspace;
-    let Some(View::Shipment(view)) = pending.view_with_outbox(shipment)? else {
+    let Some(View::Shipment(view)) = pending.view(shipment)? else {
         return Ok(Vec::new());
     };
     let is_us = |firm| names::resolve(workspace, firm).map(|firm| firm == PartyRef::Party(workspace.party()));
@@ -166,7 +166,7 @@ pub(crate) fn inspected(pending: &PendingView<'_>, lot: &Subject) -> Result<Opti
 
 /// Our release of a declaration, while it is in force.
 pub(crate) fn released(pending: &PendingView<'_>, filing: &Subject) -> Result<Option<Witnessed>> {
-    let state = pending.state_with_outbox(filing)?;
+    let state = pending.state(filing)?;
     let Some(State::Filing(state)) = state.as_deref() else {
         return Ok(None);
     };

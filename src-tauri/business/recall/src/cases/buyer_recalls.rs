@@ -21,7 +21,6 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::records::details::{Details, DetailsReader, Merge};
 use workspace::records::private::read_private_field;
 use workspace::signing::review::sign_changes;
@@ -89,7 +88,7 @@ pub(super) fn suppliers_of(
     impact: &RecallImpact,
     notice: Option<&str>,
 ) -> Result<Vec<(PartyRef, BTreeSet<Subject>)>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let us = PartyRef::Party(workspace.party());
     let mut found = BTreeMap::<PartyRef, BTreeSet<Subject>>::new();
     for named in impact.lots.iter().filter(|lot| lot.tier == 0 && notice.is_none()) {
@@ -108,7 +107,7 @@ pub(super) fn suppliers_of(
 
 /// What a supplier is told of our recall, with our subjects for its lots; none if it is not concerned.
 pub fn stated_to(workspace: &Workspace, case: &Case, supplier: &PartyRef) -> Result<Option<BuyerRecall>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let supplier = names::resolve(workspace, supplier)?;
     let mut lots = BTreeSet::new();
     for (firm, supplied) in &case.details.suppliers {
@@ -162,7 +161,7 @@ pub(super) fn lots_named(workspace: &Workspace, report: &Report) -> Result<BTree
     let by_number = by_number.filter_map(|number| Subject::owned("lot", &us, number).ok());
     let mut named = BTreeSet::new();
     for lot in recall.lots.iter().take(MAX_LOTS).cloned().chain(by_number) {
-        if lot.type_name() == "lot" && lot.owner() == Some(us) && workspace.pending_state(&lot)?.is_some() {
+        if lot.type_name() == "lot" && lot.owner() == Some(us) && workspace.pending().state(&lot)?.is_some() {
             named.insert(lot);
         }
     }

@@ -17,7 +17,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 
 /// A shorter lot number may be any figure of the text.
 const MIN_HIDDEN_BYTES: usize = 4;
@@ -43,7 +42,7 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
         let Some(first) = goods.first().or(possible.first()) else {
             continue;
         };
-        let first = carton_number(&PendingView::new(workspace), first)?;
+        let first = carton_number(&workspace.pending(), first)?;
         notices.push(Notice {
             id,
             from: PartyRef::Partner(supplier),
@@ -83,7 +82,7 @@ pub(super) fn hide_supplier(
         .map(str::to_owned)
         .chain([theirs.contact.clone()])
         .collect();
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut shown = BTreeSet::new();
     for lot in &notice.recall.lots {
         let carton = notice.recall.cartons.iter().find(|one| one.lot == *lot);
@@ -135,7 +134,7 @@ pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Resu
             });
         }
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let articles: BTreeMap<&String, &String> = holder
         .lines
         .iter()

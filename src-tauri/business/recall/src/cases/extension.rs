@@ -17,7 +17,6 @@ use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{CorrectionHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::private::find_record;
 use workspace::records::subjects::parse_payload;
@@ -123,7 +122,8 @@ fn with_same_lots<'a>(
     let mut index = LotIndex::open(workspace)?;
     let mut found = Vec::new();
     for lot in lots {
-        if matches!(workspace.pending_state(lot)?.as_deref(), Some(State::Lot(state)) if !state.void) {
+        let state = workspace.pending().entry(lot)?.map(|entry| entry.state);
+        if matches!(state.as_deref(), Some(State::Lot(state)) if !state.void) {
             found.push((lot, index.matches([lot])?.same));
         }
     }
@@ -168,7 +168,7 @@ impl CorrectionHooks for LaterDeliveries {
                 let recall = recalled(std::slice::from_ref(lot), &case.details.terms);
                 correction.add(vec![(recall, PrivateValues::new())])?;
                 let effect = effect_message("consequence.lot-recalled-already", [])
-                    .with_value("lot", carton_number(&PendingView::new(correction.after()), lot)?)
+                    .with_value("lot", carton_number(&correction.after().pending(), lot)?)
                     .with_value("number", &case.details.number);
                 correction.explain(effect);
             }

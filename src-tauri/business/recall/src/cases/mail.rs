@@ -101,7 +101,7 @@ pub(super) struct Notice {
 
 /// Whether a shipment comes to us, and `from` takes part in it. Any member can send mail that names any shipment.
 fn is_from_supplier(workspace: &Workspace, shipment: &Subject, from: &Party) -> Result<bool> {
-    let state = workspace.pending_state(shipment)?;
+    let state = workspace.pending().state(shipment)?;
     let consignee = state
         .and_then(|state| Some(resolve(workspace, state.shipment()?.consignee)))
         .transpose()?;

@@ -269,7 +269,7 @@ pub(crate) fn save_progress(
 
 /// The open recalls that goods name themselves.
 fn open_recalls(workspace: &Workspace, goods: &Subject) -> Result<Vec<Hash>> {
-    let state = workspace.pending_state(goods)?;
+    let state = workspace.pending().entry(goods)?.map(|entry| entry.state);
     let open = match state.as_deref() {
         Some(State::Product(state)) => state.standing.recalls.as_slice(),
         Some(State::Lot(state)) => state.standing.recalls.as_slice(),
@@ -334,7 +334,10 @@ pub(crate) fn review_end(workspace: &Workspace, id: &str, note: &str, withdrawn:
 /// Allows a shipment to carry recalled goods, or no longer.
 pub(crate) fn allow_shipment(workspace: &Workspace, shipment: &str, allowed: bool) -> Result<SignResult> {
     let subject = parse_subject(shipment)?;
-    if !matches!(workspace.pending_state(&subject)?.as_deref(), Some(State::Shipment(_))) {
+    if !matches!(
+        workspace.pending().state(&subject)?.as_deref(),
+        Some(State::Shipment(_))
+    ) {
         return Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment));
     }
     sign_changes(

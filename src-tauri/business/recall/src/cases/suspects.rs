@@ -17,7 +17,6 @@ use std::collections::BTreeSet;
 use systems::shared::annotation::Annotation;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge};
 use workspace::signing::review::sign_changes;
@@ -43,7 +42,7 @@ pub(super) fn answer_id(case: &Case) -> &str {
 
 /// Until the answers reach this computer, no lot is excluded.
 fn excluded(workspace: &Workspace, id: &str) -> Result<BTreeSet<Subject>> {
-    let answers = receipts::versions::<Exclusion>(&PendingView::new(workspace), &foreign_key(workspace, id)?);
+    let answers = receipts::versions::<Exclusion>(&workspace.pending(), &foreign_key(workspace, id)?);
     let mut lots = BTreeSet::new();
     for answer in if_here(answers)?.unwrap_or_default() {
         if answer.excluded {
@@ -96,7 +95,8 @@ fn follows_closing(workspace: &Workspace, case: &Case, lot: &Subject) -> Result<
     let Some(closed) = closing.and_then(|closing| closing.at.parse::<Time>().ok()) else {
         return Ok(false);
     };
-    Ok(matches!(workspace.pending_state(lot)?.as_deref(), Some(State::Lot(state)) if state.at > closed))
+    let state = workspace.pending().entry(lot)?.map(|entry| entry.state);
+    Ok(matches!(state.as_deref(), Some(State::Lot(state)) if state.at > closed))
 }
 
 /// The lots that one of our recalls asks about.

@@ -18,7 +18,6 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::read_model;
 use workspace::records::details::Details as _;
 use workspace::signing::plan::Plan;
@@ -29,7 +28,7 @@ const MAY_COVER: &str = "consequence.recall-may-cover";
 
 /// One warning for each carton number.
 fn warnings(workspace: &Workspace, code: &str, lots: &BTreeSet<Subject>) -> Result<Vec<SigningEffect>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut numbers = BTreeSet::new();
     for lot in lots {
         numbers.insert(carton_number(&pending, lot)?);

@@ -212,7 +212,7 @@ impl Balance {
 
     /// The lots that go back to their supplier from our stock or from customers' returns, each with the shipment.
     fn supplier_returns(&self, snapshot: &Snapshot<'_>, transfers: &Transfers) -> Result<BTreeSet<(Subject, Subject)>> {
-        let pending = PendingView::new(snapshot.workspace);
+        let pending = snapshot.pending.clone();
         let mut shipped = BTreeMap::<&Subject, BTreeMap<&PartyRef, Vec<(&Subject, &ShipmentState)>>>::new();
         let mut senders = BTreeMap::<&Subject, BTreeSet<&PartyRef>>::new();
         for (lot, from, to) in transfers.keys() {

@@ -73,7 +73,7 @@ pub(super) fn first_day(
     };
     let model = read_model::current(pending.workspace, &["lot", "shipment"])?;
     for balance in model.stock_balances(product, true)? {
-        if let Some(State::Lot(lot)) = pending.confirmed_or_new_state(&balance.lot)?.as_deref()
+        if let Some(State::Lot(lot)) = pending.state(&balance.lot)?.as_deref()
             && !lot.void
             && day_of(lot.at) < first
         {

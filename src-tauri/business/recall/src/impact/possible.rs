@@ -170,7 +170,7 @@ pub(super) fn add(
     case: Option<&Case>,
     impact: &mut RecallImpact,
 ) -> Result<()> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut products = whole.clone();
     products.extend(
         impact
@@ -184,9 +184,7 @@ pub(super) fn add(
         if shipped.is_empty() && sold.is_empty() {
             continue;
         }
-        let unit = pending
-            .confirmed_or_new_state(product)?
-            .and_then(|state| Some(state.product()?.unit));
+        let unit = pending.state(product)?.and_then(|state| Some(state.product()?.unit));
         let goods = ImpactGoods {
             product: product.to_string(),
             article: number_of(product),

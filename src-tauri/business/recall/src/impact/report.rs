@@ -580,7 +580,7 @@ pub(super) fn build(
     let by_events = event_shipments::of_events(snapshot.workspace, &reach.events, None, None)?;
     let mut report = Report {
         snapshot,
-        pending: PendingView::new(snapshot.workspace),
+        pending: snapshot.pending.clone(),
         balance,
         shipments: BTreeMap::new(),
         lines: BTreeMap::new(),

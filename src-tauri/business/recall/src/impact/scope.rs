@@ -27,7 +27,6 @@ use systems::shared::reservation::expand;
 use systems::shared::state_parts::StoredPlace;
 use systems::view::RowFilter;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 
 /// The goods with which a recall starts.
@@ -72,7 +71,7 @@ type Arrivals = BTreeMap<Subject, Vec<Arrival>>;
 
 impl Arrival {
     fn of_shipment(snapshot: &Snapshot<'_>, subject: &Subject, shipment: &ShipmentState) -> Result<Self> {
-        let pending = PendingView::new(snapshot.workspace);
+        let pending = snapshot.pending.clone();
         let mut days = Vec::from_iter(snapshot.delivered_on(subject, shipment)?);
         for receipt in if_here(receipts::read(&pending, subject))?.unwrap_or_default() {
             days.push(booking_day(&receipt.at));
@@ -85,7 +84,7 @@ impl Arrival {
 
     /// Of a lot of ours that a goods receipt or a supplier's file has made. No packing names such a lot.
     fn of_bought_lot(snapshot: &Snapshot<'_>, lot: &Subject) -> Result<Option<Self>> {
-        let pending = PendingView::new(snapshot.workspace);
+        let pending = snapshot.pending.clone();
         if let Some(subject) = if_here(receipts::delivery_of(&pending, &Stock::new(lot, None)))?.flatten()
             && let Some(shipment) = snapshot.shipment(&subject)?
         {
@@ -189,7 +188,7 @@ impl Conditions {
             return Ok(Meets::Yes);
         }
         let lot = snapshot.lot(subject)?;
-        let making = making::of(&PendingView::new(snapshot.workspace), subject)?;
+        let making = making::of(&snapshot.pending, subject)?;
         let unstated = making.as_ref().map(Stocktaking::from).unwrap_or_default();
         // Of a lot without a disclosure neither place nor day is known, and so neither rules it out.
         let by_site = lot
@@ -199,7 +198,7 @@ impl Conditions {
             return Ok(Meets::No);
         }
         let made = making.map(|making| node::calendar::day_of_event(&making.booked));
-        let named = LotRecords::read(&PendingView::new(snapshot.workspace), subject)?.and_then(|records| records.maker);
+        let named = LotRecords::read(&snapshot.pending, subject)?.and_then(|records| records.maker);
         let maker = named.or_else(|| making::maker(subject, None));
         let maker = maker.map(|who| names::resolve(snapshot.workspace, &who)).transpose()?;
         let mut arrivals = packed.get(subject).cloned().unwrap_or_default();
@@ -235,7 +234,7 @@ fn listed(snapshot: &Snapshot<'_>, type_name: &str, query: RowQuery) -> Result<B
     };
     let rows = snapshot.workspace.node.rows(&query)?.rows.into_iter();
     let confirmed = rows.filter_map(|row| row.subject.parse().ok());
-    Ok(confirmed.chain(snapshot.pending_subjects(type_name)).collect())
+    Ok(confirmed.chain(snapshot.pending_subjects(type_name)?).collect())
 }
 
 /// What was packed for us, other than returns of what we had sent out.
@@ -378,7 +377,7 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
     let needs_arrivals = is_open || has_foreign_product || conditions.supplier.is_some() || conditions.is_by_receipt;
     let arrivals = needs_arrivals.then(|| packed_for_us(snapshot));
     let arrivals = arrivals.transpose()?.unwrap_or_default();
-    let pending = PendingView::new(snapshot.workspace);
+    let pending = snapshot.pending.clone();
     for subject in arrivals.keys() {
         let product = snapshot
             .lot(subject)?

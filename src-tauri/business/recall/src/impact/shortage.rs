@@ -8,7 +8,6 @@ use std::collections::BTreeMap;
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::Quantity;
 use systems::{KindId, Payload};
-use workspace::query::pending::PendingView;
 use workspace::records::parts;
 
 /// What the orders have received of each product, after recounts. Empty until all of them have counted the shipment.
@@ -64,7 +63,7 @@ pub(super) fn missing(
     if received.is_empty() {
         return Ok(found);
     }
-    let pending = PendingView::new(snapshot.workspace);
+    let pending = snapshot.pending.clone();
     let mut packed = BTreeMap::<Subject, Vec<(Subject, Quantity)>>::new();
     for record in &snapshot.packings(shipment)? {
         for content in record.total_contents() {

@@ -1,4 +1,4 @@
-//! Reads goods and shipments with the whole outbox applied.
+//! Reads the goods and shipments that a recall reaches, and notes whether any of them is unconfirmed.
 
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
@@ -14,21 +14,21 @@ use systems::shared::corrections::void_pairs;
 use systems::shared::goods::PartyRef;
 use systems::shared::reservation::expand;
 use systems::supply_chain::state::LotState;
-use systems::{Entry, KindId, Payload, State};
+use systems::{KindId, Payload, State};
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::query::{names, rows, twins};
 use workspace::records::parts;
-use workspace::records::texts;
 
 /// The ledger as it will be once the outbox is confirmed.
 pub(super) struct Snapshot<'a> {
     pub(super) workspace: &'a Workspace,
     pub(super) us: Party,
-    /// The outbox records that write each subject, oldest first.
-    waiting: BTreeMap<Subject, Vec<Record>>,
-    pending: BTreeMap<Subject, Entry>,
+    pub(super) pending: PendingView<'a>,
     /// What the outbox adds to the index of the views.
     derived: BTreeMap<Subject, Vec<Subject>>,
+    /// The items that the outbox takes out of that index.
+    voided_items: BTreeSet<Subject>,
     has_read_outbox: AtomicBool,
 }
 
@@ -39,42 +39,39 @@ pub(super) fn link<'a>(links: &'a [Subject], type_name: &str) -> Option<&'a Subj
 
 impl<'a> Snapshot<'a> {
     pub(super) fn new(workspace: &'a Workspace) -> Result<Self> {
-        // In this order, or a record that is confirmed in between would be in neither.
-        let mut waiting: BTreeMap<Subject, Vec<Record>> = BTreeMap::new();
-        for record in workspace.node.outbox()? {
-            for subject in record.subjects() {
-                waiting.entry(subject.clone()).or_default().push(record.clone());
-            }
-        }
-        let mut pending = workspace.node.pending_entries()?;
-        pending.retain(|subject, _| waiting.contains_key(subject));
+        let pending = workspace.pending();
+        // Before the index, or a record that is confirmed in between would be in neither.
+        let written = pending.written()?;
         // An index that lags would hide affected goods.
         if !rows::catch_up(workspace) {
             return Err(ErrorCode::ImpactNoIndex.into());
         }
-        let mut snapshot = Self {
-            workspace,
-            us: workspace.party(),
-            waiting,
-            pending,
-            derived: BTreeMap::new(),
-            has_read_outbox: AtomicBool::new(false),
-        };
         let mut derived: BTreeMap<Subject, Vec<Subject>> = BTreeMap::new();
-        for (subject, entry) in &snapshot.pending {
-            let mut sources = expand(&entry.state, |part| snapshot.state(part))?.links;
+        let mut voided_items = BTreeSet::new();
+        for (subject, entry) in written {
+            let mut sources = expand(&entry.state, |part| pending.state(part))?.links;
             match &*entry.state {
                 State::Lot(_) => {}
-                State::Serial(_) => sources.retain(|source| type_of(source) == "lot"),
+                State::Serial(item) => {
+                    if item.void {
+                        voided_items.insert(subject.clone());
+                    }
+                    sources.retain(|source| type_of(source) == "lot");
+                }
                 _ => continue,
             }
             for source in sources {
                 derived.entry(source).or_default().push(subject.clone());
             }
         }
-        snapshot.derived = derived;
-        snapshot.has_read_outbox.store(false, Ordering::Relaxed);
-        Ok(snapshot)
+        Ok(Self {
+            workspace,
+            us: workspace.party(),
+            pending,
+            derived,
+            voided_items,
+            has_read_outbox: AtomicBool::new(false),
+        })
     }
 
     /// Whether anything that was read depends on the outbox.
@@ -92,13 +89,10 @@ impl<'a> Snapshot<'a> {
 
     /// A subject's state; of withheld goods, what their disclosure shows.
     pub(super) fn state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
-        match self.pending.get(subject) {
-            Some(entry) => {
-                self.has_read_outbox.store(true, Ordering::Relaxed);
-                texts::open_state(self.workspace, Arc::clone(&entry.state)).map(Some)
-            }
-            None => self.workspace.confirmed_state(subject),
+        if !self.pending.outbox_of(subject)?.is_empty() && self.pending.entry(subject)?.is_some() {
+            self.has_read_outbox.store(true, Ordering::Relaxed);
         }
+        self.pending.state(subject)
     }
 
     pub(super) fn lot(&self, subject: &Subject) -> Result<Option<LotState>> {
@@ -130,9 +124,12 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The subjects of a type that the outbox writes.
-    pub(super) fn pending_subjects(&self, type_name: &str) -> Vec<Subject> {
-        let of_type = self.pending.keys().filter(|subject| type_of(subject) == type_name);
-        of_type.cloned().collect()
+    pub(super) fn pending_subjects(&self, type_name: &str) -> Result<Vec<Subject>> {
+        let written = self.pending.written()?.into_iter().map(|(subject, _)| subject);
+        Ok(written
+            .filter(|subject| type_of(subject) == type_name)
+            .cloned()
+            .collect())
     }
 
     /// The lots and items made directly from goods, voided items aside, and the confirmed shipments that hold them.
@@ -143,8 +140,7 @@ impl<'a> Snapshot<'a> {
             found.extend(more.iter().cloned());
             found.sort();
             found.dedup();
-            let is_void = |entry: &Entry| matches!(&*entry.state, State::Serial(item) if item.void);
-            found.retain(|subject| !self.pending.get(subject).is_some_and(is_void));
+            found.retain(|subject| !self.voided_items.contains(subject));
         }
         Ok(found)
     }
@@ -156,7 +152,7 @@ impl<'a> Snapshot<'a> {
             .node
             .history_of_kinds(subject, &workspace::query::voided::with_voids(&[kind]))?
             .into_iter();
-        let waiting = self.waiting.get(subject).into_iter().flatten().cloned();
+        let waiting = self.pending.outbox_of(subject)?.iter().cloned();
         let records: Vec<Record> = confirmed.map(|stored| stored.record).chain(waiting).collect();
         let mut seen: BTreeSet<_> = void_pairs(subject, records.iter());
         let wanted = records

@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::view::Stage;
 use systems::shared::goods::Place;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 fn most_common<'a>(places: impl Iterator<Item = &'a Place>) -> Option<Place> {
     let mut counts: BTreeMap<&str, (usize, &Place)> = BTreeMap::new();
@@ -33,7 +32,7 @@ pub(crate) fn draft(
     if let Some(train) = train {
         shipments.extend(shipments_of(workspace, train)?);
     }
-    let found = Shipment::load_all(&PendingView::new(workspace), &parse_shipments(&shipments)?)?;
+    let found = Shipment::load_all(&workspace.pending(), &parse_shipments(&shipments)?)?;
     let mut open = Vec::from_iter(found.into_values());
     open.retain(|shipment| shipment.require_open().is_ok());
     let mut stops: Vec<Place> = Vec::new();

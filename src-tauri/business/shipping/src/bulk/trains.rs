@@ -108,7 +108,7 @@ fn train((run, rows): shipments::LoadedRun, rolled: u32, next: TrainStep) -> Opt
 /// model after an import.
 pub(crate) fn trains(workspace: &Workspace, list: Option<&ListQuery>, offset: u32, limit: u32) -> Result<TrainPage> {
     let (runs, total) = shipments::runs(workspace, list, offset, limit)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut trains = Vec::new();
     for (run, mut rows) in runs {
         let mut rolled = 0;

@@ -15,7 +15,6 @@ use std::cmp::Ordering;
 use systems::Payload;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change, DetailsReader};
 use workspace::signing::plan::Plan;
@@ -52,7 +51,7 @@ impl Intake<'_, Steps<'_>> {
 
 /// A shipment whose log may be replaced.
 pub(crate) fn load(workspace: &Workspace, shipment: &Subject) -> Result<Journey> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     match Journey::load(&pending, &DetailsReader::sharing(&pending)?, shipment)? {
         None => Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment)),
         Some(journey) if journey.is_log_missing => Err(ErrorCode::DetailsNotHere.into()),
@@ -231,7 +230,7 @@ fn resolutions(workspace: &Workspace, journey: &Journey, release: &Report) -> Re
         .iter()
         .rfind(|(hold, is_open)| !is_open && is_earlier(hold));
     let ended = ended.map(|(hold, _)| hold.record);
-    let mut history = PendingView::new(workspace).history(&journey.subject)?;
+    let mut history = workspace.pending().history(&journey.subject)?;
     history.retain(|one| matches!(&one.payload, Payload::ExceptionResolved(end) if Some(end.exception) == ended));
     Ok(history.iter().map(|one| one.stored.record.id()).collect())
 }

@@ -6,7 +6,6 @@ use base::convert::parse_subject;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::signing::types::{Review, SignResult};
 
 calls!(
@@ -16,7 +15,7 @@ calls!(
         /// The shipment.
         shipment: String,
     ) -> Result<Option<ShipmentProgress>> {
-        let Some(journey) = super::load(&PendingView::new(workspace), &parse_subject(&shipment)?)? else {
+        let Some(journey) = super::load(&workspace.pending(), &parse_subject(&shipment)?)? else {
             return Ok(None);
         };
         Ok(Some(super::summarise(&journey.with_sources(workspace)?).of_boxes()))

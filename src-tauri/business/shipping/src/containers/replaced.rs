@@ -41,7 +41,7 @@ pub fn find(pending: &PendingView<'_>, payload: &Payload) -> Result<Option<Repla
 }
 
 pub(crate) fn warning(signing: &SigningContext<'_>) -> Result<Option<SigningEffect>> {
-    let found = find(&PendingView::new(signing.workspace), signing.payload)?;
+    let found = find(&signing.workspace.pending(), signing.payload)?;
     Ok(found.map(|numbers| {
         effect_message("consequence.container-replaced", [])
             .with_value("old", numbers.old)

@@ -40,7 +40,7 @@ fn new_number(workspace: &Workspace, old: &str, given: Option<&str>) -> Result<S
     let mut part = 2;
     loop {
         let number = given.map_or_else(|| format!("{old}-{part}"), str::to_owned);
-        match workspace.pending_state(&own_shipment(workspace, &number)?)? {
+        match workspace.pending().state(&own_shipment(workspace, &number)?)? {
             None => return Ok(number),
             Some(_) if given.is_some() => return Err(ErrorCode::PackingNumberTaken.at("number").with("value", number)),
             Some(_) => part += 1,
@@ -250,7 +250,7 @@ pub(super) fn review_join(workspace: &Workspace, part: &Subject) -> Result<Revie
         .split_into
         .pop_if(|split| is_open && split.number == journey.plan.number)
         .ok_or(ErrorCode::SplitClosed)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut packings = Vec::new();
     let is_repacked = pending.history(&whole)?.iter().any(|decoded| {
         matches!(decoded.payload, Payload::Packed(_)) && !split.records.contains(&decoded.stored.record.id())

@@ -12,7 +12,6 @@ use systems::logistics::records::{Packed, ShipmentPlanned, count_packages};
 use systems::shared::codes::Sscc;
 use trade::packing::query::division::{self, Part};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::shipments::shipment_view;
 use workspace::query::timeline::DecodedRecord;
@@ -115,7 +114,7 @@ impl Packings {
         records: &[DecodedRecord],
         input: &SplitInput,
     ) -> Result<Self> {
-        let view = shipment_view(&PendingView::new(workspace), &journey.subject)?;
+        let view = shipment_view(&workspace.pending(), &journey.subject)?;
         let former = records.iter().filter_map(|decoded| match &decoded.payload {
             Payload::Packed(packed) if packed.shipment == journey.subject => {
                 Some((decoded.stored.record.id(), packed.clone()))

@@ -48,7 +48,7 @@ pub(crate) fn complete_correction(
     changed: &BTreeSet<Hash>,
 ) -> Result<()> {
     corrected.cites = None;
-    if let Some(State::Shipment(shipment)) = workspace.pending_state(&corrected.shipment)?.as_deref()
+    if let Some(State::Shipment(shipment)) = workspace.pending().state(&corrected.shipment)?.as_deref()
         && is_needed(workspace, shipment)
     {
         let history = History::load(workspace, &corrected.shipment)?;

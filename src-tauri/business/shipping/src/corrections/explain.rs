@@ -20,7 +20,6 @@ use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::names::shown_number;
-use workspace::query::pending::PendingView;
 use workspace::records::details;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
@@ -158,7 +157,7 @@ fn stock_changes(correction: &Plan) -> impl Iterator<Item = Amount> {
 }
 
 fn listed(workspace: &Workspace, amounts: &[Amount]) -> Result<LocalText> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let numbers = amounts
         .iter()
         .take(MAX_NAMED)

@@ -12,7 +12,6 @@ use systems::shared::corrections::Corrections;
 use systems::shared::goods::{PartyRef, Place};
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::signing::plan::{Plan, Step};
 
 pub(super) struct History {
@@ -55,7 +54,7 @@ pub(super) const fn stop_of(payload: &Payload) -> Option<&Place> {
 }
 
 pub(super) fn state_of(workspace: &Workspace, shipment: &Subject) -> Result<ShipmentState> {
-    match workspace.pending_state(shipment)?.as_deref() {
+    match workspace.pending().state(shipment)?.as_deref() {
         Some(State::Shipment(state)) => Ok(ShipmentState::clone(state)),
         _ => Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment)),
     }
@@ -63,7 +62,7 @@ pub(super) fn state_of(workspace: &Workspace, shipment: &Subject) -> Result<Ship
 
 impl History {
     pub(super) fn load(workspace: &Workspace, subject: &Subject) -> Result<Self> {
-        let all = PendingView::new(workspace).history(subject)?;
+        let all = workspace.pending().history(subject)?;
         let corrections = Corrections::among(all.iter().map(|decoded| &decoded.payload));
         let records = all.iter().filter_map(|decoded| {
             let record = &decoded.stored.record;

@@ -5,13 +5,12 @@ use ledger::Hash;
 use systems::Payload;
 use systems::logistics::records::{Corrected, CorrectionReason};
 use systems::shared::corrections::Corrections;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::plan::{Plan, Step};
 
 /// States the movement again as it was before the correction `id`.
 pub(super) fn take_back(correction: &mut Plan, id: &Hash, wrong: &Corrected) -> Result<()> {
-    let history = PendingView::new(correction.after()).history(&wrong.shipment)?;
+    let history = correction.after().pending().history(&wrong.shipment)?;
     if history.iter().all(|decoded| decoded.stored.record.id() != wrong.record) {
         return Ok(());
     }

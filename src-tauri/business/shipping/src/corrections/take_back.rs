@@ -18,7 +18,6 @@ use systems::view::Stage;
 use systems::{Payload, State};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::voided::void_of;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
@@ -126,7 +125,7 @@ pub(super) fn goods_receipts<'a>(
     orders: impl IntoIterator<Item = &'a Subject>,
     shipment: &Subject,
 ) -> Result<Vec<Hash>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = Vec::new();
     for order in orders {
         for decoded in pending.history(order)?.iter().rev() {
@@ -181,7 +180,7 @@ pub(super) fn require_unused(workspace: &Workspace, history: &History) -> Result
     for packed in history.records.iter().flat_map(|(_, payload)| uses(payload)) {
         stocks.insert(counting_stock(&workspace.party(), shipment, packed.goods, is_large)?);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     for stock in &stocks {
         for decoded in pending.history(stock)?.iter().rev() {
             let record = &decoded.stored.record;
@@ -192,7 +191,7 @@ pub(super) fn require_unused(workspace: &Workspace, history: &History) -> Result
                 continue;
             }
             let reserved = match decoded.payload.reservation() {
-                Some(part) => workspace.pending_state(&part.subject(record.party())?)?,
+                Some(part) => workspace.pending().state(&part.subject(record.party())?)?,
                 None => None,
             };
             let is_released = matches!(reserved.as_deref(), Some(State::Reservation(state)) if state.released);
@@ -274,11 +273,11 @@ fn cancellation(correction: &Plan, original: &Step, history: &History) -> Result
 
 fn void_receipt(correction: &mut Plan, mut void: Void) -> Result<()> {
     if let Payload::GoodsReceived(receipt) = &*void.original
-        && let Some(State::Order(order)) = correction.after().pending_state(&receipt.order)?.as_deref()
+        && let Some(State::Order(order)) = correction.after().pending().state(&receipt.order)?.as_deref()
     {
         let fulfilment = Lookups::run(|lookups| {
             order.fulfilment_before(receipt, &|part: &Subject| {
-                lookups.value(correction.after().pending_state(part))
+                lookups.value(correction.after().pending().state(part))
             })
         })??;
         void.restores = fulfilment.map(|_| {

@@ -7,7 +7,6 @@ use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::query::freight_types::FreeTime;
-use workspace::query::pending::PendingView;
 
 calls!(
     /// The last free day, demurrage and detention of each container of a shipment.
@@ -16,7 +15,7 @@ calls!(
         /// The shipment.
         shipment: String,
     ) -> Result<Vec<FreeTime>> {
-        let freight = Freight::read(&PendingView::new(workspace), &parse_subject(&shipment)?)?;
+        let freight = Freight::read(&workspace.pending(), &parse_subject(&shipment)?)?;
         Ok(freight.facts.free_time)
     }
 

@@ -99,7 +99,7 @@ fn lines(progress: &ShipmentProgress, fields: &PlanFields, consignment: &Consign
 
 impl Freight {
     pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Self> {
-        let Some(found) = pending.find_with_outbox(shipment)? else {
+        let Some(found) = pending.find(shipment)? else {
             return Ok(Self::default());
         };
         Self::of(

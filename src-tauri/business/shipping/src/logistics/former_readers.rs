@@ -11,7 +11,6 @@ use systems::shared::goods::PartyRef;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::subject_of;
-use workspace::query::pending::PendingView;
 
 /// Refuses a plan whose number would let such a firm read it.
 pub fn find_conflict(workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
@@ -23,14 +22,15 @@ pub fn find_conflict(workspace: &Workspace, payload: &Payload) -> Result<Option<
     };
     let Some(shipment) = shipment else { return Ok(None) };
     if !workspace
-        .pending_state(&shipment)?
+        .pending()
+        .state(&shipment)?
         .is_some_and(|state| state.is_vacant())
     {
         return Ok(None);
     }
     let mut entitled = readers(workspace, payload)?;
     entitled.insert(PartyRef::Party(workspace.party()));
-    for earlier in PendingView::new(workspace).signed_history(&shipment)? {
+    for earlier in workspace.pending().signed_history(&shipment)? {
         if !readers(workspace, &earlier.payload)?.is_subset(&entitled) {
             return Ok(Some(UserError::relayed("shared.sides-kept").at("number")));
         }
@@ -48,7 +48,7 @@ fn readers(workspace: &Workspace, payload: &Payload) -> Result<BTreeSet<PartyRef
     if let Some(plan) = plan_of(payload) {
         firms.extend([plan.consignor.clone(), plan.consignee.clone()]);
         for order in plan.orders.iter().flatten() {
-            if let Some(order) = workspace.pending_state(order)?.as_deref().and_then(State::order) {
+            if let Some(order) = workspace.pending().state(order)?.as_deref().and_then(State::order) {
                 firms.extend([order.buyer.clone(), order.seller.clone()]);
             }
         }

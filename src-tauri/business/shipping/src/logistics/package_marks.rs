@@ -10,13 +10,12 @@ use systems::Payload;
 use systems::logistics::records::{Package, Packed, repeated_mark};
 use systems::shared::reservation::MAX_LOTS;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::parts;
 use workspace::records::subjects::parse_payload;
 
 /// The packages of a shipment: confirmed, waiting in the outbox, or in `earlier`.
 fn known_packages(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Result<Vec<Package>> {
-    let history = PendingView::new(workspace).history(shipment)?;
+    let history = workspace.pending().history(shipment)?;
     let unconfirmed = earlier
         .iter()
         .filter(|record| record.subjects().contains(shipment))

@@ -82,7 +82,7 @@ fn twin_of(pending: &PendingView<'_>, one: &Candidate) -> Result<Option<Subject>
     let plan = &one.plan;
     // Read, so that a derivation is repeated when another shipment names the container.
     for code in plan.codes() {
-        workspace.pending_state(&code)?;
+        workspace.pending().state(&code)?;
     }
     let numbers = plan.containers().chain(&plan.bill_of_lading);
     let mut others = BTreeSet::new();
@@ -95,7 +95,7 @@ fn twin_of(pending: &PendingView<'_>, one: &Candidate) -> Result<Option<Subject>
     let mut found = Vec::new();
     for subject in others {
         let subject = parse_subject(&subject)?;
-        let state = workspace.pending_state(&subject)?;
+        let state = workspace.pending().state(&subject)?;
         let is_shared = matches!(state.as_deref(), Some(systems::State::Shipment(state)) if state.is_forwarded_by(&us));
         if is_shared != one.is_shared
             && let Some(other) = candidate(pending, &subject)?
@@ -137,7 +137,7 @@ pub(super) fn warning(signing: &SigningContext<'_>) -> Result<Option<SigningEffe
         job: Job::of(plan, load.is_some_and(|load| load == "LCL")),
         plan: plan.clone(),
     };
-    let twin = twin_of(&PendingView::new(signing.workspace), &typed)?;
+    let twin = twin_of(&signing.workspace.pending(), &typed)?;
     Ok(twin.map(|shared| effect_message("consequence.job-shared", []).with_value("number", number_of(&shared))))
 }
 
@@ -157,7 +157,7 @@ fn take_carriage(shared: &mut ShipmentPlanned, job: ShipmentPlanned) {
 /// Moves a job's number, details and statuses to the shared shipment, and takes the job back. The job goes last, so
 /// that nothing is lost if a step fails.
 pub(crate) fn merge(workspace: &Workspace, job: &Subject, shared: &Subject) -> Result<()> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let number = number_of(job);
     let ours = versions::load(workspace, job)?;
     let theirs = versions::load(workspace, shared)?;

@@ -16,7 +16,6 @@ use systems::shared::goods::Place;
 use systems::view::Row;
 use types::{MappedShipment, MappedStop, ShipmentMap};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::board;
 use workspace::query::view_types::View;
 
@@ -133,11 +132,11 @@ pub(crate) fn read(workspace: &Workspace, text: &str, offset: u32, is_late_only:
     } else {
         (page.total, others)
     };
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut index = PlaceIndex::default();
     let mut shipments = Vec::new();
     for mut row in page.rows {
-        if let Some(View::Shipment(view)) = pending.view_with_outbox(&parse_subject(&row.subject)?)? {
+        if let Some(View::Shipment(view)) = pending.view(&parse_subject(&row.subject)?)? {
             let freight = Freight::of_row(&pending, &mut row)?.unwrap_or_default();
             shipments.push(place_shipment(row, &view, freight, &mut index));
         }

@@ -25,11 +25,11 @@ use workspace::records::private::read_private_field;
 
 /// The binding orders of a shipment that we can read.
 pub(super) fn agreed_orders(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<OrderView>> {
-    let state = pending.confirmed_or_new_state(shipment)?;
+    let state = pending.state(shipment)?;
     let mut orders = Vec::new();
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for subject in subscribers.filter(|subject| subject.as_str().starts_with("order:")) {
-        if let Some(View::Order(order)) = pending.view_with_pending_deals(subject)?
+        if let Some(View::Order(order)) = pending.view(subject)?
             && order.stage == OrderStage::Agreed
         {
             orders.push(order);
@@ -143,7 +143,7 @@ pub(super) fn deadlines(
             contract: None,
         };
         if let Some(subject) = deadline.order.contract.as_deref().map(parse_subject).transpose()?
-            && let Some(state) = pending.confirmed_or_new_state(&subject)?
+            && let Some(state) = pending.state(&subject)?
             && matches!(&*state, State::Contract(contract) if contract.stage == Stage::Binding)
         {
             deadline.subject = subject.to_string();

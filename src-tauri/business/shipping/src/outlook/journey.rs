@@ -85,7 +85,7 @@ pub(super) fn place_key(place: &Place) -> String {
 
 /// A shipment with its records, unconfirmed ones included.
 pub(super) fn load(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<(ShipmentView, Vec<DecodedRecord>)>> {
-    let Some(found) = pending.find_with_outbox(subject)? else {
+    let Some(found) = pending.find(subject)? else {
         return Ok(None);
     };
     Ok(

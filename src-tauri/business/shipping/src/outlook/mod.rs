@@ -18,11 +18,10 @@ use contracts::contracts_at_risk;
 use journey::Journey;
 use types::ShipmentOutlook;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 /// The outlook of a shipment, unconfirmed records included.
 fn outlook(workspace: &Workspace, shipment: &str) -> Result<ShipmentOutlook> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let subject = parse_subject(shipment)?;
     let Some((view, records)) = journey::load(&pending, &subject)? else {
         return Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment));

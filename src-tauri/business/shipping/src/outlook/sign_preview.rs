@@ -8,7 +8,6 @@ use print::values;
 use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
-use workspace::query::pending::PendingView;
 use workspace::signing::types::SigningEffect;
 
 /// The shipment and the ETA that a payload sets.
@@ -25,9 +24,8 @@ pub(crate) fn eta_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEff
     let Some((shipment, arrival)) = stated_eta(signing) else {
         return Ok(Vec::new());
     };
-    let pending = PendingView::new(signing.workspace);
-    if matches!(pending.confirmed_or_new_state(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.expected == Some(arrival))
-    {
+    let pending = signing.workspace.pending();
+    if matches!(pending.state(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.expected == Some(arrival)) {
         return Ok(Vec::new());
     }
     let effect = |risk: ContractAtRisk| {

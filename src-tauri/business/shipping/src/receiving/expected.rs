@@ -64,7 +64,7 @@ fn seals(
 ) -> Result<Vec<String>> {
     let mut departed: Option<(usize, Vec<String>)> = None;
     let mut imported: Option<String> = None;
-    let records = pending.find_with_outbox(shipment)?.map(|found| found.records);
+    let records = pending.find(shipment)?.map(|found| found.records);
     for decoded in records.unwrap_or_default() {
         let id = decoded.stored.record.id();
         match decoded.payload {
@@ -97,7 +97,7 @@ fn seals(
 
 impl Expected {
     pub(super) fn load(workspace: &Workspace, shipment: &Subject, pasted: &[String]) -> Result<Self> {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let us = PartyRef::Party(workspace.party());
         let view = shipment_view(&pending, shipment)?;
         let is_open_return = view.stage == Stage::Planned

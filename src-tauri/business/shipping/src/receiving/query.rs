@@ -12,7 +12,6 @@ use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, DetailsReader, Merge, MergeRules};
@@ -56,7 +55,7 @@ fn has_each_mark_once(repacking: &Value) -> bool {
 
 /// The receipts of a shipment that we can read, unconfirmed ones included, oldest first, without their files.
 pub(crate) fn receipts(workspace: &Workspace, shipment: &Subject) -> Result<Vec<SignedReceipt>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut authors: BTreeSet<Party> = details::other_parties(workspace, shipment)?.into_iter().collect();
     authors.insert(workspace.party());
     for link in shipment_view(&pending, shipment)?.custody {

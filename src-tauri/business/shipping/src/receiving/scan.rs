@@ -39,7 +39,7 @@ pub(super) fn read_list(text: &str) -> Result<Vec<String>> {
 
 /// The shipment that an item was last packed in.
 pub(super) fn last_shipment(workspace: &Workspace, item: &Subject) -> Result<Option<Subject>> {
-    let links = workspace.pending_state(item)?.map(|state| state.links());
+    let links = workspace.pending().entry(item)?.map(|entry| entry.state.links());
     Ok(links.into_iter().flatten().find(|link| type_of(link) == "shipment"))
 }
 
@@ -81,7 +81,7 @@ struct Found {
 fn identify_item(workspace: &Workspace, expected: &Expected, item: Subject) -> Result<Found> {
     let package = expected.items.get(&item);
     let belongs_to = last_shipment(workspace, &item)?;
-    let last = belongs_to.as_ref().map(|last| workspace.pending_state(last));
+    let last = belongs_to.as_ref().map(|last| workspace.pending().state(last));
     let last = last.transpose()?.flatten();
     let sold = last.as_deref().and_then(systems::State::shipment);
     let is_returned = expected.view.packages.is_empty()

@@ -21,7 +21,6 @@ use types::{
 };
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::records::details::{self, Declaration, Details, DetailsReader, Merge, MergeRules, parse_merged};
 use workspace::records::merge::rows;
@@ -299,7 +298,7 @@ fn add_file(log: &mut TemperatureLog, file: &LoggerFile, setting: LoggerSetting<
 /// Applies the input to our data.
 fn apply(workspace: &Workspace, input: &TemperatureInput, ours: &mut FirmData) -> Result<Option<LoggerFileReport>> {
     let shipment = parse_subject(&input.subject)?;
-    let Some(View::Shipment(view)) = PendingView::new(workspace).view_with_outbox(&shipment)? else {
+    let Some(View::Shipment(view)) = workspace.pending().view(&shipment)? else {
         return Err(ErrorCode::UnknownSubject.with("value", &input.subject));
     };
     if let Some(limits) = input.limits {

@@ -89,7 +89,7 @@ impl Journey {
         reader: &DetailsReader<'_>,
         subject: &Subject,
     ) -> Result<Option<Self>> {
-        let found = pending.find_with_outbox(subject)?;
+        let found = pending.find(subject)?;
         found.map_or(Ok(None), |found| Self::of(pending, reader, subject, &found))
     }
 
@@ -107,7 +107,7 @@ impl Journey {
         let log = if_here(reader.read::<StatusLog>(subject))?;
         let mut others = Lookups::run(|lookups| {
             systems::access::participants(subject, &found.entry.state, &|other: &Subject| {
-                lookups.value(pending.confirmed_or_new_state(other))
+                lookups.value(pending.state(other))
             })
         })?;
         others.remove(&pending.workspace.party());

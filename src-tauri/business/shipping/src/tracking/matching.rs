@@ -14,7 +14,6 @@ use ledger::{DAY_MILLIS, Subject, Time};
 use node::NumberKind;
 use std::collections::{BTreeMap, BTreeSet};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::shipments;
 use workspace::records::details::DetailsReader;
@@ -106,7 +105,7 @@ impl Index {
         let texts: Vec<String> = texts.into_iter().cloned().collect();
         workspace.node.wait_for_views();
         let rows = shipments::numbered(workspace, &texts)?;
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let reader = DetailsReader::new(workspace)?;
         let mut found = BTreeMap::new();
         let mut journeys = BTreeMap::new();
@@ -142,7 +141,7 @@ impl Index {
             documents: BTreeMap::new(),
         };
         for (subject, journey) in index.journeys.iter().filter(|_| has_unknown) {
-            if let Some(stored) = pending.find_with_outbox(subject)? {
+            if let Some(stored) = pending.find(subject)? {
                 let fields = PlanFields::read(workspace, &stored.records)?;
                 index
                     .documents

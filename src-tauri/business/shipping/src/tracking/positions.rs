@@ -52,7 +52,7 @@ impl<'a> Positions<'a> {
             return None;
         }
         let mut others = systems::access::parties(shipment, &entry.state, &|other: &Subject| {
-            lookups.value(pending.confirmed_or_new_state(other))
+            lookups.value(pending.state(other))
         });
         others.remove(&pending.workspace.party());
         let reports = lookups.value(if_here(read_logs(
@@ -71,7 +71,7 @@ impl<'a> Positions<'a> {
             .filter(|report| report.is_actual() && !report.is_movement() && is_laden(report));
         let mut statuses = Vec::from_iter(located.map(|report| report.status));
         if !state.exceptions.is_empty() {
-            let records = lookups.value(pending.find_with_outbox(shipment))?.records;
+            let records = lookups.value(pending.find(shipment))?.records;
             let is_open = |id| state.exceptions.iter().any(|open| open.record == id);
             statuses.extend(records.iter().filter_map(|record| open_hold(record, is_open)));
         }

@@ -12,7 +12,6 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::local::import_history::STATUS_PROBLEMS_NAMESPACE as PROBLEMS;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 
 /// Problems in one reply.
@@ -119,9 +118,7 @@ pub(crate) fn list(workspace: &Workspace, offset: u32) -> Result<StatusProblems>
 pub(crate) fn resolve(workspace: &Workspace, ids: &[String], resolution: &StatusResolution) -> Result<StatusProblems> {
     let problems = read(workspace, ids)?;
     let assigned = match resolution {
-        StatusResolution::Assign { shipment } => {
-            Some(shipment_view(&PendingView::new(workspace), &parse_subject(shipment)?)?)
-        }
+        StatusResolution::Assign { shipment } => Some(shipment_view(&workspace.pending(), &parse_subject(shipment)?)?),
         _ => None,
     };
     // Overwriting and dismissing are about the status that the person sees.

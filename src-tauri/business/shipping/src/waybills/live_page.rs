@@ -88,13 +88,13 @@ pub(super) fn read(workspace: &Workspace, shipment: &Subject) -> Result<Option<T
     };
     Ok(Some(TrackingLink {
         url: format!("{}/{}", website.base_url.trim_end_matches('/'), link.path()),
-        state: link.state(&PendingView::new(workspace), &website, shipment)?,
+        state: link.state(&workspace.pending(), &website, shipment)?,
     }))
 }
 
 /// Gives a shipment a link, or its page another language. Without a language the link ends for good.
 pub(super) fn set(workspace: &Workspace, shipment: &Subject, language: Option<String>) -> Result<()> {
-    shipment_view(&PendingView::new(workspace), shipment)?;
+    shipment_view(&workspace.pending(), shipment)?;
     let mut link = None;
     if let Some(language) = language {
         website::connected(workspace)?.ok_or(ErrorCode::TrackingLinkNoWebsite)?;

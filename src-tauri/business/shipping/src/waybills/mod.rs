@@ -30,7 +30,6 @@ use trade::papers::{consignment, letterhead};
 use types::{TransportFile, TransportOptions, TransportPaper, TransportPaperRequest};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments;
 use workspace::records::details::Declaration;
 
@@ -56,7 +55,7 @@ fn read_all(workspace: &Workspace, shipments: &[Subject]) -> Result<Vec<Waybill>
     if shipments.len() > MAX_SHIPMENTS {
         return Err(ErrorCode::WaybillTooMany.at("shipments").with("most", MAX_SHIPMENTS));
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     shipments.iter().map(|one| query::read(&pending, one)).collect()
 }
 
@@ -139,7 +138,7 @@ fn obstacle(workspace: &Workspace, waybill: &Waybill, paper: TransportPaper) -> 
 /// The documents of a shipment. A manifest is for several.
 pub(crate) fn options(workspace: &Workspace, shipment: &str) -> Result<TransportOptions> {
     use types::TransportPaper::{CimSmgs, Cmr, Labels, PalletLabels, PalletList, ProofOfDelivery};
-    let waybill = query::read(&PendingView::new(workspace), &parse_subject(shipment)?)?;
+    let waybill = query::read(&workspace.pending(), &parse_subject(shipment)?)?;
     let mut papers = Vec::new();
     for paper in [Cmr, CimSmgs, Labels, PalletLabels, PalletList, ProofOfDelivery] {
         papers.extend(obstacle(workspace, &waybill, paper)?.is_none().then_some(paper));
@@ -179,7 +178,7 @@ fn write_file(
         _ => today(workspace).to_string(),
     };
     let name = |ending| file_name(json!(request.paper).as_str().unwrap_or_default(), &number, ending);
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let unconfirmed: BTreeSet<String> = pending.outbox()?.iter().map(|record| record.id().to_string()).collect();
     let each = waybills.iter();
     let documents: Result<Vec<TransportDocument<'_>>> = match request.paper {

@@ -43,7 +43,7 @@ fn trade_of(
 pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
     let workspace = pending.workspace;
     let unknown = || ErrorCode::UnknownSubject.at("shipment").with("value", shipment);
-    let found = pending.find_with_outbox(shipment)?.ok_or_else(unknown)?;
+    let found = pending.find(shipment)?.ok_or_else(unknown)?;
     let Some(View::Shipment(view)) = views::build_view(pending, shipment, &found.entry, &found.records)? else {
         return Err(unknown());
     };

@@ -19,7 +19,6 @@ use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 
 /// The names for which there may be a report, sorted.
 pub(crate) fn customers(workspace: &Workspace) -> Result<Vec<String>> {
@@ -113,7 +112,7 @@ pub(crate) fn report(workspace: &Workspace, request: &StatusReportRequest) -> Re
     }
     // A report must not leave out a shipment whose log is still on its way.
     for waybill in waybills.iter().filter(|waybill| waybill.freight.facts.lines.is_empty()) {
-        Freight::read(&PendingView::new(workspace), &parse_subject(&waybill.view.subject)?)?;
+        Freight::read(&workspace.pending(), &parse_subject(&waybill.view.subject)?)?;
     }
     let typed = LocalText::in_all_languages(request.customer.trim());
     let customer = named.into_values().next().unwrap_or(&typed);

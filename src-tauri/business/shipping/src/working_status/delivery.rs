@@ -115,7 +115,7 @@ pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
     let Payload::Delivered(delivered) = signing.payload else {
         return Ok(Vec::new());
     };
-    let freight = if_here(Freight::read(&PendingView::new(signing.workspace), &delivered.shipment))?;
+    let freight = if_here(Freight::read(&signing.workspace.pending(), &delivered.shipment))?;
     let found = obstacles(&freight.unwrap_or_default(), &delivered.shipment);
     let warnings = found.into_iter().map(|(obstacle, containers)| {
         let code = match obstacle {

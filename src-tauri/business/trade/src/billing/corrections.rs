@@ -17,7 +17,6 @@ use workspace::hooks::effects::effect_message;
 use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
@@ -32,7 +31,7 @@ impl CorrectionHooks for InvoiceCorrections {
         let Some(document) = Replaced::of(original).filter(|document| document.invoiced.is_some()) else {
             return Ok(());
         };
-        let pending = PendingView::new(correction.after());
+        let pending = correction.after().pending();
         if read_invoice(&pending, &document.invoice)?.lender.is_some() {
             return Err(UserError::relayed("marketplace.invoice-pledged"));
         }
@@ -89,7 +88,7 @@ fn take_back_later_notes(correction: &mut Plan, original: &Step) -> Result<()> {
     let Some(credited) = &note.billed else { return Ok(()) };
     let has_amount = credited.as_stated().adjustment + credited.deducted() > 0;
     let record = note.record.to_string();
-    let sheet = read_invoice(&PendingView::new(correction.after()), &note.invoice)?;
+    let sheet = read_invoice(&correction.after().pending(), &note.invoice)?;
     for later in sheet
         .credit_notes
         .iter()

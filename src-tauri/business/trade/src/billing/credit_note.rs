@@ -369,7 +369,7 @@ pub(super) fn prepare(
     replaced: Option<&Replaced>,
 ) -> Result<Prepared> {
     require_no_prices(input)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let sheet = read_invoice(&pending, invoice)?;
     super::vat::check_input(input, false)?;
     if invoice.owner() != Some(workspace.party()) {

@@ -14,7 +14,6 @@ use systems::State;
 use systems::shared::money::Money;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 use workspace::read_model;
 use workspace::signing::plan::Plan;
@@ -30,7 +29,7 @@ struct Changes {
 
 impl Changes {
     fn add(&mut self, workspace: &Workspace, subjects: &BTreeSet<Subject>, sign: i64) -> Result<()> {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         for subject in subjects {
             let rows = read_model::preview(&pending, subject)?;
             for entry in rows.sales {
@@ -49,7 +48,7 @@ impl Changes {
 
 /// The orders, invoices and firms whose money the steps may change.
 fn money_holders(correction: &Plan) -> Result<BTreeSet<Subject>> {
-    let pending = PendingView::new(correction.after());
+    let pending = correction.after().pending();
     let mut subjects = BTreeSet::<Subject>::new();
     for step in correction.voided.iter().chain(&correction.added) {
         subjects.extend(step.record.subjects().iter().cloned());
@@ -59,7 +58,7 @@ fn money_holders(correction: &Plan) -> Result<BTreeSet<Subject>> {
     // An invoice's use of a deposit has its other half on the order.
     let mut orders = Vec::new();
     for subject in subjects.iter().filter(|subject| subject.type_name() == "invoice") {
-        if let Some(State::Invoice(invoice)) = pending.state_with_outbox(subject)?.as_deref() {
+        if let Some(State::Invoice(invoice)) = pending.state(subject)?.as_deref() {
             orders.extend(invoice.links.iter().cloned());
         }
     }

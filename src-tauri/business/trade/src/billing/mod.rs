@@ -52,7 +52,6 @@ use types::{Billed, BillingDraft, BillingInput, PaymentLine};
 use workspace::hooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{Change, Declaration};
 use workspace::signing::plan::Plan;
@@ -68,7 +67,7 @@ type Prepared = (BillingDraft, Vec<Change>);
 
 fn prepare(workspace: &Workspace, input: &BillingInput, corrects: Option<&Correcting>) -> Result<Prepared> {
     let about = parse_subject(&input.about)?;
-    if type_of(&about) == "partner" && workspace.pending_state(&about)?.is_none() {
+    if type_of(&about) == "partner" && workspace.pending().state(&about)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("about").with("value", &about));
     }
     let replaced = corrects
@@ -77,7 +76,7 @@ fn prepare(workspace: &Workspace, input: &BillingInput, corrects: Option<&Correc
     match &replaced {
         Some(note) if note.invoiced.is_none() => credit_note::prepare(workspace, &about, input, Some(note)),
         None if type_of(&about) == "invoice" => {
-            set_off::require_confirmed(&PendingView::new(workspace), &about)?;
+            set_off::require_confirmed(&workspace.pending(), &about)?;
             credit_note::prepare(workspace, &about, input, None)
         }
         Some(invoice) => {

@@ -53,7 +53,8 @@ pub(super) fn is_taken(workspace: &Workspace, number: &str) -> Result<bool> {
         return Ok(false);
     };
     Ok(workspace
-        .pending_state(&invoice)?
+        .pending()
+        .state(&invoice)?
         .is_some_and(|state| !state.is_vacant()))
 }
 

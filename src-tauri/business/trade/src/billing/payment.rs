@@ -178,7 +178,7 @@ pub fn payment_changes(workspace: &Workspace, input: &PaymentInput) -> Result<Ve
     let about = parse_subject(&input.about)?;
     let transfer = checked_transfer(workspace, input)?;
     let day = days::parse_day(&transfer.day, "day")?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let gross = input.amount + transfer.charges;
     let received = (gross, day);
     let (parts, currency) = if type_of(&about) == "order" {

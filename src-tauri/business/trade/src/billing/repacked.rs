@@ -73,7 +73,7 @@ fn packed_shipments(steps: &[Step]) -> BTreeSet<&Subject> {
 }
 
 fn invoiced_sales(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(OrderBook, Goods)>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = Vec::new();
     for order in orders_of(workspace, shipment)? {
         if let Some(book) = OrderBook::find(&pending, &order)?
@@ -230,7 +230,7 @@ fn replace(correction: &mut Plan, sheet: &InvoiceSheet, changes: &[Repacked]) ->
 
 pub(super) fn replace_invoices(correction: &mut Plan) -> Result<()> {
     for (invoice, changes) in outdated(correction)? {
-        let sheet = read_invoice(&PendingView::new(correction.after()), &parse_subject(&invoice)?)?;
+        let sheet = read_invoice(&correction.after().pending(), &parse_subject(&invoice)?)?;
         if !sheet.void && !replace(correction, &sheet, &changes)? {
             correction.explain(effect_message("consequence.invoice-differs", []).with_value("number", &sheet.number));
         }

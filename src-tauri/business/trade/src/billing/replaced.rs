@@ -9,7 +9,6 @@ use serde::Deserialize as _;
 use systems::Payload;
 use systems::marketplace::records::Invoiced;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::signing::plan::Step;
 use workspace::signing::types::Correcting;
 
@@ -63,7 +62,7 @@ impl Replaced {
 
     /// Its invoice before the correction.
     pub(super) fn sheet(&self, workspace: &Workspace) -> Result<InvoiceSheet> {
-        read_invoice(&PendingView::new(&workspace.without_plan()), &self.invoice)
+        read_invoice(&workspace.without_plan().pending(), &self.invoice)
     }
 
     /// A replacement would inherit the credit note that cancels the invoice.

@@ -64,7 +64,7 @@ fn pledge(derivation: &Derivation<'_>, view: &OrderView, group: &Subject, is_cou
     if view.stage != OrderStage::Enquired {
         return Ok(());
     }
-    let (code, column, other) = match derivation.pending.state_with_outbox(group)?.as_deref() {
+    let (code, column, other) = match derivation.pending.state(group)?.as_deref() {
         _ if derivation.is_ours() => ("answer-awaited", Waiting, &view.seller),
         Some(State::Tender(tender)) if !tender.closed && is_counted => return Ok(()),
         _ => ("answer-owed", Now, &view.buyer),

@@ -37,13 +37,15 @@ fn statement(workspace: &Workspace, about: &Subject) -> Result<(Option<MarketSta
 /// The opinions of a seller or a listing.
 pub(crate) fn opinions(workspace: &Workspace, about: &str) -> Result<OpinionsPage> {
     let about = parse_subject(about)?;
-    let state = workspace.pending_state(&about)?;
+    let state = workspace.pending().state(&about)?;
     let (seller, product) = match (about.owner(), state.as_deref()) {
         (Some(seller), Some(State::Party(_))) => (seller, None),
         (Some(seller), Some(State::Listing(listing))) => (seller, listing.offered_product()),
         _ => return Err(ErrorCode::UnknownSubject.at("about").with("value", &about)),
     };
-    let own = workspace.pending_state(&opinion_subject(&workspace.party(), &about)?)?;
+    let own = workspace
+        .pending()
+        .state(&opinion_subject(&workspace.party(), &about)?)?;
     let (statement, current) = statement(workspace, &about)?;
     let purchase = PURCHASE.first(workspace, &purchase_key(&seller, product.map(Subject::as_str)))?;
     Ok(OpinionsPage {

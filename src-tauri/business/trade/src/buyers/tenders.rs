@@ -20,7 +20,6 @@ use systems::shared::money::{Bps, Money};
 use systems::view::TenderView;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{days, names};
 use workspace::reads::if_here;
@@ -32,7 +31,7 @@ use workspace::signing::types::Review;
 /// A tender with its unconfirmed records.
 pub(super) fn load(workspace: &Workspace, subject: &str) -> Result<(Subject, Box<TenderView>)> {
     let subject = parse_subject(subject)?;
-    match PendingView::new(workspace).view_with_outbox(&subject)? {
+    match workspace.pending().view(&subject)? {
         Some(View::Tender(view)) => Ok((subject, view)),
         _ => Err(ErrorCode::UnknownSubject.at("subject").with("value", subject)),
     }
@@ -40,7 +39,7 @@ pub(super) fn load(workspace: &Workspace, subject: &str) -> Result<(Subject, Box
 
 /// The seller and the product of a group order.
 fn group_of(workspace: &Workspace, tender: &Subject) -> Result<Option<(Party, Subject)>> {
-    Ok(match workspace.pending_state(tender)?.as_deref() {
+    Ok(match workspace.pending().state(tender)?.as_deref() {
         Some(State::Tender(state)) => state.seller().zip(state.group_product().cloned()),
         _ => None,
     })

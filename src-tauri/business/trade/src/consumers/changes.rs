@@ -56,9 +56,7 @@ pub fn ledger_lines(pending: &PendingView<'_>, sale: &ShopSale) -> Result<Vec<Li
             known.quantity.value += i64::from(line.quantity);
             continue;
         }
-        let unit = pending
-            .confirmed_or_new_state(product)?
-            .and_then(|state| Some(state.product()?.unit));
+        let unit = pending.state(product)?.and_then(|state| Some(state.product()?.unit));
         let quantity = Quantity {
             value: line.quantity.into(),
             scale: 0,
@@ -75,7 +73,7 @@ pub fn ledger_lines(pending: &PendingView<'_>, sale: &ShopSale) -> Result<Vec<Li
 
 /// Whether the consumer of a void order with this number was erased.
 fn was_erased(pending: &PendingView<'_>, order: &Subject) -> Result<bool> {
-    if pending.state_with_outbox(order)?.is_some() {
+    if pending.state(order)?.is_some() {
         for decoded in pending.signed_history(order)? {
             if pending
                 .workspace
@@ -212,7 +210,7 @@ pub fn set_numbers(known: &ConsumerOrder, numbers: &ParcelNumbers) -> Change {
 
 /// Adds the changes by which the ledger's order follows its sale. One with a parcel stays as it was shipped.
 pub fn add_alignment(correction: &mut Plan, order: &Subject) -> Result<()> {
-    let Some(known) = read(&PendingView::new(correction.after()), order)? else {
+    let Some(known) = read(&correction.after().pending(), order)? else {
         return Ok(());
     };
     for further in known.related().filter(|_| known.sale.follows.is_none()) {
@@ -232,7 +230,7 @@ pub fn add_alignment(correction: &mut Plan, order: &Subject) -> Result<()> {
             lines: known.parcel_lines(),
             ..known.sale.clone()
         };
-        let lines = ledger_lines(&PendingView::new(correction.after()), &parcel)?;
+        let lines = ledger_lines(&correction.after().pending(), &parcel)?;
         let ordered = view.lines.iter().map(|line| (line.product.as_str(), &line.ordered));
         if !lines.is_empty() && ordered.ne(lines.iter().map(|line| (line.product.as_str(), &line.quantity))) {
             changes.push(OrderChange::Lines(lines));

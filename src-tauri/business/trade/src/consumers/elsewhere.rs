@@ -49,8 +49,7 @@ pub fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Booked> {
     for version in versions::<Booked>(pending, order, FIELD)?.into_iter().rev() {
         all.deducted.extend(version.deducted);
         for (shipment, goods) in version.shipments {
-            if matches!(pending.state_with_outbox(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.packages > 0)
-            {
+            if matches!(pending.state(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.packages > 0) {
                 all.shipments.insert(shipment, goods);
             }
         }

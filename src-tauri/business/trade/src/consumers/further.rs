@@ -129,7 +129,7 @@ impl ConsumerOrder {
 /// cancellation hold for all.
 pub(super) fn join(pending: &PendingView<'_>, order: &mut ConsumerOrder) -> Result<()> {
     let alone = |subject: &Subject| -> Result<Option<ConsumerOrder>> {
-        let Some(found) = pending.find_with_outbox(subject)? else {
+        let Some(found) = pending.find(subject)? else {
             return Ok(None);
         };
         Ok(read_alone(pending, subject, &found)?.map(|(order, _)| order))

@@ -102,7 +102,7 @@ pub fn country_place(country: &str) -> Place {
 /// Whether it is a shop's partner, or an order or shipment for one. Only the subject's own state is read.
 pub fn is_shop_subject(pending: &PendingView<'_>, subject: &Subject) -> Result<bool> {
     let is_for_shop = |who: &PartyRef| matches!(who, PartyRef::Partner(partner) if is_shop(partner));
-    Ok(match pending.state_with_outbox(subject)?.as_deref() {
+    Ok(match pending.state(subject)?.as_deref() {
         Some(State::Order(order)) => is_for_shop(&order.buyer),
         Some(State::Shipment(shipment)) => is_for_shop(&shipment.consignee),
         _ => is_shop(subject),
@@ -216,7 +216,7 @@ pub(super) struct ReturnedLine {
 
 /// All values that a private field of an order has had, except erased and void ones.
 pub fn versions<T: DeserializeOwned>(pending: &PendingView<'_>, order: &Subject, name: &'static str) -> Result<Vec<T>> {
-    let Some(found) = pending.find_with_outbox(order)? else {
+    let Some(found) = pending.find(order)? else {
         return Ok(Vec::new());
     };
     let versions = Versions::read(pending, order, &found)?;
@@ -225,7 +225,7 @@ pub fn versions<T: DeserializeOwned>(pending: &PendingView<'_>, order: &Subject,
 
 /// When a product of an order ceased to be ours to ship; `None` if it never was, or still is.
 pub(crate) fn waited_until(pending: &PendingView<'_>, order: &Subject, product: &Subject) -> Result<Option<Time>> {
-    let Some(found) = pending.find_with_outbox(order)? else {
+    let Some(found) = pending.find(order)? else {
         return Ok(None);
     };
     let Some(versions) = Versions::read(pending, order, &found)?.filter(|all| !all.notes.is_empty()) else {
@@ -247,7 +247,7 @@ pub(crate) fn waited_until(pending: &PendingView<'_>, order: &Subject, product: 
 /// A consumer's order; `None` if the subject is anything else, or void.
 pub fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Option<ConsumerOrder>> {
     pending
-        .find_with_outbox(order)?
+        .find(order)?
         .map_or(Ok(None), |found| read_found(pending, order, &found))
 }
 
@@ -333,9 +333,7 @@ pub(super) fn read_alone(
 /// took the same goods.
 fn has_lost_packing(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
     Ok(pending.workspace.is_alliance()
-        && (pending
-            .find_with_outbox(shipment)?
-            .is_some_and(|found| !found.has_voids)
+        && (pending.find(shipment)?.is_some_and(|found| !found.has_voids)
             || dispatches::open(pending, shipment)?.is_some()))
 }
 
@@ -347,7 +345,7 @@ fn parcels_of(pending: &PendingView<'_>, order: &PendingSubject, buyer: &PartyRe
             && plan.consignee == *buyer
             && let Ok(subject) = Subject::owned("shipment", decoded.stored.record.party(), &plan.number)
             && parcels.iter().all(|known| known.shipment != subject)
-            && let Some(state) = pending.state_with_outbox(&subject)?
+            && let Some(state) = pending.state(&subject)?
             && state
                 .version()
                 .is_none_or(|version| version.lifecycle != Lifecycle::Cancelled)
@@ -402,7 +400,7 @@ pub fn by_token(workspace: &Workspace, token: &str) -> Result<Option<Subject>> {
 
 /// The orders with this number, which is ours or a shop's, with or without `#`.
 pub fn by_number(workspace: &Workspace, number: &str) -> Result<Vec<Subject>> {
-    by_number_in(&PendingView::new(workspace), &shops(workspace)?, number)
+    by_number_in(&workspace.pending(), &shops(workspace)?, number)
 }
 
 /// Like [`by_number`], for one of many numbers.
@@ -413,7 +411,7 @@ pub fn by_number_in(pending: &PendingView<'_>, shops: &[(Subject, Shop)], number
         .chain([number.trim().to_owned()]);
     let mut found = Vec::new();
     for order in numbers.filter_map(|number| Subject::owned("order", &pending.workspace.party(), &number).ok()) {
-        if let Some(State::Order(state)) = pending.state_with_outbox(&order)?.as_deref()
+        if let Some(State::Order(state)) = pending.state(&order)?.as_deref()
             && !state.void
             && shops
                 .iter()

@@ -14,7 +14,6 @@ use systems::shared::goods::LocalText;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::parties::{SHOP_PREFIX, is_shop};
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::shape::Shape;
@@ -95,7 +94,7 @@ pub fn save_shop(workspace: &Workspace, shop: &Shop) -> Result<(Subject, Vec<Cha
     check(shop)?;
     let partner = partner_of(workspace, &shop.code)?;
     let name = LocalText::in_all_languages(&shop.name);
-    let named = match PendingView::new(workspace).find_with_outbox(&partner)? {
+    let named = match workspace.pending().find(&partner)? {
         None => Some(Payload::PartnerNamed(PartnerNamed {
             number: format!("{SHOP_PREFIX}{}", shop.code),
             id: None,

@@ -20,7 +20,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
             ..
         }) => return amendment_effects(signing, amendment),
         Payload::ContractOffered(offer) => offer.third_party,
-        Payload::ContractAccepted(accepted) => match workspace.pending_state(&accepted.contract)?.as_deref() {
+        Payload::ContractAccepted(accepted) => match workspace.pending().state(&accepted.contract)?.as_deref() {
             Some(State::Contract(contract)) => contract.third_party,
             _ => None,
         },
@@ -40,7 +40,7 @@ fn third_party_effect(workspace: &Workspace, third: &ThirdParty) -> Result<Signi
 fn amendment_effects(signing: &SigningContext<'_>, amendment: &AmendmentOffered) -> Result<Vec<SigningEffect>> {
     let workspace = signing.workspace;
     let now = signing.workspace.clock.now();
-    let state = workspace.pending_state(&amendment.contract)?;
+    let state = workspace.pending().state(&amendment.contract)?;
     let Some(State::Contract(contract)) = state.as_deref() else {
         return Ok(Vec::new());
     };

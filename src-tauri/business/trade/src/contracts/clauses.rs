@@ -16,7 +16,7 @@ use workspace::reads::Lookups;
 /// Reads an order, also one that is signed and not confirmed yet.
 fn with_order<T>(workspace: &Workspace, order: &str, read: impl FnOnce(&OrderFacts<'_>) -> T) -> Result<T> {
     let subject = parse_subject(order)?;
-    let state = workspace.pending_state(&subject)?;
+    let state = workspace.pending().state(&subject)?;
     let facts = state.as_ref().and_then(|state| state.order());
     let unknown = || ErrorCode::UnknownSubject.at("order").with("value", &subject);
     facts.map(|facts| read(&facts)).ok_or_else(unknown)

@@ -20,7 +20,7 @@ use workspace::hooks::effects::{contract_order, effect_message, load_order, orde
 use workspace::hooks::system::{AvailableAction, HomeNote, SigningContext};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
-use workspace::query::{names, timeline, views};
+use workspace::query::{names, timeline};
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
 use workspace::records::private::{self, ENCLOSED_FIELD, read_private_field};
@@ -114,7 +114,7 @@ pub(super) fn complete_view(workspace: &Workspace, view: &mut DisputeView) -> Re
     let subject = parse_subject(&view.subject)?;
     let us = workspace.party();
     let is_third = view.referral.is_some_and(|referral| referral.party == us);
-    if let Some(State::Dispute(dispute)) = workspace.pending_state(&subject)?.as_deref()
+    if let Some(State::Dispute(dispute)) = workspace.pending().state(&subject)?.as_deref()
         && view.is_open()
         && (view.is_referred || !is_third)
     {
@@ -226,7 +226,7 @@ fn answer_effect(workspace: &Workspace, record: &DisputeAnswered) -> Result<Sign
         return Ok(effect_message(code, []));
     };
     let mut value = None;
-    if let Some(View::Dispute(mut view)) = views::view_with_pending_deals(workspace, &record.dispute)? {
+    if let Some(View::Dispute(mut view)) = workspace.pending().view(&record.dispute)? {
         complete_view(workspace, &mut view)?;
         value = view.value;
     }

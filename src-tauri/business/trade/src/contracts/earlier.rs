@@ -10,7 +10,6 @@ use systems::{CommittedRecord, Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::reads::Lookups;
 use workspace::signing::types::SigningEffect;
@@ -21,14 +20,12 @@ fn replay_order(
     offer: &ContractOffered,
     count: usize,
 ) -> Result<Option<(ContractState, EarlierFacts)>> {
-    let pending = PendingView::new(workspace);
-    let Some(found) = pending.find_with_pending_deals(&offer.order)? else {
+    let pending = workspace.pending();
+    let Some(found) = pending.find(&offer.order)? else {
         return Ok(None);
     };
     let whole = Lookups::run(|lookups| {
-        systems::parts::whole_state(&found.entry.state, &|part: &Subject| {
-            lookups.value(pending.confirmed_or_new_state(part))
-        })
+        systems::parts::whole_state(&found.entry.state, &|part: &Subject| lookups.value(pending.state(part)))
     })?;
     let order = whole.as_deref().and_then(State::order);
     let Some(order) = order.filter(|order| order.planned && order.contract.is_none()) else {
@@ -45,9 +42,7 @@ fn replay_order(
 
 /// The payloads of a contract's records, oldest first.
 fn payloads_of(workspace: &Workspace, contract: &Subject) -> Result<Vec<Payload>> {
-    let records = PendingView::new(workspace)
-        .find_with_pending_deals(contract)?
-        .map(|found| found.records);
+    let records = workspace.pending().find(contract)?.map(|found| found.records);
     Ok(records.into_iter().flatten().map(|one| one.payload).collect())
 }
 
@@ -74,7 +69,7 @@ pub(super) fn complete_payload(workspace: &Workspace, payload: &mut Payload) -> 
             }
         }
         Payload::ContractAccepted(accepted) if accepted.facts.is_none() => {
-            let order = workspace.pending_state(&accepted.order)?;
+            let order = workspace.pending().state(&accepted.order)?;
             accepted.facts = order.and_then(|order| Some(order.order()?.stated?.record));
         }
         _ => {}

@@ -47,7 +47,7 @@ fn dispute_note(derivation: &Derivation<'_>, view: &DisputeView) -> Result<Optio
     if let Some(share) = view.share {
         let mut value = None;
         if let Some(order) = &view.order
-            && let Some(View::Order(order)) = derivation.pending.view_with_outbox(&parse_subject(order)?)?
+            && let Some(View::Order(order)) = derivation.pending.view(&parse_subject(order)?)?
         {
             value = disputes::order_value(derivation.workspace, derivation.subject, &order)?;
         }

@@ -11,7 +11,6 @@ use systems::shared::money::Bps;
 use systems::view::ContractView;
 use workspace::hooks::effects::order_total;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::timeline;
 use workspace::records::private::PRINTED_NOTE_FIELDS;
 
@@ -22,7 +21,7 @@ pub fn penalties_pdf(workspace: &Workspace, view: &ContractView) -> Result<PdfDa
     if !bound || claims.is_empty() {
         return Err(ErrorCode::PaperTooEarly.into());
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let order = OrderHistory::read(&pending, &parse_subject(&view.order)?)?;
     let deal = consignment::of_order(&pending, &order, order.issued())?;
     let value = order_total(workspace, &order.view)?;

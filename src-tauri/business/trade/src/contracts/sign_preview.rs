@@ -57,7 +57,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
     };
     let by = match payload {
         Payload::ContractOffered(record) => Some(record.by),
-        Payload::ContractAccepted(record) => match workspace.pending_state(&record.contract)?.as_deref() {
+        Payload::ContractAccepted(record) => match workspace.pending().state(&record.contract)?.as_deref() {
             Some(State::Contract(contract)) => Some(contract.by),
             _ => None,
         },
@@ -90,7 +90,7 @@ fn clause_effects(signing: &SigningContext<'_>, subject: &Subject) -> Result<Vec
         payload,
         private,
     } = *signing;
-    let state = workspace.pending_state(subject)?;
+    let state = workspace.pending().state(subject)?;
     let Some(State::Contract(contract)) = state.as_deref() else {
         return Ok(Vec::new());
     };

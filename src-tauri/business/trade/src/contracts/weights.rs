@@ -24,7 +24,7 @@ pub(super) fn contract_weights(workspace: &Workspace, contract: &ContractState) 
         return Ok(contract.goods.shares.clone());
     };
     Lookups::run(|lookups| {
-        let lookup = |part: &Subject| lookups.value(workspace.pending_state(part));
+        let lookup = |part: &Subject| lookups.value(workspace.pending().state(part));
         line_weights(&systems::parts::order_lines(&parts.lines, &lookup).unwrap_or_default())
     })
 }

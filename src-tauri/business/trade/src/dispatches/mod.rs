@@ -110,7 +110,7 @@ pub fn open(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Disp
     let Some(StoredDispatch(Some(dispatch))) = DetailsReader::sharing(pending)?.read(shipment)? else {
         return Ok(None);
     };
-    let state = pending.state_with_outbox(shipment)?;
+    let state = pending.state(shipment)?;
     let is_active = matches!(state.as_deref(), Some(State::Shipment(state)) if state.stage != Stage::Cancelled);
     Ok((is_active && packings(pending, shipment)? <= dispatch.packings_before).then_some(dispatch))
 }

@@ -53,7 +53,7 @@ fn packing_of(pending: &PendingView<'_>, record: &Record) -> Result<Option<Hash>
 fn last_packings(workspace: &Workspace, subject: &Subject, overdrawn: &Overdrawn) -> Result<Vec<Overdraft>> {
     let Overdrawn { stock, product, .. } = overdrawn;
     let unit = lot_state(workspace, &stock.lot)?.unit;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut records = pending.outbox_of(subject)?.to_vec();
     let mut unread = workspace.node.entry(subject)?.map_or(0, |entry| entry.count);
     let mut seen = BTreeSet::new();

@@ -84,7 +84,7 @@ impl UnknownGoods {
 
 /// What a shipment carries without a packing.
 pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<UnknownGoods>> {
-    let found = pending.state_with_outbox(shipment)?;
+    let found = pending.state(shipment)?;
     let Some(State::Shipment(state)) = found.as_deref() else {
         return Ok(Vec::new());
     };
@@ -193,11 +193,11 @@ pub fn of_order(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<
 
 /// What packings have taken beyond the usable stock.
 fn of_overdrafts(workspace: &Workspace) -> Result<Vec<UnknownGoods>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = BTreeMap::new();
     for overdraft in overdrawn::all(workspace)? {
         let shipment = &overdraft.packed.shipment;
-        let state = pending.state_with_outbox(shipment)?;
+        let state = pending.state(shipment)?;
         let Some(State::Shipment(state)) = state.as_deref() else {
             continue;
         };
@@ -325,7 +325,7 @@ pub fn of_products<'a>(
     products: impl IntoIterator<Item = &'a Subject>,
 ) -> Result<Vec<UnknownGoods>> {
     let model = whole_model(workspace)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let overdrafts = of_overdrafts(workspace)?;
     let mut all = Vec::new();
     for product in products {

@@ -99,7 +99,7 @@ fn cargo_departures(pending: &PendingView<'_>, order: &OrderView) -> Result<Opti
     let mut found = None::<Vec<Time>>;
     for tracked in &order.shipments {
         let shipment = parse_subject(&tracked.subject)?;
-        if let Some(State::Shipment(state)) = pending.state_with_outbox(&shipment)?.as_deref()
+        if let Some(State::Shipment(state)) = pending.state(&shipment)?.as_deref()
             && state.stage != Stage::Cancelled
             && (state.cargo.is_some() || (state.has_departed() && state.packages == 0))
         {
@@ -345,7 +345,7 @@ pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
     }
     let mut products = Vec::new();
     for order in plan.orders.iter().flatten() {
-        if let Some(View::Order(view)) = PendingView::new(workspace).view_with_pending_deals(order)? {
+        if let Some(View::Order(view)) = workspace.pending().view(order)? {
             for line in &view.lines {
                 products.push(parse_subject(&line.product)?);
             }

@@ -14,7 +14,6 @@ use systems::supply_chain::view::ProductView;
 use systems::view::{CertificateView, InvoiceView, ListingView, OrderView, ReviewView};
 use systems::{KindId, State};
 use workspace::hooks::system::{AvailableAction, PendingAction, Viewer};
-use workspace::query::pending::PendingView;
 
 /// Whether `us` acts for `side`: it is that side, or it is the other side and `side` is a partner without a key.
 fn acts_for(us: &Party, side: &PartyRef, other: &PartyRef) -> bool {
@@ -143,8 +142,7 @@ pub(crate) fn invoice_actions(viewer: &Viewer<'_>, view: &InvoiceView) -> Vec<Av
 
 /// Whether the seller has yet to confirm the advance on a pledged invoice, which the view does not tell.
 fn awaits_advance(viewer: &Viewer<'_>, view: &InvoiceView) -> bool {
-    let state = parse_subject(&view.subject)
-        .and_then(|invoice| PendingView::new(viewer.workspace).confirmed_or_new_state(&invoice));
+    let state = parse_subject(&view.subject).and_then(|invoice| viewer.workspace.pending().state(&invoice));
     let state = viewer.lookups.value(state);
     let Some(State::Invoice(invoice)) = state.as_deref() else {
         return false;
@@ -178,9 +176,9 @@ pub(crate) fn shipment_action(viewer: &Viewer<'_>, shipment: &str) -> Option<Ava
         workspace, us, lookups, ..
     } = viewer;
     let orders = lookups.value(packing::query::orders_of(workspace, &shipment.parse().ok()?).map(Some))?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let sells = orders.iter().any(|order| {
-        let state = lookups.value(pending.confirmed_or_new_state(order));
+        let state = lookups.value(pending.state(order));
         let facts = state.as_ref().and_then(|state| state.order());
         facts.is_some_and(|facts| *facts.seller == PartyRef::Party(*us))
     });

@@ -12,7 +12,7 @@ use workspace::signing::types::SigningEffect;
 /// The warnings for a buyer who orders on a quotation, acknowledges an invoice or reports its payment.
 pub(super) fn bank_warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     let workspace = signing.workspace;
-    let of_invoice = |invoice| match workspace.pending_state(invoice)? {
+    let of_invoice = |invoice| match workspace.pending().state(invoice)? {
         Some(_) => invoice_sheet(workspace, invoice).map(|sheet| sheet.bank),
         None => Ok(None),
     };

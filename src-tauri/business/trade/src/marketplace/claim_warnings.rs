@@ -8,7 +8,6 @@ use systems::marketplace::view::{ClaimStatus, evaluate_claims};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::reads::Lookups;
 use workspace::signing::types::SigningEffect;
 
@@ -36,9 +35,9 @@ pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
         stars: [0; 5],
         words: Vec::new(),
     };
-    let pending = PendingView::new(signing.workspace);
+    let pending = signing.workspace.pending();
     let views = Lookups::run(|lookups| {
-        let lookup = |other: &Subject| lookups.value(pending.confirmed_or_new_state(other));
+        let lookup = |other: &Subject| lookups.value(pending.state(other));
         evaluate_claims(subject, &planned, signing.workspace.clock.now(), &lookup)
     })?;
     let mut effects = Vec::new();

@@ -31,7 +31,7 @@ pub(super) fn date_invoice(workspace: &Workspace, payload: &mut Payload) -> Resu
         && invoice.payment_period.is_none()
     {
         invoice.payment_period =
-            payment_period(invoice, workspace.clock.now(), |order| workspace.pending_state(order))?;
+            payment_period(invoice, workspace.clock.now(), |order| workspace.pending().state(order))?;
     }
     Ok(())
 }

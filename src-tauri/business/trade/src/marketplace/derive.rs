@@ -37,7 +37,7 @@ pub(super) fn subject(derivation: &Derivation<'_>) -> Result<()> {
         "opinion" | "tender" if !derivation.is_open() => return Ok(()),
         _ => {}
     }
-    match derivation.pending.state_with_outbox(derivation.subject)?.as_deref() {
+    match derivation.pending.state(derivation.subject)?.as_deref() {
         Some(State::Certificate(state)) => certificate(derivation, state),
         Some(State::Listing(state)) => {
             super::ratings::derive(derivation, state)?;
@@ -106,7 +106,7 @@ fn remind_of_count(derivation: &Derivation<'_>, view: &OrderView) -> Result<()> 
         .iter()
         .filter(|sent| !sent.counted && sent.arrived.is_some())
     {
-        let state = derivation.pending.state_with_outbox(&parse_subject(&sent.subject)?)?;
+        let state = derivation.pending.state(&parse_subject(&sent.subject)?)?;
         if matches!(state.as_deref(), Some(State::Shipment(shipment)) if shipment.stage == Stage::Delivered) {
             let seller = display_name(derivation.workspace, &view.seller)?;
             let mut entry = entry_with_party("answer-owed", derivation.row, None, seller);
@@ -163,7 +163,7 @@ fn certificate(derivation: &Derivation<'_>, state: &CertificateState) {
 
 fn listing(derivation: &Derivation<'_>, state: &ListingState) -> Result<()> {
     let claims = Lookups::run(|lookups| {
-        let lookup = |subject: &Subject| lookups.value(derivation.pending.confirmed_or_new_state(subject));
+        let lookup = |subject: &Subject| lookups.value(derivation.pending.state(subject));
         evaluate_claims(derivation.subject, state, derivation.workspace.clock.now(), &lookup)
     })?;
     derivation.expire_after_each(claims.iter().filter_map(|claim| claim.until.as_ref()));

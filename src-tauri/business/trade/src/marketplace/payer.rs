@@ -6,7 +6,6 @@ use systems::marketplace::records::PaymentConfirmed;
 use systems::shared::goods::PartyRef;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 
 /// States the latest other report in the void of a payment, since a contract keeps only one.
@@ -17,7 +16,7 @@ pub(super) fn restore_payment(workspace: &Workspace, payload: &mut Payload) -> R
     let Payload::InvoicePaid(wrong) = &*void.original else {
         return Ok(());
     };
-    let history = PendingView::new(workspace).history(&wrong.invoice)?;
+    let history = workspace.pending().history(&wrong.invoice)?;
     let others = history.iter().filter_map(|decoded| match &decoded.payload {
         Payload::InvoicePaid(paid) if decoded.stored.record.id() != void.record => Some(paid.at.time),
         _ => None,
@@ -31,7 +30,7 @@ pub(super) fn restore_payment(workspace: &Workspace, payload: &mut Payload) -> R
 /// Names the seller's partner entry in the answer to an invoice that is addressed to one.
 pub(super) fn name_partner(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
     if let Payload::InvoiceAnswered(answer) = payload
-        && let Some(State::Invoice(invoice)) = workspace.pending_state(&answer.invoice)?.as_deref()
+        && let Some(State::Invoice(invoice)) = workspace.pending().state(&answer.invoice)?.as_deref()
         && let PartyRef::Partner(partner) = &invoice.payer
     {
         answer.partner = Some(partner.clone());
@@ -47,7 +46,7 @@ pub(super) fn mark_no_money(workspace: &Workspace, payload: &Payload, private: &
     // A correction starts from the fields of the original.
     private.remove(PaymentConfirmed::NO_MONEY_FIELD);
     if private.get(AMOUNT_FIELD).is_some_and(|money| money["amount"] == 0)
-        && let Some(State::Invoice(invoice)) = workspace.pending_state(&confirmed.invoice)?.as_deref()
+        && let Some(State::Invoice(invoice)) = workspace.pending().state(&confirmed.invoice)?.as_deref()
         && matches!(invoice.payer, PartyRef::Party(_))
     {
         private.insert(PaymentConfirmed::NO_MONEY_FIELD.to_owned(), true.into());

@@ -85,7 +85,8 @@ pub(super) fn derive(derivation: &Derivation<'_>, listing: &ListingState) -> Res
 pub(super) fn name_replaced(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
     if let Payload::Reviewed(review) = payload {
         review.replaces = match workspace
-            .pending_state(&review.subject(&workspace.party())?)?
+            .pending()
+            .state(&review.subject(&workspace.party())?)?
             .as_deref()
         {
             Some(systems::State::Review(former)) => Some(former.stars),

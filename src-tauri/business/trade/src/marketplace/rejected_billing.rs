@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 use systems::Payload;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::signing::types::SigningEffect;
 
@@ -26,7 +25,7 @@ pub(super) fn warning(signing: &SigningContext<'_>) -> Result<Option<SigningEffe
     let mut subjects = BTreeSet::from([about.to_string()]);
     // The same money may have been entered as the order's deposit.
     if about.type_name() == "invoice"
-        && let Some(View::Invoice(invoice)) = PendingView::new(signing.workspace).view_with_pending_deals(about)?
+        && let Some(View::Invoice(invoice)) = signing.workspace.pending().view(about)?
     {
         subjects.extend(invoice.orders().map(str::to_owned));
     }

@@ -14,8 +14,8 @@ use workspace::hooks::effects::{
 };
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
+use workspace::query::names;
 use workspace::query::view_types::View;
-use workspace::query::{names, views};
 use workspace::records::compose::PrivateValues;
 use workspace::records::private::find_record;
 use workspace::records::subjects::creating_record;
@@ -132,7 +132,7 @@ fn fapiao_notice(workspace: &Workspace, record: &Invoiced) -> Result<Option<Sign
 }
 
 fn preview_invoice_acknowledgement(workspace: &Workspace, record: &InvoiceAnswered) -> Result<Vec<SigningEffect>> {
-    let Some(View::Invoice(invoice)) = views::view_with_pending_deals(workspace, &record.invoice)? else {
+    let Some(View::Invoice(invoice)) = workspace.pending().view(&record.invoice)? else {
         return Ok(Vec::new());
     };
     let amount = invoice_amount(workspace, &invoice)?;

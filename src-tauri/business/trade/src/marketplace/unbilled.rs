@@ -104,7 +104,7 @@ pub(super) fn awaits_invoice(
 
 /// Sets [`OrderView::unbilled`] for an order's page, which must open even if an invoice cannot be read.
 pub(super) fn mark(workspace: &Workspace, view: &mut OrderView) -> Result<()> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let order = parse_subject(&view.subject)?;
     match awaits_invoice(
         &pending,

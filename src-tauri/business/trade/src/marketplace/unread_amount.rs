@@ -15,7 +15,6 @@ use systems::shared::money::{Money, Prices};
 use workspace::hooks::effects::{effect_message, load_order};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::private::{self, read_private_field};
 use workspace::signing::types::SigningEffect;
@@ -48,7 +47,7 @@ pub fn unread_amount_error(workspace: &Workspace, theirs: &Record) -> Result<Opt
 
 /// Warns if an invoice, payment or credit note rests on a balance of which this desktop lacks an amount.
 pub(super) fn incomplete_balance_warning(workspace: &Workspace, payload: &Payload) -> Result<Option<SigningEffect>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let of_invoice = |invoice: &Subject| -> Result<Option<bool>> {
         // A lender is never sent the invoice's balance.
         let us = Some(workspace.party().to_string());

@@ -121,7 +121,8 @@ fn plan_record(
         let shipment = Subject::owned("shipment", &us, &plan.number).ok();
         let shipment = shipment.ok_or_else(|| ErrorCode::PackingMissing.at("number"))?;
         if workspace
-            .pending_state(&shipment)?
+            .pending()
+            .state(&shipment)?
             .is_some_and(|state| !state.is_vacant())
         {
             return Err(ErrorCode::PackingNumberTaken.at("number").with("value", plan.number));
@@ -197,7 +198,7 @@ const EXPIRED_LEFT: &str = "consequence.stock-expired-left";
 /// Names the first lot in stock that a packing could not take only because of its date, which may be the mistake.
 fn younger_lot(pending: &PendingView<'_>, product: &Subject, made_by: Time) -> Result<Option<SigningEffect>> {
     for held in on_hand(pending.workspace, [product])? {
-        if matches!(pending.confirmed_or_new_state(&held.lot)?.as_deref(), Some(State::Lot(lot)) if lot.at > made_by) {
+        if matches!(pending.state(&held.lot)?.as_deref(), Some(State::Lot(lot)) if lot.at > made_by) {
             let number = names::shown_number(pending, &held.lot)?;
             return Ok(Some(effect_message(MADE_FOR_YOUNGER, []).with_value("lot", number)));
         }
@@ -322,7 +323,7 @@ pub(super) fn pack(
     } else {
         target.has_left.as_ref().map_or(at.time, |left| left.made_by)
     };
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
 
     let mut stock = Stock::load(workspace, &mut target.catalogue, made_by, booking_day(&at))?;
     check_recalled(workspace, target, cartons, &mut stock)?;
@@ -465,6 +466,6 @@ pub(super) fn plan(
         .changes
         .extend(usual::remember(workspace, packing, target.corrected.as_ref())?);
     planned.list = build_list(&packages, &measures, &target.catalogue, target.cargo());
-    add_expiry_dates(&PendingView::new(workspace), &mut planned.list)?;
+    add_expiry_dates(&workspace.pending(), &mut planned.list)?;
     Ok(planned)
 }

@@ -29,7 +29,7 @@ enum Statement {
 }
 
 fn statement(pending: &PendingView<'_>, product: &Subject) -> Result<Statement> {
-    let Some(found) = pending.find_with_outbox(product)? else {
+    let Some(found) = pending.find(product)? else {
         return Ok(Statement::Unknown);
     };
     let stored = private_fields(pending.workspace, &found.records)?;
@@ -87,10 +87,10 @@ fn warnings(workspace: &Workspace, records: &[ReviewRecord]) -> Result<Vec<Signi
     for lot in lots {
         products.extend(product_of(workspace, lot)?);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = Vec::new();
     for product in &products {
-        let state = workspace.pending_state(product)?;
+        let state = workspace.pending().state(product)?;
         let is_suspect = matches!(state.as_deref(), Some(State::Product(state))
             if state.hs.as_deref().is_some_and(is_usually_dangerous));
         let effect = match statement(&pending, product)? {

@@ -28,7 +28,7 @@ impl DerivationHooks for Packings {
         if !derivation.is_ours() || matches!(&*derivation.row.status, "archived" | "cancelled") {
             return Ok(());
         }
-        let state = derivation.pending.state_with_outbox(derivation.subject)?;
+        let state = derivation.pending.state(derivation.subject)?;
         if let Some(shipment) = state.as_deref().and_then(State::shipment)
             && *shipment.consignor == PartyRef::Party(derivation.workspace.party())
         {

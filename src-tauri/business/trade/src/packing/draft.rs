@@ -23,7 +23,6 @@ use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::names::{self, number_of};
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::if_here;
 use workspace::records::details::read as read_details;
@@ -94,7 +93,7 @@ fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subje
         // A goods issue has neither a real route nor marks.
         let is_model = |shipment: &Subject| *shipment != target.subject && !is_issue_number(&number_of(shipment));
         for last in newest.filter(|related| is_model(&related.subject)) {
-            let view = shipment_view(&PendingView::new(workspace), &last.subject)?;
+            let view = shipment_view(&workspace.pending(), &last.subject)?;
             // Returns and parcels state only the country from which they leave.
             if consignee != ANYBODY || !view.legs.first().is_some_and(|leg| is_country(&leg.from)) {
                 return Ok(Some((last.subject, view)));

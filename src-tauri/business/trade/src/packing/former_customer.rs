@@ -23,7 +23,7 @@ pub(crate) fn remind(derivation: &Derivation<'_>, order: &OrderView, records: &[
     let customer = names::resolve(derivation.workspace, &order.buyer)?;
     for tracked in &order.shipments {
         let subject = parse_subject(&tracked.subject)?;
-        if let Some(State::Shipment(shipment)) = derivation.pending.state_with_outbox(&subject)?.as_deref()
+        if let Some(State::Shipment(shipment)) = derivation.pending.state(&subject)?.as_deref()
             && shipment.stage != Stage::Cancelled
             && names::resolve(derivation.workspace, &shipment.consignee)? != customer
         {

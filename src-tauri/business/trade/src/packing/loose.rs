@@ -17,7 +17,6 @@ use systems::logistics::records::{Package, Packed};
 use systems::shared::goods::{EventTime, Place, Quantity};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 use workspace::signing::types::SigningEffect;
 
@@ -51,7 +50,7 @@ fn allocate(
     goods: Loose<'_>,
     is_proposal: bool,
 ) -> Result<(Target, Planned)> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut taken = goods.taken;
     // The states of our own lots have these amounts taken off already.
     for package in &mut taken {
@@ -122,7 +121,7 @@ pub(crate) fn pack(workspace: &Workspace, shipment: &Subject, place: &Place, goo
 pub(crate) fn lots(workspace: &Workspace, goods: Loose<'_>) -> Result<Vec<IssueLine>> {
     let unplanned = own_subject(workspace, "shipment", "proposal")?;
     let (target, mut planned) = allocate(workspace, &unplanned, &country_place(""), goods, true)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut lines = Vec::<IssueLine>::new();
     for content in take_packed(&mut planned)?
         .packages

@@ -38,7 +38,6 @@ use target::Target;
 use types::{PackingDraft, PackingInput, PackingList, PackingPreview, PackingReview, Shipped};
 use usual::{set_usual, usual};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::details::{Change, Declaration};
 use workspace::signing::review::review_changes;
@@ -68,7 +67,7 @@ pub(crate) fn shipped(workspace: &Workspace, order: &str) -> Result<Shipped> {
 
 fn read(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)> {
     let mut target = Target::load(workspace, &input.subject, input.orders.as_deref())?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     if target.orders.is_empty() {
         for row in input.rows.iter().take(checks::MAX_ROWS) {
             target.catalogue.add_product(&pending, &row.product)?;
@@ -81,7 +80,7 @@ fn read(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)
 fn read_valid(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)> {
     let (target, packing) = read(workspace, input)?;
     for order in target.orders.iter().filter(|_| target.existing.is_none()) {
-        dispatches::require_settled(&PendingView::new(workspace), order)?;
+        dispatches::require_settled(&workspace.pending(), order)?;
     }
     match packing.problems.first() {
         Some(problem) => Err(problem.clone()),

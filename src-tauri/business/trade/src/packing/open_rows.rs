@@ -12,7 +12,6 @@ use base::sort::IndirectSort;
 use ledger::Subject;
 use systems::shared::goods::Quantity;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::details::DetailsReader;
 
@@ -68,7 +67,7 @@ fn row(goods: &GoodsToShip, share: &Share, usual: Option<&UsualPacking>) -> Pack
 
 /// The open rows of each order, which they name if there are several.
 pub(super) fn open_rows(workspace: &Workspace, target: &Target, goods: &[GoodsToShip]) -> Result<Vec<PackingRow>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let reader = DetailsReader::new(workspace)?;
     let mut rows = Vec::new();
     for order in &target.orders {

@@ -12,7 +12,7 @@ use workspace::query::pending::PendingView;
 use workspace::reads::Lookups;
 
 fn stated<T: DeserializeOwned>(pending: &PendingView<'_>, product: &Subject, field: &str) -> Result<Option<T>> {
-    let Some(found) = pending.find_with_outbox(product)? else {
+    let Some(found) = pending.find(product)? else {
         return Ok(None);
     };
     let value = private_fields(pending.workspace, &found.records)?.remove(field);
@@ -50,7 +50,7 @@ pub(super) fn carton(pending: &PendingView<'_>, product: &Subject) -> Result<Opt
         Some(UsualPacking {
             per_carton: Quantity::from_millionths(
                 scaled("per_carton", 6)?,
-                lookups.value(pending.confirmed_or_new_state(product))?.product()?.unit,
+                lookups.value(pending.state(product))?.product()?.unit,
             ),
             net_grams: scaled("net_each", 3),
             gross_grams: scaled("gross_each", 3),

@@ -148,7 +148,7 @@ pub(super) fn demand(cartons: &[Cartons]) -> Vec<(&Subject, Quantity)> {
 impl Stock {
     /// The lots of the catalogue's products that existed at `time`, for a packing of `day`.
     pub(super) fn load(workspace: &Workspace, catalogue: &mut Catalogue, time: Time, day: NaiveDate) -> Result<Self> {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let mut products = BTreeSet::new();
         for product in catalogue.products() {
             products.extend([product.clone(), our_product(&pending, product)?]);
@@ -402,7 +402,7 @@ impl Stock {
         let prefix: String = shipment.chars().take(NUMBER_PREFIX).collect();
         let mut made = Vec::new();
         let mut serial = 0;
-        let pending = workspace.node.pending_entries()?;
+        let pending = workspace.pending();
         for (product, needed) in demand {
             let held = self.held(product);
             let lots = self.free.entry(product.clone()).or_default();
@@ -419,7 +419,7 @@ impl Stock {
                 let number = format!("{prefix}-{serial}");
                 let lot = Subject::owned("lot", &us, &number);
                 let lot = lot.map_err(|_| ErrorCode::BadSubject.at("number").with("value", &number))?;
-                if !pending.contains_key(&lot) && workspace.node.entry(&lot)?.is_none() {
+                if pending.entry(&lot)?.is_none() {
                     break (number, lot);
                 }
             };

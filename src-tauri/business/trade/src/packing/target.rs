@@ -100,9 +100,9 @@ impl Target {
     }
 
     pub(super) fn load(workspace: &Workspace, subject: &Subject, orders: Option<&[Subject]>) -> Result<Self> {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let us = workspace.party();
-        let mut target = match pending.view_with_pending_deals(subject)? {
+        let mut target = match pending.view(subject)? {
             Some(View::Order(order)) if order.seller == PartyRef::Party(us) => {
                 let mut target = Self::empty(subject, order.buyer.clone());
                 target.orders.push(order);
@@ -133,7 +133,7 @@ impl Target {
         };
         self.is_moved = self.existing.is_some();
         for subject in orders {
-            match pending.view_with_pending_deals(subject)? {
+            match pending.view(subject)? {
                 Some(View::Order(order)) if is_over(&order) => {
                     return Err(UserError::relayed("marketplace.stage")
                         .at("orders")
@@ -196,7 +196,7 @@ impl Target {
     fn of_shipment(pending: &PendingView<'_>, subject: &Subject) -> Result<Self> {
         let view = shipment_view(pending, subject)?;
         let us = pending.workspace.party();
-        let found = pending.find_with_outbox(subject)?;
+        let found = pending.find(subject)?;
         let mut records = found.iter().flat_map(|found| &found.records);
         let plan = records.next().ok_or(ErrorCode::BadRecord)?.stored.record.id();
         let packings = records
@@ -212,7 +212,7 @@ impl Target {
         };
         let mut orders = Vec::new();
         for order in orders_of(pending.workspace, subject)? {
-            if let Some(View::Order(order)) = pending.view_with_pending_deals(&order)? {
+            if let Some(View::Order(order)) = pending.view(&order)? {
                 orders.push(order);
             }
         }
@@ -258,7 +258,7 @@ impl Target {
         if self.orders.is_empty() {
             products.extend(own_products(workspace)?);
         }
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let mut seen = BTreeSet::new();
         let mut goods = Vec::new();
         for product in products.into_iter().filter(|product| seen.insert(product.clone())) {

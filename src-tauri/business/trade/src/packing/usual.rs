@@ -10,7 +10,6 @@ use formats::decimal::Decimal;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Change, DetailsReader};
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::SignResult;
@@ -55,7 +54,7 @@ pub(super) fn remember(
     packing: &Packing,
     corrected: Option<&PackingList>,
 ) -> Result<Vec<Change>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let reader = DetailsReader::new(workspace)?;
     let mut seen = BTreeSet::new();
     let mut changes = Vec::new();
@@ -93,7 +92,7 @@ pub(super) fn remember(
 pub fn usual(workspace: &Workspace, product: &str) -> Result<Option<UsualPacking>> {
     let product = parse_subject(product)?;
     match details::read(workspace, &product)? {
-        None => stated::carton(&PendingView::new(workspace), &product),
+        None => stated::carton(&workspace.pending(), &product),
         usual => Ok(usual),
     }
 }
@@ -101,7 +100,7 @@ pub fn usual(workspace: &Workspace, product: &str) -> Result<Option<UsualPacking
 /// Replaces the usual packing of a product.
 pub(crate) fn set_usual(workspace: &Workspace, product: &str, usual: &UsualPacking) -> Result<SignResult> {
     let product = &parse_subject(product)?;
-    let state = workspace.pending_state(product)?;
+    let state = workspace.pending().state(product)?;
     let unit = state.and_then(|state| Some(state.product()?.unit));
     let unit = unit.ok_or_else(|| ErrorCode::UnknownSubject.at("product").with("value", product))?;
     let each = usual.per_carton.millionths().filter(|_| usual.per_carton.unit == unit);

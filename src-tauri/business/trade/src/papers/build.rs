@@ -44,7 +44,7 @@ pub(super) fn type_of(subject: &Subject) -> &str {
 /// Fails for a subject that we do not read.
 pub(super) fn require_known(pending: &PendingView<'_>, subject: &Subject) -> Result<()> {
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", subject);
-    pending.confirmed_or_new_state(subject)?.map(drop).ok_or_else(unknown)
+    pending.state(subject)?.map(drop).ok_or_else(unknown)
 }
 
 /// The trade document of this type about a subject, from the present data.
@@ -63,7 +63,7 @@ pub(super) struct Builder<'a> {
 impl<'a> Builder<'a> {
     pub(super) fn new(workspace: &'a Workspace) -> Self {
         Self {
-            pending: PendingView::new(workspace),
+            pending: workspace.pending(),
             shipments: RefCell::default(),
             letterheads: RefCell::default(),
         }
@@ -273,9 +273,7 @@ fn of_order(pending: &PendingView<'_>, kind: PdfKind, subject: &Subject) -> Resu
 }
 
 fn of_contract(pending: &PendingView<'_>, subject: &Subject) -> Result<Content> {
-    let found = pending
-        .find_with_pending_deals(subject)?
-        .ok_or(ErrorCode::PaperTooEarly)?;
+    let found = pending.find(subject)?.ok_or(ErrorCode::PaperTooEarly)?;
     let Some(View::Contract(view)) = views::build_view(pending, subject, &found.entry, &found.records)? else {
         return Err(ErrorCode::PaperTooEarly.into());
     };

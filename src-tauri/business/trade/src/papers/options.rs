@@ -99,7 +99,7 @@ fn add_vat_gaps(pending: &PendingView<'_>, subject: &Subject, gaps: &mut Vec<Pap
 
 /// The documents of a subject.
 pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let subject = parse_subject(subject)?;
     require_known(&pending, &subject)?;
     let mut shipment = None;

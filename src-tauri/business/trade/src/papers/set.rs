@@ -16,7 +16,6 @@ use std::collections::BTreeSet;
 use std::io::{Cursor, Write as _};
 use workspace::notes::shared_files;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
@@ -34,7 +33,7 @@ pub(crate) fn whole_set(
             .with("value", label)
             .with("expected", "next, draft, issued"));
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let shipment = parse_subject(shipment)?;
     require_known(&pending, &shipment)?;
     if type_of(&shipment) != "shipment" {
@@ -57,9 +56,7 @@ pub(crate) fn whole_set(
             continue;
         };
         let contract = found.view.contract.as_deref().map(parse_subject).transpose()?;
-        let is_read = pending
-            .confirmed_or_new_state(contract.as_ref().unwrap_or(&order))?
-            .is_some();
+        let is_read = pending.state(contract.as_ref().unwrap_or(&order))?.is_some();
         if is_read && order_kinds(&found).contains(&PdfKind::SalesContract) {
             papers.push((choice(PdfKind::SalesContract), order));
         }

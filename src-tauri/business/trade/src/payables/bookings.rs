@@ -121,7 +121,7 @@ fn replaced_numbers(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<V
     while let Some(number) = next.take().filter(|number| !numbers.contains(number)) {
         if let Some(seller) = &seller
             && let Ok(invoice) = Subject::owned("invoice", seller, &number)
-            && pending.confirmed_or_new_state(&invoice)?.is_some()
+            && pending.state(&invoice)?.is_some()
         {
             next = read_invoice(pending, &invoice)?
                 .billed

@@ -30,7 +30,6 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::HomeEntry;
 use workspace::hooks::system::HomeColumn;
 use workspace::hooks::traits::{CorrectionHooks, DerivationHooks};
-use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 use workspace::read_model::{Derivation, Role};
 use workspace::signing::plan::Plan;
@@ -98,7 +97,7 @@ impl DerivationHooks for Payables {
 impl CorrectionHooks for Payables {
     /// No record reports money to a member before there is an invoice for it.
     fn explain_correction(&self, correction: &Plan) -> Result<Vec<SigningEffect>> {
-        let pending = PendingView::new(correction.after());
+        let pending = correction.after().pending();
         for holder in correction
             .added
             .iter()
@@ -117,7 +116,7 @@ impl CorrectionHooks for Payables {
         let voids = steps.filter(|step| matches!(step.payload.voided(), Some(Payload::OrderEntered(_))));
         let subjects = voids.flat_map(|step| step.record.subjects());
         for order in subjects.filter(|subject| subject.type_name() == "order") {
-            let book = super::book_in(&PendingView::new(correction.before()), order)?.unwrap_or_default();
+            let book = super::book_in(&correction.before().pending(), order)?.unwrap_or_default();
             let number = names::number_of(order);
             let mut invoices = book.invoices.iter();
             if let Some(own) = invoices.find(|one| one.source == PayableSource::Entered || !one.lines.is_empty()) {
@@ -173,7 +172,7 @@ impl Account<'_> {
     /// Home asks for one.
     fn has_own_copy(&mut self) -> Result<bool> {
         let derivation = self.derivation;
-        let state = derivation.pending.state_with_outbox(derivation.subject)?;
+        let state = derivation.pending.state(derivation.subject)?;
         let Some(State::Invoice(invoice)) = state.as_deref() else {
             return Ok(false);
         };

@@ -17,7 +17,6 @@ use std::sync::{Mutex, PoisonError};
 use systems::shared::goods::PartyRef;
 use workspace::hooks::effects::load_order;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
 use workspace::records::details::Change;
 use workspace::signing::review::sign_changes;
@@ -37,7 +36,7 @@ pub(super) fn edit(
     let editing = workspace.extension::<Editing>();
     let _alone = editing.0.lock().unwrap_or_else(PoisonError::into_inner);
     current(workspace)?;
-    let mut reader = Reader::open(&PendingView::new(workspace), holder)?;
+    let mut reader = Reader::open(&workspace.pending(), holder)?;
     sign_changes(workspace, changes(&mut reader)?)
 }
 
@@ -87,7 +86,7 @@ impl SupplierInvoiceInput {
 /// The entered `INV-2` that `INV-2-R2` replaces, unless credit notes have cancelled it. The reverse is refused.
 fn earlier_revision(workspace: &Workspace, holder: &Subject, new: &SupplierInvoiceInput) -> Result<Option<Invoice>> {
     let (stem, revision) = split_revision(&new.number);
-    let Some(mut reader) = Reader::find(&PendingView::new(workspace), holder)? else {
+    let Some(mut reader) = Reader::find(&workspace.pending(), holder)? else {
         return Ok(None);
     };
     // Without a first `2026`, the numbers `2026-R7` and `2026-R8` are a series.

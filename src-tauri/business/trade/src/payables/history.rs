@@ -12,7 +12,6 @@ use systems::shared::money::Money;
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::clerks;
-use workspace::query::pending::PendingView;
 
 /// One of our records about what we owe.
 #[derive(Clone, Debug, Default, Serialize, TS)]
@@ -78,7 +77,7 @@ fn describe(fact: &Fact, entries: &[&JournalEntry]) -> Option<PayableEvent> {
 
 /// Those of a purchase or supplier, or of one of its invoices; the newest first.
 pub(super) fn history(workspace: &Workspace, holder: &Subject, number: Option<&str>) -> Result<Vec<PayableEvent>> {
-    let Some(mut reader) = Reader::find(&PendingView::new(workspace), holder)? else {
+    let Some(mut reader) = Reader::find(&workspace.pending(), holder)? else {
         return Ok(Vec::new());
     };
     let invoices = match number {

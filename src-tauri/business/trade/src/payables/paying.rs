@@ -20,7 +20,6 @@ use systems::{Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
-use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 use workspace::signing::plan::Plan;
 
@@ -173,7 +172,7 @@ pub fn add_line(workspace: &Workspace, item: &str, line: SupplierLine) -> Result
 
 /// Returns whether the rules allow that. Our own books must not wait for the supplier's consent.
 fn void_report(correction: &mut Plan, invoice: &Subject, report: &Hash) -> Result<bool> {
-    let state = PendingView::new(correction.after()).state_with_outbox(invoice)?;
+    let state = correction.after().pending().state(invoice)?;
     let is_unconfirmed =
         matches!(state.as_deref(), Some(State::Invoice(state)) if !state.settled && state.paid.contains(report));
     if !is_unconfirmed {

@@ -131,7 +131,7 @@ pub(super) fn page(
     offset: u32,
     limit: u32,
 ) -> Result<SupplierInvoicePage> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let Some(order) = order else {
         let page = query::page(workspace, filter, offset, limit)?;
         return Ok(SupplierInvoicePage {
@@ -212,7 +212,7 @@ pub(super) fn add(
 }
 
 pub(super) fn remove(workspace: &Workspace, holder: &Subject, number: &str, id: &str) -> Result<SignResult> {
-    let mut reader = Reader::open(&PendingView::new(workspace), holder)?;
+    let mut reader = Reader::open(&workspace.pending(), holder)?;
     let gone = || ErrorCode::SupplierInvoiceGone.with("value", number);
     let named = reader.invoice(holder, number)?.ok_or_else(gone)?;
     let connected = reader.connected(holder, number)?;

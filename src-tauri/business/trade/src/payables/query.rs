@@ -102,7 +102,7 @@ pub(super) struct Located<'a> {
 pub(super) fn locate<'a>(workspace: &'a Workspace, item: &str) -> Result<Located<'a>> {
     let mut parts = item.splitn(3, '\n');
     let holder = parse_subject(parts.next().unwrap_or_default())?;
-    let mut reader = Reader::open(&PendingView::new(workspace), &holder)?;
+    let mut reader = Reader::open(&workspace.pending(), &holder)?;
     let own_number = (holder.type_name() == "invoice").then(|| names::number_of(&holder));
     let mut invoice = None;
     if let Some(number) = parts.nth(1).map(str::to_owned).or(own_number) {
@@ -181,7 +181,7 @@ pub fn book_in(pending: &PendingView<'_>, holder: &Subject) -> Result<Option<Pay
 
 /// `None` if the subject is no purchase, supplier or invoice to us, or this computer is not meant to know amounts.
 pub fn book(workspace: &Workspace, holder: &Subject) -> Result<Option<PayableBook>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     if supplier_of(&pending, holder)?.is_none() {
         return Ok(None);
     }

@@ -24,7 +24,7 @@ pub(super) fn supplier_of(pending: &PendingView<'_>, holder: &Subject) -> Result
     let workspace = pending.workspace;
     let us = PartyRef::Party(workspace.party());
     let is_ours = holder.owner() == Some(workspace.party());
-    let named = match pending.state_with_outbox(holder)?.as_deref() {
+    let named = match pending.state(holder)?.as_deref() {
         Some(State::Order(order)) if order.buyer == us => Some(order.seller.clone()),
         Some(State::Invoice(invoice)) if !is_ours && names::resolve(workspace, &invoice.payer)? == us => {
             holder.owner().map(PartyRef::Party)

@@ -10,7 +10,6 @@ use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::signing::types::SignResult;
 
 /// Replaces the invoice `number` of `holder` with `input` on `target`. Its lines follow it within one supplier's account
@@ -33,7 +32,7 @@ pub(super) fn reassign(
                 .with("value", names::number_of(target)));
         }
         let invoice = input.checked(target)?;
-        let supplier = names::subject_of(&Reader::open(&PendingView::new(workspace), target)?.supplier);
+        let supplier = names::subject_of(&Reader::open(&workspace.pending(), target)?.supplier);
         let is_same_supplier = supplier == names::subject_of(&reader.supplier);
         for other in find(workspace, &supplier, &invoice.number)? {
             let is_other_share = is_same_supplier && other.subject != target.as_str() && invoice.number == number;

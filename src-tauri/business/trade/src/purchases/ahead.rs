@@ -11,7 +11,6 @@ use super::purchase::Purchase;
 use base::error::Result;
 use ledger::Subject;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 
 /// The shipment of such a receipt, if the member's shipment `sent` may repeat its goods.
@@ -20,7 +19,7 @@ pub(super) fn repeated_by(workspace: &Workspace, purchase: &Purchase, sent: &Sub
     if is_ours(sent) {
         return Ok(None);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     for shipment in purchase.shipments.iter().filter(|shipment| is_ours(shipment)) {
         let entries = if_here(Entry::versions(&pending, &purchase.subject, shipment))?.unwrap_or_default();
         if entries.last().is_some_and(|entry| entry.has_made_shipment) {

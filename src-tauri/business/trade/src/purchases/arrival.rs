@@ -19,14 +19,13 @@ use workspace::hooks::effects::effect_message;
 use workspace::keys;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::plan::Plan;
 use workspace::signing::versions;
 
 pub(crate) fn shipment_state(workspace: &Workspace, shipment: &Subject) -> Result<ShipmentState> {
-    match PendingView::new(workspace).state_with_outbox(shipment)?.as_deref() {
+    match workspace.pending().state(shipment)?.as_deref() {
         Some(State::Shipment(state)) => Ok(ShipmentState::clone(state)),
         _ => Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment)),
     }
@@ -47,10 +46,10 @@ pub fn may_sign(workspace: &Workspace, kind: KindId) -> Result<bool> {
 
 /// Whether the rules let us count a shipment on its order.
 pub(super) fn is_countable(workspace: &Workspace, order: &Subject, shipment: &Subject) -> Result<bool> {
-    let pending = PendingView::new(workspace);
-    let sent = pending.state_with_outbox(shipment)?;
+    let pending = workspace.pending();
+    let sent = pending.state(shipment)?;
     let facts = sent.as_ref().and_then(|state| state.shipment());
-    Ok(match pending.state_with_outbox(order)?.as_deref() {
+    Ok(match pending.state(order)?.as_deref() {
         Some(State::Order(order)) => order.countable_shipment(shipment, facts, &workspace.party()).is_some(),
         _ => false,
     })
@@ -108,7 +107,7 @@ fn next_shipment(workspace: &Workspace, purchase: &Purchase) -> Result<Subject> 
         position += 1;
         let number = format!("IN-{:.50}-{position}", purchase.view.number);
         let shipment = own_subject(workspace, "shipment", &number)?;
-        if workspace.pending_state(&shipment)?.is_none() {
+        if workspace.pending().state(&shipment)?.is_none() {
             return Ok(shipment);
         }
     }
@@ -135,7 +134,7 @@ pub(crate) fn delivery_steps(
     at: &EventTime,
     cargo: Option<Cargo>,
 ) -> Result<Vec<Payload>> {
-    let view = shipment_view(&PendingView::new(workspace), shipment)?;
+    let view = shipment_view(&workspace.pending(), shipment)?;
     let leg = view.legs.last().ok_or(ErrorCode::BadRecord)?;
     let mut packages = shipment_state(workspace, shipment)?.packages;
     let mut steps = Vec::new();
@@ -177,7 +176,7 @@ pub(super) fn deliver(plan: &mut Plan, shipment: &Subject, entry: &mut Entry, pa
     let Some(at) = entry.at.as_ref().filter(|_| has_custody && is_awaited) else {
         return Ok(());
     };
-    let behind = (workspace.systems.questions.containers_behind)(&PendingView::new(workspace), shipment)?;
+    let behind = (workspace.systems.questions.containers_behind)(&workspace.pending(), shipment)?;
     if !behind.is_empty() {
         plan.explain(effect_message("consequence.purchase-containers", []).with_value("containers", behind.join(", ")));
         return Ok(());
@@ -221,7 +220,7 @@ pub(super) fn open_stock(plan: &mut Plan, shipment: &Subject) -> Result<()> {
 
 /// Takes back some of our records of a shipment, the newest first.
 pub(super) fn take_back(plan: &mut Plan, shipment: &Subject, is_meant: impl Fn(&Payload) -> bool) -> Result<()> {
-    for decoded in PendingView::new(plan.after()).history(shipment)?.iter().rev() {
+    for decoded in plan.after().pending().history(shipment)?.iter().rev() {
         let record = &decoded.stored.record;
         if *record.party() == plan.after().party() && is_meant(&decoded.payload) {
             plan.take_back(&record.id())?;

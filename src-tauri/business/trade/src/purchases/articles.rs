@@ -13,7 +13,6 @@ use ts_rs::TS;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
-use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 use workspace::signing::review::sign_changes;
 use workspace::signing::types::{SignResult, SigningEffect};
@@ -49,7 +48,7 @@ fn products_of(all: &[CatalogProduct], owner: &Party) -> Vec<CatalogProduct> {
 
 /// The member's product for each of our article numbers.
 pub(crate) fn propose(workspace: &Workspace, member: &Party, numbers: Vec<String>) -> Result<Vec<SupplierArticle>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let all = catalog::products(workspace, None)?;
     let our_products = products_of(&all, &workspace.party());
     let their_products = products_of(&all, member);
@@ -120,7 +119,7 @@ fn require_free(workspace: &Workspace, theirs: &Subject, ours: &str, named: &Cho
             .with("value", number_of(theirs)));
     }
     let in_order = named.iter().find(|(_, other)| *other == theirs);
-    let tied = our_number(&PendingView::new(workspace), theirs)?.or(in_order.map(|(number, _)| number.clone()));
+    let tied = our_number(&workspace.pending(), theirs)?.or(in_order.map(|(number, _)| number.clone()));
     match tied.filter(|tied| tied != ours) {
         Some(tied) => Err(ErrorCode::SalesArticleTaken
             .at("articles")
@@ -171,7 +170,7 @@ pub(crate) fn translate(workspace: &Workspace, input: &mut OrderInput, chosen: &
     }
     for (index, (line, entered)) in input.lines.iter_mut().zip(commercial).enumerate() {
         let theirs = own_number(workspace, &line.product).and_then(|number| named.get(&number));
-        let state = workspace.pending_state(&entered.product)?;
+        let state = workspace.pending().state(&entered.product)?;
         let unit = state.and_then(|state| Some(state.product()?.unit));
         // The rules compare the line with the supplier's product only.
         if theirs.is_some() && unit.is_some_and(|unit| !units_fit(unit, line.quantity.unit)) {

@@ -75,7 +75,7 @@ fn found_in<'a>(receipts: impl IntoIterator<Item = &'a Receipt>, stock: &Stock, 
 
 impl<'a> Delivery<'a> {
     pub fn load(workspace: &Workspace, purchase: &'a Purchase, shipment: &Subject) -> Result<Self> {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let order = &purchase.subject;
         let (mut own, others): (Vec<_>, Vec<_>) = receipts::read(&pending, shipment)?
             .into_iter()
@@ -153,7 +153,7 @@ impl<'a> Delivery<'a> {
         if self.lot(lot).is_some() {
             return Ok(true);
         }
-        let state = pending.state_with_outbox(lot)?;
+        let state = pending.state(lot)?;
         let Some(State::Lot(state)) = state.as_deref() else {
             return Ok(false);
         };

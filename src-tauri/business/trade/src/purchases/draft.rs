@@ -29,7 +29,7 @@ pub(super) fn has_receipt(workspace: &Workspace, purchase: &Purchase, shipment: 
     if purchase.counts.contains_key(shipment) {
         return Ok(true);
     }
-    let newest = Entry::versions(&PendingView::new(workspace), &purchase.subject, shipment)?.pop();
+    let newest = Entry::versions(&workspace.pending(), &purchase.subject, shipment)?.pop();
     Ok(newest.is_some_and(|entry| entry.at.is_some()))
 }
 
@@ -74,7 +74,7 @@ pub(super) fn checked_shipment(
 
 /// A text that changes with every receipt of a purchase.
 pub(super) fn version(workspace: &Workspace, purchase: &Purchase) -> Result<String> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut parts = Vec::new();
     for article in &purchase.articles {
         parts.push(format!("{} {}", article.counted.received, article.counted.rejected));
@@ -103,7 +103,7 @@ fn counted_on_arrival(pending: &PendingView<'_>, lot: &Subject) -> Result<Option
 
 /// The lines of a delivery that has arrived as its supplier states, or as its lots were counted.
 pub(super) fn proposed_lines(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<Line>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let is_whole = |lot: &&DeliveredLot| lot.source == LotSource::Advised && lot.sent == lot.available;
     let mut counted = BTreeMap::new();
     for lot in delivery.lots.iter().filter(is_whole).filter_map(DeliveredLot::subject) {
@@ -174,7 +174,7 @@ fn row(pending: &PendingView<'_>, delivery: &Delivery<'_>, article: &Article, li
 
 /// At least one for each product, since any may have come.
 fn rows(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<GoodsReceiptRow>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let articles = &delivery.purchase.articles;
     let is_new = delivery.arrived().is_none();
     let lines = if is_new {
@@ -232,7 +232,7 @@ pub(super) fn status(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<G
 
 /// The origin that all articles have. None if they differ, or one has none.
 fn proposed_origin(workspace: &Workspace, purchase: &Purchase) -> Result<Option<String>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut origins = BTreeSet::new();
     for article in &purchase.articles {
         origins.insert(if_here(origin::of_product(&pending, &article.our_product))?.flatten());

@@ -55,7 +55,7 @@ pub(super) fn line_of<'a>(pending: &PendingView<'_>, lines: &'a [Line], lot: &Su
     for line in lines {
         if let Some(booked) = &line.lot
             && (line.number.is_empty() || line.number == numbers.number || numbers.former.contains(&line.number))
-            && matches!(pending.state_with_outbox(booked)?.as_deref(), Some(State::Lot(state)) if state.void)
+            && matches!(pending.state(booked)?.as_deref(), Some(State::Lot(state)) if state.void)
         {
             return Ok(Some(line));
         }

@@ -155,7 +155,7 @@ pub(super) fn stated_goods(pending: &PendingView<'_>, shipment: &Subject) -> Res
     }
     let received = if_here(all_lines(pending, shipment))?.unwrap_or_default();
     for lot in advised {
-        if let Some(State::Lot(state)) = pending.state_with_outbox(&lot)?.as_deref()
+        if let Some(State::Lot(state)) = pending.state(&lot)?.as_deref()
             && let Some(mut product) = product_of(workspace, &lot)?
         {
             // A lot that has got another product stays on the line of its receipt.
@@ -264,7 +264,7 @@ pub(super) fn divide(
 /// The goods of an incoming shipment. Of each product they are what the supplier states, or else what was received.
 pub fn goods_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<SentGoods>> {
     let purchases = purchases_of(workspace, shipment)?;
-    let stated = stated_goods(&PendingView::new(workspace), shipment)?;
+    let stated = stated_goods(&workspace.pending(), shipment)?;
     let mut found = divide(workspace, shipment, stated, &purchases)?;
     for purchase in &purchases {
         let delivery = Delivery::load(workspace, purchase, shipment)?;
@@ -278,13 +278,13 @@ pub fn goods_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<SentGoo
 
 /// What our newest standing customs declaration says that a shipment brings.
 pub(super) fn declared_goods(workspace: &Workspace, shipment: &Subject) -> Result<Vec<SentGoods>> {
-    let pending = PendingView::new(workspace);
-    let state = pending.state_with_outbox(shipment)?;
+    let pending = workspace.pending();
+    let state = pending.state(shipment)?;
     let mut filings = Vec::new();
     for subject in state.iter().flat_map(|state| state.subscribers()) {
         if subject.type_name() == "filing"
             && subject.owner() == Some(workspace.party())
-            && let Some(View::Filing(filing)) = pending.disclosure_or_view_with_outbox(subject)?
+            && let Some(View::Filing(filing)) = pending.view_or_disclosure(subject)?
             && !matches!(filing.status, FilingStatus::Withdrawn | FilingStatus::Refused)
         {
             filings.push(filing);

@@ -99,10 +99,10 @@ fn add_order(pending: &PendingView<'_>, view: &OrderView, shipment: &Subject, fo
 
 pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<FoundGoods> {
     let mut found = FoundGoods::default();
-    let state = pending.state_with_outbox(shipment)?;
+    let state = pending.state(shipment)?;
     let subscribers = state.as_ref().map_or(&[][..], |state| state.subscribers());
     for order in subscribers.iter().filter(|one| one.type_name() == "order") {
-        let Some(mut view) = pending.view_with_outbox(order)? else {
+        let Some(mut view) = pending.view(order)? else {
             continue;
         };
         hooks::complete_view(pending.workspace, &mut view)?;

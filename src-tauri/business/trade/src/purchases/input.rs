@@ -16,7 +16,6 @@ use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, parse_day, start_of, today};
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::signing::plan::Plan;
 
 const MAX_LINES: usize = 1_000;
@@ -189,7 +188,7 @@ pub(super) fn set_expiry_dates(
     shipment: &Subject,
     input: &GoodsReceiptInput,
 ) -> Result<()> {
-    let pending = PendingView::new(plan.after());
+    let pending = plan.after().pending();
     let delivery = Delivery::load(plan.after(), purchase, shipment)?;
     let mut changes = Vec::new();
     let mut effects = Vec::new();

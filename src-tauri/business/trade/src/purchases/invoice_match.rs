@@ -22,7 +22,6 @@ use systems::shared::money::Money;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::signing::types::SigningEffect;
 
@@ -31,7 +30,7 @@ const MAX_PRODUCTS: usize = 20;
 
 fn invoices_of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Payable>> {
     // The read model must not see the planned records of a file.
-    let book = payables::book_in(&PendingView::new(workspace), subject)?;
+    let book = payables::book_in(&workspace.pending(), subject)?;
     let mut invoices = book.unwrap_or_default().invoices;
     invoices.retain(|invoice| !invoice.is_cancelled);
     Ok(invoices)
@@ -77,7 +76,7 @@ fn net_share(workspace: &Workspace, invoice: &Payable, orders: &BTreeSet<Subject
     let mut undivided = invoice.total.saturating_sub(invoice.credited);
     let mut own = 0_i64;
     if invoice.source == PayableSource::Ledger && invoice.shares.len() > 1 {
-        let sheet = read_invoice(&PendingView::new(workspace), &parse_subject(&invoice.subject)?)?;
+        let sheet = read_invoice(&workspace.pending(), &parse_subject(&invoice.subject)?)?;
         for share in &invoice.shares {
             let net: i64 = signed_parts(&sheet, &share.order)
                 .map(|(sign, part)| sign * part.total())
@@ -93,7 +92,7 @@ fn net_share(workspace: &Workspace, invoice: &Payable, orders: &BTreeSet<Subject
 
 /// The goods that the invoices bill of a purchase; none unless all of them have lines.
 fn billed_goods(workspace: &Workspace, purchase: &Purchase, invoices: &[Payable]) -> Result<Option<Quantities>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut goods = Quantities::new();
     for invoice in invoices {
         if invoice.source != PayableSource::Ledger {
@@ -125,7 +124,7 @@ fn added_vat(workspace: &Workspace, order: &Subject, invoices: &[Payable], curre
         if invoice.source != PayableSource::Ledger || invoice.is_incomplete || invoice.currency != currency {
             continue;
         }
-        let sheet = read_invoice(&PendingView::new(workspace), &parse_subject(&invoice.subject)?)?;
+        let sheet = read_invoice(&workspace.pending(), &parse_subject(&invoice.subject)?)?;
         for (sign, part) in signed_parts(&sheet, order.as_str()).filter(|(_, part)| !part.calculation.vat_included) {
             for group in part.calculation.taxes.iter().chain(&part.adjustment_taxes) {
                 vat = vat.saturating_add(group.tax.saturating_mul(sign));
@@ -140,7 +139,7 @@ fn invoiced_elsewhere(workspace: &Workspace, purchase: &Purchase, invoices: &[Pa
     if OpeningQuantities::of(workspace, &purchase.view)?.lines.is_empty() {
         return Ok(0);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let before = InvoicedBefore::of(&pending, &OrderBook::read(&pending, &purchase.subject)?, invoices)?;
     Ok(before.total - before.entered)
 }

@@ -22,7 +22,6 @@ use systems::shared::stock::uses;
 use systems::supply_chain::records::LotMade;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::records::details::Change;
 use workspace::signing::plan::{Plan, Step};
@@ -113,7 +112,7 @@ impl Booking<'_> {
                 &gone,
             )?);
         }
-        let mark = Stocktaking::of(&PendingView::new(self.plan.after()), lot)?;
+        let mark = Stocktaking::of(&self.plan.after().pending(), lot)?;
         let is_restated = self.entry.made != before.made;
         if is_restated || (self.entry.made.is_none() && Some(self.at) != self.delivery.arrived()) {
             redate_lot(self.plan, lot, self.entry.made.clone(), self.at.clone())?;
@@ -148,11 +147,11 @@ impl Booking<'_> {
     /// A surplus has the origin and the expiry date of the supplier's lot, `stated`.
     fn make(&mut self, article: &Article, line: &Line, received: i64, stated: Option<&Subject>) -> Result<Subject> {
         let workspace = self.plan.after();
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let mut origin = self.entry.origin.clone();
         let mut expires = None;
         if let Some(lot) = stated
-            && let Some(state) = pending.confirmed_or_new_state(lot)?
+            && let Some(state) = pending.state(lot)?
         {
             origin = origin::lot_origin(&pending, lot, &state)?.or(origin);
             expires = expiry::of(&pending, lot)?;
@@ -209,7 +208,9 @@ pub(super) fn used_refusal(workspace: &Workspace, stock: &Stock, number: &str, u
         .at("lines")
         .with("value", number)
         .with("expected", used);
-    let history = PendingView::new(workspace).history(stock.received_in.as_ref().unwrap_or(&stock.lot))?;
+    let history = workspace
+        .pending()
+        .history(stock.received_in.as_ref().unwrap_or(&stock.lot))?;
     for decoded in history.iter().rev() {
         let takes_from_stock = uses(&decoded.payload)
             .iter()

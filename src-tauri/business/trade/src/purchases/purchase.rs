@@ -112,7 +112,7 @@ pub(super) struct Purchase {
 
 /// Whether we are the buyer of an order.
 pub(super) fn is_purchase(workspace: &Workspace, order: &Subject) -> Result<bool> {
-    let state = PendingView::new(workspace).state_with_outbox(order)?;
+    let state = workspace.pending().state(order)?;
     let facts = state.as_ref().and_then(|state| state.order());
     Ok(facts.is_some_and(|facts| *facts.buyer == PartyRef::Party(workspace.party())))
 }
@@ -142,7 +142,7 @@ impl Purchase {
         if view.buyer != PartyRef::Party(workspace.party()) {
             return Err(ErrorCode::PurchaseNotOurs.at("order").with("value", &view.number));
         }
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let shipments = view.shipments.iter().map(|sent| parse_subject(&sent.subject));
         let shipments = shipments.collect::<Result<Vec<Subject>>>()?;
         let counts = read_counts(&pending, order)?;

@@ -15,7 +15,6 @@ use systems::view::Stage;
 use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details;
 use workspace::signing::plan::Plan;
@@ -33,7 +32,7 @@ pub(super) fn find_overdrawn(
     article: &Article,
     lines: &[Line],
 ) -> Result<Option<UserError>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     'lots: for before in delivery.booked_lines(article) {
         let own = || lines.iter().filter(|line| line.product == article.product);
         let after = own().find(|line| line.lot == before.lot);
@@ -174,7 +173,7 @@ fn undo_arrival(plan: &mut Plan, delivery: &Delivery<'_>) -> Result<()> {
     let Delivery { shipment, entry, .. } = delivery;
     let purchases = expected::purchases_of(plan.after(), shipment)?;
     let is_needed = purchases.iter().any(|other| other.counts.contains_key(shipment))
-        || !receipts::read(&PendingView::new(plan.after()), shipment)?.is_empty();
+        || !receipts::read(&plan.after().pending(), shipment)?.is_empty();
     if !is_needed {
         let has_filings = !shipment_state(plan.after(), shipment)?.held.is_empty();
         let cancels = entry.has_made_shipment && !has_filings && !expected::is_in_a_file(plan.after(), shipment)?;
@@ -196,7 +195,7 @@ pub fn drop_made_shipment(plan: &mut Plan, shipment: &Subject) -> Result<()> {
     if state.stage == Stage::Cancelled || state.stage == Stage::Delivered || !state.held.is_empty() {
         return Ok(());
     }
-    let entries = receipts::versions::<Entry>(&PendingView::new(plan.after()), shipment)?;
+    let entries = receipts::versions::<Entry>(&plan.after().pending(), shipment)?;
     if entries.iter().any(|entry| entry.has_made_shipment) {
         arrival::take_back(plan, shipment, |step| matches!(step, Payload::ShipmentPlanned(_)))?;
     }

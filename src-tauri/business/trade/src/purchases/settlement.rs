@@ -73,7 +73,7 @@ pub(crate) fn settlement(
     if order.type_name() != "order" || invoices.iter().any(|invoice| invoice.is_incomplete) {
         return Ok(None);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let Some(book) = OrderBook::find(&pending, order)? else {
         return Ok(None);
     };

@@ -85,7 +85,7 @@ fn difference(
 
 /// The products whose stock was booked with another quantity than was accepted, and has not been counted since.
 pub(super) fn differences(workspace: &Workspace, delivery: &Delivery<'_>) -> Result<Vec<ReceiptDifference>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = Vec::new();
     for article in &delivery.purchase.articles {
         if delivery.arrived().is_some() && !delivery.is_untracked(article) {
@@ -238,7 +238,7 @@ pub(super) fn of_packed_items(workspace: &Workspace, payload: &Payload) -> Resul
 /// Asks the seller for the arrival without which the rules do not count its customer's receipt.
 pub(super) fn derive_sale(derivation: &Derivation<'_>) -> Result<()> {
     let us = PartyRef::Party(derivation.workspace.party());
-    let order = derivation.pending.state_with_outbox(derivation.subject)?;
+    let order = derivation.pending.state(derivation.subject)?;
     if matches!(order.as_deref(), Some(State::Order(order)) if order.seller == us && matches!(order.buyer, PartyRef::Party(_)))
         && let Some(View::Order(view)) = derivation.view()?
     {
@@ -248,7 +248,7 @@ pub(super) fn derive_sale(derivation: &Derivation<'_>) -> Result<()> {
             .filter(|sent| !sent.counted && !sent.to_count && sent.arrived.is_none())
         {
             let shipment = parse_subject(&sent.subject)?;
-            let state = derivation.pending.state_with_outbox(&shipment)?;
+            let state = derivation.pending.state(&shipment)?;
             if matches!(state.as_deref(), Some(State::Shipment(state)) if state.received) {
                 let task = home_entry(
                     "receipt-awaits-arrival",
@@ -284,7 +284,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let is_exceeded = (purchase.articles.iter()).any(|article| article.counted.accepted() > article.ordered);
     for (shipment, sent) in purchase.shipments.iter().zip(&purchase.view.shipments) {
         // A member's shipment may not have reached this computer yet.
-        if derivation.pending.state_with_outbox(shipment)?.is_none() {
+        if derivation.pending.state(shipment)?.is_none() {
             continue;
         }
         let Some(delivery) = if_here(Delivery::load(workspace, &purchase, shipment))? else {

@@ -16,7 +16,6 @@ use systems::shared::stock::received;
 use systems::view::Stage;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
@@ -43,7 +42,7 @@ pub fn add_goods(goods: &mut Vec<Content>, more: Content) {
 /// What each of our shipments to a customer has left there of a lot, the oldest first. It may be none.
 pub fn with_customer(workspace: &Workspace, customer: &PartyRef, lot: &Subject) -> Result<Vec<Content>> {
     let us = workspace.party();
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = Vec::new();
     for shipment in shipments_between(&pending, lot, &PartyRef::Party(us), customer)? {
         if lost_on(&pending, &shipment)?.is_some() {
@@ -51,7 +50,7 @@ pub fn with_customer(workspace: &Workspace, customer: &PartyRef, lot: &Subject) 
         }
         let held = Lookups::run(|lookups| {
             received(&us, &shipment, lot, &|subject: &Subject| {
-                lookups.value(pending.state_with_outbox(subject))
+                lookups.value(pending.state(subject))
             })
         })?;
         let state = shipment_state(workspace, &shipment)?;
@@ -68,7 +67,7 @@ pub fn with_customer(workspace: &Workspace, customer: &PartyRef, lot: &Subject) 
 
 /// The goods that a shipment takes back out of earlier ones.
 pub fn returned_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Content>> {
-    let packages = shipment_view(&PendingView::new(workspace), shipment)?.packages;
+    let packages = shipment_view(&workspace.pending(), shipment)?.packages;
     let mut goods = Vec::new();
     for content in packages.iter().flat_map(Package::total_contents) {
         if content.received_in.is_some() {
@@ -85,7 +84,7 @@ pub fn returns_of<'a>(
     lots: impl IntoIterator<Item = &'a Subject>,
 ) -> Result<BTreeSet<Subject>> {
     let us = PartyRef::Party(workspace.party());
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = BTreeSet::new();
     for lot in lots {
         found.extend(shipments_between(&pending, lot, customer, &us)?);
@@ -96,7 +95,7 @@ pub fn returns_of<'a>(
 /// When the customer first counted the goods of a shipment.
 fn received_at(workspace: &Workspace, shipment: &Subject) -> Result<Option<EventTime>> {
     for order in orders_of(workspace, shipment)? {
-        for decoded in PendingView::new(workspace).history(&order)? {
+        for decoded in workspace.pending().history(&order)? {
             if let Payload::GoodsReceived(receipt) = decoded.payload
                 && receipt.shipment == *shipment
             {

@@ -49,7 +49,7 @@ fn stocks_of(pending: &PendingView<'_>, order: &Subject, delivery: &Subject) -> 
 }
 
 fn is_with_us(pending: &PendingView<'_>, delivery: &Subject) -> Result<bool> {
-    let state = pending.state_with_outbox(delivery)?;
+    let state = pending.state(delivery)?;
     Ok(matches!(state.as_deref(), Some(State::Shipment(state)) if state.is_with_consignee()))
 }
 
@@ -96,7 +96,7 @@ fn is_customer_return(pending: &PendingView<'_>, lot: &Subject, shipment: &Subje
     for content in view.packages.iter().flat_map(|package| &package.contents) {
         if content.subject == *lot
             && let Some(source) = &content.received_in
-            && let Some(State::Shipment(sent)) = pending.confirmed_or_new_state(source)?.as_deref()
+            && let Some(State::Shipment(sent)) = pending.state(source)?.as_deref()
             && sent.consignor == PartyRef::Party(us)
         {
             return Ok(true);
@@ -134,10 +134,7 @@ pub(super) fn held_goods(pending: &PendingView<'_>, order: &OrderView) -> Result
 
 /// None if the shipment is void, or belongs to another firm's order with the same number.
 fn sent_back(pending: &PendingView<'_>, order: &OrderView, shipment: &Subject) -> Result<Option<SupplierReturn>> {
-    let records = pending
-        .find_with_outbox(shipment)?
-        .map(|found| found.records)
-        .unwrap_or_default();
+    let records = pending.find(shipment)?.map(|found| found.records).unwrap_or_default();
     let plan = records
         .iter()
         .find(|decoded| matches!(&decoded.payload, Payload::ShipmentPlanned(plan) if plan.consignee == order.seller));
@@ -158,16 +155,13 @@ fn sent_back(pending: &PendingView<'_>, order: &OrderView, shipment: &Subject) -
 
 /// The goods that we had accepted and have sent back, each with the product of its lot.
 pub(crate) fn accepted_and_returned(workspace: &Workspace, order: &OrderView) -> Result<Vec<(Subject, Quantity)>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut returned = Vec::new();
     for shipment in numbered_after(workspace, &parse_subject(&order.subject)?)?.0 {
         if sent_back(&pending, order, &shipment)?.is_none() {
             continue;
         }
-        let records = pending
-            .find_with_outbox(&shipment)?
-            .map(|found| found.records)
-            .unwrap_or_default();
+        let records = pending.find(&shipment)?.map(|found| found.records).unwrap_or_default();
         for (lot, (mut millionths, unit)) in inbound::packed_lots(&shipment, &records) {
             for delivery in &order.shipments {
                 let noted = rejected::noted(&pending, &parse_subject(&delivery.subject)?, &Stock::new(&lot, None))?;
@@ -182,7 +176,7 @@ pub(crate) fn accepted_and_returned(workspace: &Workspace, order: &OrderView) ->
 
 pub(super) fn read(workspace: &Workspace, order: &Subject) -> Result<SupplierReturnable> {
     let view = load_purchase(workspace, order)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut returns = Vec::new();
     for shipment in numbered_after(workspace, order)?.0 {
         returns.extend(sent_back(&pending, &view, &shipment)?);

@@ -20,7 +20,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::corrected;
 use workspace::query::days::{start_of, today};
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::Lookups;
 use workspace::records::compose::PrivateValues;
@@ -56,7 +55,7 @@ pub fn numbered_after(workspace: &Workspace, order: &Subject) -> Result<(Vec<Sub
     let mut used = Vec::new();
     loop {
         let shipment = own_subject(workspace, "shipment", &format!("{stem}-R{}", used.len() + 1))?;
-        if workspace.pending_state(&shipment)?.is_none() {
+        if workspace.pending().state(&shipment)?.is_none() {
             return Ok((used, shipment));
         }
         used.push(shipment);
@@ -137,7 +136,7 @@ pub fn delivery(shipment: &Subject, leg: &Leg, at: &EventTime, packages: u32) ->
 /// The record that scraps a part of a stock.
 pub fn write_off(workspace: &Workspace, stock: &Stock, quantity: &Quantity, at: EventTime) -> Result<Change> {
     let reservations = Lookups::run(|lookups| {
-        let lookup = |subject: &Subject| lookups.value(workspace.pending_state(subject));
+        let lookup = |subject: &Subject| lookups.value(workspace.pending().state(subject));
         received(&workspace.party(), stock.received_in.as_ref()?, &stock.lot, &lookup)?.1
     })?;
     let entry = StockAdjusted {
@@ -189,7 +188,7 @@ fn deduct_from_cargo(steps: &mut Plan, shipment: &Subject, packages: u32) -> Res
 
 /// Makes these the goods of a return that is planned already. Its journey stays, and their packing precedes it.
 pub(super) fn set_goods(steps: &mut Plan, shipment: &Subject, goods: &[Content], mut at: EventTime) -> Result<()> {
-    let pending = PendingView::new(steps.after());
+    let pending = steps.after().pending();
     let legs = shipment_view(&pending, shipment)?.legs;
     let mut packings = Vec::new();
     let mut journey = Vec::new();

@@ -18,7 +18,6 @@ use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{parse_day, start_of, today};
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::records::details::Change;
 use workspace::signing::plan::Plan;
@@ -75,7 +74,7 @@ fn leaving(
     lines: Option<Vec<SupplierReturnLine>>,
     day: Option<&str>,
 ) -> Result<Vec<Leaving>> {
-    let mut held = held_goods(&PendingView::new(workspace), order)?;
+    let mut held = held_goods(&workspace.pending(), order)?;
     let lines = lines.unwrap_or_else(|| held.iter().map(all_rejected).collect());
     let mut found = Vec::new();
     for (row, line) in lines.iter().enumerate() {
@@ -135,7 +134,7 @@ fn time_on(workspace: &Workspace, day: Option<&str>, goods: &[Leaving]) -> Resul
     if day == today {
         return shipment::now(workspace);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut at = start_of(day)?;
     let mut is_early = false;
     for one in goods {
@@ -146,7 +145,7 @@ fn time_on(workspace: &Workspace, day: Option<&str>, goods: &[Leaving]) -> Resul
         // What a customer has returned cannot leave before it came back.
         if let Some(source) = &one.stock.received_in
             && *source != one.delivery
-            && let Some(State::Shipment(state)) = workspace.pending_state(source)?.as_deref()
+            && let Some(State::Shipment(state)) = workspace.pending().state(source)?.as_deref()
         {
             at.time = state.last.map_or(at.time, |last| last.max(at.time));
         }
@@ -166,7 +165,7 @@ pub(super) fn review_return(
     let view = load_purchase(workspace, order)?;
     let goods = leaving(workspace, &view, lines, day)?;
     let first = goods.first().ok_or(ErrorCode::BadRecord)?;
-    let delivery = shipment_view(&PendingView::new(workspace), &first.delivery)?;
+    let delivery = shipment_view(&workspace.pending(), &first.delivery)?;
     let (_, subject) = shipment::numbered_after(workspace, order)?;
     let mut back = Return {
         plan: shipment::plan_to_seller(&view, &delivery, number_of(&subject))?,
@@ -203,7 +202,7 @@ pub(super) fn review_scrap(
     for one in goods {
         let mut at = earliest.clone();
         // The note names the entry by its time, which no other may have.
-        for (_, entry) in one.stock.entries(&PendingView::new(steps.after()))? {
+        for (_, entry) in one.stock.entries(&steps.after().pending())? {
             if entry.at.time == at.time {
                 at.time = at.time.plus_millis(1);
             }

@@ -12,7 +12,6 @@ use goods::supply_chain::products::articles::our_number;
 use std::collections::BTreeMap;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::signing::types::{Review, SignResult};
 
 calls!(
@@ -71,7 +70,7 @@ calls!(
         #[ts(type = "string")]
         product: ledger::Subject,
     ) -> Result<Option<String>> {
-        our_number(&PendingView::new(workspace), &product)
+        our_number(&workspace.pending(), &product)
     }
 
     /// Count what we hold and receive of a member's product as stock of one of ours; signs at once.

@@ -22,7 +22,6 @@ use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::private::{INTERNAL_NOTE, PARTNER_NOTE, readable_fields};
 use workspace::signing::plan::{Plan, Step};
@@ -82,7 +81,7 @@ pub fn add_step(correction: &mut Plan, view: &OrderView, step: OrderStep) -> Res
 
 /// A consumer's order follows its sale, which a change here would leave as it is.
 fn refuse_consumer_order(workspace: &Workspace, view: &OrderView) -> Result<()> {
-    match consumers::read(&PendingView::new(workspace), &parse_subject(&view.subject)?)? {
+    match consumers::read(&workspace.pending(), &parse_subject(&view.subject)?)? {
         Some(_) => Err(ErrorCode::ConsumerOwnPage.with("number", &view.number)),
         None => Ok(()),
     }
@@ -127,7 +126,7 @@ pub(super) fn refuse_for(workspace: &Workspace, record: &str, code: ErrorCode) -
 /// Requires that the order has no invoice and holds no deposit, which would be left with the wrong customer or
 /// currency. Returns whether it ever had either.
 pub(super) fn require_no_money(workspace: &Workspace, view: &OrderView) -> Result<bool> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let book = OrderBook::read(&pending, &parse_subject(&view.subject)?)?;
     for (invoice, _) in book
         .view
@@ -159,7 +158,7 @@ pub(super) fn require_no_shipment(workspace: &Workspace, view: &OrderView) -> Re
     let Some(shipment) = view.shipments.last() else {
         return Ok(());
     };
-    let history = PendingView::new(workspace).history(&parse_subject(&shipment.subject)?)?;
+    let history = workspace.pending().history(&parse_subject(&shipment.subject)?)?;
     let plan = history.first().ok_or(ErrorCode::SalesShipped)?;
     refuse_for(workspace, &plan.stored.record.id().to_string(), ErrorCode::SalesShipped)
 }

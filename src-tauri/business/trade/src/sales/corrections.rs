@@ -23,7 +23,6 @@ use workspace::hooks::effects::{effect_message, entered_prices, order_total_by_s
 use workspace::hooks::traits::{CorrectionHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
 
@@ -121,7 +120,7 @@ fn take_back_change(correction: &mut Plan, order: &Subject, offer: Hash) -> Resu
     {
         return answer(correction, order.clone(), offer, None);
     }
-    let history = PendingView::new(correction.after()).history(order)?;
+    let history = correction.after().pending().history(order)?;
     let agreed = history.into_iter().find_map(|record| match record.payload {
         Payload::ChangeAnswered(ChangeAnswered {
             offer: answered,
@@ -244,7 +243,7 @@ fn invoices_stay(view: &OrderView) -> Option<SigningEffect> {
 
 /// Part invoices charge fees in proportion to their goods, so a short shipment leaves a rest.
 fn fees_left(workspace: &Workspace, view: &OrderView) -> Result<Vec<SigningEffect>> {
-    let book = OrderBook::read(&PendingView::new(workspace), &parse_subject(&view.subject)?)?;
+    let book = OrderBook::read(&workspace.pending(), &parse_subject(&view.subject)?)?;
     let states_lines = book.invoices.iter().all(|sheet| sheet.billed.is_some());
     let Some(whole) = order_calculation(workspace, view)?.filter(|_| states_lines) else {
         return Ok(Vec::new());
@@ -263,7 +262,7 @@ fn fees_left(workspace: &Workspace, view: &OrderView) -> Result<Vec<SigningEffec
 }
 
 fn deposit_stays(workspace: &Workspace, view: &OrderView) -> Result<Option<SigningEffect>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let balance = order_balance(&pending, &OrderBook::read(&pending, &parse_subject(&view.subject)?)?)?;
     let held = balance.map(|balance| Money {
         amount: balance.deposit_received - balance.deposit_used,

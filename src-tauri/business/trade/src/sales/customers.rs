@@ -242,7 +242,7 @@ fn with_address(known: Option<Vec<NamedAddress>>, used: Option<NamedAddress>) ->
 /// Replaces our terms for a party or partner.
 pub(crate) fn save_terms(workspace: &Workspace, customer: &PartyRef, terms: &CustomerTerms) -> Result<SignResult> {
     let customer = names::subject_of(customer);
-    if workspace.pending_state(&customer)?.is_none() {
+    if workspace.pending().state(&customer)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("customer").with("value", customer));
     }
     sign_changes(workspace, vec![terms_change(workspace, &customer, terms)?])

@@ -64,13 +64,13 @@ fn is_short(workspace: &Workspace, view: &OrderView) -> Result<bool> {
 }
 
 fn is_delivered(pending: &PendingView<'_>, shipment: &Subject) -> Result<bool> {
-    let state = pending.state_with_outbox(shipment)?;
+    let state = pending.state(shipment)?;
     Ok(matches!(state.as_deref(), Some(State::Shipment(sent)) if sent.stage == Stage::Delivered))
 }
 
 /// Reads only states, which spares a list the history of each finished order.
 fn has_open_shipment(pending: &PendingView<'_>, order: &Subject) -> Result<bool> {
-    let state = pending.state_with_outbox(order)?;
+    let state = pending.state(order)?;
     let Some(State::Order(order)) = state.as_deref() else {
         return Ok(false);
     };
@@ -93,7 +93,7 @@ fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
     let Some(delivery) = &view.delivery else {
         return Ok(false);
     };
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     for tracked in view.shipments.iter().filter(|tracked| !tracked.counted) {
         let shipment = parse_subject(&tracked.subject)?;
         if is_delivered(&pending, &shipment)? {
@@ -113,10 +113,10 @@ fn status_after_rest(pending: &PendingView<'_>, row: &Row) -> Result<Option<&'st
     }
     // The state and the details spare a list the history of each open order.
     let order = parse_subject(&row.subject)?;
-    let state = pending.state_with_outbox(&order)?;
+    let state = pending.state(&order)?;
     if matches!(state.as_deref(), Some(State::Order(state)) if !state.shipments.is_empty())
         && let Some(opening) = if_here(details::read::<OpeningQuantities>(pending.workspace, &order))?.flatten()
-        && let Some(View::Order(view)) = pending.view_with_outbox(&order)?
+        && let Some(View::Order(view)) = pending.view(&order)?
     {
         if opening.completes(&view) {
             return Ok(Some("received"));
@@ -131,7 +131,7 @@ fn status_after_rest(pending: &PendingView<'_>, row: &Row) -> Result<Option<&'st
 /// The day after which the order is late; `None` if no goods are outstanding.
 pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Result<Option<NaiveDate>> {
     let is_running = match row.status.as_str() {
-        "agreed" if status_after_rest(&PendingView::new(workspace), row)?.is_some() => false,
+        "agreed" if status_after_rest(&workspace.pending(), row)?.is_some() => false,
         "agreed" if row.due.is_some() || if_here(is_short(workspace, view))? == Some(true) => true,
         "agreed" | "delivered" => if_here(awaits_container(workspace, view))? == Some(true),
         _ => false,
@@ -174,7 +174,7 @@ pub fn show_deadline(pending: &PendingView<'_>, row: &mut Row) {
         && let Ok(order) = parse_subject(&row.subject)
         && (row.status == "agreed" || has_open_shipment(pending, &order) == Ok(true))
         && is_shop_subject(pending, &order) == Ok(false)
-        && let Ok(Some(View::Order(view))) = pending.view_with_outbox(&order)
+        && let Ok(Some(View::Order(view))) = pending.view(&order)
         && let Ok(Some(_)) = due_day(pending.workspace, row, &view)
     {
         "agreed".clone_into(&mut row.status);

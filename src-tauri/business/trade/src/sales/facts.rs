@@ -22,7 +22,7 @@ pub fn order_reference(pending: &PendingView<'_>, order: &Subject) -> Result<Opt
 
 /// The facts of an order; empty if it is not here in full.
 pub(crate) fn read(pending: &PendingView<'_>, order: &Subject, row: &Row) -> Result<TradeFacts> {
-    let Some(found) = pending.find_with_outbox(order)? else {
+    let Some(found) = pending.find(order)? else {
         return Ok(TradeFacts::default());
     };
     if let Some(known) = consumers::read_found(pending, order, &found)? {

@@ -22,8 +22,8 @@ use systems::shared::money::Bps;
 use systems::supply_chain::records::ProductDefined;
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
+use workspace::query::days;
 use workspace::query::view_types::View;
-use workspace::query::{days, views};
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::records::private::{INTERNAL_NOTE, PARTNER_NOTE};
@@ -51,7 +51,7 @@ pub fn order_changes(workspace: &Workspace, input: OrderInput) -> Result<Vec<Cha
 }
 
 pub(crate) fn load_order(workspace: &Workspace, order: &Subject) -> Result<OrderView> {
-    match views::view_with_pending_deals(workspace, order)? {
+    match workspace.pending().view(order)? {
         Some(View::Order(view)) => Ok(view),
         _ => Err(ErrorCode::UnknownSubject.at("order").with("value", order)),
     }
@@ -111,7 +111,7 @@ pub(crate) fn lines_and_products(
                 let written = access.map_err(|error| UserError::from(error).at(&field))?.subjects();
                 let product = written.into_iter().next().ok_or(ErrorCode::BadRecord)?;
                 let earlier = new_names.insert(number, name);
-                if workspace.pending_state(&product)?.is_some() || earlier.is_some_and(|earlier| earlier != name) {
+                if workspace.pending().state(&product)?.is_some() || earlier.is_some_and(|earlier| earlier != name) {
                     return Err(ErrorCode::SalesNumberTaken.at(&field).with("value", number));
                 }
                 products.extend(earlier.is_none().then(|| (defined, PrivateValues::new())));
@@ -217,7 +217,7 @@ fn is_weighed_by_value(workspace: &Workspace, order: &OrderView) -> Result<bool>
     let Some(contract) = &order.contract else {
         return Ok(false);
     };
-    let Some(View::Contract(contract)) = views::view_with_pending_deals(workspace, &parse_subject(contract)?)? else {
+    let Some(View::Contract(contract)) = workspace.pending().view(&parse_subject(contract)?)? else {
         return Ok(false);
     };
     let mut clauses = contract.clauses.iter();
@@ -272,7 +272,12 @@ fn new_number(workspace: &Workspace, input: &OrderInput) -> Result<String> {
         return series::next_number(workspace, series_of(input.purpose), day);
     };
     match Subject::owned("order", &workspace.party(), number) {
-        Ok(order) if workspace.pending_state(&order)?.is_some_and(|state| !state.is_vacant()) => {
+        Ok(order)
+            if workspace
+                .pending()
+                .state(&order)?
+                .is_some_and(|state| !state.is_vacant()) =>
+        {
             Err(ErrorCode::SalesNumberTaken.at("number").with("value", number))
         }
         _ => Ok(number.clone()),

@@ -60,12 +60,12 @@ fn awaits_goods(view: &OrderView) -> bool {
 
 /// For each line, the millionths of its unit that are packed but have not departed.
 pub(crate) fn awaiting_departure(workspace: &Workspace, view: &OrderView, shipped: &Shipped) -> Result<Vec<i64>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut sums = vec![0_i64; view.lines.len()];
     for (tracked, part) in view.shipments.iter().zip(&shipped.shipments) {
         if part.is_expected
             && tracked.arrived.is_none()
-            && let Some(State::Shipment(sent)) = pending.state_with_outbox(&part.shipment)?.as_deref()
+            && let Some(State::Shipment(sent)) = pending.state(&part.shipment)?.as_deref()
             && matches!(sent.stage, Stage::Planned | Stage::Packed)
         {
             for (sum, packed) in sums.iter_mut().zip(&part.quantities) {

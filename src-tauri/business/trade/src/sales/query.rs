@@ -20,7 +20,6 @@ use systems::shared::money::{Bps, Money, Prices};
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::signed_at;
-use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
 use workspace::query::{names, parties, views};
@@ -75,8 +74,8 @@ pub fn customer_terms(workspace: &Workspace, customer: &PartyRef) -> Result<Opti
 /// The current sheet of a quotation or order, with its unconfirmed records.
 pub fn order_sheet(workspace: &Workspace, order: &Subject) -> Result<OrderSheet> {
     let unknown = || ErrorCode::UnknownSubject.at("order").with("value", order);
-    let pending = PendingView::new(workspace);
-    let found = pending.find_with_pending_deals(order)?.ok_or_else(unknown)?;
+    let pending = workspace.pending();
+    let found = pending.find(order)?.ok_or_else(unknown)?;
     match views::build_view(&pending, order, &found.entry, &found.records)? {
         Some(View::Order(view)) => sheet_of(workspace, view, &found.records),
         _ => Err(unknown()),
@@ -244,7 +243,7 @@ fn sheet_lines(
     prices: Option<&Prices>,
     unit_prices: Option<Vec<UnitPrice>>,
 ) -> Result<Vec<OrderSheetLine>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let unit_prices = unit_prices.unwrap_or_default();
     let mut lines = Vec::with_capacity(view.lines.len());
     for (index, line) in view.lines.iter().enumerate() {

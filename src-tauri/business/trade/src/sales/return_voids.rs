@@ -10,7 +10,6 @@ use systems::marketplace::records::{
 };
 use systems::marketplace::view::ReturnStatus;
 use systems::shared::void::Void;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::subjects::parse_payload;
 use workspace::signing::plan::{Plan, Step};
@@ -18,7 +17,7 @@ use workspace::signing::plan::{Plan, Step};
 pub(super) fn take_back(correction: &mut Plan, order: &Subject, original: &Step) -> Result<()> {
     let id = original.record.id();
     let request = return_request(&original.payload).unwrap_or(id);
-    let mut steps = PendingView::new(correction.after()).history(order)?;
+    let mut steps = correction.after().pending().history(order)?;
     steps.retain(|step| return_request(&step.payload) == Some(request));
     for later in steps
         .iter()

@@ -65,7 +65,7 @@ fn deliveries(pending: &PendingView<'_>, sale: &Subject) -> Result<Vec<Delivery>
 /// may have left without a record of its departure.
 pub(super) fn returnable(workspace: &Workspace, sale: &Subject) -> Result<Vec<ReturnableLot>> {
     let us = workspace.party();
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut catalogue = Catalogue::default();
     let mut found = Vec::new();
     for Delivery { shipment, kept } in deliveries(&pending, sale)? {
@@ -80,7 +80,7 @@ pub(super) fn returnable(workspace: &Workspace, sale: &Subject) -> Result<Vec<Re
             let product = catalogue.product_of(lot);
             let held = Lookups::run(|lookups| {
                 received(&us, &shipment, lot, &|subject: &Subject| {
-                    lookups.value(pending.state_with_outbox(subject))
+                    lookups.value(pending.state(subject))
                 })
             })?;
             let (left, _) = held.ok_or(ErrorCode::DetailsNotHere)?;
@@ -130,7 +130,7 @@ fn time_on(workspace: &Workspace, day: Option<&str>, goods: &[Content]) -> Resul
     }
     let mut at = start_of(day)?;
     for source in goods.iter().filter_map(|content| content.received_in.as_ref()) {
-        if let Some(State::Shipment(state)) = workspace.pending_state(source)?.as_deref() {
+        if let Some(State::Shipment(state)) = workspace.pending().state(source)?.as_deref() {
             at.time = state.last.map_or(at.time, |last| last.max(at.time));
         }
     }
@@ -147,14 +147,14 @@ pub(super) fn review(
     day: Option<&str>,
     same_as_file: Option<bool>,
 ) -> Result<Review> {
-    let of_sale = deliveries(&PendingView::new(workspace), order)?.into_iter();
+    let of_sale = deliveries(&workspace.pending(), order)?.into_iter();
     let of_sale = Vec::from_iter(of_sale.map(|delivery| delivery.shipment));
     if let Some(advised) = AdvisedReturn::find(workspace, &of_sale, goods, same_as_file)? {
         return advised.review(workspace, goods, time_on(workspace, day, goods)?);
     }
     check_goods(goods, &returnable(workspace, order)?)?;
     let source = goods.first().and_then(|content| content.received_in.as_ref());
-    let sent = shipment_view(&PendingView::new(workspace), source.ok_or_else(|| missing("goods"))?)?;
+    let sent = shipment_view(&workspace.pending(), source.ok_or_else(|| missing("goods"))?)?;
     let view = (order.type_name() == "order")
         .then(|| load_order(workspace, order))
         .transpose()?;

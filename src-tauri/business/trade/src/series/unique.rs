@@ -7,7 +7,6 @@ use base::error::{ErrorCode, Result, UserError};
 use systems::Payload;
 use systems::marketplace::records::Credited;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 
 pub(super) fn check(workspace: &Workspace, note: &Credited) -> Result<Option<UserError>> {
@@ -19,7 +18,7 @@ pub(super) fn check(workspace: &Workspace, note: &Credited) -> Result<Option<Use
     let is_same =
         |decoded: &DecodedRecord| matches!(&decoded.payload, Payload::Credited(other) if other.number == note.number);
     for invoice in used.holders(SeriesKind::CreditNote, &note.number)? {
-        let found = PendingView::new(workspace).find_with_outbox(&invoice)?;
+        let found = workspace.pending().find(&invoice)?;
         if found.is_some_and(|found| found.records.iter().any(is_same)) {
             let problem = ErrorCode::BillingNumberTaken.at("number").with("value", &note.number);
             return Ok(Some(problem));

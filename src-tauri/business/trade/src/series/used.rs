@@ -85,7 +85,7 @@ impl<'a> UsedNumbers<'a> {
             }
         }
         match Subject::owned(subject_type, &self.workspace.party(), number) {
-            Ok(subject) => Ok(self.workspace.pending_state(&subject)?.is_some()),
+            Ok(subject) => Ok(self.workspace.pending().state(&subject)?.is_some()),
             Err(_) => Ok(false),
         }
     }

@@ -235,7 +235,9 @@ fn attachment_readers(workspace: &Workspace, us: &Party, payload: &Payload) -> R
     let is_declaration = matches!(payload, Payload::FilingMade(_) | Payload::FilingAmended(_));
     if is_of_dispute || is_declaration || payload.annotation().is_some() {
         let parties = Lookups::run(|lookups| {
-            payload.readers(us, &|subject: &Subject| lookups.value(workspace.pending_state(subject)))
+            payload.readers(us, &|subject: &Subject| {
+                lookups.value(workspace.pending().state(subject))
+            })
         })?;
         let cards = contacts::contact_cards(workspace)?.into_iter();
         let theirs = cards

@@ -1,8 +1,8 @@
 //! Builds the messages of a sign preview, and reads the private amounts that they mention.
 
 use crate::open_ledger::Workspace;
+use crate::query::names;
 use crate::query::view_types::View;
-use crate::query::{names, views};
 use crate::records::compose::PrivateValues;
 use crate::records::private::read_private_field;
 use crate::signing::types::SigningEffect;
@@ -47,7 +47,7 @@ impl SigningEffect {
 
 /// Loads an order, including pending records.
 pub fn load_order(workspace: &Workspace, subject: &Subject) -> Result<Option<OrderView>> {
-    Ok(match views::view_with_pending_deals(workspace, subject)? {
+    Ok(match workspace.pending().view(subject)? {
         Some(View::Order(order)) => Some(order),
         _ => None,
     })
@@ -83,6 +83,6 @@ pub fn invoice_amount(workspace: &Workspace, invoice: &InvoiceView) -> Result<Op
 
 /// The order that a contract belongs to.
 pub fn contract_order(workspace: &Workspace, contract: &Subject) -> Result<Option<Subject>> {
-    let state = workspace.pending_state(contract)?;
+    let state = workspace.pending().state(contract)?;
     Ok(state.and_then(|state| Some(state.contract()?.order.clone())))
 }

@@ -112,7 +112,7 @@ pub(crate) fn add(
     is_shared: bool,
 ) -> Result<SignResult> {
     let about = parse_subject(subject)?;
-    if workspace.pending_state(&about)?.is_none() && workspace.confirmed_state(&about)?.is_none() {
+    if workspace.pending().state(&about)?.is_none() {
         return Err(ErrorCode::UnknownSubject.with("value", subject));
     }
     if text.trim().is_empty() && attached.is_empty() {
@@ -174,7 +174,7 @@ pub fn unreached(workspace: &Workspace, note: &Record, parties: &[Party]) -> Res
 pub fn page(workspace: &Workspace, subject: &str) -> Result<NotesPage> {
     let about = parse_subject(subject)?;
     let us = workspace.party();
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let others = details::other_parties(workspace, &about)?;
     let mut authors = BTreeSet::from([us]);
     authors.extend(others.iter().copied());
@@ -208,7 +208,7 @@ pub fn page(workspace: &Workspace, subject: &str) -> Result<NotesPage> {
 
 /// One of our notes on a subject, and whether it is shared.
 fn own_note(workspace: &Workspace, about: &Subject, note: &str) -> Result<(Hash, bool)> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     for is_shared in [false, true] {
         let notes = notes_of(&pending, &workspace.party(), about, is_shared)?;
         if let Some(id) = notes.iter().map(Record::id).find(|id| id.to_string() == note) {
@@ -241,21 +241,18 @@ pub(crate) fn share(workspace: &Workspace, subject: &str, note: &str) -> Result<
 
 /// The names and contents of our shared files on a shipment, its orders, its lots and their products.
 pub fn shared_files(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(String, Vec<u8>)>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut subjects = BTreeSet::from([shipment.clone()]);
-    if let Some(View::Shipment(view)) = pending.view_with_outbox(shipment)? {
+    if let Some(View::Shipment(view)) = pending.view(shipment)? {
         subjects.extend(view.plan.iter().flat_map(|plan| plan.orders.iter().flatten()).cloned());
         let contents = view.packages.iter().flat_map(|package| &package.contents);
         for goods in contents.map(|content| &content.subject).collect::<BTreeSet<_>>() {
-            let links = pending
-                .confirmed_or_new_state(goods)?
-                .map(|state| state.links())
-                .unwrap_or_default();
+            let links = pending.state(goods)?.map(|state| state.links()).unwrap_or_default();
             subjects.extend(links.into_iter().filter(|link| type_of(link) == "product"));
             subjects.insert(goods.clone());
         }
     }
-    if let Some(state) = pending.confirmed_or_new_state(shipment)? {
+    if let Some(state) = pending.state(shipment)? {
         subjects.extend(
             state
                 .subscribers()

@@ -1,6 +1,5 @@
 //! Builds the initial amendment for an edit form, and views of a subject as it was before later amendments.
 
-use super::pending::PendingView;
 use super::timeline::DecodedRecord;
 use super::view_types::View;
 use super::views;
@@ -12,6 +11,17 @@ use ledger::{Party, Subject, Time};
 use systems::logistics::plan::plan_of;
 use systems::shared::amendment::Amendment;
 use systems::{KindId, Payload, State};
+
+/// Like [`initial_amendment`], from the confirmed records of a subject.
+pub fn after_confirmed(workspace: &Workspace, subject: &Subject) -> Result<Option<Payload>> {
+    let Some(entry) = workspace.node.entry(subject)? else {
+        return Ok(None);
+    };
+    let mut records = views::view_records(workspace, subject, &entry)?;
+    super::voided::remove(subject, &mut records);
+    let state = crate::records::texts::open_state(workspace, entry.state)?;
+    Ok(initial_amendment(&state, &records))
+}
 
 /// The kind of record that amends a subject, if one does.
 pub fn amendment_kind(state: &State) -> Option<KindId> {
@@ -84,5 +94,5 @@ pub fn view_at(workspace: &Workspace, subject: &Subject, time: Option<Time>) -> 
             records.push(record);
         }
     }
-    views::build_view(&PendingView::new(workspace), subject, &entry, &records)
+    views::build_view(&workspace.pending(), subject, &entry, &records)
 }

@@ -61,7 +61,7 @@ impl Booking {
     /// The recall that a member has stated of a shipment that we forward for it.
     pub fn recall_stated_to_us(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<Hazard>> {
         let us = pending.workspace.party();
-        let state = pending.state_with_outbox(shipment)?;
+        let state = pending.state(shipment)?;
         let is_forwarded = matches!(state.as_deref(), Some(State::Shipment(state)) if state.is_forwarded_by(&us));
         let Some(planner) = shipment.owner().filter(|_| is_forwarded) else {
             return Ok(None);

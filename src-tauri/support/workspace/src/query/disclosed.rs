@@ -1,6 +1,5 @@
 //! Reads what disclosures say of goods: the view of a withheld lot or item, and recalls as the screens show them.
 
-use super::pending::PendingView;
 use crate::open_ledger::Workspace;
 use base::convert::in_language;
 use base::error::Result;
@@ -27,7 +26,7 @@ pub fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<Disclosed
         return Ok(None);
     };
     if subject.type_name() == "lot" {
-        goods.number = super::names::shown_number(&PendingView::new(workspace), subject)?;
+        goods.number = super::names::shown_number(&workspace.pending(), subject)?;
     }
     goods.maker = opened_maker(workspace, subject)?.unwrap_or(goods.maker);
     // Goods that only a listing cites are not checked in every round.

@@ -17,7 +17,7 @@ use systems::view::Row;
 pub fn row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
     let mut row = stored_row(workspace, subject)?;
     if row.r#type == "lot" {
-        row.number = shown_number(&PendingView::new(workspace), subject)?;
+        row.number = shown_number(&workspace.pending(), subject)?;
     }
     Ok(row)
 }

@@ -40,7 +40,7 @@ impl<'a> Namesakes<'a> {
         }
         by_name.retain(|_, firms| firms.len() > 1);
         Ok(Self {
-            pending: PendingView::new(workspace),
+            pending: workspace.pending(),
             by_name,
             marks: BTreeMap::new(),
         })
@@ -77,7 +77,7 @@ impl<'a> Namesakes<'a> {
     }
 
     fn address(&self, firm: &Row) -> Result<Option<String>> {
-        match self.pending.view_with_outbox(&parse_subject(&firm.subject)?) {
+        match self.pending.view(&parse_subject(&firm.subject)?) {
             Ok(Some(View::Party(view) | View::Partner(view))) => Ok(view.profile.address),
             // Its own page reports the damage, and its number still tells it apart.
             Err(error) if error.code == ErrorCode::NodeDamaged => Ok(None),
@@ -99,7 +99,7 @@ impl<'a> Namesakes<'a> {
             marks.name = self.mark(&row.name, &[subject])?;
             return Ok(marks);
         };
-        let sides = match workspace.pending_state(&subject)?.as_deref() {
+        let sides = match workspace.pending().state(&subject)?.as_deref() {
             Some(State::Shipment(shipment)) => [&shipment.consignee, &shipment.consignor]
                 .map(names::subject_of)
                 .to_vec(),

@@ -131,7 +131,7 @@ pub fn next_after(workspace: &Workspace, subject_type: &str, last: &str) -> Resu
         counter += 1;
         let number = format!("{stem}{counter:0width$}", width = digits.len());
         match Subject::owned(subject_type, &us, &number) {
-            Ok(subject) if workspace.pending_state(&subject)?.is_some() => {}
+            Ok(subject) if workspace.pending().state(&subject)?.is_some() => {}
             _ => return Ok(number),
         }
     }

@@ -1,6 +1,5 @@
 //! Finds the figures that a record has overwritten, by replaying its subject.
 
-use super::pending::PendingView;
 use crate::open_ledger::Workspace;
 use crate::records::subjects::main_subject;
 use base::error::{ErrorCode, Result};
@@ -17,7 +16,7 @@ pub fn void_with_figures(workspace: &Workspace, record: &Record) -> Result<Void>
     }
     let subject = main_subject(record)?;
     let mut before = None::<State>;
-    for decoded in PendingView::new(workspace).signed_history(&subject)? {
+    for decoded in workspace.pending().signed_history(&subject)? {
         let after = decoded.state_after(workspace, &subject, before.as_ref())?;
         if decoded.stored.record.id() == record.id() {
             let figures = before.and_then(|before| before.figures(&void.original));

@@ -1,7 +1,6 @@
 //! Reads the private fields of a shipment's plan, which imports and edits store with its versions.
 
 use super::booking::Booking;
-use super::pending::PendingView;
 use super::timeline::DecodedRecord;
 use crate::open_ledger::Workspace;
 use crate::records::private::readable_fields;
@@ -104,7 +103,7 @@ impl PlanFields {
                 _ => {}
             }
         }
-        if let Some(booking) = Booking::for_us(&PendingView::new(workspace), records)? {
+        if let Some(booking) = Booking::for_us(&workspace.pending(), records)? {
             for (name, text) in booking.fields {
                 fields.texts.entry(name).or_insert(text);
             }

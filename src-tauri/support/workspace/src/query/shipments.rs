@@ -231,7 +231,7 @@ pub fn runs(workspace: &Workspace, list: Option<&ListQuery>, offset: u32, limit:
 
 /// A shipment with its unconfirmed records.
 pub fn shipment_view(pending: &PendingView<'_>, shipment: &Subject) -> Result<ShipmentView> {
-    match pending.view_with_outbox(shipment)? {
+    match pending.view(shipment)? {
         Some(View::Shipment(view)) => Ok(view),
         _ => Err(ErrorCode::UnknownSubject.at("subject").with("value", shipment)),
     }

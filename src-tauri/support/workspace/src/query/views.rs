@@ -10,15 +10,11 @@ use crate::reads::Lookups;
 use crate::records::texts;
 use base::error::Result;
 use ledger::Subject;
+use std::sync::Arc;
 use systems::marketplace::state::ListingState;
 use systems::parties::view::PartyView;
 use systems::shared::goods::PartyRef;
 use systems::{Entry, State, view};
-
-/// The view of a subject, with its pending records applied only if it is a deal, such as an order or an invoice.
-pub fn view_with_pending_deals(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
-    PendingView::new(workspace).view_with_pending_deals(subject)
-}
 
 /// The records from which a subject's view is built, void ones included.
 pub(crate) fn view_records(workspace: &Workspace, subject: &Subject, entry: &Entry) -> Result<Vec<DecodedRecord>> {
@@ -32,20 +28,27 @@ pub(crate) fn view_records(workspace: &Workspace, subject: &Subject, entry: &Ent
     }
 }
 
-/// Builds the view of a subject from its entry and records.
+/// Builds the view of a subject from its entry and records. It reads the pending states of other subjects.
 pub fn build_view(
     pending: &PendingView<'_>,
     subject: &Subject,
     entry: &Entry,
     records: &[DecodedRecord],
 ) -> Result<Option<View>> {
+    build_view_with(pending, subject, entry, records, |other| pending.state(other))
+}
+
+fn build_view_with(
+    pending: &PendingView<'_>,
+    subject: &Subject,
+    entry: &Entry,
+    records: &[DecodedRecord],
+    state_of: impl Fn(&Subject) -> Result<Option<Arc<State>>>,
+) -> Result<Option<View>> {
     let now = pending.workspace.clock.now();
     let entry = &texts::open_entry(pending.workspace, entry.clone())?;
-    let mut view = Lookups::run(|lookups| {
-        view_of(subject, entry, records, now, |other| {
-            lookups.value(pending.confirmed_or_new_state(other))
-        })
-    })?;
+    let mut view =
+        Lookups::run(|lookups| view_of(subject, entry, records, now, |other| lookups.value(state_of(other))))?;
     match &mut view {
         Some(View::Lot(lot)) => lot.number = names::shown_number(pending, subject)?,
         Some(View::Shipment(shipment)) => {
@@ -77,7 +80,7 @@ fn view_of(
     entry: &Entry,
     records: &[DecodedRecord],
     now: ledger::Time,
-    lookup: impl Fn(&Subject) -> Option<std::sync::Arc<State>>,
+    lookup: impl Fn(&Subject) -> Option<Arc<State>>,
 ) -> Option<View> {
     let committed: Vec<_> = records.iter().map(DecodedRecord::as_committed).collect();
     // A large document is shown whole or not at all.
@@ -140,7 +143,8 @@ pub fn confirmed_view(workspace: &Workspace, subject: &Subject) -> Result<Option
     };
     let mut records = view_records(workspace, subject, &entry)?;
     super::voided::remove(subject, &mut records);
-    build_view(&PendingView::new(workspace), subject, &entry, &records)
+    let state_of = |other: &Subject| workspace.confirmed_state(other);
+    build_view_with(&workspace.pending(), subject, &entry, &records, state_of)
 }
 
 /// A party or partner as the screens show it.

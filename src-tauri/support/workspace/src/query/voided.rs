@@ -34,7 +34,9 @@ pub fn with_voids(kinds: &[KindId]) -> Vec<KindId> {
 
 /// The confirmed, pending or planned void of one of our own records.
 pub fn void_of(workspace: &Workspace, record: &Record) -> Result<Option<Hash>> {
-    let state = workspace.pending_state(&void_subject(record.party(), &record.id())?)?;
+    let state = workspace
+        .pending()
+        .state(&void_subject(record.party(), &record.id())?)?;
     Ok(match state.as_deref() {
         Some(State::Void(void)) => Some(void.by),
         _ => None,

@@ -101,7 +101,7 @@ impl<'a> Derivation<'a> {
 
     /// The subject's state and records; read once for all systems.
     pub fn found(&self) -> Result<Option<&PendingSubject>> {
-        let found = self.found.get_or_init(|| self.pending.find_with_outbox(self.subject));
+        let found = self.found.get_or_init(|| self.pending.find(self.subject));
         found.as_ref().map(Option::as_ref).map_err(UserError::clone)
     }
 

@@ -4,7 +4,6 @@ use super::{SharedReads, derivation, derived_types, updating};
 use crate::open_ledger::Workspace;
 use crate::query::outbox::OutboxSnapshot;
 use crate::query::parallel::read_each_with;
-use crate::query::pending::PendingView;
 use base::error::{Result, UserError};
 use ledger::{Party, Record, Subject};
 use node::model::{ModelScope, ReadModel};
@@ -135,7 +134,7 @@ impl Collected {
         let start = || {
             // A thread that gets no connection of its own fails at its first read.
             let guards = (self.outbox.pin(), node.pin_reader().ok());
-            (PendingView::new(workspace), Rc::new(SharedReads::default()), guards)
+            (workspace.pending(), Rc::new(SharedReads::default()), guards)
         };
         let rows = read_each_with(&batch, start, |(pending, reads, _guards), stale| {
             let Some((row, participation)) = row_of(&stale.subject) else {

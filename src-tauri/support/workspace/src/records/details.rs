@@ -134,7 +134,7 @@ pub fn annotation(workspace: &Workspace, about: &Subject, is_shared: bool) -> Re
 
 /// The other firms with a key that take part in a subject, sorted.
 pub fn other_parties(workspace: &Workspace, about: &Subject) -> Result<Vec<Party>> {
-    let Some(state) = workspace.pending_state(about)? else {
+    let Some(state) = workspace.pending().entry(about)?.map(|entry| entry.state) else {
         return Ok(Vec::new());
     };
     let mut parties = Lookups::run(|lookups| {
@@ -157,7 +157,7 @@ pub struct DetailsReader<'a> {
 
 impl<'a> DetailsReader<'a> {
     pub fn new(workspace: &'a Workspace) -> Result<Self> {
-        Self::sharing(&PendingView::new(workspace))
+        Self::sharing(&workspace.pending())
     }
 
     /// A reader of the outbox that a view has read.

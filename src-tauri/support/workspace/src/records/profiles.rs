@@ -3,7 +3,6 @@
 
 use super::subjects::parse_payload;
 use crate::open_ledger::Workspace;
-use crate::query::pending::PendingView;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Opening, Record, Subject};
 use node::{LocalStore, Node, OpenedName, PROFILE_COPIES_SPACE, PrivateValue};
@@ -121,7 +120,7 @@ impl PendingVersions {
     /// Those in the outbox, and those among `signed`, which are about to be submitted.
     pub fn load(workspace: &Workspace, signed: &[Record]) -> Result<Self> {
         let mut found: BTreeMap<Subject, Vec<Record>> = BTreeMap::new();
-        for record in PendingView::new(workspace).outbox()?.iter().chain(signed) {
+        for record in workspace.pending().outbox()?.iter().chain(signed) {
             if let Some(subject) = record
                 .subjects()
                 .first()

@@ -1,7 +1,6 @@
 //! Finds the subjects that a record is about, and the record that created a subject.
 
 use crate::open_ledger::Workspace;
-use crate::query::pending::PendingView;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject};
 use systems::shared::corrections::creates;
@@ -61,7 +60,7 @@ pub fn display_subject(record: &Record) -> Option<&Subject> {
 
 /// The record that created a subject, confirmed or pending.
 pub fn creating_record(workspace: &Workspace, subject: &Subject) -> Result<Option<Record>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let waiting = pending.outbox_of(subject)?;
     if let Some(newest) = waiting.iter().rfind(|record| creates(record, subject)) {
         return Ok(Some(newest.clone()));

@@ -29,7 +29,7 @@ pub fn request_at(
     stage: ConsentStage,
 ) -> Result<Option<Subject>> {
     for request in ASKED_FOR.subjects(workspace, &void.digest().to_string())? {
-        if let Some(State::Consent(consent)) = workspace.pending_state(&request)?.as_deref()
+        if let Some(State::Consent(consent)) = workspace.pending().state(&request)?.as_deref()
             && (consent.party, consent.stage) == (*party, stage)
             && workspace.clock.now() <= consent.until
         {

@@ -65,7 +65,7 @@ pub fn note(workspace: &Workspace, request: Value, requested_at: Time, reply: &V
     let Some(id) = review["review"].as_str() else {
         return Ok(());
     };
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut record_counts = BTreeMap::new();
     for row in records_of(review).flat_map(|record| record["subjects"].as_array().into_iter().flatten()) {
         let subject = parse_subject(row["subject"].as_str().unwrap_or_default())?;
@@ -108,7 +108,7 @@ impl Grounds {
     }
 
     fn has_new_records(&self, workspace: &Workspace) -> Result<bool> {
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         for (subject, count) in &self.record_counts {
             if record_count(&pending, subject)? != *count {
                 return Ok(true);

@@ -18,7 +18,7 @@ const MAX_REVIEW_RECORDS: usize = 1_000;
 /// Whether the mandate of this computer's key covers a kind of record.
 pub fn may_sign(workspace: &Workspace, kind: KindId) -> Result<bool> {
     let identity = workspace.identity();
-    let state = workspace.pending_state(&Subject::party(&identity.party))?;
+    let state = workspace.pending().state(&Subject::party(&identity.party))?;
     let (Some(State::Party(firm)), Some(key)) = (state.as_deref(), workspace.public_key(&identity.key)) else {
         return Ok(false);
     };

@@ -5,7 +5,7 @@ use crate::hooks::effects::effect_message;
 use crate::hooks::traits::CorrectionHooks;
 use crate::open_ledger::Workspace;
 use crate::query::amendment::{initial_amendment, private_fields};
-use crate::query::pending::{PendingSubject, PendingView};
+use crate::query::pending::PendingSubject;
 use crate::query::timeline::DecodedRecord;
 use crate::records::compose::PrivateValues;
 use crate::records::details::Change;
@@ -62,7 +62,7 @@ pub fn next_amendment(found: &PendingSubject) -> Result<Payload> {
 }
 
 pub fn load(workspace: &Workspace, subject: &Subject) -> Result<PendingSubject> {
-    let found = PendingView::new(workspace).find_with_outbox(subject)?;
+    let found = workspace.pending().find(subject)?;
     found.ok_or_else(|| ErrorCode::UnknownSubject.with("value", subject))
 }
 

@@ -42,7 +42,8 @@ fn a_watched_file_shows_its_question_and_the_next_uses_the_answer() {
         let state = app
             .workspace()
             .unwrap()
-            .pending_state(&subject(&app, number).parse().unwrap())
+            .pending()
+            .state(&subject(&app, number).parse().unwrap())
             .unwrap();
         assert!(format!("{state:?}").contains("UnderWay"), "{state:?}");
     }

@@ -517,7 +517,7 @@ fn days_without_times_and_trucks_leave_the_main_carriage_right() {
 
 fn board_facts(app: &App, number: &str) -> Value {
     let workspace = app.workspace().unwrap();
-    let pending = workspace::query::pending::PendingView::new(&workspace);
+    let pending = workspace.pending();
     let shipment = base::convert::parse_subject(&subject(app, number)).unwrap();
     json!(
         shipping::freight::facts::Freight::read(&pending, &shipment)

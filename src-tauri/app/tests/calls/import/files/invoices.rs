@@ -10,12 +10,11 @@ use formats::firm_names::FirmName;
 use serde_json::{Value, json};
 use trade::billing::query::read_invoice;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 
 /// Its dates, total and open amount, and its customer's subject.
 fn invoice(app: &App, number: &str) -> (String, String) {
     let workspace = app.workspace().unwrap();
-    let sheet = read_invoice(&PendingView::new(&workspace), &own(app, "invoice", number)).unwrap();
+    let sheet = read_invoice(&workspace.pending(), &own(app, "invoice", number)).unwrap();
     let balance = sheet.balance.unwrap();
     let text = format!(
         "{} {} {} {} {}",

@@ -10,7 +10,6 @@ use serde_json::json;
 use trade::billing::query::read_invoice;
 use trade::sales::query::order_sheet;
 use trade::sales::types::OrderSheet;
-use workspace::query::pending::PendingView;
 
 fn firm(folder: &TestFolder) -> App {
     let app = app_with_firm(folder);
@@ -244,7 +243,7 @@ fn terms_keep_their_words_and_never_give_a_wrong_due_date() {
 
     let invoices = "Invoice No,Date,Customer,Net amount (HK$),VAT amount,Terms\nR,2025-01-10,Lux,100,19,Net 2 months\n";
     assert_accepted(&run(&app, "invoices", invoices, json!({})), 1);
-    let invoice = read_invoice(&PendingView::new(&app.workspace().unwrap()), &own(&app, "invoice", "R")).unwrap();
+    let invoice = read_invoice(&app.workspace().unwrap().pending(), &own(&app, "invoice", "R")).unwrap();
     let balance = invoice.balance.unwrap();
     assert_eq!(
         (&*invoice.due, &*balance.currency, balance.open),

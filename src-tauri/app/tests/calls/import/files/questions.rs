@@ -74,7 +74,8 @@ fn an_answer_brings_in_the_rest_and_is_remembered_until_its_import_is_undone() {
     let order = app
         .workspace()
         .unwrap()
-        .pending_state(&own(&app, "order", "O-3"))
+        .pending()
+        .state(&own(&app, "order", "O-3"))
         .unwrap();
     assert!(format!("{order:?}").contains("value: 777,"), "{order:?}");
     assert_eq!(remembered(&app)["answers"][0]["answer"], "Quantity");
@@ -212,7 +213,7 @@ fn a_cancellation_in_a_remark_is_asked_about() {
     let state = || {
         format!(
             "{:?}",
-            app.workspace().unwrap().pending_state(&own(&app, "shipment", "S-1"))
+            app.workspace().unwrap().pending().state(&own(&app, "shipment", "S-1"))
         )
     };
     assert_eq!(ids(&run(&app, "shipments", &sheet, json!({}))), [id]);

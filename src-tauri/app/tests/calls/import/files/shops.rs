@@ -10,7 +10,6 @@ use serde_json::{Value, json};
 use std::path::Path;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
-use workspace::query::pending::PendingView;
 
 pub(super) const SHOPIFY: &str = "Name,Email,Financial Status,Fulfillment Status,Cancelled at,Created at,Currency,Subtotal,Shipping,\
 Taxes,Total,Discount Amount,Refunded Amount,Lineitem quantity,Lineitem name,Lineitem price,Lineitem sku,Shipping Name,\
@@ -24,7 +23,7 @@ Shipping Address1,Shipping Zip,Shipping City,Shipping Country
 fn orders(app: &App, number: &str) -> Vec<ConsumerOrder> {
     let workspace = app.workspace().unwrap();
     let found = consumers::by_number(&workspace, number).unwrap();
-    let pending = PendingView::new(&workspace);
+    let pending = workspace.pending();
     found
         .iter()
         .filter_map(|order| consumers::read(&pending, order).unwrap())

@@ -19,7 +19,6 @@ use serde_json::{Value, json};
 use std::io::Cursor;
 use trade::billing;
 use trade::sales::order::order_changes;
-use workspace::query::pending::PendingView;
 use workspace::signing::review::sign_changes;
 
 /// A red ring of 48 × 48 pixels.
@@ -617,7 +616,7 @@ fn an_invoice_says_that_an_amount_is_missing() {
     let invoice = export.subject("invoice");
     export.sign(json!({ "call": "payment-review", "input": { "about": invoice, "amount": 100 } }));
     let workspace = firm.app().workspace().unwrap();
-    let pending = PendingView::new(&workspace);
+    let pending = workspace.pending();
     let sheet = billing::query::read_invoice(&pending, &invoice.parse().unwrap()).unwrap();
     workspace
         .local_store

@@ -19,16 +19,12 @@ use trade::billing::set_off;
 use trade::sales::query::is_currency;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 
 pub(super) fn call_fields(workspace: &Workspace, call: &GuaranteeCalled) -> Result<PrivateValues> {
-    let guarantee = if_here(super::query::guarantee::read(
-        &PendingView::new(workspace),
-        &call.guarantee,
-    ))?;
+    let guarantee = if_here(super::query::guarantee::read(&workspace.pending(), &call.guarantee))?;
     let value = guarantee.and_then(|guarantee| guarantee.sheet.own_value);
     Ok(PrivateValues::from_iter(
         value.map(|value| (VALUE_FIELD.to_owned(), json!(value))),
@@ -38,7 +34,7 @@ pub(super) fn call_fields(workspace: &Workspace, call: &GuaranteeCalled) -> Resu
 /// The report or confirmation of a payment.
 pub(super) fn payment_change(workspace: &Workspace, input: &GuaranteePaymentInput) -> Result<Change> {
     let subject = parse_subject(&input.guarantee)?;
-    let guarantee = super::query::guarantee::read(&PendingView::new(workspace), &subject)?;
+    let guarantee = super::query::guarantee::read(&workspace.pending(), &subject)?;
     let call = guarantee.sheet.calls.iter().find(|call| call.clause == input.clause);
     let call = call.ok_or_else(|| ErrorCode::LendingNothingToPay.at("clause"))?;
     let mut debts = std::iter::once(&call.claim).chain(&call.recourse);
@@ -90,7 +86,7 @@ fn check_amount(debt: &GuaranteeDebt, input: &GuaranteePaymentInput) -> Result<(
 
 /// The debtor would owe the guarantor what it has paid by set-off, and be overdue in credit reports.
 fn check_set_offs(workspace: &Workspace, contract: &Subject, input: &GuaranteePaymentInput) -> Result<()> {
-    match set_off::left_for_guarantor(&PendingView::new(workspace), contract, input.clause)? {
+    match set_off::left_for_guarantor(&workspace.pending(), contract, input.clause)? {
         Some(left) if input.amount.amount > left.amount => {
             let expected = money_text(left.amount, &left.currency);
             Err(ErrorCode::LendingSetOff.at("amount").with("expected", expected))

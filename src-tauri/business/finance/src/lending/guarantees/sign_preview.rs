@@ -15,7 +15,6 @@ use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::signing::types::SigningEffect;
 
@@ -42,7 +41,7 @@ pub(crate) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
 }
 
 fn payment_effects(signing: &SigningContext<'_>, record: &GuaranteePayment) -> Result<Vec<SigningEffect>> {
-    let state = signing.workspace.pending_state(&record.guarantee)?;
+    let state = signing.workspace.pending().state(&record.guarantee)?;
     let Some((State::Guarantee(state), guarantor)) = state.as_deref().zip(record.guarantee.owner()) else {
         return Ok(Vec::new());
     };
@@ -76,24 +75,24 @@ fn payment_effects(signing: &SigningContext<'_>, record: &GuaranteePayment) -> R
 
 /// A set-off is sealed, so neither the rules nor the guarantor know of it.
 fn set_off_warnings(workspace: &Workspace, guarantee: &Subject, clause: u8) -> Result<Vec<SigningEffect>> {
-    let state = workspace.pending_state(guarantee)?;
+    let state = workspace.pending().state(guarantee)?;
     let Some(State::Guarantee(state)) = state.as_deref() else {
         return Ok(Vec::new());
     };
-    let covered = if_here(set_off::covered(&PendingView::new(workspace), &state.contract, clause))?.flatten();
+    let covered = if_here(set_off::covered(&workspace.pending(), &state.contract, clause))?.flatten();
     let warning = |amount: Money| effect_message("consequence.guarantee-set-off", [("amount", values::money(&amount))]);
     Ok(Vec::from_iter(covered.map(warning)))
 }
 
 fn is_closed(workspace: &Workspace, record: &GuaranteePayment) -> Result<bool> {
-    let guarantee = if_here(guarantee::read(&PendingView::new(workspace), &record.guarantee))?;
+    let guarantee = if_here(guarantee::read(&workspace.pending(), &record.guarantee))?;
     let calls = guarantee.map(|guarantee| guarantee.sheet.calls).unwrap_or_default();
     Ok(calls.iter().any(|call| call.clause == record.clause && call.is_closed))
 }
 
 /// A warning for each guarantor that is called for a clause which is about to be met in another way.
 fn called_warnings(workspace: &Workspace, contract: &Subject, clause: u8, code: &str) -> Result<Vec<SigningEffect>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut called = BTreeSet::new();
     for decoded in pending.history(contract)? {
         if let Payload::GuaranteeCalled(call) = decoded.payload {

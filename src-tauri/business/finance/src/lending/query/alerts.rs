@@ -70,7 +70,7 @@ fn of_invoice(pending: &PendingView<'_>, invoice: &Subject, concerns: &Concerns)
 }
 
 fn of_invoiced_order(pending: &PendingView<'_>, invoice: &Subject, subject: &Subject) -> Result<Vec<LendingAlert>> {
-    let Some(found) = pending.find_with_pending_deals(subject)? else {
+    let Some(found) = pending.find(subject)? else {
         return Ok(Vec::new());
     };
     let Some(View::Order(order)) = views::build_view(pending, subject, &found.entry, &found.records)? else {

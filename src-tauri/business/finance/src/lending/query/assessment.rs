@@ -13,14 +13,13 @@ use systems::shared::goods::PartyRef;
 use trade::billing::query::customer::subjects_of_firm;
 use trade::billing::roles::{OVERDUE_FROM, PAID_BY};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{days, names};
 use workspace::read_model;
 
 /// The assessment of a financing or loan; empty unless we are its lender.
 pub(crate) fn assess(workspace: &Workspace, subject: &str) -> Result<LendingAssessment> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let found = figures::read(&pending, &parse_subject(subject)?)?;
     let sides = found
         .as_ref()

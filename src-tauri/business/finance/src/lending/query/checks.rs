@@ -15,13 +15,13 @@ use workspace::query::view_types::View;
 use workspace::query::{names, views};
 
 pub(crate) fn read(workspace: &Workspace, subject: &Subject) -> Result<FinanceChecks> {
-    let pending = PendingView::new(workspace);
-    let Some(View::Finance(view)) = pending.view_with_pending_deals(subject)? else {
+    let pending = workspace.pending();
+    let Some(View::Finance(view)) = pending.view(subject)? else {
         return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
     };
     let invoice = parse_subject(&view.invoice)?;
     let unshared = visibility::unshared(&pending, &view)?;
-    let state = pending.confirmed_or_new_state(&invoice)?;
+    let state = pending.state(&invoice)?;
     // A lender that was passed over keeps a copy that is no longer current.
     let is_current = !workspace.node.is_withheld(&invoice)?;
     let Some(facts) = state.as_deref().and_then(State::invoice).filter(|_| is_current) else {
@@ -83,7 +83,7 @@ fn check_receipt(pending: &PendingView<'_>, invoice: &Subject) -> Result<Invoice
     let mut is_whole = true;
     let mut receipts = Vec::new();
     for subject in invoiced_orders(pending, invoice)? {
-        let Some(found) = pending.find_with_pending_deals(&subject)? else {
+        let Some(found) = pending.find(&subject)? else {
             return Ok(unsigned(InvoiceFinding::ReceiptUnknown));
         };
         let Some(View::Order(order)) = views::build_view(pending, &subject, &found.entry, &found.records)? else {

@@ -57,7 +57,7 @@ fn sum(one: Option<Money>, other: Option<Money>) -> Option<Money> {
 
 /// `None` for a subject that is not held.
 pub fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Figures>> {
-    let Some(found) = pending.find_with_pending_deals(subject)? else {
+    let Some(found) = pending.find(subject)? else {
         return Ok(None);
     };
     let view = views::build_view(pending, subject, &found.entry, &found.records)?;
@@ -179,7 +179,7 @@ pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
         return Ok(());
     }
     let subject = parse_subject(&row.subject)?;
-    let state = or_mark_row(pending.confirmed_or_new_state(&subject), row)?;
+    let state = or_mark_row(pending.state(&subject), row)?;
     let Some(State::Finance(finance)) = state.as_deref() else {
         return Ok(());
     };
@@ -188,7 +188,7 @@ pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
     let is_seller = subject.owner() == Some(us);
     let mut offers = finance.offers.iter();
     let is_offered = offers.any(|offer| now <= offer.until && (is_seller || offer.lender == us));
-    let invoice = or_mark_row(pending.confirmed_or_new_state(&finance.invoice), row)?;
+    let invoice = or_mark_row(pending.state(&finance.invoice), row)?;
     let obstacle = invoice
         .as_deref()
         .and_then(State::invoice)

@@ -25,7 +25,7 @@ pub struct Guarantee {
 }
 
 pub(crate) fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Guarantee> {
-    let found = pending.find_with_outbox(subject)?;
+    let found = pending.find(subject)?;
     let found = found.ok_or_else(|| ErrorCode::UnknownSubject.at("subject").with("value", subject))?;
     build(pending, subject, &found)
 }
@@ -60,7 +60,7 @@ pub(crate) fn build(pending: &PendingView<'_>, subject: &Subject, found: &Pendin
 
 /// An order's sheet would read its products too, and make them inputs of the guarantee's derivation.
 fn order_total(pending: &PendingView<'_>, order: &Subject) -> Result<Option<Money>> {
-    let Some(View::Order(order)) = pending.view_with_pending_deals(order)? else {
+    let Some(View::Order(order)) = pending.view(order)? else {
         return Ok(None);
     };
     let Some(record) = order.prices.as_ref().and_then(|record| record.parse().ok()) else {

@@ -28,7 +28,7 @@ pub struct Loan {
 
 pub fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Loan> {
     let found = pending
-        .find_with_pending_deals(subject)?
+        .find(subject)?
         .ok_or_else(|| ErrorCode::UnknownSubject.with("value", subject))?;
     build(pending.workspace, subject, &found)
 }

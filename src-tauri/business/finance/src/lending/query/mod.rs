@@ -33,20 +33,17 @@ use workspace::records::private::read_private_field;
 
 /// A loan's schedule and balance.
 pub(crate) fn loan_sheet(workspace: &Workspace, subject: &str) -> Result<LoanSheet> {
-    Ok(loan::read(&PendingView::new(workspace), &parse_subject(subject)?)?.sheet)
+    Ok(loan::read(&workspace.pending(), &parse_subject(subject)?)?.sheet)
 }
 
 /// Our book.
 pub(crate) fn book_page(workspace: &Workspace) -> Result<LendingBook> {
-    book::read(&PendingView::new(workspace))
+    book::read(&workspace.pending())
 }
 
 /// The orders that an invoice bills; none if it is not held here.
 pub(super) fn invoiced_orders(pending: &PendingView<'_>, invoice: &Subject) -> Result<Vec<Subject>> {
-    let mut orders = pending
-        .confirmed_or_new_state(invoice)?
-        .map(|state| state.links())
-        .unwrap_or_default();
+    let mut orders = pending.state(invoice)?.map(|state| state.links()).unwrap_or_default();
     orders.retain(|link| link.type_name() == "order");
     Ok(orders)
 }

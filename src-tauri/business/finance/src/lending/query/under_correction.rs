@@ -25,7 +25,7 @@ pub(crate) fn numbers(pending: &PendingView<'_>, firm: Option<&PartyRef>) -> Res
     }
     for position in &positions {
         let sides = pending
-            .view_with_pending_deals(position)?
+            .view(position)?
             .and_then(|view| obligors(&view, &workspace.party()));
         let Some((borrower, debtor)) = sides else { continue };
         for obligor in std::iter::once(borrower).chain(debtor) {

@@ -37,7 +37,7 @@ impl<'a> Sharing<'a> {
             return Ok(sharing);
         };
         for order in invoiced_orders(pending, invoice)? {
-            if let Some(View::Order(order)) = pending.view_with_pending_deals(&order)? {
+            if let Some(View::Order(order)) = pending.view(&order)? {
                 for shipment in &order.shipments {
                     sharing.add_shipment(parse_subject(&shipment.subject)?, seller)?;
                 }
@@ -48,7 +48,7 @@ impl<'a> Sharing<'a> {
 
     fn add_shipment(&mut self, subject: Subject, seller: Party) -> Result<()> {
         let pending = self.pending;
-        let Some(state) = pending.confirmed_or_new_state(&subject)? else {
+        let Some(state) = pending.state(&subject)? else {
             let owner = BTreeSet::from_iter(subject.owner());
             self.subjects.insert(subject, owner);
             return Ok(());
@@ -59,9 +59,7 @@ impl<'a> Sharing<'a> {
             }
         }
         let parties = Lookups::run(|lookups| {
-            systems::access::parties(&subject, &state, &|other| {
-                lookups.value(pending.confirmed_or_new_state(other))
-            })
+            systems::access::parties(&subject, &state, &|other| lookups.value(pending.state(other)))
         })?;
         self.subjects.insert(subject, parties);
         Ok(())

@@ -297,7 +297,7 @@ fn read_node(workspace: &Workspace, subject: &Subject, is_input: bool, mail: &[M
             });
         }
     }
-    if let Some(state) = workspace.pending_state(subject)?
+    if let Some(state) = workspace.pending().entry(subject)?.map(|entry| entry.state)
         && matches!(&*state, systems::State::Lot(lot) if lot.has_inputs())
     {
         node.inputs = expand(&state, |one| workspace.confirmed_state(one))?.links;

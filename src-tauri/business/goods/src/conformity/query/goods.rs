@@ -4,7 +4,6 @@ use crate::badges::recorded;
 use crate::badges::types::{Badge, BadgeKind, BadgeStatus};
 use crate::conformity::types::{CertificateTerms, GoodsCertificate};
 use crate::publications::Publication;
-use crate::serials;
 use crate::supply_chain::lot_identity::{carton_number, own_lot};
 use base::convert::any_language;
 use base::error::{ErrorCode, Result};
@@ -16,7 +15,6 @@ use systems::projection::AttestedGoods;
 use systems::shared::context::type_of;
 use systems::shared::goods::{LocalText, Outcome};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::details::{Merge, MergeRules};
 use workspace::records::shape::Shape;
 
@@ -55,7 +53,7 @@ pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<Subject> {
         .chain(own.into_iter().flatten())
         .chain(own_lot(workspace, text)?)
     {
-        if workspace.node.disclosed_goods(&subject)?.is_some() || workspace.pending_state(&subject)?.is_some() {
+        if workspace.node.disclosed_goods(&subject)?.is_some() || workspace.pending().state(&subject)?.is_some() {
             return Ok(subject);
         }
     }
@@ -64,7 +62,7 @@ pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<Subject> {
 
 /// The first link of a subject to one of this type.
 pub(crate) fn link(workspace: &Workspace, subject: &Subject, to: &str) -> Result<Option<Subject>> {
-    let state = serials::query::state(workspace, subject)?;
+    let state = workspace.pending().state(subject)?;
     let links = state.map(|state| state.links()).unwrap_or_default();
     Ok(links.into_iter().find(|link| type_of(link) == to))
 }
@@ -77,7 +75,7 @@ impl Goods {
             "item" => link(workspace, subject, "lot")?.unwrap_or_else(|| subject.clone()),
             _ => return Err(ErrorCode::ConformityNotGoods.with("value", subject)),
         };
-        let number = carton_number(&PendingView::new(workspace), &subject)?;
+        let number = carton_number(&workspace.pending(), &subject)?;
         if let Some(goods) = workspace.node.disclosed_goods(&subject)? {
             let facts = goods.facts.as_ref();
             return Ok(Self {
@@ -91,7 +89,7 @@ impl Goods {
             });
         }
         let product = link(workspace, &subject, "product")?.unwrap_or_else(|| subject.clone());
-        let state = serials::query::state(workspace, &product)?;
+        let state = workspace.pending().state(&product)?;
         let facts = state.as_deref().and_then(systems::State::product);
         Ok(Self {
             name: facts.map(|facts| facts.name.clone()).unwrap_or_default(),

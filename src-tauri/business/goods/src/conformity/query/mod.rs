@@ -21,7 +21,6 @@ use systems::marketplace::state::Validity;
 use systems::shared::context::type_of;
 use systems::shared::places::country_name;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 
 /// How long before an expiry or a new rule the warning begins.
@@ -70,7 +69,7 @@ pub(crate) fn report(workspace: &Workspace, query: &ConformityQuery) -> Result<C
     let subjects = match named.as_slice() {
         [] => own_products(workspace)?,
         [shipment] if type_of(shipment) == "shipment" => {
-            let view = shipment_view(&PendingView::new(workspace), shipment)?;
+            let view = shipment_view(&workspace.pending(), shipment)?;
             let last = view.legs.last();
             let by_code = || Some(last?.to.locode.as_deref()?.get(..2)?.to_owned());
             market = market.or_else(|| last?.to.country.clone()).or_else(by_code);

@@ -83,7 +83,7 @@ fn uploaded_state(workspace: &Workspace, website: &Website, goods: &Subject) -> 
 pub fn state(workspace: &Workspace, goods: &Subject) -> Result<PageState> {
     let goods = page_goods(workspace, goods.clone())?;
     if let Some(website) = website::on_labels(workspace)? {
-        return if is_wanted(&PendingView::new(workspace), &goods)? {
+        return if is_wanted(&workspace.pending(), &goods)? {
             uploaded_state(workspace, &website, &goods)
         } else {
             Ok(PageState::NotPublished)

@@ -134,7 +134,7 @@ pub(super) fn firms_of(workspace: &Workspace, source: &Subject) -> Result<Vec<Pa
 pub fn lots_in(pending: &PendingView<'_>, shipment: &Subject) -> Result<BTreeSet<Subject>> {
     let workspace = pending.workspace;
     let stands = |state: &systems::State| matches!(state, systems::State::Shipment(it) if it.stage != Stage::Cancelled);
-    if !pending.state_with_outbox(shipment)?.is_some_and(|state| stands(&state)) {
+    if !pending.state(shipment)?.is_some_and(|state| stands(&state)) {
         return Ok(BTreeSet::new());
     }
     let mut lots = BTreeSet::from_iter((workspace.systems.questions.advised_lots)(workspace, shipment)?);
@@ -196,7 +196,7 @@ pub fn derive(derivation: &Derivation<'_>) -> Result<()> {
 
 /// Brings the publications that follow from one shipment or lot up to date.
 pub fn publish(workspace: &Workspace, source: &Subject) -> Result<()> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let all = details::read::<Testimonies>(workspace, source)?.unwrap_or_default();
     let wanted = wanted(&pending, source, all)?;
     let before = details::read::<Shown>(workspace, source)?.unwrap_or_default();

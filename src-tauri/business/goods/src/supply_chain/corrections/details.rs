@@ -22,7 +22,6 @@ use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::parse_day;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::{Correcting, Review};
 
@@ -68,7 +67,7 @@ pub(in crate::supply_chain) fn blank(about: &Subject, record: Hash, reason: Opti
 }
 
 fn records_of(workspace: &Workspace, lot: &Subject) -> Result<LotRecords> {
-    LotRecords::read(&PendingView::new(workspace), lot)?.ok_or_else(|| ErrorCode::SharedVoidAuthor.into())
+    LotRecords::read(&workspace.pending(), lot)?.ok_or_else(|| ErrorCode::SharedVoidAuthor.into())
 }
 
 fn set<T: Clone>(target: &mut T, value: Option<&T>) {
@@ -253,7 +252,7 @@ fn replace(
     reason: Option<String>,
 ) -> Result<(Plan, Subject)> {
     let state = lot_state(workspace, lot)?;
-    let carton = carton_number(&PendingView::new(workspace), lot)?;
+    let carton = carton_number(&workspace.pending(), lot)?;
     let number = details.number.take().unwrap_or_else(|| carton.clone());
     let product = details
         .product
@@ -296,7 +295,7 @@ fn renumber(correction: &mut Plan, lot: &Subject, number: &str) -> Result<()> {
     if changes.is_empty() {
         return Ok(());
     }
-    let old = carton_number(&PendingView::new(workspace), lot)?;
+    let old = carton_number(&workspace.pending(), lot)?;
     let before = same_lots(workspace, [lot])?;
     correction.add(changes)?;
     let after = same_lots(correction.after(), [lot])?;
@@ -318,7 +317,7 @@ fn renumber(correction: &mut Plan, lot: &Subject, number: &str) -> Result<()> {
 
 fn set_expiry(correction: &mut Plan, lot: &Subject, typed: &str) -> Result<()> {
     let day = (!typed.is_empty()).then(|| parse_day(typed, "expires")).transpose()?;
-    let pending = PendingView::new(correction.after());
+    let pending = correction.after().pending();
     if !correction.is_replaced && expiry::of(&pending, lot)? == day {
         return Ok(());
     }
@@ -344,7 +343,7 @@ pub(crate) fn review(
         .as_ref()
         .is_some_and(|product| Some(product) != product_of(&state))
         || details.quantity.as_ref().is_some_and(is_other);
-    let mut mark = Stocktaking::of(&PendingView::new(workspace), lot)?;
+    let mut mark = Stocktaking::of(&workspace.pending(), lot)?;
     mark.day = details.at.is_none() && (mark.day || details.counted_at.is_some());
     mark.place &= details.place.is_none();
     let (mut correction, lot) = if is_replaced {
@@ -411,11 +410,7 @@ pub(super) fn take_back(correction: &mut Plan, original: &Step, wrong: &Correcte
         .or(values.counted.take())
         .map(|booked| (booked, is_dated));
     let mut is_later = false;
-    for decoded in history::standing(
-        &PendingView::new(correction.after()),
-        &wrong.about,
-        &[KindId::GoodsCorrected],
-    )? {
+    for decoded in history::standing(&correction.after().pending(), &wrong.about, &[KindId::GoodsCorrected])? {
         let is_wrong = decoded.stored.record.id() == original.record.id();
         if let Payload::GoodsCorrected(next) = decoded.payload
             && next.record == wrong.record

@@ -20,7 +20,6 @@ use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of_event;
 use workspace::query::names::{display_name, number_of};
-use workspace::query::pending::PendingView;
 use workspace::query::recalls::direct_recalls;
 use workspace::read_model;
 use workspace::reads::if_here;
@@ -59,7 +58,7 @@ fn total(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<i64> {
 
 /// Those of some stocks that a supplier has advised and that have not arrived.
 fn in_transit(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<BTreeSet<Stock>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut awaited = BTreeSet::new();
     for stock in stocks {
         if stock.received_in.is_none() && awaited_in(&pending, &stock.lot)?.is_some() {
@@ -74,7 +73,7 @@ fn unreceived_stocks(correction: &Plan) -> Result<BTreeSet<Stock>> {
     let mut stocks = BTreeSet::new();
     for step in &correction.voided {
         if let Payload::GoodsReceived(count) = &step.payload {
-            let former = receipts::read(&PendingView::new(correction.before()), &count.shipment);
+            let former = receipts::read(&correction.before().pending(), &count.shipment);
             for receipt in if_here(former)?.unwrap_or_default() {
                 for line in &receipt.lines {
                     stocks.insert(line.stock());
@@ -129,7 +128,7 @@ fn stock_change(workspace: &Workspace, lot: &Subject, stocks: &BTreeSet<Stock>) 
         [("before", quantity_text(&before)), ("after", quantity_text(&after))],
     );
     let effect = effect.with_value("article", product_of(&state).map(number_of).unwrap_or_default());
-    Ok(effect.with_value("lot", carton_number(&PendingView::new(workspace), lot)?))
+    Ok(effect.with_value("lot", carton_number(&workspace.pending(), lot)?))
 }
 
 /// One sentence for each lot number, with the sum of all its deliveries. Void and surplus lots have their own.
@@ -138,7 +137,7 @@ fn stock_changes(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<Vec<
         return Ok(Vec::new());
     }
     let model = read_model::current(workspace, read_model::STOCK_TYPES)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut apart = BTreeSet::<Stock>::new();
     let mut by_product = BTreeMap::<Subject, BTreeMap<(String, Unit), BTreeSet<Stock>>>::new();
     for stock in stocks.iter().take(MAX_STOCKS) {
@@ -158,7 +157,7 @@ fn stock_changes(workspace: &Workspace, stocks: &BTreeSet<Stock>) -> Result<Vec<
     let mut effects = Vec::new();
     for (product, by_number) in by_product {
         let balances = shelves::balances(workspace, &product, None)?;
-        let held: Vec<Shelf> = shelves::group(&PendingView::new(&workspace.without_plan()), balances)?;
+        let held: Vec<Shelf> = shelves::group(&workspace.without_plan().pending(), balances)?;
         for ((number, unit), mut same) in by_number {
             let lot = same.first().ok_or(ErrorCode::BadRecord)?.lot.clone();
             if let Some(shelf) = held.iter().find(|shelf| shelf.number == number && shelf.unit == unit) {
@@ -206,7 +205,7 @@ fn detail_changes(workspace: &Workspace, corrected: &Corrected) -> Result<Vec<Si
     if let Some(at) = &corrected.at {
         effects.push(effect_message("consequence.stock-day", []).with_value("day", day_of_event(at)));
     }
-    let number = carton_number(&PendingView::new(workspace), &corrected.about)?;
+    let number = carton_number(&workspace.pending(), &corrected.about)?;
     Ok(effects
         .into_iter()
         .map(|effect| effect.with_value("lot", &number))
@@ -243,7 +242,7 @@ fn count_warnings(correction: &Plan) -> Result<Vec<SigningEffect>> {
             changes.remove(&Stock::of(entry));
         }
     }
-    let pending = PendingView::new(correction.after());
+    let pending = correction.after().pending();
     for (stock, (_, signed)) in changes.into_iter().filter(|(_, (sum, _))| *sum != 0) {
         if stock
             .entries(&pending)?
@@ -269,7 +268,7 @@ fn recall_warnings(correction: &Plan) -> Result<Vec<SigningEffect>> {
         .flat_map(goods_of)
     {
         if !direct_recalls(correction.after(), &goods)?.is_empty() {
-            let number = carton_number(&PendingView::new(correction.after()), &goods)?;
+            let number = carton_number(&correction.after().pending(), &goods)?;
             warnings.push(effect_message("consequence.stock-recall-left", []).with_value("lot", number));
         }
     }

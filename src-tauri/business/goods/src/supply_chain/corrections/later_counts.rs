@@ -15,7 +15,6 @@ use systems::Payload;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::{AdjustmentReason, StockAdjusted};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::signing::plan::{Plan, Step};
 
 /// Whether it is what the count of another lot took off this surplus lot.
@@ -25,7 +24,7 @@ pub(super) fn is_share(entry: &StockAdjusted) -> bool {
 
 /// Voids the counts of a stock that follow a time, newest first.
 pub(super) fn set_aside(correction: &mut Plan, stock: &Stock, after: Option<Time>) -> Result<()> {
-    let mut later = stock.entries(&PendingView::new(correction.after()))?;
+    let mut later = stock.entries(&correction.after().pending())?;
     later.retain(|(_, entry)| entry.counted.is_some() && Some(entry.at.time) > after);
     // Only where a surplus becomes a lot do the records of a count depend on those before it.
     if stock.received_in.is_none() && !lot_state(correction.after(), &stock.lot)?.has_inputs() {
@@ -38,7 +37,7 @@ pub(super) fn set_aside(correction: &mut Plan, stock: &Stock, after: Option<Time
 fn shares_of(workspace: &Workspace, count: &StockAdjusted) -> Result<Vec<(Hash, StockAdjusted)>> {
     let mut entries = Vec::new();
     for delivery in shelves::deliveries(workspace, &Stock::of(count))? {
-        entries.extend(delivery.entries(&PendingView::new(workspace))?);
+        entries.extend(delivery.entries(&workspace.pending())?);
     }
     entries.retain(|(_, entry)| {
         entry != count && entry.reason == AdjustmentReason::Count && booking_day(&entry.at) == booking_day(&count.at)
@@ -70,7 +69,7 @@ fn set_aside_for_inputs(correction: &mut Plan) -> Result<()> {
         return Ok(());
     };
     let booked = first_booked(
-        &PendingView::new(correction.after()),
+        &correction.after().pending(),
         &output,
         target.record.claimed(),
         wrong.at.time,

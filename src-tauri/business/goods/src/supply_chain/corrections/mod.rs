@@ -22,7 +22,6 @@ use systems::shared::void::Void;
 use systems::supply_chain::records::{Published, StockAdjusted, made_goods};
 use systems::{KindId, Payload};
 use workspace::hooks::traits::CorrectionHooks;
-use workspace::query::pending::PendingView;
 use workspace::query::recalls::collect_recalls;
 use workspace::records::compose::PrivateValues;
 use workspace::records::subjects::{creating_record, main_subject, parse_payload};
@@ -80,11 +79,12 @@ fn add(correction: &mut Plan, payload: Payload) -> Result<()> {
 
 fn archive(correction: &mut Plan, product: &Subject) -> Result<()> {
     let kinds = [KindId::ProductDefined, KindId::ProductAmended];
-    let newest = history::standing(&PendingView::new(correction.after()), product, &kinds)?.pop();
+    let newest = history::standing(&correction.after().pending(), product, &kinds)?.pop();
     let details = newest.and_then(|decoded| decoded.payload.product().cloned());
     let version = correction
         .after()
-        .pending_state(product)?
+        .pending()
+        .state(product)?
         .and_then(|state| state.version());
     let mut amendment = Amendment::following(version, details.ok_or(ErrorCode::BadRecord)?);
     if amendment.lifecycle == Lifecycle::Archived {
@@ -97,11 +97,7 @@ fn archive(correction: &mut Plan, product: &Subject) -> Result<()> {
 
 /// Publishes the value that a topic had before.
 fn restore_topic(correction: &mut Plan, original: &Step, wrong: &Published) -> Result<()> {
-    let mut versions = history::standing(
-        &PendingView::new(correction.after()),
-        &wrong.about,
-        &[KindId::Published],
-    )?;
+    let mut versions = history::standing(&correction.after().pending(), &wrong.about, &[KindId::Published])?;
     versions.retain(|decoded| matches!(&decoded.payload, Payload::Published(known) if known.topic == wrong.topic));
     if versions
         .pop()
@@ -148,7 +144,7 @@ fn void_entry(correction: &mut Plan, original: &Step, entry: &StockAdjusted) -> 
         }
     }
     for (lot, _) in Stock::of(entry).surplus_lots(correction.after())? {
-        for (id, share) in Stock::new(&lot, None).entries(&PendingView::new(correction.after()))? {
+        for (id, share) in Stock::new(&lot, None).entries(&correction.after().pending())? {
             if share.at == entry.at && later_counts::is_share(&share) {
                 correction.take_back(&id)?;
             }

@@ -25,7 +25,6 @@ use systems::{KindId, Payload, State};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::query::{recalls, voided};
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::SigningEffect;
@@ -46,12 +45,13 @@ fn replaced(correction: &Plan) -> Result<Option<Step>> {
 /// Takes back what has taken from goods. Without a successor only counts go along: a packing has other goods too.
 pub(super) fn clear_the_way(correction: &mut Plan, goods: &Subject) -> Result<()> {
     let replaced = replaced(correction)?;
-    let number = carton_number(&PendingView::new(correction.after()), goods)?;
-    let is_surplus = matches!(correction.after().pending_state(goods)?.as_deref(), Some(State::Lot(lot)) if lot.found_with.is_some());
+    let number = carton_number(&correction.after().pending(), goods)?;
+    let state = correction.after().pending().state(goods)?;
+    let is_surplus = matches!(state.as_deref(), Some(State::Lot(lot)) if lot.found_with.is_some());
     if is_surplus && replaced.as_ref().is_some_and(|step| goods_of(step).contains(goods)) {
         return Err(ErrorCode::StockSurplusLot.with("value", number));
     }
-    let mut dependents = PendingView::new(correction.after()).history(goods)?;
+    let mut dependents = correction.after().pending().history(goods)?;
     dependents.retain(|decoded| match &decoded.payload {
         Payload::SerialMade(item) => item.lot == *goods,
         payload @ (Payload::Packed(_) | Payload::Processed(_) | Payload::StockAdjusted(_)) => {
@@ -112,7 +112,7 @@ fn enter_again(correction: &mut Plan, step: &Step, successors: &Successors) -> R
 /// Lets the goods receipts of a lot name its successor, so that missing and rejected goods stay unusable.
 fn keep_receipts(correction: &mut Plan, former: &Subject, lot: &Subject) -> Result<()> {
     let stock = Stock::new(former, None);
-    let Some(shipment) = receipts::delivery_of(&PendingView::new(correction.before()), &stock)? else {
+    let Some(shipment) = receipts::delivery_of(&correction.before().pending(), &stock)? else {
         return Ok(());
     };
     let unit = lot_state(correction.before(), former)?.unit;
@@ -122,7 +122,7 @@ fn keep_receipts(correction: &mut Plan, former: &Subject, lot: &Subject) -> Resu
     if former == lot {
         return Ok(());
     }
-    for mut receipt in receipts::read(&PendingView::new(correction.after()), &shipment)? {
+    for mut receipt in receipts::read(&correction.after().pending(), &shipment)? {
         if let Some(line) = receipt.lines.iter_mut().find(|line| line.stock() == stock) {
             line.lot.clone_from(lot);
             correction.add(receipts::change(correction.after(), &shipment, &receipt)?)?;
@@ -135,7 +135,7 @@ fn keep_receipts(correction: &mut Plan, former: &Subject, lot: &Subject) -> Resu
 
 /// A receipt cannot say what is missing or rejected of a lot that counts in another unit.
 fn check_nothing_withheld(workspace: &Workspace, lot: &Subject) -> Result<()> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let withheld = receipts::withheld(&pending, &Stock::new(lot, None))?.total();
     if withheld == 0 {
         return Ok(());
@@ -211,7 +211,7 @@ pub(super) fn complete(correction: &mut Plan) -> Result<Successors> {
 }
 
 fn replacement_effect(workspace: &Workspace, former: &Subject, successor: &Subject) -> Result<SigningEffect> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let code = if former.type_name() == "lot" {
         "consequence.lot-replaced"
     } else {
@@ -224,9 +224,9 @@ fn replacement_effect(workspace: &Workspace, former: &Subject, successor: &Subje
 
 /// Publishes the numbers of a void lot on the one that is made in its place.
 fn keep_numbers(correction: &mut Plan, former: &Subject, lot: &Subject) -> Result<()> {
-    let mut numbers = all_numbers(&PendingView::new(correction.before()), former)?;
+    let mut numbers = all_numbers(&correction.before().pending(), former)?;
     if former != lot {
-        numbers.change_to(&carton_number(&PendingView::new(correction.after()), lot)?);
+        numbers.change_to(&carton_number(&correction.after().pending(), lot)?);
     }
     let publication = lot_identity::publish(correction.after(), lot, &numbers)?;
     correction.add(Vec::from_iter(publication)).map(drop)
@@ -261,7 +261,7 @@ fn move_descriptions(correction: &mut Plan, former: &Subject, successors: &Succe
         Payload::Published(new) if successors.get(former) == Some(&new.about) => Some(new.topic.clone()),
         _ => None,
     }));
-    let records = history::standing(&PendingView::new(correction.after()), former, &kinds)?;
+    let records = history::standing(&correction.after().pending(), former, &kinds)?;
     for decoded in workspace::query::corrected::apply(correction.after(), records)? {
         let step = Step {
             payload: decoded.payload,
@@ -303,10 +303,10 @@ fn move_descriptions(correction: &mut Plan, former: &Subject, successors: &Succe
 fn keep_recalls(correction: &mut Plan, former: &[Subject], successor: &Subject) -> Result<()> {
     let before = recalls::collect_recalls(correction.before(), former)?;
     let workspace = correction.after();
-    let Some(state) = workspace.pending_state(successor)?.filter(|_| !before.is_empty()) else {
+    let Some(state) = workspace.pending().state(successor)?.filter(|_| !before.is_empty()) else {
         return Ok(());
     };
-    let mut sources = expand(&state, |part| workspace.pending_state(part))?.links;
+    let mut sources = expand(&state, |part| workspace.pending().state(part))?.links;
     sources.retain(|source| matches!(source.type_name(), "lot" | "product"));
     let mut kept = recalls::collect_recalls(workspace, &sources)?;
     kept.extend(recalls::direct_recalls(workspace, successor)?);
@@ -332,7 +332,7 @@ fn keep_recalls(correction: &mut Plan, former: &[Subject], successor: &Subject) 
             contact: None,
         };
         add(correction, Payload::Recalled(again))?;
-        let number = carton_number(&PendingView::new(correction.after()), successor)?;
+        let number = carton_number(&correction.after().pending(), successor)?;
         correction.explain(effect_message("consequence.stock-recall-kept", []).with_value("lot", number));
     }
     Ok(())

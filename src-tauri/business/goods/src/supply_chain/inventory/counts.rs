@@ -5,12 +5,12 @@
 
 use super::booking::{booking_day, closing_time, shifted};
 use super::stock::product_of;
+use crate::history;
 use crate::supply_chain::lot_identity::carton_number;
 use crate::supply_chain::lots::making;
 use crate::supply_chain::lots::stocktaking::Stocktaking;
 use crate::supply_chain::products::articles::stock_product;
 use crate::supply_chain::receiving::receipts::withheld;
-use crate::{history, serials};
 use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use chrono::NaiveDate;
@@ -113,7 +113,7 @@ pub fn whole_model(workspace: &Workspace) -> Result<ReadModel<'_>> {
 
 /// The state of a lot with the outbox applied, or as it is disclosed.
 pub fn lot_state(workspace: &Workspace, lot: &Subject) -> Result<LotState> {
-    match serials::query::state(workspace, lot)?.as_deref() {
+    match workspace.pending().state(lot)?.as_deref() {
         Some(State::Lot(state)) => Ok(state.clone()),
         _ => Err(ErrorCode::UnknownSubject.at("lot").with("value", lot)),
     }
@@ -166,7 +166,7 @@ impl Stock {
     fn holding(&self, workspace: &Workspace) -> Result<(i64, Option<Vec<Subject>>)> {
         let held = match &self.received_in {
             Some(shipment) => Lookups::run(|lookups| {
-                let lookup = |subject: &Subject| lookups.value(workspace.pending_state(subject));
+                let lookup = |subject: &Subject| lookups.value(workspace.pending().state(subject));
                 received(&workspace.party(), shipment, &self.lot, &lookup)
             })?,
             None if self.lot.owner() == Some(workspace.party()) => Some((lot_state(workspace, &self.lot)?.left, None)),
@@ -177,7 +177,7 @@ impl Stock {
 
     /// Its surplus lots with what is left of each, oldest first.
     pub(crate) fn surplus_lots(&self, workspace: &Workspace) -> Result<Vec<(Subject, i64)>> {
-        let entries = self.entries(&PendingView::new(workspace))?.into_iter();
+        let entries = self.entries(&workspace.pending())?.into_iter();
         let mut found = Vec::new();
         for lot in entries.filter_map(|(_, entry)| entry.surplus) {
             let state = lot_state(workspace, &lot)?;
@@ -189,7 +189,7 @@ impl Stock {
     /// What is usable of it and its surplus lots.
     pub fn total(&self, workspace: &Workspace) -> Result<i64> {
         let surplus = self.surplus_lots(workspace)?.into_iter().map(|(_, left)| left);
-        let usable = self.holding(workspace)?.0 - withheld(&PendingView::new(workspace), self)?.total();
+        let usable = self.holding(workspace)?.0 - withheld(&workspace.pending(), self)?.total();
         Ok(surplus.fold(usable, i64::saturating_add))
     }
 
@@ -215,7 +215,7 @@ impl Stock {
 
     /// The stock whose counts cover this one: that with which a surplus was found, or else itself.
     pub(crate) fn counted_with(&self, pending: &PendingView<'_>) -> Result<Self> {
-        let state = pending.state_with_outbox(&self.lot)?;
+        let state = pending.state(&self.lot)?;
         if self.received_in.is_none() && matches!(state.as_deref(), Some(State::Lot(lot)) if lot.found_with.is_some()) {
             for decoded in history::standing(pending, &self.lot, &[KindId::StockAdjusted])? {
                 if let Payload::StockAdjusted(entry) = &decoded.payload
@@ -255,9 +255,9 @@ impl Stock {
     /// books it.
     fn surplus_lot(&self, workspace: &Workspace, amount: i64, at: &EventTime) -> Result<SurplusLot> {
         let state = lot_state(workspace, &self.lot)?;
-        let number = carton_number(&PendingView::new(workspace), &self.lot)?;
+        let number = carton_number(&workspace.pending(), &self.lot)?;
         let unknown = || ErrorCode::StockSurplusUnknown.with("value", &number);
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let making = making::of(&pending, &self.lot)?.ok_or_else(unknown)?;
         let made_in = making.place.as_ref().and_then(making::country_of);
         let origin = state.origin.clone().or(made_in).ok_or_else(unknown)?;
@@ -271,7 +271,7 @@ impl Stock {
             suffix += 1;
             let number = format!("{stem}-S{suffix}");
             let lot = Subject::owned("lot", &workspace.party(), &number).map_err(|_| unknown())?;
-            if workspace.pending_state(&lot)?.is_none() {
+            if workspace.pending().state(&lot)?.is_none() {
                 let made = LotMade {
                     number,
                     product,
@@ -422,7 +422,7 @@ impl Stock {
             AdjustmentReason::Count => closing_time(day)?,
             AdjustmentReason::Scrap => shifted(&closing_time(day)?, -SCRAP_LEAD_MILLIS),
         };
-        for (_, entry) in self.entries(&PendingView::new(workspace))? {
+        for (_, entry) in self.entries(&workspace.pending())? {
             if entry.reason == reason && booking_day(&entry.at) == day && entry.at.time >= at.time {
                 at = shifted(&entry.at, 1);
             }
@@ -433,7 +433,7 @@ impl Stock {
     /// Now, but after its other entries, which are ordered by their times.
     pub(crate) fn next_time(&self, workspace: &Workspace) -> Result<EventTime> {
         let last = self
-            .entries(&PendingView::new(workspace))?
+            .entries(&workspace.pending())?
             .pop()
             .map(|(_, entry)| entry.at.time.plus_millis(1));
         let time = workspace.clock.now().max(lot_state(workspace, &self.lot)?.at);

@@ -37,7 +37,7 @@ fn repeated_packings(pending: &PendingView<'_>, events: &EventLinks, lot: &Subje
     for moved in stock_model(pending.workspace)?.stock_moves(lot, 0, u32::MAX)?.rows {
         let mut firms = events.deliveries(lot).iter().map(|delivery| delivery.firm.as_ref());
         if moved.kind == "packed"
-            && let Some(State::Shipment(sent)) = pending.state_with_outbox(&moved.source)?.as_deref()
+            && let Some(State::Shipment(sent)) = pending.state(&moved.source)?.as_deref()
             && firms.any(|firm| firm.is_none_or(|firm| *firm == sent.consignee))
         {
             found.push((moved.day, -moved.millionths));
@@ -154,7 +154,7 @@ pub fn of_events(
     if lots.is_empty() {
         return Ok(Vec::new());
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let model = stock_model(workspace)?;
     if let Some(goods) = goods {
         let wanted = BTreeSet::from_iter(model.stock_balances(goods, true)?.into_iter().map(|stock| stock.lot));
@@ -176,8 +176,7 @@ pub fn of_events(
             None => stocks.iter().map(|stock| stock.millionths).sum(),
         };
         // Most lots are used up, and their histories need not be read.
-        if loose > 0 || matches!(pending.state_with_outbox(lot)?.as_deref(), Some(State::Lot(made)) if made.singled > 0)
-        {
+        if loose > 0 || matches!(pending.state(lot)?.as_deref(), Some(State::Lot(made)) if made.singled > 0) {
             let day = past_day.unwrap_or(NaiveDate::MAX);
             found.push(without_collecting(|| of_lot(&pending, events, first, loose, day))?);
         }

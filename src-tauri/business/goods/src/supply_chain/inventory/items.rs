@@ -158,8 +158,8 @@ pub fn lot_with_items(pending: &PendingView<'_>, product: &Subject) -> Result<Op
 fn packed_items(pending: &PendingView<'_>, lot: &Subject) -> Result<HashSet<Subject>> {
     let mut packed = HashSet::new();
     for shipment in pending.workspace.node.shipments_of_items(lot)? {
-        if let Some(state) = pending.state_with_outbox(&shipment)? {
-            packed.extend(expand(&state, |part| pending.state_with_outbox(part))?.links);
+        if let Some(state) = pending.state(&shipment)? {
+            packed.extend(expand(&state, |part| pending.state(part))?.links);
         }
     }
     Ok(packed)
@@ -188,7 +188,7 @@ pub fn free(
 ) -> Result<Vec<FreeItem>> {
     let mut found = Vec::new();
     for lot in WITH_ITEMS.subjects(pending.workspace, product.as_str())? {
-        let is_fit = matches!(pending.state_with_outbox(&lot)?.as_deref(), Some(State::Lot(state)) if !has_failed(&state.standing));
+        let is_fit = matches!(pending.state(&lot)?.as_deref(), Some(State::Lot(state)) if !has_failed(&state.standing));
         if !is_fit || expiry::of(pending, &lot)?.is_some_and(|expires| expires < day_of(time)) {
             continue;
         }
@@ -197,7 +197,7 @@ pub fn free(
         for item in items_of(pending.workspace, &lot)? {
             if (open > 0 || is_named(&item))
                 && !packed.contains(&item)
-                && let Some(State::Serial(state)) = pending.state_with_outbox(&item)?.as_deref()
+                && let Some(State::Serial(state)) = pending.state(&item)?.as_deref()
                 && !state.void
                 && state.at <= time
                 && state.standing.recalls.is_empty()

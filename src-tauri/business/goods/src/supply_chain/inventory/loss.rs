@@ -81,7 +81,7 @@ fn newest_statement(pending: &PendingView<'_>, shipment: &Subject, state: &State
 
 /// The day of the loss with its reason.
 fn standing_loss(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<(NaiveDate, String)>> {
-    let Some(state) = pending.state_with_outbox(shipment)? else {
+    let Some(state) = pending.state(shipment)? else {
         return Ok(None);
     };
     let State::Shipment(cargo) = &*state else {
@@ -105,7 +105,7 @@ pub fn lost_on(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<N
 }
 
 pub(crate) fn read(workspace: &Workspace, shipment: &Subject) -> Result<Option<LostCargo>> {
-    let loss = standing_loss(&PendingView::new(workspace), shipment)?;
+    let loss = standing_loss(&workspace.pending(), shipment)?;
     Ok(loss.map(|(day, reason)| LostCargo {
         day: day.to_string(),
         reason,
@@ -138,9 +138,9 @@ pub(crate) fn review(
     day: Option<NaiveDate>,
     reason: &str,
 ) -> Result<Review> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let unknown = || ErrorCode::UnknownSubject.at("shipment").with("value", shipment);
-    let state = pending.state_with_outbox(shipment)?.ok_or_else(unknown)?;
+    let state = pending.state(shipment)?.ok_or_else(unknown)?;
     let State::Shipment(cargo) = &*state else {
         return Err(unknown());
     };

@@ -141,7 +141,8 @@ struct Totals {
 impl Totals {
     fn of(workspace: &Workspace, goods: &Subject, stocks: &[StockBalance]) -> Result<Self> {
         let own = workspace
-            .pending_state(goods)?
+            .pending()
+            .state(goods)?
             .and_then(|state| Some(state.product()?.unit));
         let mut units = own.into_iter().chain(stocks.iter().map(|stock| stock.unit));
         let mut totals = Self {
@@ -230,7 +231,7 @@ fn stock_row(pending: &PendingView<'_>, balance: &StockBalance, is_recalled: boo
 pub(crate) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offset: u32) -> Result<StockOnHand> {
     let search = search.trim().to_lowercase();
     let found = model(workspace)?.stock_balances(goods, goods.type_name() == "lot" || !search.is_empty())?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let here = Totals::of(workspace, goods, &found)?;
     let held = found.iter().filter(|stock| stock.millionths > 0);
     let recalled = blocking::blocked_now(workspace, held.map(|stock| &stock.lot))?;
@@ -282,7 +283,7 @@ fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) ->
     for (unit, millionths) in page.skipped {
         totals.add(-millionths, unit);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut numbers = BTreeMap::new();
     for subject in page
         .rows

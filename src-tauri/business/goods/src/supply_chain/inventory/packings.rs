@@ -76,7 +76,7 @@ impl Cargo<'_> {
                 return Ok(part);
             }
         }
-        let links = pending.confirmed_or_new_state(goods)?.map(|state| state.links());
+        let links = pending.state(goods)?.map(|state| state.links());
         let link = |type_name| links.iter().flatten().find(|link| link.type_name() == type_name);
         part.lot = link("lot").cloned();
         let delivery = content
@@ -120,7 +120,7 @@ impl Cargo<'_> {
             return Ok(("packed", ours));
         }
         let us = PartyRef::Party(self.derivation.workspace.party());
-        Ok(match self.derivation.pending.state_with_outbox(delivery)?.as_deref() {
+        Ok(match self.derivation.pending.state(delivery)?.as_deref() {
             Some(State::Shipment(came)) if came.consignee == us => {
                 let goes_back = part.are_items && came.consignor == self.state.consignee;
                 (if goes_back { "sent-back" } else { "packed" }, ours)
@@ -184,7 +184,7 @@ pub(crate) fn derive_shipment(derivation: &Derivation<'_>) -> Result<()> {
         subject,
         ..
     } = *derivation;
-    let state = pending.state_with_outbox(subject)?;
+    let state = pending.state(subject)?;
     let Some(State::Shipment(shipment)) = state.as_deref() else {
         return Ok(());
     };
@@ -265,7 +265,7 @@ fn open_received(
 ) -> Result<()> {
     let delivery = Delivery::read(derivation, derivation.subject, found)?;
     for (lot, sent) in received {
-        let named = match derivation.pending.confirmed_or_new_state(&lot)?.as_deref() {
+        let named = match derivation.pending.state(&lot)?.as_deref() {
             Some(State::Lot(lot)) => stock::product_of(lot).cloned(),
             _ => None,
         };

@@ -91,15 +91,11 @@ pub struct Candidate {
 fn state_of(pending: &PendingView<'_>, stock: &Stock) -> Result<Option<Arc<State>>> {
     let us = pending.workspace.party();
     if let Some(shipment) = &stock.received_in
-        && !matches!(pending.state_with_outbox(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == PartyRef::Party(us))
+        && !matches!(pending.state(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == PartyRef::Party(us))
     {
         return Ok(None);
     }
-    if stock.lot.owner() == Some(us) {
-        pending.state_with_outbox(&stock.lot)
-    } else {
-        pending.confirmed_or_new_state(&stock.lot)
-    }
+    pending.state(&stock.lot)
 }
 
 /// The recalled lots among the stocks, also through their inputs. Removes the stocks of which that is not known.
@@ -217,7 +213,7 @@ fn divide_by_day(
     stocks: Vec<Candidate>,
     day: NaiveDate,
 ) -> Result<Vec<Candidate>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let model = stock_model(workspace)?;
     let shelf_of = |stock: &Stock| -> Result<_> {
         Ok((
@@ -281,7 +277,7 @@ pub fn candidates(
     let mut counts = LotCounts::since(day);
     let recalled = check_recalls(workspace, &mut stocks, time)?;
     let suspected = suspected_at(workspace, stocks.keys().map(|stock| &stock.lot), time)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = Vec::new();
     for (stock, booked) in stocks {
         let Some(mut one) = candidate(&pending, stock, booked, day)? else {

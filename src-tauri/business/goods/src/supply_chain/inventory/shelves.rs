@@ -95,7 +95,7 @@ fn settle_overdrafts(
 pub fn labelled_lot(pending: &PendingView<'_>, lot: &Subject) -> Result<Subject> {
     let mut lot = lot.clone();
     loop {
-        let found_with = match pending.state_with_outbox(&lot)?.as_deref() {
+        let found_with = match pending.state(&lot)?.as_deref() {
             Some(State::Lot(state)) if lot.owner() == Some(pending.workspace.party()) => state.found_with.clone(),
             _ => None,
         };
@@ -116,7 +116,7 @@ pub(crate) fn balances_on(
     day: NaiveDate,
 ) -> Result<Vec<StockBalance>> {
     let model = stock_model(workspace)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut all = model.stock_balances_on(day, product, true)?;
     for balances in all.chunk_by_mut(|one, next| one.product == next.product) {
         settle_overdrafts(&pending, model, balances, day)?;
@@ -136,7 +136,7 @@ pub(crate) fn balances(workspace: &Workspace, product: &Subject, day: Option<Nai
 /// The stocks to count of a product, now or at the end of a past day, each with its carton number and the oldest first.
 pub fn to_count(workspace: &Workspace, product: &Subject, day: Option<NaiveDate>) -> Result<Vec<(String, Stock)>> {
     let mut found = Vec::new();
-    for shelf in group(&PendingView::new(workspace), balances(workspace, product, day)?)? {
+    for shelf in group(&workspace.pending(), balances(workspace, product, day)?)? {
         for stock in shelf.on_hand {
             found.push((lot_state(workspace, &stock.lot)?.at, shelf.number.clone(), stock));
         }
@@ -148,7 +148,7 @@ pub fn to_count(workspace: &Workspace, product: &Subject, day: Option<NaiveDate>
 /// All deliveries of the lot of a stock that have arrived, also spent ones. They cover their surplus lots.
 pub(crate) fn deliveries(workspace: &Workspace, stock: &Stock) -> Result<BTreeSet<Stock>> {
     let model = stock_model(workspace)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = BTreeSet::new();
     let Some(product) = product_of(model, stock)? else {
         return Ok(found);

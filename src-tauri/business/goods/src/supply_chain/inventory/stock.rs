@@ -199,7 +199,7 @@ fn open_lot(derivation: &Derivation<'_>, lot: &LotState, opening: Vec<StockMove>
     let delivery = receipts::delivery_of(derivation.pending, &Stock::new(derivation.subject, None));
     let sold_afloat = lot.made - lot.left;
     if let Some(shipment) = or_incomplete(derivation, delivery)?.flatten()
-        && let Some(found) = or_incomplete(derivation, derivation.pending.find_with_outbox(&shipment))?.flatten()
+        && let Some(found) = or_incomplete(derivation, derivation.pending.find(&shipment))?.flatten()
         && let Some(entered) =
             Delivery::read(derivation, &shipment, &found)?.enter(derivation, &opening, sold_afloat)?
     {
@@ -312,7 +312,7 @@ pub(crate) fn derive_lot(derivation: &Derivation<'_>, lot: &LotState, records: O
 
 /// The moves of a reservation, until a packing or processing takes them over.
 pub(crate) fn derive_reservation(derivation: &Derivation<'_>) -> Result<()> {
-    let state = derivation.pending.state_with_outbox(derivation.subject)?;
+    let state = derivation.pending.state(derivation.subject)?;
     if !matches!(state.as_deref(), Some(State::Reservation(reservation)) if reservation.is_open()) {
         return Ok(());
     }

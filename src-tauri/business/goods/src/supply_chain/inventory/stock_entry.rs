@@ -23,7 +23,6 @@ use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of_event, parse_day, today};
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::plan::{Plan, Step};
 use workspace::signing::types::{Correcting, Review};
@@ -107,7 +106,7 @@ impl Sheet<'_> {
         let Some(day) = self.past_day else { return Ok(total) };
         let moves = stock.moves_since(workspace, self.model, NaiveDate::MIN)?;
         if moves.iter().all(|moved| moved.day > day) {
-            let number = carton_number(&PendingView::new(workspace), &stock.lot)?;
+            let number = carton_number(&workspace.pending(), &stock.lot)?;
             return Err(ErrorCode::StockNotYetHeld.with("value", number).with("day", day));
         }
         // The model still has the count that this replaces.
@@ -128,7 +127,7 @@ impl Sheet<'_> {
     /// The other stocks on hand that bear the number of this one.
     fn other_deliveries(&mut self, stock: &Stock) -> Result<Vec<Stock>> {
         let workspace = self.steps.after();
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let Some(product) = shelves::product_of(self.model, stock)? else {
             return Ok(Vec::new());
         };
@@ -247,7 +246,7 @@ impl Sheet<'_> {
             return self.scrap(&stock, amount, &self.time(&stock)?);
         }
         let mut stocks = self.other_deliveries(&stock)?;
-        let pending = PendingView::new(self.steps.after());
+        let pending = self.steps.after().pending();
         if line.whole_lot == Some(true) {
             stocks.insert(0, stock.counted_with(&pending)?);
             if !stocks

@@ -167,7 +167,7 @@ impl Selection {
 }
 
 fn product_name(pending: &PendingView<'_>, product: &Subject) -> Result<LocalText> {
-    let state = pending.state_with_outbox(product)?;
+    let state = pending.state(product)?;
     Ok(match state.as_ref().and_then(|state| state.product()) {
         Some(facts) => facts.name.clone(),
         None => names::row(pending.workspace, product)?.name,
@@ -256,7 +256,7 @@ fn list(workspace: &Workspace, selection: &Selection, offset: usize, limit: usiz
             .or_default()
             .push(balance);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut all_others = OtherSums::read(workspace, selection.goods.as_ref(), past_day, |_| true)?;
     for product in all_others.keys() {
         by_product.entry((number_of(product), product.clone())).or_default();

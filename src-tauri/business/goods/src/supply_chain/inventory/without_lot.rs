@@ -27,9 +27,7 @@ pub fn position(at: Time) -> Position {
 }
 
 pub fn unit_of(pending: &PendingView<'_>, product: &Subject) -> Result<Unit> {
-    let unit = pending
-        .confirmed_or_new_state(product)?
-        .and_then(|state| Some(state.product()?.unit));
+    let unit = pending.state(product)?.and_then(|state| Some(state.product()?.unit));
     unit.ok_or_else(|| ErrorCode::UnknownSubject.at("product").with("value", product))
 }
 
@@ -147,7 +145,7 @@ impl<'a> Departures<'a> {
         let model = whole_model(workspace)?;
         without_collecting(|| {
             Ok(Self {
-                pending: PendingView::new(workspace),
+                pending: workspace.pending(),
                 model,
                 past_day,
                 // A solo firm's one computer knows every receipt and packing.
@@ -227,7 +225,7 @@ impl<'a> Departures<'a> {
         let mut found = BTreeMap::new();
         for product in self.products()? {
             // The SKU of an unexplained line may be that of a gift card.
-            if is_wanted(&product) && self.pending.confirmed_or_new_state(&product)?.is_some() {
+            if is_wanted(&product) && self.pending.state(&product)?.is_some() {
                 let quantity = self.of_product(&product, None)?;
                 found.extend((quantity.value > 0).then_some((product, quantity)));
             }
@@ -238,7 +236,7 @@ impl<'a> Departures<'a> {
 
 /// How much of a product's stock has left.
 pub fn total(workspace: &Workspace, product: &Subject, day: Option<NaiveDate>) -> Result<Quantity> {
-    let product = our_product(&PendingView::new(workspace), product)?;
+    let product = our_product(&workspace.pending(), product)?;
     Departures::read(workspace, Some(&product), day)?.of_product(&product, None)
 }
 

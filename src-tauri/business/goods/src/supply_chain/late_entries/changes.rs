@@ -73,12 +73,12 @@ pub(super) fn sources(workspace: &Workspace, payload: &Payload) -> Vec<Subject> 
 }
 
 fn moves_of(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<(Stock, StockMove)>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut all = Vec::new();
     for subject in subjects {
         let row = Row::from_subject(subject);
         let derivation = Derivation::new(&pending, subject, &row, Participation::None);
-        match pending.state_with_outbox(subject)?.as_deref() {
+        match pending.state(subject)?.as_deref() {
             Some(State::Lot(lot)) if derivation.is_ours() => {
                 stock::derive_lot(&derivation, lot, LotRecords::read(&pending, subject)?.as_ref())?;
             }
@@ -92,7 +92,7 @@ fn moves_of(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<(
 
 /// Our own lots that the receipts of these shipments name.
 fn received_lots(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<Subject>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut lots = Vec::new();
     for shipment in subjects.iter().filter(|subject| subject.type_name() == "shipment") {
         for receipt in if_here(receipts::read(&pending, shipment))?.unwrap_or_default() {
@@ -172,5 +172,5 @@ pub(super) fn planned(workspace: &Workspace, mut subjects: BTreeSet<Subject>) ->
     subjects.extend(received_lots(&workspace.without_plan(), &subjects)?);
     subjects.extend(received_lots(workspace, &subjects)?);
     let before = moves_of(&workspace.without_plan(), &subjects)?;
-    compare(&PendingView::new(workspace), before, moves_of(workspace, &subjects)?)
+    compare(&workspace.pending(), before, moves_of(workspace, &subjects)?)
 }

@@ -11,7 +11,6 @@ use ledger::Subject;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 /// The counts from a day on.
 pub(in crate::supply_chain) struct LotCounts {
@@ -30,7 +29,7 @@ impl LotCounts {
 
     fn counted_deliveries(&mut self, workspace: &Workspace, stock: &Stock) -> Result<Vec<Stock>> {
         let model = stock_model(workspace)?;
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         let mut balances = model.stock_balances(&stock.lot, true)?.into_iter();
         let own = balances.find(|balance| balance.received_in == stock.received_in);
         let Some(own) = own.filter(shelves::has_arrived) else {

@@ -23,7 +23,7 @@ pub(in crate::supply_chain) fn can_correct(pending: &PendingView<'_>, stock: &St
 /// The record that gives a delivery the earliest making of its lot, if an entry of this time needs that and can have it.
 pub fn correction(workspace: &Workspace, stock: &Stock, at: &EventTime) -> Result<Option<Change>> {
     let state = lot_state(workspace, &stock.lot)?;
-    if state.at <= at.time || !can_correct(&PendingView::new(workspace), stock)? {
+    if state.at <= at.time || !can_correct(&workspace.pending(), stock)? {
         return Ok(None);
     }
     let mut made = at.clone();

@@ -33,7 +33,6 @@ use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{CorrectionHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
-use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::details::Change;
 use workspace::signing::late_entry;
@@ -60,7 +59,7 @@ impl ReviewHooks for LateEntries {
                 .iter()
                 .find(|moved| matches!(moved.kind.as_str(), "received" | "made") && moved.day > day)
             {
-                let number = carton_number(&PendingView::new(workspace), &stock.lot)?;
+                let number = carton_number(&workspace.pending(), &stock.lot)?;
                 let warning = effect_message("consequence.stock-came-later", []);
                 warnings.push(warning.with_value("lot", number).with_value("date", arrival.day));
             }
@@ -194,7 +193,7 @@ fn counts_in_the_way(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<
         }
         let mut lacking = amount;
         for stored in short_counts(workspace, &stock, day)? {
-            if if_here(receipts::usable(&PendingView::new(workspace), &stock))?.is_none_or(|left| left >= lacking) {
+            if if_here(receipts::usable(&workspace.pending(), &stock))?.is_none_or(|left| left >= lacking) {
                 break;
             }
             ask_about_next(workspace, &stock, day)?;

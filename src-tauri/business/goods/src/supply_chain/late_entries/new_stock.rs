@@ -10,7 +10,6 @@ use node::model::ReadModel;
 use systems::shared::goods::Quantity;
 use systems::supply_chain::records::AdjustmentReason;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::plan::Plan;
 
@@ -38,7 +37,7 @@ pub(super) fn counts_of(
     product: &Subject,
     day: NaiveDate,
 ) -> Result<Vec<StoredCount>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let number = shelf_number(&pending, &stock.lot)?;
     let mut same_number = Vec::new();
     let mut with_surplus = Vec::new();
@@ -65,7 +64,7 @@ pub(super) fn counts_of(
 
 /// Whether a count is that of the stock's own lot number.
 pub(super) fn is_of_same_lot(workspace: &Workspace, stock: &Stock, stored: &StoredCount) -> Result<bool> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     Ok(shelf_number(&pending, &stored.entry.lot)? == shelf_number(&pending, &stock.lot)?)
 }
 

@@ -11,7 +11,6 @@ use ledger::Hash;
 use systems::shared::goods::Quantity;
 use systems::supply_chain::records::StockAdjusted;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::late_entry::LaterCount;
 use workspace::signing::plan::{Plan, Step};
@@ -32,7 +31,7 @@ pub(in crate::supply_chain) struct StoredCount {
 impl StoredCount {
     /// The counts of a stock that are not void, oldest first.
     pub(in crate::supply_chain) fn all(workspace: &Workspace, stock: &Stock) -> Result<Vec<Self>> {
-        let entries = stock.entries(&PendingView::new(workspace))?.into_iter();
+        let entries = stock.entries(&workspace.pending())?.into_iter();
         Ok(entries
             .filter_map(|(record, entry)| Count::of(&entry).map(|count| Self { record, entry, count }))
             .collect())
@@ -45,7 +44,7 @@ impl StoredCount {
     pub(super) fn describe(&self, workspace: &Workspace) -> Result<LaterCount> {
         let unit = self.entry.change.unit;
         Ok(LaterCount {
-            lot: carton_number(&PendingView::new(workspace), &self.entry.lot)?,
+            lot: carton_number(&workspace.pending(), &self.entry.lot)?,
             day: self.count.day().to_string(),
             counted: Quantity::from_millionths(self.count.counted, unit),
             booked: Quantity::from_millionths(self.count.booked, unit),
@@ -77,9 +76,7 @@ impl StoredCount {
     pub(super) fn can_be_voided(&self, workspace: &Workspace) -> Result<bool> {
         if let Some(surplus) = &self.entry.surplus
             && (!lot_state(workspace, surplus)?.is_untouched()
-                || !Stock::new(surplus, None)
-                    .entries(&PendingView::new(workspace))?
-                    .is_empty())
+                || !Stock::new(surplus, None).entries(&workspace.pending())?.is_empty())
         {
             return Ok(false);
         }
@@ -193,7 +190,7 @@ pub(in crate::supply_chain) fn require_stock(
     }
     let unit = lot_state(workspace, &stock.lot)?.unit;
     Err(code
-        .with("value", carton_number(&PendingView::new(workspace), &stock.lot)?)
+        .with("value", carton_number(&workspace.pending(), &stock.lot)?)
         .with("day", day)
         .with("expected", Quantity::from_millionths(-balance, unit)))
 }

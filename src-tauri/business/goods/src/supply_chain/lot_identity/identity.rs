@@ -42,11 +42,7 @@ impl Identity {
         let workspace = pending.workspace;
         let Some(owner) = lot.owner() else { return Ok(None) };
         let is_ours = owner == workspace.party();
-        let state = if is_ours {
-            pending.state_with_outbox(lot)?
-        } else {
-            pending.confirmed_or_new_state(lot)?
-        };
+        let state = pending.state(lot)?;
         let product = match state.as_deref() {
             Some(State::Lot(state)) if !state.void => product_of(state),
             _ => None,
@@ -110,7 +106,7 @@ impl Identity {
         let Ok(shipment) = Subject::owned("shipment", &pending.workspace.party(), number) else {
             return Ok(false);
         };
-        Ok(match pending.state_with_outbox(&shipment)?.as_deref() {
+        Ok(match pending.state(&shipment)?.as_deref() {
             Some(State::Shipment(state)) => names::resolve(pending.workspace, &state.consignor)? == self.supplier,
             _ => false,
         })
@@ -147,7 +143,7 @@ impl Identity {
 /// Whether a lot of ours has ever had this stored number.
 fn is_stored(pending: &PendingView<'_>, number: &str) -> Result<bool> {
     match Subject::owned("lot", &pending.workspace.party(), number) {
-        Ok(lot) => Ok(pending.state_with_outbox(&lot)?.is_some()),
+        Ok(lot) => Ok(pending.state(&lot)?.is_some()),
         Err(_) => Ok(false),
     }
 }

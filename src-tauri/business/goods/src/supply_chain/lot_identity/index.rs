@@ -85,7 +85,7 @@ impl<'a> LotIndex<'a> {
     pub fn open(workspace: &'a Workspace) -> Result<Self> {
         Ok(Self {
             model: read_model::current(workspace, IDENTITY.types)?,
-            pending: PendingView::new(workspace),
+            pending: workspace.pending(),
             identities: BTreeMap::new(),
         })
     }
@@ -236,7 +236,7 @@ pub fn same_lots<'s>(workspace: &Workspace, goods: impl IntoIterator<Item = &'s 
 
 /// Like [`LotIndex::successor`] for any goods. Only a void lot waits for the read model.
 pub(crate) fn successor(workspace: &Workspace, goods: Subject) -> Result<Subject> {
-    if replaced::is_void(&PendingView::new(workspace), &goods)? {
+    if replaced::is_void(&workspace.pending(), &goods)? {
         return LotIndex::open(workspace)?.successor(&goods);
     }
     Ok(goods)

@@ -17,7 +17,6 @@ use systems::view::Row;
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::read_model;
 use workspace::records::details::Change;
 
@@ -29,7 +28,7 @@ impl LotIndex<'_> {
         let stored = Subject::owned("lot", &us, number).ok();
         let mut found = Vec::new();
         for lot in stored.into_iter().chain(self.numbered(number)?) {
-            let state = pending.state_with_outbox(&lot)?;
+            let state = pending.state(&lot)?;
             let Some(State::Lot(state)) = state.as_deref() else {
                 continue;
             };
@@ -103,7 +102,7 @@ pub(crate) fn entered_lot(workspace: &Workspace, lot: &LotMade) -> Result<(Strin
     }
     let stored = stored_number(workspace, &lot.product, &lot.number, false)?;
     if let Ok(holder) = Subject::owned("lot", &workspace.party(), &stored)
-        && workspace.pending_state(&holder)?.is_some()
+        && workspace.pending().state(&holder)?.is_some()
     {
         let delivery = new_delivery(workspace, &lot.product, &lot.number, &mut BTreeSet::new())?;
         return Ok((delivery.number, delivery.changes));
@@ -128,7 +127,7 @@ pub fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Vec<Row>>
         ..RowQuery::default()
     };
     search_cartons(&mut query);
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let key = node::number_key(text);
     let mut found = Vec::new();
     for mut row in read_model::rows(workspace, &query)?.rows {

@@ -227,7 +227,7 @@ pub fn new_delivery(
         if taken.contains(number) || !is_valid(number) {
             return Ok(false);
         }
-        let state = workspace.pending_state(&own_subject(workspace, "lot", number)?)?;
+        let state = workspace.pending().state(&own_subject(workspace, "lot", number)?)?;
         Ok(state.is_none_or(|state| state.is_vacant()))
     };
     let mut number = stored_number(workspace, product, carton, taken.contains(carton))?;
@@ -253,7 +253,7 @@ pub fn new_delivery(
 /// The records that give one of our lots this carton number; none if it has it.
 pub fn renumber(workspace: &Workspace, lot: &Subject, number: &str) -> Result<Vec<Change>> {
     let number = checked(number)?;
-    let mut stated = all_numbers(&PendingView::new(workspace), lot)?;
+    let mut stated = all_numbers(&workspace.pending(), lot)?;
     if stated.number == number {
         return Ok(Vec::new());
     }
@@ -263,7 +263,7 @@ pub fn renumber(workspace: &Workspace, lot: &Subject, number: &str) -> Result<Ve
 
 /// The record that lets a lot's evidence show these numbers; none if it does already, or cannot.
 pub(crate) fn publish(workspace: &Workspace, lot: &Subject, numbers: &LotNumber) -> Result<Option<Change>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     if replaced::is_void(&pending, lot)? {
         return Ok(None);
     }
@@ -276,7 +276,7 @@ pub(crate) fn publish(workspace: &Workspace, lot: &Subject, numbers: &LotNumber)
 
 /// The record that must precede the void of a lot, so that other goods do not inherit its number with its subject.
 pub(crate) fn withdraw(workspace: &Workspace, lot: &Subject) -> Result<Option<Change>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let is_needed = published(&pending, lot)?.is_some() && !replaced::is_void(&pending, lot)?;
     Ok(is_needed.then(|| publications::change::<LotNumber>(lot, "", None)))
 }

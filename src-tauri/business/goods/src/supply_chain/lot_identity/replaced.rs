@@ -15,7 +15,7 @@ use workspace::query::pending::PendingView;
 use workspace::records::private::find_record;
 
 pub(crate) fn is_void(pending: &PendingView<'_>, lot: &Subject) -> Result<bool> {
-    Ok(matches!(pending.state_with_outbox(lot)?.as_deref(), Some(State::Lot(state)) if state.void))
+    Ok(matches!(pending.state(lot)?.as_deref(), Some(State::Lot(state)) if state.void))
 }
 
 struct MadeLot {
@@ -50,7 +50,7 @@ fn makings(pending: &PendingView<'_>, lot: &Subject) -> Result<Vec<Record>> {
     if lot.owner() != Some(workspace.party()) {
         return Ok(Vec::new());
     }
-    let state = pending.state_with_outbox(lot)?;
+    let state = pending.state(lot)?;
     let Some(State::Lot(state)) = state.as_deref() else {
         return Ok(Vec::new());
     };

@@ -26,7 +26,7 @@ pub fn shipments_between(
     holders.extend(workspace.node.shipments_of_items(lot)?);
     let mut found = Vec::new();
     for shipment in holders.into_iter().filter(|one| one.type_name() == "shipment") {
-        if let Some(State::Shipment(state)) = pending.state_with_outbox(&shipment)?.as_deref()
+        if let Some(State::Shipment(state)) = pending.state(&shipment)?.as_deref()
             && names::resolve(workspace, &state.consignor)? == from
             && names::resolve(workspace, &state.consignee)? == to
         {
@@ -66,7 +66,7 @@ pub fn may_have_come_back(
         let lot = Subject::owned("lot", &workspace.party(), &stored).ok();
         match lot {
             Some(lot) if lot == *bought || is_supplied_by(pending, &lot, supplier)? => break,
-            Some(lot) if pending.state_with_outbox(&lot)?.is_some() => {
+            Some(lot) if pending.state(&lot)?.is_some() => {
                 if is_sold_to(pending, &lot, supplier)? {
                     return Ok(true);
                 }

@@ -58,7 +58,7 @@ pub(super) fn stated(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<
 
 /// Takes back what was stated of a void lot whose subject goes to other goods.
 pub(super) fn forget(workspace: &Workspace, lot: &Subject) -> Result<Option<Change>> {
-    let earlier = stated(&PendingView::new(workspace), lot)?;
+    let earlier = stated(&workspace.pending(), lot)?;
     earlier
         .map(|_| details::change(workspace, lot, &SupplierLots { numbers: None }))
         .transpose()

@@ -97,7 +97,7 @@ fn published_or_noted(pending: &PendingView<'_>, lot: &Subject) -> Result<Option
 pub fn restate(workspace: &Workspace, lot: &Subject, typed: &str, field: &str) -> Result<Option<Change>> {
     let typed = Some(typed.trim()).filter(|text| !text.is_empty());
     let day = typed.map(|text| parse_day(text, field)).transpose()?;
-    Ok((published(&PendingView::new(workspace), lot)? != day).then(|| change(lot, day)))
+    Ok((published(&workspace.pending(), lot)? != day).then(|| change(lot, day)))
 }
 
 /// The expiry date of a lot, with unconfirmed records applied. A surplus has that of the lot with which it was found.
@@ -108,7 +108,7 @@ pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>>
     if let Some(day) = published_or_noted(pending, lot)? {
         return Ok(Some(day));
     }
-    match pending.confirmed_or_new_state(lot)?.as_deref() {
+    match pending.state(lot)?.as_deref() {
         Some(State::Lot(state)) => state
             .found_with
             .as_ref()
@@ -135,7 +135,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let moves = Stock::derived_moves(derivation).into_iter();
     for (opening, _) in moves.filter(|(_, moved)| moved.product.is_some()) {
         let is_spent = opening.received_in.is_none()
-            && matches!(pending.state_with_outbox(&opening.lot)?.as_deref(), Some(State::Lot(lot)) if lot.left == 0);
+            && matches!(pending.state(&opening.lot)?.as_deref(), Some(State::Lot(lot)) if lot.left == 0);
         if !is_spent && of(pending, &opening.lot)?.is_some_and(|day| derivation.is_day_past(day)) {
             derivation.relate_ranked(EXPIRED, "", 0, Some(opening.lot.to_string()));
         }
@@ -146,7 +146,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
 /// Lists the expired lots of which something is on hand.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let model = read_model::current(workspace, EXPIRED.types)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let related = model.related(EXPIRED.name, "", 0, u32::MAX)?.rows;
     for lot in BTreeSet::from_iter(related.into_iter().filter_map(|related| related.data)) {
         let lot = parse_subject(&lot)?;

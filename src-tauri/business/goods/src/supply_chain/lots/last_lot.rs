@@ -55,12 +55,12 @@ fn material(pending: &PendingView<'_>, input: &AmountView) -> Result<Option<Used
     let Some(product) = product_of(workspace, &lot)? else {
         return Ok(None);
     };
-    let supplier = match pending.view_with_outbox(&lot)? {
+    let supplier = match pending.view(&lot)? {
         Some(View::Lot(view)) => view.maker.filter(|maker| *maker != PartyRef::Party(workspace.party())),
         _ => None,
     };
     let supplier = supplier.map(|firm| names::display_name(workspace, &firm)).transpose()?;
-    let state = pending.state_with_outbox(&lot)?;
+    let state = pending.state(&lot)?;
     Ok(Some(UsedMaterial {
         material: names::number_of(&product),
         name: names::row(workspace, &product)?.name,
@@ -83,9 +83,9 @@ pub(crate) fn of_product(workspace: &Workspace, product: &Subject) -> Result<Opt
         });
     let mut dated = Vec::from_iter(dated);
     dated.order_by_key(|(at, _)| *at);
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     for (_, lot) in dated.into_iter().take(MAX_TRIED) {
-        if let Some(View::Lot(view)) = pending.view_with_outbox(lot)?
+        if let Some(View::Lot(view)) = pending.view(lot)?
             && let Some(place) = view.place.filter(|_| view.maker.is_none())
         {
             let materials = view.inputs.iter().map(|input| material(&pending, input));

@@ -75,7 +75,7 @@ pub fn lot_origin(pending: &PendingView<'_>, lot: &Subject, state: &State) -> Re
 
 /// The country in which a product is usually made.
 pub fn of_product(pending: &PendingView<'_>, product: &Subject) -> Result<Option<String>> {
-    let Some(found) = pending.find_with_outbox(product)? else {
+    let Some(found) = pending.find(product)? else {
         return Ok(None);
     };
     let stated = private_fields(pending.workspace, &found.records)?.remove("origin");
@@ -109,7 +109,7 @@ pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Option<SigningEff
     let Payload::LotMade(lot) = signing.payload else {
         return Ok(None);
     };
-    let pending = PendingView::new(signing.workspace);
+    let pending = signing.workspace.pending();
     let origin = Origin::decide(&pending, &lot.product, Some(lot.origin.clone()))?;
     let Origin::Contradicted { stated, of_product } = origin else {
         return Ok(None);

@@ -219,7 +219,7 @@ impl Batch<'_> {
         let number = typed(material.number.as_ref()).ok_or_else(|| missing("number"))?;
         let lot = self.own("lot", number)?;
         let name = typed(material.material.as_ref());
-        if let Some(state) = self.workspace.pending_state(&lot)?.filter(|state| !state.is_vacant()) {
+        if let Some(state) = self.workspace.pending().state(&lot)?.filter(|state| !state.is_vacant()) {
             // Two suppliers may use the same number.
             if !self.is_of_material(&lot, material)? {
                 return Err(ErrorCode::MaterialDiffers.with("value", number));
@@ -356,7 +356,8 @@ impl Batch<'_> {
             count += 1;
             let number = format!("{stem}{count:03}");
             let subject = self.own(subject_type, &number)?;
-            if !self.created.values().any(|one| *one == subject) && self.workspace.pending_state(&subject)?.is_none() {
+            if !self.created.values().any(|one| *one == subject) && self.workspace.pending().state(&subject)?.is_none()
+            {
                 return Ok(number);
             }
         }

@@ -100,7 +100,7 @@ impl Stocktaking {
 
     /// The mark that one of our lots needs beside its corrected record, so that this is what it leaves unstated.
     pub fn change(self, workspace: &Workspace, lot: &Subject) -> Result<Option<Change>> {
-        let records = LotRecords::read(&PendingView::new(workspace), lot)?;
+        let records = LotRecords::read(&workspace.pending(), lot)?;
         let left_out = records.map(|one| Self::from(&one.recorded)).unwrap_or_default();
         let mark = Self {
             day: self.day && !left_out.day,
@@ -112,7 +112,7 @@ impl Stocktaking {
     /// The record that gives a lot this mark. None if it has that, or if our mandate allows none.
     fn publish(self, workspace: &Workspace, lot: &Subject) -> Result<Option<Change>> {
         // The subject of a new lot may have been that of a void one with a mark.
-        let present: Self = publications::of_lot(&PendingView::new(workspace), lot)?.unwrap_or_default();
+        let present: Self = publications::of_lot(&workspace.pending(), lot)?.unwrap_or_default();
         let is_due = present != self && may_sign(workspace, KindId::Published)?;
         Ok(is_due.then(|| publications::change(lot, "", self.if_any().as_ref())))
     }

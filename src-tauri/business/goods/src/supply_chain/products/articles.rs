@@ -140,7 +140,7 @@ pub fn tie(workspace: &Workspace, member: &Party, theirs: &Subject, ours: Option
 
 /// The product as which a shipment's consignor has sold another firm's goods, if it says so.
 fn packed_as(pending: &PendingView<'_>, shipment: &Subject, goods: &Subject) -> Result<Option<Subject>> {
-    let state = pending.confirmed_or_new_state(shipment)?;
+    let state = pending.state(shipment)?;
     let Some(State::Shipment(state)) = state.as_deref() else {
         return Ok(None);
     };
@@ -188,7 +188,7 @@ pub fn stock_product(
 
 /// The shipment that had brought the goods which this one takes on.
 fn taken_from(pending: &PendingView<'_>, shipment: &Subject, goods: &Subject) -> Result<Option<Subject>> {
-    let records = pending.find_with_outbox(shipment)?.map(|found| found.records);
+    let records = pending.find(shipment)?.map(|found| found.records);
     Ok(records.into_iter().flatten().find_map(|decoded| match decoded.payload {
         Payload::Packed(packed) if packed.shipment == *shipment => {
             let mut contents = packed.packages.into_iter().flat_map(|package| package.contents);
@@ -199,10 +199,10 @@ fn taken_from(pending: &PendingView<'_>, shipment: &Subject, goods: &Subject) ->
 }
 
 fn is_ordered(pending: &PendingView<'_>, shipment: &Subject, product: &Subject) -> Result<bool> {
-    let state = pending.confirmed_or_new_state(shipment)?;
+    let state = pending.state(shipment)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for order in subscribers.filter(|subject| subject.type_name() == "order") {
-        if let Some(State::Order(order)) = pending.state_with_outbox(order)?.as_deref()
+        if let Some(State::Order(order)) = pending.state(order)?.as_deref()
             && order.lines.iter().any(|line| line.product == *product)
         {
             return Ok(true);

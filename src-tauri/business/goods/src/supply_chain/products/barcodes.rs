@@ -21,10 +21,10 @@ fn holders(workspace: &Workspace, gtin: &Gtin) -> Result<Vec<Subject>> {
     let Ok(code) = format!("gs1:01/{}", gtin.as_str()).parse::<Subject>() else {
         return Ok(found);
     };
-    if let Some(State::Code(state)) = workspace.pending_state(&code)?.as_deref() {
+    if let Some(State::Code(state)) = workspace.pending().state(&code)?.as_deref() {
         let claimants = state.claims.iter().map(|claim| &claim.subject);
         for product in claimants.filter(|product| product.owner() == Some(workspace.party())) {
-            let version = workspace.pending_state(product)?.and_then(|state| state.version());
+            let version = workspace.pending().state(product)?.and_then(|state| state.version());
             if version.is_none_or(|version| version.lifecycle == Lifecycle::Active) {
                 found.push(product.clone());
             }

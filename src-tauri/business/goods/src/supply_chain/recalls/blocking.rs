@@ -48,14 +48,13 @@ pub(crate) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[
                 .find(|(_, input)| blocked.contains(&input.lot));
             let Some((at, input)) = first else { return Ok(None) };
             let error = ErrorCode::RecallBlockedInput.at(&format!("inputs.{at}.lot"));
-            Ok(Some(error.with(
-                "value",
-                carton_number(&PendingView::new(workspace), &input.lot)?,
-            )))
+            Ok(Some(
+                error.with("value", carton_number(&workspace.pending(), &input.lot)?),
+            ))
         }
         Payload::Packed(packed) => {
             // After departure it corrects what has left, which the recall must know.
-            let state = workspace.pending_state(&packed.shipment)?;
+            let state = workspace.pending().state(&packed.shipment)?;
             if matches!(state.as_deref(), Some(State::Shipment(shipment)) if shipment.has_departed()) {
                 return Ok(None);
             }
@@ -64,12 +63,12 @@ pub(crate) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[
         // What a carrier reports has happened already.
         Payload::Departed(departed) if departed.reported.is_none() => {
             let shipment = &departed.shipment;
-            let state = workspace.pending_state(shipment)?;
+            let state = workspace.pending().state(shipment)?;
             let facts = state.as_deref().and_then(State::shipment);
             if facts.is_none_or(|facts| *facts.consignor != PartyRef::Party(workspace.party())) {
                 return Ok(None);
             }
-            match PendingView::new(workspace).view_with_outbox(shipment)? {
+            match workspace.pending().view(shipment)? {
                 Some(View::Shipment(view)) if view.movements.iter().all(|moved| moved.event != "departed") => {
                     blocked_cargo(workspace, shipment, &view.packages, departed.at.time, earlier)
                 }
@@ -93,7 +92,7 @@ pub fn recalled_at<'a>(
     }
     let mut blocked = refused_at(workspace, goods.iter().copied(), at)?;
     let named = &under_notice(workspace, at)? | &other_deliveries(workspace, at)?;
-    blocked.extend(stemming_from(&PendingView::new(workspace), goods, &named)?);
+    blocked.extend(stemming_from(&workspace.pending(), goods, &named)?);
     Ok(blocked)
 }
 
@@ -105,7 +104,7 @@ pub fn suspected_at<'a>(
 ) -> Result<BTreeSet<Subject>> {
     let suspected = (workspace.systems.questions.suspected_lots)(workspace)?;
     let named = BTreeSet::from_iter(in_force(suspected, at));
-    stemming_from(&PendingView::new(workspace), goods, &named)
+    stemming_from(&workspace.pending(), goods, &named)
 }
 
 /// Those of these goods that are recalled or suspected now.
@@ -183,12 +182,7 @@ fn stems_from(pending: &PendingView<'_>, goods: &Subject, named: &BTreeSet<Subje
             return Ok(true);
         }
         if matches!(next.type_name(), "lot" | "item" | "reservation") && seen.insert(next.clone()) {
-            open.extend(
-                pending
-                    .confirmed_or_new_state(&next)?
-                    .map(|state| state.links())
-                    .unwrap_or_default(),
-            );
+            open.extend(pending.state(&next)?.map(|state| state.links()).unwrap_or_default());
         }
     }
     Ok(false)
@@ -203,7 +197,7 @@ pub fn taken_goods(signing: &SigningContext<'_>) -> Result<Option<(BTreeSet<Subj
             at.time,
         ),
         Payload::Departed(departed) if departed.reported.is_none() => {
-            let state = workspace.pending_state(&departed.shipment)?;
+            let state = workspace.pending().state(&departed.shipment)?;
             (state.iter().flat_map(|state| state.links()).collect(), departed.at.time)
         }
         _ => return Ok(None),
@@ -284,8 +278,8 @@ fn blocked_cargo(
         let sources = sources_of(workspace, &content.subject, content.received_in.as_ref())?.into_iter();
         let sources = sources.map(|source| names::resolve(workspace, &source).map(Some));
         if !sources.collect::<Result<Vec<_>>>()?.contains(&consignee) {
-            let error = ErrorCode::RecallBlockedCargo
-                .with("value", carton_number(&PendingView::new(workspace), &content.subject)?);
+            let error =
+                ErrorCode::RecallBlockedCargo.with("value", carton_number(&workspace.pending(), &content.subject)?);
             return Ok(Some(error.with("shipment", number_of(shipment))));
         }
     }
@@ -293,7 +287,7 @@ fn blocked_cargo(
 }
 
 fn consignee_of(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Result<Option<PartyRef>> {
-    if let Some(state) = workspace.pending_state(shipment)? {
+    if let Some(state) = workspace.pending().state(shipment)? {
         return Ok(state.shipment().map(|facts| facts.consignee.clone()));
     }
     let mut records = earlier.iter().filter(|record| record.subjects().contains(shipment));
@@ -307,9 +301,9 @@ fn consignee_of(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -
 fn sources_of(workspace: &Workspace, goods: &Subject, received_in: Option<&Subject>) -> Result<Vec<PartyRef>> {
     let firms = goods.owner().into_iter().chain([workspace.party()]);
     let mut sources: Vec<PartyRef> = firms.map(PartyRef::Party).collect();
-    sources.extend(LotRecords::read(&PendingView::new(workspace), goods)?.and_then(|records| records.maker));
+    sources.extend(LotRecords::read(&workspace.pending(), goods)?.and_then(|records| records.maker));
     if let Some(shipment) = received_in
-        && let Some(state) = workspace.pending_state(shipment)?
+        && let Some(state) = workspace.pending().state(shipment)?
     {
         sources.extend(state.shipment().map(|facts| facts.consignor.clone()));
     }

@@ -73,10 +73,10 @@ fn reached(workspace: &Workspace, wanted: &str) -> Result<BTreeMap<String, u32>>
             lots.insert(goods);
         }
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut counted = BTreeMap::<Subject, BTreeSet<Subject>>::new();
     for lot in &lots {
-        if let Some(State::Lot(state)) = pending.confirmed_or_new_state(lot)?.as_deref()
+        if let Some(State::Lot(state)) = pending.state(lot)?.as_deref()
             && !state.void
             && let Some(product) = state.links.iter().find(|link| link.type_name() == "product")
         {

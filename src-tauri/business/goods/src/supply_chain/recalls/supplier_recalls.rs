@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
-use workspace::query::pending::PendingView;
 
 /// Our product for a supplier's article number: the one that is tied to it, or else ours of that number.
 fn product_for(workspace: &Workspace, supplier: &Subject, article: &str) -> Result<Option<Subject>> {
@@ -18,7 +17,7 @@ fn product_for(workspace: &Workspace, supplier: &Subject, article: &str) -> Resu
     let Ok(product) = Subject::owned("product", &workspace.party(), number) else {
         return Ok(None);
     };
-    Ok(workspace.pending_state(&product)?.map(|_| product))
+    Ok(workspace.pending().state(&product)?.map(|_| product))
 }
 
 fn products_of(index: &mut LotIndex<'_>, lots: &BTreeSet<Subject>) -> Result<BTreeSet<Subject>> {
@@ -44,7 +43,7 @@ fn stated_identity(workspace: &Workspace, notice: &SupplierNotice, lot: &Subject
 
 /// Whether one of these notices may mean a lot of ours, also one that is only planned.
 pub fn may_name(workspace: &Workspace, notices: &[SupplierNotice], ours: &Subject) -> Result<bool> {
-    let Some(ours) = Identity::read(&PendingView::new(workspace), ours)? else {
+    let Some(ours) = Identity::read(&workspace.pending(), ours)? else {
         return Ok(false);
     };
     for notice in notices {

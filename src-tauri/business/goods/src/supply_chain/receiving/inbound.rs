@@ -36,7 +36,7 @@ pub fn awaited_in(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Sub
     let Some(ArrivesIn(shipment)) = if_here(DetailsReader::sharing(pending)?.read::<ArrivesIn>(lot))?.flatten() else {
         return Ok(None);
     };
-    match pending.state_with_outbox(&shipment)?.as_deref() {
+    match pending.state(&shipment)?.as_deref() {
         Some(State::Shipment(state)) if !state.is_with_consignee() && state.stage != Stage::Cancelled => {}
         _ => return Ok(None),
     }
@@ -64,7 +64,7 @@ pub fn packed_lots(shipment: &Subject, records: &[DecodedRecord]) -> BTreeMap<Su
 
 /// Goods may be sold afloat, or their receipt entered late, so using them is not refused.
 pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-    let pending = PendingView::new(signing.workspace);
+    let pending = signing.workspace.pending();
     let mut shipments = BTreeSet::new();
     let taken: BTreeSet<&Subject> = uses(signing.payload).iter().map(|one| one.goods).collect();
     for lot in taken.into_iter().filter(|goods| goods.type_name() == "lot") {

@@ -166,7 +166,7 @@ pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<Receipt
 
 /// The records that replace what a shipment brought for `receipt.order`. A receipt without lines takes that back.
 pub fn change(workspace: &Workspace, shipment: &Subject, receipt: &Receipt) -> Result<Vec<Change>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let known = Receipts::read(&pending, shipment)?;
     let before = known.0.get(&receipt.order);
     let mut stored = StoredReceipt {
@@ -236,7 +236,7 @@ fn sent(pending: &PendingView<'_>, stock: &Stock) -> Result<Option<(i64, Unit)>>
     let Some(shipment) = &stock.received_in else {
         return lot_state(pending.workspace, &stock.lot).map(|lot| Some((lot.made, lot.unit)));
     };
-    let records = pending.find_with_outbox(shipment)?.map(|found| found.records);
+    let records = pending.find(shipment)?.map(|found| found.records);
     Ok(super::inbound::packed_lots(shipment, &records.unwrap_or_default()).remove(&stock.lot))
 }
 
@@ -271,7 +271,7 @@ pub fn ledger_balance(pending: &PendingView<'_>, stock: &Stock) -> Result<i64> {
         return Ok(lot_state(workspace, &stock.lot)?.left);
     };
     let held = Lookups::run(|lookups| {
-        let lookup = |subject: &Subject| lookups.value(pending.state_with_outbox(subject));
+        let lookup = |subject: &Subject| lookups.value(pending.state(subject));
         received(&workspace.party(), shipment, &stock.lot, &lookup)
     })?;
     let (left, _) = held.ok_or_else(|| ErrorCode::StockNotHeld.with("value", number_of(&stock.lot)))?;

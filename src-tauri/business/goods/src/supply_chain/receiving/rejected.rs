@@ -78,7 +78,7 @@ pub(crate) fn pass_on(
     lot: &Subject,
     successor: &Subject,
 ) -> Result<Vec<Change>> {
-    let notes = noted(&PendingView::new(workspace), delivery, &Stock::new(lot, None))?;
+    let notes = noted(&workspace.pending(), delivery, &Stock::new(lot, None))?;
     notes
         .into_iter()
         .map(|(disposal, millionths)| change(workspace, delivery, successor, disposal, millionths))
@@ -115,10 +115,7 @@ fn booked(pending: &PendingView<'_>, stock: &Stock, disposal: &Disposal) -> Resu
             }
         }
         Disposal::Return(shipment) => {
-            let records = pending
-                .find_with_outbox(shipment)?
-                .map(|found| found.records)
-                .unwrap_or_default();
+            let records = pending.find(shipment)?.map(|found| found.records).unwrap_or_default();
             let corrections = Corrections::among(records.iter().map(|decoded| &decoded.payload));
             for decoded in &records {
                 if let Payload::Packed(packed) = &decoded.payload {
@@ -204,7 +201,7 @@ pub(crate) fn find_withheld(workspace: &Workspace, payload: &Payload, earlier: &
         let sum = wanted.entry(Stock::new(one.goods, one.received_in)).or_default();
         *sum = sum.saturating_add(one.amount);
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     for (stock, amount) in wanted {
         // A key for logistics alone never reads the receipts, and must still pack.
         let Some(withheld) = if_here(receipts::withheld(&pending, &stock))?.filter(|found| found.total() > 0) else {

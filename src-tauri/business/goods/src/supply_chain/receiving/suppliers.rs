@@ -14,7 +14,6 @@ use systems::{Payload, State};
 use workspace::alias::{Alias, as_before};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::private::read_private_field;
 use workspace::records::shape::Shape;
@@ -99,10 +98,14 @@ impl Deliveries {
 }
 
 fn maker_of(workspace: &Workspace, lot: &Subject) -> Result<Option<PartyRef>> {
-    if workspace.pending_state(lot)?.is_none_or(|state| state.is_vacant()) {
+    if workspace
+        .pending()
+        .entry(lot)?
+        .is_none_or(|entry| entry.state.is_vacant())
+    {
         return Ok(None);
     }
-    let maker = LotRecords::read(&PendingView::new(workspace), lot)?.and_then(|records| records.maker);
+    let maker = LotRecords::read(&workspace.pending(), lot)?.and_then(|records| records.maker);
     maker.map(|maker| names::survivor(workspace, &maker)).transpose()
 }
 
@@ -111,7 +114,7 @@ pub fn same_numbered(workspace: &Workspace, supplier: &Subject, lot: &Subject) -
     let ours = own_subject(workspace, "lot", &names::number_of(lot))?;
     let supplier = names::survivor(workspace, &PartyRef::Partner(supplier.clone()))?;
     let is_same = maker_of(workspace, &ours)? == Some(supplier)
-        && has_number(&PendingView::new(workspace), &ours, &names::number_of(lot))?;
+        && has_number(&workspace.pending(), &ours, &names::number_of(lot))?;
     Ok(is_same.then_some(ours))
 }
 
@@ -129,7 +132,7 @@ pub fn item_in<'a>(
 ) -> Result<Option<Subject>> {
     for lot in lots {
         if let Some(item) = product_of(workspace, lot)?.and_then(|product| item_subject(lot, &product, serial))
-            && let Some(State::Serial(state)) = workspace.pending_state(&item)?.as_deref()
+            && let Some(State::Serial(state)) = workspace.pending().entry(&item)?.map(|entry| entry.state).as_deref()
             && !state.void
             && state.links.contains(lot)
         {
@@ -252,7 +255,7 @@ impl SupplierNotice {
     pub fn all(workspace: &Workspace) -> Result<Vec<Self>> {
         let notes = notes_subject(&workspace.party(), &register(workspace)?, false);
         let mut newest = BTreeMap::<String, Self>::new();
-        for decoded in PendingView::new(workspace).history(&notes)? {
+        for decoded in workspace.pending().history(&notes)? {
             if let Some(notice) = read_private_field::<Self>(workspace, &decoded.stored.record.id(), Self::NAME)?
                 && newest.get(&notice.id()).is_none_or(|known| known.as_of <= notice.as_of)
             {

@@ -94,7 +94,7 @@ pub(in crate::files) fn reconcile(
     report: &mut ImportReport,
 ) -> Result<(Vec<ValidRow>, Vec<ExistingRow>, ReconcileSummary)> {
     follow_renumbered(workspace, &file.answers, &mut rows)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut reconciler = Reconciler::new(workspace, file, language);
     let mut jobs_above = JobsAbove::default();
     let mut remaining = Vec::new();
@@ -110,7 +110,7 @@ pub(in crate::files) fn reconcile(
     for (mut row, subject) in rows.into_iter().zip(subjects) {
         let found = match subject.filter(|subject| seen.insert(subject.clone())) {
             Some(subject) if plan_of(&row.payload).is_some() => shipments.remove(&subject),
-            Some(subject) => pending.find_with_outbox(&subject)?,
+            Some(subject) => pending.find(&subject)?,
             None => None,
         };
         let current = found

@@ -17,7 +17,6 @@ use systems::Payload;
 use systems::supply_chain::captured;
 use systems::supply_chain::epcis::Json;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::records;
 use workspace::records::subjects::created_subjects;
 
@@ -97,7 +96,7 @@ pub(in crate::files) fn plan_goods(
 /// the same hash as the event it retracts.
 pub(in crate::files) fn mark_retractions(workspace: &Workspace, mut events: Vec<ValidRow>) -> Result<Vec<ValidRow>> {
     let party = workspace.party();
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let is_declaration =
         |payload: &Payload| matches!(payload, Payload::EventCaptured(event) if captured::declares_error(event));
     // Whether each event seen so far is still unretracted.
@@ -110,9 +109,7 @@ pub(in crate::files) fn mark_retractions(workspace: &Workspace, mut events: Vec<
             is_active.entry(subject).or_insert(true);
             continue;
         }
-        let stored = pending
-            .find_with_outbox(&subject)?
-            .filter(|found| !found.entry.state.is_vacant());
+        let stored = pending.find(&subject)?.filter(|found| !found.entry.state.is_vacant());
         let stored = stored.map(|found| !found.records.iter().any(|record| is_declaration(&record.payload)));
         let earlier = is_active.insert(subject, false);
         if let Payload::EventCaptured(event) = &mut row.payload {

@@ -31,7 +31,6 @@ use trade::sales;
 use trade::sales::payment_terms::PaymentTerms;
 use trade::sales::types::{CustomerTerms, PaymentTrigger};
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::records::private::INTERNAL_NOTE;
 
 /// Words of the column of types, as spelling keys.
@@ -207,10 +206,11 @@ fn stored_invoice(context: &Context<'_>, number: &str) -> Result<Option<InvoiceS
     match Subject::owned("invoice", &workspace.party(), number) {
         Ok(subject)
             if workspace
-                .pending_state(&subject)?
+                .pending()
+                .state(&subject)?
                 .is_some_and(|state| !state.is_vacant()) =>
         {
-            read_invoice(&PendingView::new(workspace), &subject).map(Some)
+            read_invoice(&workspace.pending(), &subject).map(Some)
         }
         _ => Ok(None),
     }

@@ -242,7 +242,7 @@ fn find_purchase(context: &Context<'_>, row: &RowParser<'_>, supplier: &Firm) ->
     let Some(order) = number.and_then(|number| Subject::owned("order", &workspace.party(), &number).ok()) else {
         return Ok(None);
     };
-    if workspace.pending_state(&order)?.is_none_or(|state| state.is_vacant()) {
+    if workspace.pending().state(&order)?.is_none_or(|state| state.is_vacant()) {
         return Ok(None);
     }
     let Some(view) = load_order(workspace, &order)?.filter(|view| matches!(view.seller, PartyRef::Partner(_))) else {

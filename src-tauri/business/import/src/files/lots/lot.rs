@@ -32,7 +32,6 @@ use systems::view::LotView;
 use trade::packing::query::catalogue::plus;
 use workspace::notes::note_change;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{days, names};
 use workspace::records::details::Change;
@@ -489,7 +488,7 @@ fn complete_stored(
         return Ok(Document::keeping(group, kept));
     };
     let lot = parse_subject(&stored.subject)?;
-    let known = expiry::of(&PendingView::new(context.workspace), &lot)?;
+    let known = expiry::of(&context.workspace.pending(), &lot)?;
     kept.extend(
         known
             .filter(|known| *known != day)
@@ -519,12 +518,13 @@ fn stored_lot(context: &Context<'_>, number: &str) -> Result<Option<LotView>> {
     };
     if context
         .workspace
-        .pending_state(&subject)?
+        .pending()
+        .state(&subject)?
         .is_none_or(|state| state.is_vacant())
     {
         return Ok(None);
     }
-    Ok(match PendingView::new(context.workspace).view_with_outbox(&subject)? {
+    Ok(match context.workspace.pending().view(&subject)? {
         Some(View::Lot(stored)) => Some(stored),
         _ => None,
     })

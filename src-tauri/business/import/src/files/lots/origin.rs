@@ -6,7 +6,6 @@ use base::error::Result;
 use formats::countries;
 use goods::supply_chain::lots::origin::Origin;
 use std::collections::BTreeSet;
-use workspace::query::pending::PendingView;
 
 const UNKNOWN: &str = "origin";
 
@@ -39,7 +38,7 @@ pub(super) fn read(
     product: &Product,
     clues: OriginClues<'_>,
 ) -> Result<Option<LotOrigin>> {
-    let pending = PendingView::new(context.workspace);
+    let pending = context.workspace.pending();
     let mut confirmed = None;
     let country = match Origin::decide(&pending, &product.subject, clues.stated)? {
         Origin::Stated(country) | Origin::OfProduct(country) => Some(country),

@@ -19,7 +19,6 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;
 use workspace::local::import_history::SOURCES_NAMESPACE;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::SourceFile;
 
 const TOPIC: &str = "stock-list";
@@ -161,7 +160,7 @@ impl<'a> RowStocks<'a> {
         let workspace = context.workspace;
         let file = context.file.hash.to_string();
         for stock in &self.named {
-            let entries = stock.entries(&PendingView::new(workspace))?;
+            let entries = stock.entries(&workspace.pending())?;
             let records = entries.into_iter().map(|(record, _)| record);
             for record in records.chain([lot_state(workspace, &stock.lot)?.founded]) {
                 let source: Option<SourceFile> =

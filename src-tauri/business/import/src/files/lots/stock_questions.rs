@@ -19,7 +19,6 @@ use systems::Payload;
 use trade::packing::{self, Doubt, StockDraw, Unreviewed, types::PackingInput};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::query::pending::PendingView;
 use workspace::read_model;
 use workspace::reads::if_here;
 
@@ -91,7 +90,7 @@ fn warn_of_stock(
     input: &PackingInput,
     packing: &Unreviewed,
 ) -> Result<()> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut warnings = BTreeMap::<&'static str, BTreeSet<String>>::new();
     for (lot, doubt) in &packing.doubtful {
         let code = match doubt {

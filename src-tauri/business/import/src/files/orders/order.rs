@@ -44,7 +44,8 @@ pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>
         Ok(subject)
             if context
                 .workspace
-                .pending_state(&subject)?
+                .pending()
+                .state(&subject)?
                 .is_some_and(|state| !state.is_vacant()) =>
         {
             Some(sales::query::order_sheet(context.workspace, &subject)?)

@@ -26,7 +26,6 @@ use trade::sales;
 use trade::sales::types::{CustomerTerms, OrderSheet};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 use workspace::records::private::{INTERNAL_NOTE, PARTNER_NOTE, readable_fields};
 
@@ -102,7 +101,7 @@ pub(super) fn warn_of_remarks(workspace: &Workspace, group: &mut RowGroup<'_>, s
         return Ok(false);
     }
     let mut notes = Vec::from_iter(stored.agreed.lines.iter().filter_map(|line| line.text.clone()));
-    for decoded in PendingView::new(workspace).history(&parse_subject(&stored.view.subject)?)? {
+    for decoded in workspace.pending().history(&parse_subject(&stored.view.subject)?)? {
         let fields = readable_fields(workspace, &decoded.stored.record.id())?;
         for name in [INTERNAL_NOTE, PARTNER_NOTE, "note"] {
             notes.extend(fields.get(name).and_then(serde_json::Value::as_str).map(str::to_owned));

@@ -26,7 +26,6 @@ use trade::packing::query::shipped::shipped;
 use trade::packing::types::{Container, PackedLine, PackingDraft, PackingInput, PackingList, PackingRow, Pallets};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 
 /// The packing of a shipment. One that is packed otherwise already is a conflict.
 pub(in crate::files) fn read(
@@ -146,7 +145,8 @@ fn find(context: &Context<'_>, subject_type: &str, number: Option<&str>) -> Resu
     if let Ok(own) = Subject::owned(subject_type, &context.workspace.party(), number)
         && context
             .workspace
-            .pending_state(&own)?
+            .pending()
+            .state(&own)?
             .is_some_and(|state| !state.is_vacant())
     {
         return Ok(Some(own));
@@ -349,7 +349,7 @@ fn differences(
     }
     let stated: BTreeSet<String> = group.rows.iter().filter_map(|row| row.given_text("lot")).collect();
     let contents = stored.ranges.iter().flat_map(|range| &range.contents);
-    let pending = PendingView::new(context.workspace);
+    let pending = context.workspace.pending();
     let mut lots = BTreeSet::new();
     for lot in contents
         .flat_map(|content| &content.goods)

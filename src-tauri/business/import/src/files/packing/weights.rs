@@ -8,7 +8,6 @@ use crate::files::values::merged::Merge;
 use base::error::Result;
 use formats::vocabulary::GRAM;
 use trade::packing::query::catalogue::Catalogue;
-use workspace::query::pending::PendingView;
 
 /// For net and gross: the field of one carton, one whose header does not say, and that of the row.
 pub(in crate::files) const WEIGHT_FIELDS: [[&str; 3]; 2] =
@@ -128,7 +127,7 @@ pub(in crate::files) fn share_merged(
     lines: &mut [Line],
     rows: &mut [RowParser<'_>],
 ) -> Result<()> {
-    let pending = PendingView::new(context.workspace);
+    let pending = context.workspace.pending();
     let mut catalogue = Catalogue::default();
     for kind in [NET, GROSS] {
         let top = |line: &Line| line.weights[kind].merge.map(|merge| merge.top);

@@ -8,7 +8,6 @@ use systems::parties::records::PartnerNamed;
 use systems::shared::amendment::Lifecycle;
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment::initial_amendment;
-use workspace::query::pending::PendingView;
 
 /// What an order states of its customer.
 pub(in crate::files) struct Completion {
@@ -48,7 +47,7 @@ pub(in crate::files) fn amendment(
     partner: &Subject,
     stated: &[&Completion],
 ) -> Result<Option<Payload>> {
-    let found = PendingView::new(workspace).find_with_outbox(partner)?;
+    let found = workspace.pending().find(partner)?;
     let next = found.and_then(|found| initial_amendment(&found.entry.state, &found.records));
     let Some(Payload::PartnerAmended(mut next)) = next else {
         return Ok(None);

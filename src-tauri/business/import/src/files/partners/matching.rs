@@ -20,7 +20,6 @@ use systems::shared::goods::{LocalText, PartyRef};
 use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 
 /// The warning on a row that gets a firm although something speaks against it.
 pub(in crate::files) const FIRM_ASSUMED: &str = "import.firm-assumed";
@@ -119,7 +118,7 @@ impl PartnerDirectory {
         {
             return Ok(());
         }
-        let found = PendingView::new(workspace).find_with_outbox(&subject)?;
+        let found = workspace.pending().find(&subject)?;
         let records = found.iter().flat_map(|found| &found.records);
         for profile in records.filter_map(|record| profile_of(&record.payload)) {
             for key in name_keys(&profile.name).filter(|key| !key.is_empty()) {
@@ -313,7 +312,7 @@ impl PartnerDirectory {
             Entry::Occupied(read) => return Ok(read.into_mut()),
             Entry::Vacant(unread) => unread,
         };
-        let found = PendingView::new(workspace).find_with_outbox(&names::subject_of(who))?;
+        let found = workspace.pending().find(&names::subject_of(who))?;
         let records = found.iter().flat_map(|found| &found.records);
         let mut all = Particulars::default();
         for profile in records.filter_map(|record| profile_of(&record.payload)) {

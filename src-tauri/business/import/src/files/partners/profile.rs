@@ -29,7 +29,6 @@ use trade::sales::terms::terms_change;
 use trade::sales::types::{CustomerTerms, NamedAddress};
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment;
-use workspace::query::pending::PendingView;
 use workspace::records::compose::PrivateValues;
 
 const CONTACT_FIELDS: [&str; 4] = ["contact", "position", "email", "phone"];
@@ -357,7 +356,7 @@ fn amend(
 ) -> Result<Document> {
     let workspace = context.workspace;
     let language = context.language;
-    let Some(found) = PendingView::new(workspace).find_with_outbox(subject)? else {
+    let Some(found) = workspace.pending().find(subject)? else {
         return Ok(Document::unchanged());
     };
     let Some(Payload::PartnerAmended(mut amendment)) = amendment::initial_amendment(&found.entry.state, &found.records)

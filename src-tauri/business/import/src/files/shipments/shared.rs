@@ -10,7 +10,6 @@ use systems::logistics::records::{Cargo, ShipmentPlanned};
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::JOB_NUMBER;
 use workspace::query::shipments::shipment_view;
 use workspace::signing::versions;
@@ -46,7 +45,7 @@ impl<'a> Finder<'a> {
 
     fn is_own_job(&self, number: &str) -> Result<bool> {
         let own = Subject::owned("shipment", &self.workspace.party(), number).ok();
-        let state = own.map_or(Ok(None), |own| self.workspace.pending_state(&own))?;
+        let state = own.map_or(Ok(None), |own| self.workspace.pending().state(&own))?;
         Ok(matches!(state.as_deref(), Some(State::Shipment(_))))
     }
 
@@ -104,7 +103,7 @@ impl<'a> Finder<'a> {
             return Ok(());
         };
         let stored = next.details;
-        let view = shipment_view(&PendingView::new(self.workspace), &shared)?;
+        let view = shipment_view(&self.workspace.pending(), &shared)?;
         if let Some((ours, booked)) = plan.cargo.as_ref().zip(view.plan.and_then(|plan| plan.cargo).as_ref())
             && contradicts(ours, booked)
         {

@@ -144,7 +144,7 @@ pub(super) fn plan(
 }
 
 fn read_orders(context: &Context<'_>, export: &Export<'_>, report: &mut ImportReport) -> Result<Vec<Document>> {
-    let pending = PendingView::new(context.workspace);
+    let pending = context.workspace.pending();
     let mut by_shop = BTreeMap::<String, Vec<_>>::new();
     for rows in export.orders(Some(context.file)) {
         let head = rows.head();

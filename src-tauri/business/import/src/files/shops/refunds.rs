@@ -17,7 +17,7 @@ use trade::consumers::types::{ConsumerOrder, ShopRefund, ShopSale};
 use workspace::query::pending::PendingView;
 
 pub(super) fn read(context: &Context<'_>, export: &Export<'_>, report: &mut ImportReport) -> Result<Vec<Document>> {
-    let pending = PendingView::new(context.workspace);
+    let pending = context.workspace.pending();
     let shops = consumers::shops(context.workspace)?;
     let mut all = Vec::new();
     for rows in export.orders(Some(context.file)) {

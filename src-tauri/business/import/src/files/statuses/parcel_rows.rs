@@ -188,7 +188,7 @@ impl<'a> ParcelRows<'a> {
             with_several_numbers: BTreeSet::new(),
             texts: ParcelTexts::new(answers, source.header("event")),
         };
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         for row in &source.table.rows {
             if let Some(numbers) = rows
                 .numbers_of(row)

@@ -205,7 +205,7 @@ pub(super) fn prepare(
 ) -> Result<Prepared> {
     let request = Request {
         workspace,
-        pending: PendingView::new(workspace),
+        pending: workspace.pending(),
         about,
         input,
         replaced,

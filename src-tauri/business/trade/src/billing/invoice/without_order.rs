@@ -21,7 +21,6 @@ use systems::shared::goods::PartyRef;
 use systems::shared::money::Bps;
 use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
 const FREE: Discount = Discount::Rate(Bps(10_000));
@@ -43,7 +42,7 @@ impl Shipment {
         if subject.type_name() != "shipment" || !orders_of(workspace, &subject)?.is_empty() {
             return Ok(None);
         }
-        let Some(View::Shipment(view)) = PendingView::new(workspace).view_with_outbox(&subject)? else {
+        let Some(View::Shipment(view)) = workspace.pending().view(&subject)? else {
             return Ok(None);
         };
         let us = PartyRef::Party(workspace.party());
@@ -80,10 +79,7 @@ fn lines_of(request: &Request<'_>, entered: &[BillingQuantity]) -> Result<Vec<Co
     for (index, entry) in entered.iter().enumerate() {
         let product = parse_subject(&entry.product)?;
         let field = format!("lines.{index}");
-        let is_product = matches!(
-            request.pending.confirmed_or_new_state(&product)?.as_deref(),
-            Some(State::Product(_))
-        );
+        let is_product = matches!(request.pending.state(&product)?.as_deref(), Some(State::Product(_)));
         if !is_product
             || lines
                 .iter()

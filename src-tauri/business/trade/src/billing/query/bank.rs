@@ -64,7 +64,7 @@ impl Statements {
         let workspace = pending.workspace;
         let mut all = Vec::<Statement>::new();
         let state = keys::party_state(workspace, party)?;
-        let found = pending.find_with_outbox(&Subject::party(party))?;
+        let found = pending.find(&Subject::party(party))?;
         for decoded in found.iter().flat_map(|found| &found.records) {
             let (Payload::AccountStated(body), stored) = (&decoded.payload, &decoded.stored) else {
                 continue;
@@ -144,7 +144,7 @@ fn id_of(forwarded: &Forwarded) -> Option<String> {
 
 /// Our bank accounts in use, oldest first.
 pub(crate) fn bank_accounts(workspace: &Workspace) -> Result<Vec<OwnBankAccount>> {
-    let statements = Statements::read(&PendingView::new(workspace), &workspace.party())?;
+    let statements = Statements::read(&workspace.pending(), &workspace.party())?;
     let own = |one: &Forwarded| {
         Some(OwnBankAccount {
             id: id_of(one)?,
@@ -174,7 +174,7 @@ pub(crate) fn attach_account(workspace: &Workspace, payload: &Payload, private: 
         Payload::Quoted(_) | Payload::QuotationIssued(_) | Payload::OrderAccepted(_) | Payload::Invoiced(_) => true,
         // A change for a buyer without a key holds at once, and may bring another currency or account.
         Payload::ChangeOffered(offer) if private.contains_key("prices") => {
-            let state = workspace.pending_state(&offer.order)?;
+            let state = workspace.pending().state(&offer.order)?;
             let order = state.as_ref().and_then(|state| state.order());
             order.is_some_and(|order| matches!(order.buyer, PartyRef::Partner(_)))
         }
@@ -184,7 +184,7 @@ pub(crate) fn attach_account(workspace: &Workspace, payload: &Payload, private: 
     if !sells || private.get(BANK_FIELD).is_some_and(Value::is_object) {
         return Ok(());
     }
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let statements = Statements::read(&pending, &us)?;
     let mut id = private.remove(BANK_FIELD).and_then(|id| id.as_str().map(str::to_owned));
     // Terms are copied from earlier orders, so the account that they name may be withdrawn.
@@ -284,7 +284,7 @@ fn notice(
 
 /// The account that an order's deposit is paid into, as its pro forma invoice prints it.
 pub(crate) fn bank_of_order(workspace: &Workspace, order: &Subject) -> Result<Option<BankNotice>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let Some((view, records)) = order_records(&pending, order)? else {
         return Ok(None);
     };

@@ -173,7 +173,7 @@ pub(super) fn order_records(
 
 /// An order's seller and buyer. If its state is damaged its first record tells, so that other customers are unaffected.
 pub(crate) fn sides_of(pending: &PendingView<'_>, order: &Subject) -> Result<Option<(PartyRef, PartyRef)>> {
-    let error = match pending.confirmed_or_new_state(order) {
+    let error = match pending.state(order) {
         Err(error) if is_unreadable(&error) => error,
         state => {
             return Ok(match state?.as_deref() {

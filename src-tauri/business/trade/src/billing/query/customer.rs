@@ -242,7 +242,7 @@ pub fn customer_account(workspace: &Workspace, customer: &str, pages: AccountPag
         subjects: subjects_of_firm(workspace, &buyer)?,
         model: read_model::current(workspace, MONEY_HOLDERS)?,
     };
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let sold = customer.page(SOLD_TO, pages.orders_offset, limit)?;
     let invoiced = customer.page(INVOICED_TO, pages.invoices_offset, limit)?;
     // The whole lists hold every payment already.
@@ -303,7 +303,7 @@ pub fn supplier_account(workspace: &Workspace, supplier: &str, pages: AccountPag
         currency: placed.line.currency,
     });
     let bought = supplier.page(BOUGHT_FROM, pages.orders_offset, limit)?;
-    let mut orders = read_orders(&PendingView::new(workspace), &bought.rows)?;
+    let mut orders = read_orders(&workspace.pending(), &bought.rows)?;
     twins::remove(workspace, &mut orders, |order| &order.row)?;
     let incomplete = supplier.page(side.incomplete_role(), 0, 0)?.total;
     Ok(CustomerAccount {

@@ -64,7 +64,7 @@ fn due_of_order(pending: &PendingView<'_>, invoice: &InvoiceSheet, order: &str) 
         let part = invoice.billed.as_ref()?.part_of(order)?;
         let named = part.shipments.last().map(|last| last.shipment.as_str());
         // Not the order's sheet, whose products would become inputs of every invoice that was paid late.
-        let View::Order(order) = lookups.value(pending.view_with_pending_deals(&parse_subject(order).ok()?))? else {
+        let View::Order(order) = lookups.value(pending.view(&parse_subject(order).ok()?))? else {
             return None;
         };
         let priced = order.prices.as_ref()?.parse().ok()?;

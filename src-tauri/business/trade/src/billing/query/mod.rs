@@ -34,7 +34,7 @@ use workspace::query::{timeline, views};
 
 /// An invoice with its lines, payments, credit notes and bank account.
 pub(crate) fn invoice_sheet(workspace: &Workspace, invoice: &Subject) -> Result<InvoiceSheet> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut sheet = read_invoice(&pending, invoice)?;
     if !sheet.cancelled {
         sheet.bank = bank::bank_of_invoice(&pending, &sheet)?;
@@ -77,7 +77,7 @@ pub(crate) fn credit_note_sheet(
     invoice: &Subject,
     number: Option<&str>,
 ) -> Result<(CreditNote, InvoiceSheet)> {
-    let sheet = read_invoice(&PendingView::new(workspace), invoice)?;
+    let sheet = read_invoice(&workspace.pending(), invoice)?;
     let mut notes = sheet.credit_notes.iter().rev();
     let note = notes.find(|note| number.is_none_or(|number| number == note.number));
     Ok((note.cloned().ok_or(ErrorCode::PaperTooEarly)?, sheet))
@@ -86,7 +86,7 @@ pub(crate) fn credit_note_sheet(
 /// The invoices for a shipment's goods that are not wholly credited, oldest first for each order. An invoice that names
 /// no shipment counts if its order has no other.
 pub(crate) fn invoices_of_shipment(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Subject>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = Vec::new();
     for order in packing::query::orders_of(workspace, shipment)? {
         let Some(book) = OrderBook::find(&pending, &order)? else {
@@ -117,7 +117,7 @@ fn view_and_records(
     pending: &PendingView<'_>,
     subject: &Subject,
 ) -> Result<Option<(View, Vec<timeline::DecodedRecord>)>> {
-    let Some(found) = pending.find_with_outbox(subject)? else {
+    let Some(found) = pending.find(subject)? else {
         return Ok(None);
     };
     let view = views::build_view(pending, subject, &found.entry, &found.records)?;

@@ -30,10 +30,7 @@ use workspace::query::view_types::View;
 /// The buyer's deposits that were settled under an order's contract.
 fn contract_deposits(pending: &PendingView<'_>, order: &OrderView, total: i64) -> Result<i64> {
     let contract = order.contract.as_deref().map(parse_subject).transpose()?;
-    let Some(Some(View::Contract(view))) = contract
-        .map(|contract| pending.view_with_pending_deals(&contract))
-        .transpose()?
-    else {
+    let Some(Some(View::Contract(view))) = contract.map(|contract| pending.view(&contract)).transpose()? else {
         return Ok(0);
     };
     let of_buyer = view.clauses.iter().filter(|one| one.clause.debtor() == Side::Buyer);
@@ -302,7 +299,7 @@ pub(super) fn without_lines(mut sheet: InvoiceSheet) -> InvoiceSheet {
 /// The money side of an order, shipment or invoice.
 pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<BillingPage> {
     let subject = &parse_subject(subject)?;
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut order = None;
     let mut bank = None;
     let mut split = None;

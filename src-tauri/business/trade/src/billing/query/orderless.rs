@@ -34,7 +34,7 @@ pub(crate) fn invoices(pending: &PendingView<'_>, shipment: &Subject) -> Result<
             && let Some(number) = read_private_field::<String>(workspace, &record.id(), ShipmentInvoice::NAME)?
             && found.iter().all(|known| known.number != number)
             && let Ok(invoice) = Subject::owned("invoice", &us, &number)
-            && pending.confirmed_or_new_state(&invoice)?.is_some()
+            && pending.state(&invoice)?.is_some()
         {
             found.push(read_invoice(pending, &invoice)?);
         }

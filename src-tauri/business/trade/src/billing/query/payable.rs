@@ -154,7 +154,7 @@ impl MoneyHolder {
         let us = pending.workspace.party();
         // A member other than us, or a partner of our own.
         let is_customer = (subject.owner() == Some(us)) == matches!(customer, PartyRef::Partner(_));
-        if !is_customer || pending.confirmed_or_new_state(subject)?.is_none() {
+        if !is_customer || pending.state(subject)?.is_none() {
             return Err(ErrorCode::AccountCustomer
                 .at("customer")
                 .with("value", names::number_of(subject)));

@@ -22,7 +22,7 @@ fn customer_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Su
             sides.map(|(_, buyer)| subject_of(&buyer))
         }
         "invoice" if subject.owner() == Some(us) => {
-            let state = pending.confirmed_or_new_state(subject)?;
+            let state = pending.state(subject)?;
             state
                 .as_deref()
                 .and_then(State::invoice)
@@ -39,7 +39,7 @@ pub(crate) fn count(
     mut subjects: BTreeSet<String>,
     buyer: Option<&[Subject]>,
 ) -> Result<Option<u32>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut count = 0_u32;
     // Other customers' orders and invoices, which may have lost their numbers to ones of `buyer`.
     let mut of_others = BTreeSet::new();

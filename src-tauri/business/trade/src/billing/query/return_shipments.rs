@@ -78,7 +78,7 @@ pub(crate) fn kept_goods(shipped: &Shipped, back: Option<&GoodsBack>, shipment: 
 fn packed_from(pending: &PendingView<'_>, delivery: &Subject) -> Result<BTreeSet<Subject>> {
     let us = pending.workspace.party();
     let mut found = BTreeSet::new();
-    let is_large = match pending.state_with_outbox(delivery)?.as_deref() {
+    let is_large = match pending.state(delivery)?.as_deref() {
         Some(State::Shipment(state)) if state.stage == Stage::Delivered => state.newest_reservation().is_some(),
         _ => return Ok(found),
     };
@@ -129,7 +129,7 @@ fn goods_of(pending: &PendingView<'_>, order: &OrderView, delivery: &Subject, ba
         add_goods(&mut goods, 1, quantities);
     }
     for subject in orders_of(pending.workspace, delivery)? {
-        if let Some(View::Order(view)) = pending.view_with_pending_deals(&subject)? {
+        if let Some(View::Order(view)) = pending.view(&subject)? {
             orders.push(view);
         }
     }

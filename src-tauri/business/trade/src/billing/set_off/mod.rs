@@ -33,7 +33,7 @@ use workspace::signing::types::{Review, SigningEffect};
 
 /// The orders behind an invoice, contract or order that have a contract.
 fn books_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Vec<OrderBook>> {
-    let orders = match pending.state_with_outbox(subject)?.as_deref() {
+    let orders = match pending.state(subject)?.as_deref() {
         Some(State::Invoice(invoice)) => invoice.links.clone(),
         Some(State::Contract(contract)) => Vec::from_iter(contract.order().cloned()),
         Some(State::Order(_)) => vec![subject.clone()],
@@ -41,8 +41,7 @@ fn books_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Vec<OrderBoo
     };
     let mut books = Vec::new();
     for order in &orders {
-        if matches!(pending.state_with_outbox(order)?.as_deref(), Some(State::Order(state)) if state.contract.is_some())
-        {
+        if matches!(pending.state(order)?.as_deref(), Some(State::Order(state)) if state.contract.is_some()) {
             books.extend(OrderBook::find(pending, order)?);
         }
     }
@@ -54,7 +53,7 @@ fn as_invoice(subject: &Subject) -> Option<&str> {
 }
 
 pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<Vec<SetOff>> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut found = Vec::new();
     for book in books_of(&pending, subject)? {
         for penalty in penalties(&pending, &book)? {
@@ -100,7 +99,7 @@ pub fn left_for_guarantor(pending: &PendingView<'_>, contract: &Subject, clause:
 
 /// Reviews the step that [`list`] names.
 pub(super) fn review(workspace: &Workspace, subject: &Subject, contract: &Subject, clause: u8) -> Result<Review> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let nothing = || ErrorCode::BillingNoSetOff.with("value", names::number_of(subject));
     let book = books_of(&pending, contract)?.pop().ok_or_else(nothing)?;
     let mut all = penalties(&pending, &book)?.into_iter();

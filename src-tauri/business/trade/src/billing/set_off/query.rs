@@ -39,7 +39,7 @@ pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> R
     let Some(subject) = book.view.contract.as_deref().map(parse_subject).transpose()? else {
         return Ok(Vec::new());
     };
-    let Some(state) = pending.state_with_outbox(&subject)? else {
+    let Some(state) = pending.state(&subject)? else {
         return Ok(Vec::new());
     };
     let State::Contract(contract) = &*state else {
@@ -102,7 +102,7 @@ pub(crate) fn penalties<'a>(pending: &PendingView<'_>, book: &'a OrderBook) -> R
 fn marked_met(pending: &PendingView<'_>, contract: &Subject, clause: u8, term: &Term) -> Result<Bps> {
     let mut share = term.met_by_debtor();
     if term.guaranteed.is_some()
-        && let Some(found) = pending.find_with_outbox(contract)?
+        && let Some(found) = pending.find(contract)?
     {
         for decoded in &found.records {
             if let Payload::GuaranteePayment(payment) = &decoded.payload

@@ -33,7 +33,7 @@ use workspace::signing::types::{Review, SigningEffect};
 
 /// `is_closing` takes an order for closed, although a member has yet to agree.
 fn read_sale(workspace: &Workspace, subject: &Subject, is_closing: bool) -> Result<Sale> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let us = workspace.party();
     if subject.type_name() == "invoice" && subject.owner() == Some(us) {
         return Sale::of_invoice(&pending, &read_invoice(&pending, subject)?);
@@ -51,7 +51,7 @@ fn is_kept_in_stock(pending: &PendingView<'_>, product: &Subject) -> Result<bool
 
 /// Described cargo has its shipment, which only lacks a packing.
 fn unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut lines = Vec::new();
     let mut left_at: Option<Time> = None;
     for line in sale.lines.iter().filter(|line| !sale.has_cargo && line.unpacked() > 0) {
@@ -81,7 +81,7 @@ fn unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
 
 /// Like [`unshipped`], without what the book of moves has found packed for the customer of an invoice since.
 fn still_unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut open = unshipped(workspace, sale)?;
     for line in open.lines.iter_mut().filter(|_| sale.subject.type_name() == "invoice") {
         let sold = possible_sales(workspace, &our_product(&pending, &line.product)?)?;
@@ -158,7 +158,7 @@ pub(crate) fn ask(steps: &mut Plan, subject: &Subject, answer: Option<&GoodsIssu
 
 /// Gives the replacement of an invoice to the same customer what was answered and booked for that one.
 pub(crate) fn carry_over(steps: &mut Plan, [void, new]: [&Subject; 2]) -> Result<()> {
-    let pending = PendingView::new(steps.after());
+    let pending = steps.after().pending();
     let customer = |invoice| names::survivor(steps.after(), &read_invoice(&pending, invoice)?.buyer);
     if let Some(answered) = details::read::<Answered>(steps.after(), void)?
         && customer(void)? == customer(new)?
@@ -172,7 +172,7 @@ pub(crate) fn carry_over(steps: &mut Plan, [void, new]: [&Subject; 2]) -> Result
 
 /// Says of each goods issue of a void invoice that it stands.
 pub(crate) fn staying(workspace: &Workspace, invoice: &Subject) -> Result<Vec<SigningEffect>> {
-    let shipments = Issues::of(&PendingView::new(workspace), invoice)?.0.into_keys();
+    let shipments = Issues::of(&workspace.pending(), invoice)?.0.into_keys();
     let effect =
         |shipment| effect_message("consequence.goods-issue-stays", []).with_value("number", number_of(&shipment));
     Ok(shipments.map(effect).collect())

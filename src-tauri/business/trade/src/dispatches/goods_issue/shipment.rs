@@ -33,7 +33,7 @@ fn next_shipment(workspace: &Workspace, sale: &Subject) -> Result<Subject> {
     loop {
         count += 1;
         let shipment = own_subject(workspace, "shipment", &format!("{:.54}{INFIX}{count}", number_of(sale)))?;
-        if workspace.pending_state(&shipment)?.is_none() {
+        if workspace.pending().state(&shipment)?.is_none() {
             return Ok(shipment);
         }
     }

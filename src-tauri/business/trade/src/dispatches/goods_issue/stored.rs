@@ -58,7 +58,7 @@ impl Issues {
         let stored = DetailsReader::sharing(pending)?.read::<Self>(invoice)?;
         let mut standing = BTreeMap::new();
         for (shipment, goods) in stored.unwrap_or_default().0 {
-            let state = pending.state_with_outbox(&shipment)?;
+            let state = pending.state(&shipment)?;
             if matches!(state.as_deref(), Some(State::Shipment(state)) if state.packages > 0) {
                 standing.insert(shipment, goods);
             }

@@ -36,7 +36,7 @@ impl Catalogue {
         if self.articles.contains_key(product) {
             return Ok(());
         }
-        let state = pending.confirmed_or_new_state(product)?;
+        let state = pending.state(product)?;
         if let Some(facts) = state.as_ref().and_then(|state| state.product()) {
             let article = Article {
                 name: facts.name.clone(),
@@ -65,10 +65,7 @@ impl Catalogue {
             }
             self.add_carton_number(pending, &content.subject)?;
             // A correction of the origin may be unconfirmed.
-            let state = match pending.state_with_outbox(&content.subject)? {
-                None => pending.confirmed_or_new_state(&content.subject)?,
-                signed => signed,
-            };
+            let state = pending.state(&content.subject)?;
             let mut links = state.iter().flat_map(|state| state.links());
             let product = links.find(|link| link.as_str().starts_with("product:"));
             let origin = state

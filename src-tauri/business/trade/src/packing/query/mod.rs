@@ -28,7 +28,7 @@ use workspace::query::shipments::shipment_view;
 
 /// The packing list of a shipment, unconfirmed records included. It is empty if nothing is packed.
 pub fn packing_list(workspace: &Workspace, shipment: &Subject) -> Result<PackingList> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let view = shipment_view(&pending, shipment)?;
     let mut details = details::read_packing(workspace, shipment, &view)?;
     details.containers = current_containers(&view, details.containers);
@@ -66,7 +66,7 @@ pub fn build_list(
 
 /// The orders whose goods a shipment carries.
 pub(crate) fn orders_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Subject>> {
-    let state = workspace.pending_state(shipment)?;
+    let state = workspace.pending().state(shipment)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     let orders = subscribers.filter(|subject| subject.as_str().starts_with("order:"));
     Ok(orders.cloned().collect())

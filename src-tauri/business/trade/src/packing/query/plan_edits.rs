@@ -6,7 +6,6 @@ use ledger::{Subject, Time};
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::ShipmentPlanned;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::{NO_VALUE, PlanFields};
 use workspace::records::compose::PrivateValues;
 
@@ -25,7 +24,7 @@ pub(super) fn apply(
     packed: Time,
     containers: &mut [Container],
 ) -> Result<()> {
-    let records = PendingView::new(workspace).history(shipment)?;
+    let records = workspace.pending().history(shipment)?;
     let first_edit = records
         .iter()
         .position(|record| plan_of(&record.payload).is_some() && record.stored.record.claimed() > packed);
@@ -57,7 +56,7 @@ pub(crate) fn replaced_by(
     shipment: &Subject,
     containers: &[Container],
 ) -> Result<PrivateValues> {
-    let records = PendingView::new(workspace).history(shipment)?;
+    let records = workspace.pending().history(shipment)?;
     let fields = PlanFields::read(workspace, &records)?;
     let plan = records.iter().rev().find_map(|record| plan_of(&record.payload));
     let numbers = Vec::from_iter(plan.into_iter().flat_map(ShipmentPlanned::containers));

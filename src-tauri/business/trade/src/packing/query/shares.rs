@@ -39,7 +39,7 @@ fn sum<'a>(quantities: impl IntoIterator<Item = &'a Quantity>, unit: Unit) -> i6
 impl<'a> Shares<'a> {
     pub(super) fn new(workspace: &'a Workspace) -> Self {
         Self {
-            pending: PendingView::new(workspace),
+            pending: workspace.pending(),
             catalogue: Catalogue::default(),
             known: BTreeMap::new(),
         }
@@ -96,7 +96,7 @@ impl<'a> Shares<'a> {
     }
 
     fn divide(&mut self, asked: &OrderView, shipment: &Subject) -> Result<()> {
-        let Some(View::Shipment(mut view)) = self.pending.view_with_outbox(shipment)? else {
+        let Some(View::Shipment(mut view)) = self.pending.view(shipment)? else {
             return Ok(());
         };
         if let Some(dispatch) = if_here(dispatches::open(&self.pending, shipment))?.flatten() {
@@ -107,7 +107,7 @@ impl<'a> Shares<'a> {
         for subject in &subjects {
             if subjects.len() == 1 {
                 orders.push(asked.clone());
-            } else if let Some(View::Order(order)) = self.pending.view_with_pending_deals(subject)? {
+            } else if let Some(View::Order(order)) = self.pending.view(subject)? {
                 orders.push(order);
             }
         }

@@ -11,7 +11,6 @@ use ledger::Subject;
 use systems::shared::goods::Quantity;
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
 impl Shipped {
@@ -24,7 +23,7 @@ impl Shipped {
 
 /// How much of an order has been packed, by line and by shipment, unconfirmed records included.
 pub fn shipped(workspace: &Workspace, order: &Subject) -> Result<Shipped> {
-    match PendingView::new(workspace).view_with_pending_deals(order)? {
+    match workspace.pending().view(order)? {
         Some(View::Order(view)) => shipped_of(workspace, &view),
         _ => Err(ErrorCode::UnknownSubject.at("subject").with("value", order)),
     }
@@ -32,7 +31,7 @@ pub fn shipped(workspace: &Workspace, order: &Subject) -> Result<Shipped> {
 
 /// Like [`shipped`], for an order that is loaded.
 pub(crate) fn shipped_of(workspace: &Workspace, order: &OrderView) -> Result<Shipped> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let mut shares = Shares::new(workspace);
     let mut shipments = Vec::with_capacity(order.shipments.len());
     for tracked in &order.shipments {

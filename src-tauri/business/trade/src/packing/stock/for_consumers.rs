@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::shared::goods::Unit;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
-use workspace::query::pending::PendingView;
 
 /// Moves to the end what has left a lot according to EPCIS events. `unit` is the product's.
 fn put_last(lots: &mut VecDeque<StockLot>, shipped: &ShippedByEvents, unit: Unit) {
@@ -51,7 +50,7 @@ impl Stock {
     ) -> Result<(Self, BTreeMap<Subject, BTreeSet<String>>)> {
         let mut stock = Self::load(workspace, catalogue, time, day_of(time))?;
         let mut blocked = BTreeMap::new();
-        let pending = PendingView::new(workspace);
+        let pending = workspace.pending();
         for product in catalogue.products() {
             let all = workspace::read_model::without_collecting(|| on_hand(workspace, [product]))?;
             let lots = stock.free.entry(product.clone()).or_default();

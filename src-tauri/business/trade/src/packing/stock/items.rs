@@ -51,7 +51,7 @@ impl Stock {
             let freed = BTreeSet::from_iter(lots.iter().map(|known| known.lot.clone()));
             let is_named = |item: &Subject| need.named.contains(number_of(item).as_str());
             for FreeItem { item, lot, made } in items::free(pending, product, time, need.millionths, is_named)? {
-                let Some(state) = pending.state_with_outbox(&item)?.filter(|_| !freed.contains(&item)) else {
+                let Some(state) = pending.state(&item)?.filter(|_| !freed.contains(&item)) else {
                     continue;
                 };
                 catalogue.add_goods(item.clone(), product.clone(), lot_origin(pending, &item, &state)?);

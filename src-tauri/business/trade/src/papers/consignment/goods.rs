@@ -38,7 +38,7 @@ pub(super) fn line(
         measures: Measures::default(),
         terms: LineTerms::default(),
     };
-    let Some(found) = pending.find_with_outbox(product)? else {
+    let Some(found) = pending.find(product)? else {
         return Ok(line);
     };
     let Some(View::Product(view)) = views::build_view(pending, product, &found.entry, &found.records)? else {

@@ -20,7 +20,6 @@ use systems::parties::records::{Identifier, IdentifierScheme};
 use systems::shared::goods::PartyRef;
 use systems::view::PartyView;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{amendment, names};
 use workspace::reads::if_here;
@@ -33,7 +32,7 @@ pub fn letterhead(workspace: &Workspace, who: &PartyRef, issued: Option<Time>) -
         Some(View::Party(PartyView { profile, .. }) | View::Partner(PartyView { profile, .. })) => Some(profile),
         _ => None,
     };
-    let Some(current) = profile(PendingView::new(workspace).view_with_outbox(&subject)?) else {
+    let Some(current) = profile(workspace.pending().view(&subject)?) else {
         return Ok(Letterhead {
             name: names::display_name(workspace, who)?,
             ..Letterhead::default()

@@ -47,7 +47,7 @@ const fn is_quotation(payload: &Payload) -> bool {
 impl OrderHistory {
     /// `None` if the subject is no order that we read.
     pub(crate) fn find(pending: &PendingView<'_>, order: &Subject) -> Result<Option<Self>> {
-        let Some(found) = pending.find_with_pending_deals(order)? else {
+        let Some(found) = pending.find(order)? else {
             return Ok(None);
         };
         Ok(match views::build_view(pending, order, &found.entry, &found.records)? {

@@ -26,7 +26,7 @@ use workspace::query::{names, shipments};
 /// The consignment of a shipment. Its lines are those of its packing list, in the same order. Firms and products are
 /// named as on its first invoice.
 pub fn of_shipment(workspace: &Workspace, shipment: &Subject) -> Result<Consignment> {
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     let view = shipments::shipment_view(&pending, shipment)?;
     let invoices = invoices_of(&pending, shipment)?;
     let mut orders = Vec::new();
@@ -139,7 +139,7 @@ pub(super) fn add_shipments(
     let workspace = pending.workspace;
     for shipment in shipments {
         let shipment = parse_subject(shipment)?;
-        let Some(View::Shipment(view)) = pending.view_with_outbox(&shipment)? else {
+        let Some(View::Shipment(view)) = pending.view(&shipment)? else {
             continue;
         };
         let mut packing = packing::query::packing_list(workspace, &shipment)?;
@@ -204,7 +204,7 @@ fn transport(workspace: &Workspace, view: &ShipmentView, packing: &mut PackingLi
     let main = modes.find_map(|mode| view.legs.iter().find(|leg| leg.mode == mode));
     let main = main.unwrap_or(first);
     let main_end = view.legs.iter().rfind(|leg| leg.mode == main.mode).unwrap_or(main);
-    let history = PendingView::new(workspace).history(&parse_subject(&view.subject)?)?;
+    let history = workspace.pending().history(&parse_subject(&view.subject)?)?;
     let fields = PlanFields::read(workspace, &history)?;
     let seals = fields.complete_containers(&mut packing.containers);
     packing.marks = packing.marks.take().or_else(|| fields.marks());
@@ -229,6 +229,6 @@ fn transport(workspace: &Workspace, view: &ShipmentView, packing: &mut PackingLi
             .or_else(|| view.tracking.clone())
             .or_else(|| fields.text("master_bill")),
         seals,
-        dangerous_goods: dangerous_goods::on_board(&PendingView::new(workspace), packing, &fields)?,
+        dangerous_goods: dangerous_goods::on_board(&workspace.pending(), packing, &fields)?,
     })
 }

@@ -81,7 +81,7 @@ pub fn affected_subjects(correction: &Plan) -> Result<BTreeSet<Subject>> {
         if let Payload::GoodsCorrected(body) = &step.payload
             && body.origin.is_some()
         {
-            for shipment in shipments_of_lot(&PendingView::new(workspace), &body.about)? {
+            for shipment in shipments_of_lot(&workspace.pending(), &body.about)? {
                 subjects.extend(orders_of(workspace, &shipment)?.into_iter().chain([shipment]));
             }
         }
@@ -98,9 +98,9 @@ pub fn affected_subjects(correction: &Plan) -> Result<BTreeSet<Subject>> {
         }
     }
     // An invoice prints the cartons and weights of its shipments.
-    let pending = PendingView::new(workspace);
+    let pending = workspace.pending();
     for subject in subjects.clone() {
-        if subject.type_name() == "shipment" && pending.confirmed_or_new_state(&subject)?.is_some() {
+        if subject.type_name() == "shipment" && pending.state(&subject)?.is_some() {
             subjects.extend(invoices_of_shipment(workspace, &subject)?);
         }
     }

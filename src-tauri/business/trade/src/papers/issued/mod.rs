@@ -20,7 +20,6 @@ use base::error::Result;
 use document::{Document, Revision, next_number, revisions_of};
 use ledger::Subject;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
 
 /// Whether we have printed an invoice, or its credit note of this number.
 pub fn is_issued(workspace: &Workspace, invoice: &Subject, credit_note: Option<&str>) -> Result<bool> {
@@ -28,7 +27,7 @@ pub fn is_issued(workspace: &Workspace, invoice: &Subject, credit_note: Option<&
         paper: credit_note.map_or(PdfKind::Invoice, |_| PdfKind::CreditNote),
         number: credit_note.map(str::to_owned),
     };
-    Ok(!revisions_of(store::read(&PendingView::new(workspace), invoice)?, &choice).is_empty())
+    Ok(!revisions_of(store::read(&workspace.pending(), invoice)?, &choice).is_empty())
 }
 
 /// The documents that are stored under a subject.

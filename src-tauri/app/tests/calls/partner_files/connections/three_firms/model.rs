@@ -2,7 +2,6 @@
 
 use super::*;
 use ledger::Hash;
-use workspace::query::pending::PendingView;
 
 /// What has happened, in the terms in which a firm can be asked.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -32,7 +31,7 @@ fn facts_of(firm: &Machine) -> Option<Facts> {
     for subject in standing.iter().filter_map(|row| row["subject"].as_str()) {
         let progress = firm.call(json!({ "call": "shipment-progress", "shipment": subject }));
         containers.extend(progress["containers"].as_array()?.clone());
-        let waybill = shipping::waybills::query::read(&PendingView::new(&workspace), &subject.parse().unwrap()).ok()?;
+        let waybill = shipping::waybills::query::read(&workspace.pending(), &subject.parse().unwrap()).ok()?;
         arrived = arrived.zip(waybill.delivered_packages).map(|(sum, more)| sum + more);
     }
     let place = |number: &str| {

@@ -11,7 +11,6 @@ use ledger::Subject;
 use node::{RowQuery, number_key};
 use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
-use workspace::query::pending::PendingView;
 
 /// Lots that one error names.
 const MAX_LISTED_LOTS: usize = 10;
@@ -23,8 +22,8 @@ impl Batch<'_> {
             return Ok(());
         };
         let lot = self.own("lot", number)?;
-        let pending = PendingView::new(self.workspace);
-        let Some(state) = pending.state_with_outbox(&lot)?.filter(|state| !state.is_vacant()) else {
+        let pending = self.workspace.pending();
+        let Some(state) = pending.state(&lot)?.filter(|state| !state.is_vacant()) else {
             return Ok(());
         };
         if !self.is_of_material(&lot, material)? {
@@ -50,7 +49,7 @@ impl Batch<'_> {
             number: None,
             ..material.clone()
         };
-        let pending = PendingView::new(self.workspace);
+        let pending = self.workspace.pending();
         let stocks = self.candidates(&any_lot, self.at.time)?;
         let in_stock = stocks.iter().filter(|one| one.left > 0).take(MAX_LISTED_LOTS);
         let numbers = in_stock.map(|one| carton_number(&pending, &one.stock.lot));

@@ -16,7 +16,6 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use systems::shared::goods::{EventTime, Quantity, Unit};
 use workspace::hooks::effects::effect_message;
-use workspace::query::pending::PendingView;
 use workspace::signing::late_entry;
 
 const MINUTE_MILLIS: i64 = 60_000;
@@ -50,7 +49,7 @@ impl Batch<'_> {
             (None, None) => None,
         };
         let Some(product) = product else { return Ok(Vec::new()) };
-        let pending = PendingView::new(self.workspace);
+        let pending = self.workspace.pending();
         let at = &self.at;
         let mut found = Vec::new();
         for one in picking::candidates(self.workspace, &[product].into(), time, booking_day(at))? {
@@ -81,7 +80,7 @@ impl Batch<'_> {
         if wanted == 0 || candidates.iter().all(|one| Some(&one.stock) == named.as_ref()) {
             return Ok(None);
         }
-        let pending = PendingView::new(self.workspace);
+        let pending = self.workspace.pending();
         let mut gone = self.taken.clone();
         let mut needed = wanted;
         let mut picked = BTreeMap::<(Stock, Unit), i64>::new();
