@@ -23,7 +23,7 @@ use systems::shared::goods::PartyRef;
 use systems::shared::state_parts::PendingConfirmation;
 use systems::supply_chain::view::RecallView;
 use systems::view::Row;
-use systems::{KindId, State};
+use systems::{HasSubjectType, KindId, State, SubjectType};
 use trade::billing;
 use ts_rs::TS;
 use workspace::hooks::system::{AvailableAction, PendingAction, Viewer};
@@ -237,8 +237,8 @@ fn show_working_status<'a>(
     row: &mut Row,
     mentioned: impl Iterator<Item = &'a mut Row>,
 ) -> Result<()> {
-    match row.r#type.as_str() {
-        "order" => working_status::rows::show_in_all(pending, mentioned),
+    match row.subject_type() {
+        SubjectType::Order => working_status::rows::show_in_all(pending, mentioned),
         _ => working_status::rows::show_on_page(pending, row),
     }
 }

@@ -6,13 +6,13 @@ use goods::supply_chain::lot_identity::LotIndex;
 use ledger::{Party, Subject};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::supply_chain::records::made_goods;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::query::names::number_of;
 
 fn visit_lots(value: &mut Value, visit: &mut impl FnMut(&mut String)) {
     match value {
-        Value::String(text) if text.starts_with("lot:") => visit(text),
+        Value::String(text) if text.is_a(SubjectType::Lot) => visit(text),
         Value::Array(items) => items.iter_mut().for_each(|item| visit_lots(item, visit)),
         Value::Object(members) => members.values_mut().for_each(|member| visit_lots(member, visit)),
         _ => {}

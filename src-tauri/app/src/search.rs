@@ -23,10 +23,10 @@ use partner_files::serial_search::lots_advised_with;
 use serde::Serialize;
 use shipping::working_status;
 use std::collections::BTreeSet;
-use systems::State;
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::MAX_SERIAL_LENGTH;
 use systems::view::Row;
+use systems::{HasSubjectType, State, SubjectType};
 use trade::billing::query::mark_cancelled;
 use trade::consumers::{self, is_shop_subject};
 use trade::payables::purchases_by_invoice;
@@ -88,7 +88,7 @@ fn add_container(
     let number = Some(query.text.as_str()).filter(|_| query.read_as == "container");
     if let Some(found) = find_container(workspace, query.label.as_ref(), number)? {
         // A shipment of the ledger comes first.
-        let is_first = rows.first().is_none_or(|row| row.r#type != "shipment");
+        let is_first = rows.first().is_none_or(|row| !row.is_a(SubjectType::Shipment));
         if is_first {
             *exact = Some(found.row.subject.clone());
         }
@@ -116,7 +116,8 @@ fn add_filings(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row
 fn add_shipments(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>) -> Result<()> {
     let may_be_number = text.contains(char::is_numeric) && text.len() > 2 && !text.contains(':');
     // A scanned lot or product stays the only result.
-    let is_named = |row: &Row| row.r#type != "shipment" && (row.number == text || row.code.as_deref() == Some(text));
+    let is_named =
+        |row: &Row| !row.is_a(SubjectType::Shipment) && (row.number == text || row.code.as_deref() == Some(text));
     let has_room = rows.len() < limit as usize && !rows.iter().any(is_named);
     if may_be_number && has_room {
         rows.extend(shipments::containing(workspace, text, limit)?.rows);
@@ -153,7 +154,8 @@ fn add_series(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>
 fn add_purchases(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>) -> Result<()> {
     let may_be_number = text.contains(char::is_numeric) && text.len() > 2 && !text.contains(':');
     // A supplier may number its invoices as we do.
-    let is_named = |row: &Row| row.r#type != "invoice" && (row.number == text || row.code.as_deref() == Some(text));
+    let is_named =
+        |row: &Row| !row.is_a(SubjectType::Invoice) && (row.number == text || row.code.as_deref() == Some(text));
     let has_room = rows.len() < limit as usize && !rows.iter().any(is_named);
     if may_be_number && has_room {
         for purchase in purchases_by_invoice(workspace, text, limit as usize)? {
@@ -202,8 +204,16 @@ fn find_parcel(workspace: &Workspace, code: &str) -> Result<Option<SearchResults
 
 fn has_page(row: &Row) -> bool {
     !matches!(
-        row.r#type.as_str(),
-        "code" | "consent" | "notes" | "opinion" | "part" | "pledges" | "reservation" | "stock" | "void"
+        row.subject_type(),
+        SubjectType::Code
+            | SubjectType::Consent
+            | SubjectType::Notes
+            | SubjectType::Opinion
+            | SubjectType::Part
+            | SubjectType::Pledges
+            | SubjectType::Reservation
+            | SubjectType::Stock
+            | SubjectType::Void
     )
 }
 
@@ -234,10 +244,11 @@ fn is_parcel_or_return(pending: &PendingView<'_>, shipment: &Subject) -> Result<
 fn ranked(workspace: &Workspace, text: &str, rows: Vec<Row>) -> Result<Vec<Row>> {
     let pending = workspace.pending();
     let mut keyed = Vec::new();
-    let has_order = rows.iter().any(|row| row.r#type == "order");
+    let has_order = rows.iter().any(|row| row.is_a(SubjectType::Order));
     for row in rows {
-        let is_parcel =
-            has_order && row.r#type == "shipment" && is_parcel_or_return(&pending, &parse_subject(&row.subject)?)?;
+        let is_parcel = has_order
+            && row.is_a(SubjectType::Shipment)
+            && is_parcel_or_return(&pending, &parse_subject(&row.subject)?)?;
         keyed.push(((!row.number.eq_ignore_ascii_case(text), is_parcel), row));
     }
     keyed.order_by_key(|(key, _)| *key);
@@ -247,7 +258,7 @@ fn ranked(workspace: &Workspace, text: &str, rows: Vec<Row>) -> Result<Vec<Row>>
 /// A shop's number such as `#1001` is not in the index, and would find only the order's return.
 fn add_returned_order(workspace: &Workspace, text: &str, rows: &mut Vec<Row>) -> Result<()> {
     let pending = workspace.pending();
-    let Some(first) = rows.first().filter(|row| row.r#type == "shipment") else {
+    let Some(first) = rows.first().filter(|row| row.is_a(SubjectType::Shipment)) else {
         return Ok(());
     };
     if is_parcel_or_return(&pending, &parse_subject(&first.subject)?)? {

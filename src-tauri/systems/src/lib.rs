@@ -38,6 +38,7 @@ pub mod shared;
 mod stake_facts;
 mod stakes;
 mod state;
+mod subject_type;
 pub mod supply_chain;
 #[cfg(test)]
 mod testing;
@@ -55,5 +56,6 @@ pub use shared::context::{
 };
 pub use shared::propagation::{is_optional_subscriber, is_sink};
 pub use state::{State, StateError, advance, apply, preview};
+pub use subject_type::{HasSubjectType, SubjectType};
 
 pub(crate) use payload::covers_a_kind;

@@ -8,8 +8,8 @@ use ledger::{Hash, Kind, PublicKey, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::shared::annotation::Annotation;
+use systems::{Payload, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::keys::local_keys;
@@ -49,7 +49,9 @@ impl Details for NoticeText {
 }
 
 fn register(workspace: &Workspace) -> Result<Subject> {
-    Subject::owned("conflicts", &workspace.party(), "all").map_err(|error| ErrorCode::ProgramFault.with("what", error))
+    SubjectType::Conflicts
+        .subject(&workspace.party(), "all")
+        .map_err(|error| ErrorCode::ProgramFault.with("what", error))
 }
 
 /// Conflicts as a notice shows them. One that is in no member is named after the details.

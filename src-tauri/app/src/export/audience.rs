@@ -6,8 +6,8 @@ use base::error::{ErrorCode, Result};
 use goods::trace;
 use ledger::Subject;
 use ledger::disclosure::Audience;
-use systems::State;
 use systems::shared::goods::{LocalText, PartyRef};
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::view_types::View;
@@ -15,28 +15,37 @@ use workspace::query::view_types::View;
 /// The audience that stands for evidence with every record, of form 1 or 2.
 const FULL: &str = "full";
 /// Types of which the public learns something.
-const PUBLIC_TYPES: [&str; 7] = ["product", "lot", "item", "gs1", "shipment", "listing", "certificate"];
+const PUBLIC_TYPES: [SubjectType; 7] = [
+    SubjectType::Product,
+    SubjectType::Lot,
+    SubjectType::Item,
+    SubjectType::Gs1,
+    SubjectType::Shipment,
+    SubjectType::Listing,
+    SubjectType::Certificate,
+];
 /// Types that depend on no goods or deal, so that their full evidence shows nobody else's trade.
-const SELF_CONTAINED_TYPES: [&str; 4] = ["party", "partner", "event", "alliance"];
+const SELF_CONTAINED_TYPES: [SubjectType; 4] = [
+    SubjectType::Party,
+    SubjectType::Partner,
+    SubjectType::Event,
+    SubjectType::Alliance,
+];
 /// Types that are part of a trade between firms.
-const DEAL_TYPES: [&str; 10] = [
-    "shipment",
-    "order",
-    "invoice",
-    "contract",
-    "dispute",
-    "filing",
-    "finance",
-    "guarantee",
-    "inquiry",
-    "loan",
+const DEAL_TYPES: [SubjectType; 10] = [
+    SubjectType::Shipment,
+    SubjectType::Order,
+    SubjectType::Invoice,
+    SubjectType::Contract,
+    SubjectType::Dispute,
+    SubjectType::Filing,
+    SubjectType::Finance,
+    SubjectType::Guarantee,
+    SubjectType::Inquiry,
+    SubjectType::Loan,
 ];
 /// Names listed in the error for an unrelated party.
 const MAX_SUGGESTED: usize = 5;
-
-fn is_one_of(types: &[&str], subject: &Subject) -> bool {
-    subject.as_str().split(':').next().is_some_and(|of| types.contains(&of))
-}
 
 pub(super) fn audience_of(who: &PartyRef) -> Audience {
     match who {
@@ -64,9 +73,9 @@ fn named_firms(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartyRef>
         _ => Vec::new(),
     };
     for link in state.links() {
-        if is_one_of(&["party"], &link) {
+        if link.is_a(SubjectType::Party) {
             firms.extend(link.owner().map(PartyRef::Party));
-        } else if is_one_of(&["partner"], &link) {
+        } else if link.is_a(SubjectType::Partner) {
             firms.push(PartyRef::Partner(link));
         }
     }
@@ -87,9 +96,9 @@ fn resolved(workspace: &Workspace, who: PartyRef) -> Result<PartyRef> {
 
 /// The other firms that have to do with a subject, likeliest first, and how many of them come first as its recipients.
 fn related_firms(workspace: &Workspace, subject: &Subject) -> Result<(Vec<PartyRef>, usize)> {
-    let is_goods = is_one_of(&["lot", "item"], subject);
+    let is_goods = matches!(subject.subject_type(), SubjectType::Lot | SubjectType::Item);
     let mut deals = Vec::new();
-    if is_one_of(&DEAL_TYPES, subject) {
+    if DEAL_TYPES.contains(&subject.subject_type()) {
         deals.push(subject.clone());
     } else if is_goods && subject.owner() == Some(workspace.party()) {
         // Only their owner can have goods disclosed to another firm.
@@ -115,7 +124,7 @@ fn related_firms(workspace: &Workspace, subject: &Subject) -> Result<(Vec<PartyR
     for who in named.iter().filter_map(|firms| firms.first()) {
         recipients = add(who)?;
     }
-    for deal in adjacent.iter().filter(|one| is_one_of(&DEAL_TYPES, one)) {
+    for deal in adjacent.iter().filter(|one| DEAL_TYPES.contains(&one.subject_type())) {
         named.push(named_firms(workspace, deal)?);
     }
     for who in named.iter().flatten() {
@@ -127,17 +136,18 @@ fn related_firms(workspace: &Workspace, subject: &Subject) -> Result<(Vec<PartyR
 /// The audiences that a subject can be exported for, and the one that it has by default.
 pub(super) fn choices(workspace: &Workspace, subject: &Subject) -> Result<AudienceChoices> {
     let (mut firms, recipients) = related_firms(workspace, subject)?;
-    let is_goods = is_one_of(&["lot", "item"], subject);
-    let public = is_one_of(&PUBLIC_TYPES, subject);
+    let is_goods = matches!(subject.subject_type(), SubjectType::Lot | SubjectType::Item);
+    let public = PUBLIC_TYPES.contains(&subject.subject_type());
     let us = PartyRef::Party(workspace.party());
     // Guessing among several customers could send one the shipments of another.
     let suggested = match firms.first().filter(|_| !is_goods || recipients == 1) {
         Some(firm) => names::id_of(firm),
         None if public => Audience::Public.to_string(),
-        None if is_one_of(&SELF_CONTAINED_TYPES, subject) => FULL.to_owned(),
+        None if SELF_CONTAINED_TYPES.contains(&subject.subject_type()) => FULL.to_owned(),
         None => names::id_of(&us),
     };
-    let is_theirs = (is_goods || is_one_of(&DEAL_TYPES, subject)) && subject.owner() != Some(workspace.party());
+    let is_theirs =
+        (is_goods || DEAL_TYPES.contains(&subject.subject_type())) && subject.owner() != Some(workspace.party());
     if is_theirs || suggested == names::id_of(&us) {
         firms.push(us);
     }

@@ -11,6 +11,7 @@ use partner_files::advice::{Advice, Lot, Side};
 use partner_files::describe::Outgoing;
 use partner_files::sending;
 use recall::cases::files;
+use systems::{HasSubjectType, SubjectType};
 use trade::billing::query::read_invoice;
 use trade::papers::issued::{self, Wanted};
 use trade::papers::render::wording::Languages;
@@ -89,9 +90,9 @@ pub(super) fn make(workspace: &Workspace, about: &str, partner: &str, is_bare: b
         });
     };
     sending::describe(workspace, &mut outgoing, &subject)?;
-    let paper = match subject.type_name() {
+    let paper = match subject.subject_type() {
         _ if is_bare => None,
-        "invoice" => (!read_invoice(&workspace.pending(), &subject)?.cancelled).then_some(PdfKind::Invoice),
+        SubjectType::Invoice => (!read_invoice(&workspace.pending(), &subject)?.cancelled).then_some(PdfKind::Invoice),
         _ => usual_paper(&outgoing.advice),
     };
     let omitted = outgoing.advice.lots.iter().filter(|lot| lot.omitted_serials.is_some());

@@ -7,6 +7,7 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use shipping::tracking::dcsa;
 use shipping::waybills;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::query::views;
@@ -14,7 +15,7 @@ use workspace::query::views;
 /// Exports a shipment as `dcsa` or `efti`, unconfirmed records included.
 pub(super) fn export(workspace: &Workspace, subject: Option<&str>, kind: &str) -> Result<ExportReply> {
     let subject = parse_subject(subject.ok_or_else(|| ErrorCode::ExportOne.at("subject"))?)?;
-    if !subject.as_str().starts_with("shipment:") {
+    if !subject.is_a(SubjectType::Shipment) {
         return Err(ErrorCode::FeedsNotAShipment.at("subject").with("value", &subject));
     }
     // Names, addresses and logged statuses are sealed.

@@ -19,10 +19,10 @@ use ledger::disclosure::{Audience, Disclosure};
 use node::calendar::{day_of, day_of_event};
 use serde_json::{Value, json};
 use systems::projection::{AttestedFacts, AttestedGoods, AttestedMaterial, DisclosedGoods};
-use systems::shared::context::type_of;
 use systems::shared::goods::{LocalText, Outcome, PartyRef};
 use systems::shared::places::country_name;
 use systems::view::Row;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::disclosed::recall_view;
 use workspace::query::disclosures;
@@ -89,9 +89,9 @@ fn find_target(workspace: &Workspace, named: &str) -> Result<Option<Target>> {
         serial,
     };
     if let Ok(subject) = parse_subject(named).or_else(|_| find_goods(workspace, named)) {
-        match type_of(&subject) {
-            "lot" => return Ok(Some(of_lot(subject, None))),
-            "item" => {
+        match subject.subject_type() {
+            SubjectType::Lot => return Ok(Some(of_lot(subject, None))),
+            SubjectType::Item => {
                 return Ok(
                     serials::query::unit_of(workspace, &subject)?.map(|(lot, serial)| Target {
                         about: subject,
@@ -106,7 +106,7 @@ fn find_target(workspace: &Workspace, named: &str) -> Result<Option<Target>> {
     let Some(label) = LabelData::parse(named) else {
         return Ok(None);
     };
-    let Some(lot) = label.find(workspace)?.filter(|found| type_of(found) == "lot") else {
+    let Some(lot) = label.find(workspace)?.filter(|found| found.is_a(SubjectType::Lot)) else {
         return Ok(None);
     };
     let Some(serial) = label.serial else {

@@ -1,8 +1,8 @@
 //! Derives the answers that we owe or await on a subject, and the systems' other notes on it.
 
 use base::error::Result;
-use systems::KindId;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, KindId, SubjectType};
 use trade::consumers::is_shop_subject;
 use trade::payables::owed_on;
 use workspace::hooks;
@@ -18,23 +18,23 @@ use workspace::reads::Lookups;
 pub(crate) struct Answers;
 
 impl DerivationHooks for Answers {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         &[
-            "order",
-            "invoice",
-            "contract",
-            "dispute",
-            "filing",
-            "inquiry",
-            "guarantee",
-            "finance",
+            SubjectType::Order,
+            SubjectType::Invoice,
+            SubjectType::Contract,
+            SubjectType::Dispute,
+            SubjectType::Filing,
+            SubjectType::Inquiry,
+            SubjectType::Guarantee,
+            SubjectType::Finance,
         ]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         let Derivation { workspace, row, .. } = *derivation;
         // An invoice that was never written, or a penalty that was never paid, stays due.
-        let can_lapse = !matches!(&*row.r#type, "order" | "contract");
+        let can_lapse = !matches!(row.subject_type(), SubjectType::Order | SubjectType::Contract);
         if !derivation.is_open()
             || (can_lapse && derivation.is_dormant())
             || is_shop_subject(derivation.pending, derivation.subject)?

@@ -8,6 +8,7 @@ use base::sort::IndirectSort;
 use ledger::Time;
 use serde::Deserialize;
 use std::collections::BTreeSet;
+use systems::{HasSubjectType, SubjectType};
 use ts_rs::TS;
 use workspace::hooks::home_types::{Home, HomeEntry, HomeGroup};
 use workspace::hooks::system::HomeColumn;
@@ -107,7 +108,7 @@ fn ranked_groups(
 pub(super) fn join_deliveries(entries: &mut Vec<HomeEntry>) {
     let mut seen = BTreeSet::new();
     entries.retain(|entry| match &entry.row {
-        Some(row) if entry.code == "recall" && row.r#type == "lot" => {
+        Some(row) if entry.code == "recall" && row.is_a(SubjectType::Lot) => {
             let name: Vec<String> = row.name.texts().map(str::to_owned).collect();
             seen.insert((row.number.clone(), name, entry.values.get("hazard").cloned()))
         }

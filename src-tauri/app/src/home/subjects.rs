@@ -5,6 +5,7 @@ use super::ranking::{self, Rank};
 use base::error::Result;
 use base::sort::IndirectSort;
 use std::collections::BTreeMap;
+use systems::{HasSubjectType, SubjectType};
 use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
@@ -47,7 +48,7 @@ fn take_matters(workspace: &Workspace, home: &mut Home, main_currency: &str) -> 
 }
 
 fn is_recalled_lot(entry: &HomeEntry) -> bool {
-    entry.code == "recall" && entry.subject.as_ref().is_some_and(|goods| goods.starts_with("lot:"))
+    entry.code == "recall" && entry.subject.as_ref().is_some_and(|goods| goods.is_a(SubjectType::Lot))
 }
 
 /// What an entry is about. A recall and a supplier's invoice have pages, although they are no subjects of the ledger.

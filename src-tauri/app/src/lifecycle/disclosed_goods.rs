@@ -15,6 +15,7 @@ use std::sync::Weak;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::{Duration, Instant};
 use systems::projection::{AttestedFacts, DisclosedGoods};
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::{disclosed, disclosures};
 use workspace::reads::Lookups;
@@ -127,7 +128,7 @@ fn is_due(at: Option<Instant>) -> bool {
 }
 
 fn is_lot_or_item(subject: &Subject) -> bool {
-    ["lot:", "item:"].iter().any(|of| subject.as_str().starts_with(of))
+    matches!(subject.subject_type(), SubjectType::Lot | SubjectType::Item)
 }
 
 /// Whether we hold a subject's records and they are kept current.
@@ -181,7 +182,7 @@ impl Refresher {
     fn show_outdated_shipments(&mut self, workspace: &Workspace) -> Result<()> {
         let mut outdated = BTreeSet::new();
         for subject in workspace.node.withheld_subjects()? {
-            if subject.type_name() == "shipment" && workspace.node.is_outdated_copy(&subject)? {
+            if subject.is_a(SubjectType::Shipment) && workspace.node.is_outdated_copy(&subject)? {
                 outdated.insert(subject);
             }
         }
@@ -235,7 +236,7 @@ impl Refresher {
         let mut sources = BTreeSet::new();
         for goods in unknown {
             let holders = workspace.node.derived_from(&goods.subject)?.into_iter();
-            sources.extend(holders.filter(|holder| holder.type_name() == "shipment"));
+            sources.extend(holders.filter(|holder| holder.is_a(SubjectType::Shipment)));
             sources.insert(goods.subject.clone());
         }
         for source in &sources {
@@ -261,7 +262,7 @@ impl Refresher {
     fn source_for(&self, workspace: &Workspace, goods: &Subject) -> Result<Option<Subject>> {
         let may_ask = |subject: &Subject| is_due(self.failed.get(subject).map(|(retry, _)| *retry));
         for holder in workspace.node.derived_from(goods)? {
-            if !holder.as_str().starts_with("shipment:") || !may_ask(&holder) {
+            if !holder.is_a(SubjectType::Shipment) || !may_ask(&holder) {
                 continue;
             }
             let changed = workspace.node.entry(&holder)?.map_or(0, |entry| entry.changed);

@@ -3,6 +3,7 @@
 use base::error::Result;
 use ledger::Subject;
 use node::RowQuery;
+use systems::SubjectType;
 use systems::view::Row;
 use workspace::open_ledger::Workspace;
 
@@ -13,9 +14,9 @@ const MAX_LOTS: u32 = 96;
 /// Limit on the newest products of ours and of our trading partners.
 const MAX_PRODUCTS: u32 = 64;
 
-fn last_changed(workspace: &Workspace, types: &[&str], open: bool, limit: u32) -> Result<Vec<Row>> {
+fn last_changed(workspace: &Workspace, types: &[SubjectType], open: bool, limit: u32) -> Result<Vec<Row>> {
     let query = RowQuery {
-        type_filter: types.iter().map(|name| (*name).to_owned()).collect(),
+        type_filter: types.iter().copied().map(String::from).collect(),
         reader: Some(workspace.party()),
         open,
         descending: true,
@@ -37,7 +38,7 @@ pub(crate) fn refresh(workspace: &Workspace) -> Result<()> {
     let deals = |is_open| {
         last_changed(
             workspace,
-            &["contract", "order", "shipment"],
+            &[SubjectType::Contract, SubjectType::Order, SubjectType::Shipment],
             is_open,
             MAX_OPEN_SUBJECTS,
         )
@@ -49,7 +50,7 @@ pub(crate) fn refresh(workspace: &Workspace) -> Result<()> {
         }
     }
     subjects.truncate(limit);
-    let lots = last_changed(workspace, &["lot"], false, MAX_LOTS)?.into_iter();
+    let lots = last_changed(workspace, &[SubjectType::Lot], false, MAX_LOTS)?.into_iter();
     let in_stock = lots.filter(|lot| lot.quantity.as_ref().is_some_and(|in_stock| in_stock.value > 0));
     subjects.extend(in_stock.filter_map(|lot| lot.subject.parse().ok()));
     for product in workspace.node.relevant_subjects("product", MAX_PRODUCTS)? {

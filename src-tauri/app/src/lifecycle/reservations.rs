@@ -12,7 +12,7 @@ use std::sync::Weak;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
 use systems::shared::reservation::Release;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::Signer;
 use workspace::records::subjects::{creating_record, parse_payload};
@@ -42,7 +42,7 @@ pub(super) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
 pub fn release_abandoned(workspace: &Workspace, abandoned: &mut BTreeSet<Subject>) -> Result<()> {
     let before = std::mem::take(abandoned);
     let query = RowQuery {
-        type_filter: vec!["reservation".to_owned()],
+        type_filter: vec![SubjectType::Reservation.into()],
         by: workspace.party().to_string(),
         chip: "open".to_owned(),
         limit: u32::MAX,

@@ -20,6 +20,7 @@ use systems::logistics::plan::plan_of;
 use systems::shared::goods::{LocalText, PartyRef, Place};
 use systems::shared::money::Money;
 use systems::view::Row;
+use systems::{HasSubjectType, SubjectType};
 use trade::billing::query::invoice::read_invoice;
 use trade::sales::outstanding::Outstanding;
 use trade::sales::types::{CustomerTerms, OrderSheetLine};
@@ -162,7 +163,7 @@ pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], langu
 fn standard_prices(pending: &PendingView<'_>, rows: &[Row]) -> Result<BTreeMap<String, (String, UnitPrice)>> {
     let us = Subject::party(&pending.workspace.party());
     let mut prices = BTreeMap::new();
-    if rows.iter().any(|row| row.r#type == "product") {
+    if rows.iter().any(|row| row.is_a(SubjectType::Product)) {
         let all: PriceLists = DetailsReader::sharing(pending)?.read(&us)?.unwrap_or_default();
         for list in all.lists.iter().rev().filter(|list| list.is_standard()) {
             let listed = list.base_prices().into_iter();
@@ -183,7 +184,8 @@ fn day(time: &str) -> ImportValue {
 /// The number that people gave a subject; none for a key, a hash or a number that an import made up.
 fn own_number(row: &Row) -> Option<ImportValue> {
     let is_hash = row.number.parse::<ledger::Hash>().is_ok();
-    let is_internal = row.r#type == "party" || row.generated_number == Some(true) || is_hash || row.number == "self";
+    let is_internal =
+        row.is_a(SubjectType::Party) || row.generated_number == Some(true) || is_hash || row.number == "self";
     text(&row.number).filter(|_| !is_internal)
 }
 
@@ -314,7 +316,7 @@ impl Reader<'_> {
         let status = facts.is_part_paid.map_or(status, |_| "part-paid");
         let status = [format!("states.{}.{status}", row.r#type), format!("states.{status}")];
         // A lot has its place of production instead.
-        let place = row.place.as_ref().filter(|_| row.r#type != "lot");
+        let place = row.place.as_ref().filter(|_| !row.is_a(SubjectType::Lot));
         let mut line = field_values::collect(vec![
             ("name", self.local(&row.name)),
             ("status", text(message(self.language, status))),
@@ -349,16 +351,16 @@ impl Reader<'_> {
 
     fn detailed_lines(&self, row: &Row, facts: TradeFacts, mut line: FieldValues) -> Result<Vec<FieldValues>> {
         let subject = parse_subject(&row.subject)?;
-        let entries = match row.r#type.as_str() {
-            "order" => return self.order_lines(&subject, line),
-            "shipment" => return self.shipment_lines(row, &subject, line),
-            "product" => self.product(&subject, &row.number, &mut line)?,
-            "party" | "partner" => self.firm(&subject)?,
-            "lot" => self.lot(&subject, row)?,
-            "listing" | "tender" => market_entries(row),
-            "filing" => amounts(facts.amount, None),
-            "invoice" => self.invoice(&subject)?,
-            "finance" | "loan" | "guarantee" => {
+        let entries = match row.subject_type() {
+            SubjectType::Order => return self.order_lines(&subject, line),
+            SubjectType::Shipment => return self.shipment_lines(row, &subject, line),
+            SubjectType::Product => self.product(&subject, &row.number, &mut line)?,
+            SubjectType::Party | SubjectType::Partner => self.firm(&subject)?,
+            SubjectType::Lot => self.lot(&subject, row)?,
+            SubjectType::Listing | SubjectType::Tender => market_entries(row),
+            SubjectType::Filing => amounts(facts.amount, None),
+            SubjectType::Invoice => self.invoice(&subject)?,
+            SubjectType::Finance | SubjectType::Loan | SubjectType::Guarantee => {
                 // These have no name of their own, and go by that of a side.
                 if ["other", "owner"]
                     .into_iter()

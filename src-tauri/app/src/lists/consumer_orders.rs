@@ -6,6 +6,7 @@ use formats::cell_value::{ImportValue, money_value};
 use import::files::field_values::{self, FieldValues};
 use node::{RowPage, RowQuery};
 use systems::view::Row;
+use systems::{HasSubjectType, SubjectType};
 use trade::consumers;
 use trade::consumers::roles::{BUSINESS, CONSUMER, ORDER_KIND, PARCEL_STAGE, SEALED};
 use trade::consumers::types::{ConsumerOrder, ShopLine};
@@ -46,7 +47,7 @@ pub(super) fn rows(workspace: &Workspace, mut query: RowQuery, all_chips: bool) 
 
 /// If the order cannot be read, its facts say so.
 pub(crate) fn show_stage(pending: &PendingView<'_>, row: &mut Row) {
-    if row.r#type == "order"
+    if row.is_a(SubjectType::Order)
         && let Ok(subject) = parse_subject(&row.subject)
         && consumers::is_shop_subject(pending, &subject) == Ok(true)
         && let Ok(Some(order)) = consumers::read(pending, &subject)

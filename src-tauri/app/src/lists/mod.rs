@@ -26,6 +26,7 @@ use ledger::Time;
 use node::{DOCUMENT_TYPES, RowPage, RowQuery};
 use shipping::freight::facts::Freight;
 use shipping::logistics::facts as shipment_facts;
+use systems::SubjectType;
 use systems::view::Row;
 use trade::billing::query::mark_cancelled;
 use trade::billing::roles::INVOICE_INDEX;
@@ -48,26 +49,26 @@ const MAX_FILE_ROWS: u32 = 200_000;
 const MAX_FILTER_ENTRIES: usize = 5_000;
 
 fn subject_types(table: Table) -> Vec<String> {
-    let types: &[&str] = match table {
-        Table::Products => &["product"],
-        Table::Lots => &["lot"],
-        Table::Items => &["item"],
-        Table::Shipments => &["shipment"],
-        Table::Parties => &["party", "partner"],
-        Table::Listings => &["listing"],
-        Table::Certificates => &["certificate"],
-        Table::Tenders => &["tender"],
-        Table::Orders => &["order"],
-        Table::Invoices => &["invoice"],
-        Table::Contracts => &["contract"],
-        Table::Disputes => &["dispute"],
-        Table::Filings => &["filing"],
-        Table::Inquiries => &["inquiry"],
-        Table::Guarantees => &["guarantee"],
-        Table::Finance => &["finance"],
-        Table::Loans => &["loan"],
+    let types: &[SubjectType] = match table {
+        Table::Products => &[SubjectType::Product],
+        Table::Lots => &[SubjectType::Lot],
+        Table::Items => &[SubjectType::Item],
+        Table::Shipments => &[SubjectType::Shipment],
+        Table::Parties => &[SubjectType::Party, SubjectType::Partner],
+        Table::Listings => &[SubjectType::Listing],
+        Table::Certificates => &[SubjectType::Certificate],
+        Table::Tenders => &[SubjectType::Tender],
+        Table::Orders => &[SubjectType::Order],
+        Table::Invoices => &[SubjectType::Invoice],
+        Table::Contracts => &[SubjectType::Contract],
+        Table::Disputes => &[SubjectType::Dispute],
+        Table::Filings => &[SubjectType::Filing],
+        Table::Inquiries => &[SubjectType::Inquiry],
+        Table::Guarantees => &[SubjectType::Guarantee],
+        Table::Finance => &[SubjectType::Finance],
+        Table::Loans => &[SubjectType::Loan],
     };
-    types.iter().map(|kind| (*kind).to_owned()).collect()
+    types.iter().copied().map(String::from).collect()
 }
 
 fn check_filter(list: &ListQuery) -> Result<()> {
@@ -158,7 +159,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32, 
             }
         };
         query.days = Some([days.start(), days.end()].map(text));
-    } else if DOCUMENT_TYPES.contains(&query.type_filter[0].as_str()) {
+    } else if DOCUMENT_TYPES.contains(&SubjectType::named(&query.type_filter[0])) {
         query.documents.days = days;
     } else if let Some(days) = days {
         // Beyond the years that a time can have, the nearest one stands in.

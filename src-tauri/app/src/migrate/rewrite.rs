@@ -4,12 +4,12 @@
 use super::source::{CreationRecord, SourceLedger};
 use base::error::{ErrorCode, Result};
 use ledger::{Party, Subject};
-use systems::Payload;
 use systems::parties::records::{PartnerNamed, Visibility};
 use systems::shared::amendment::Amendable as _;
 use systems::shared::goods::{PartyRef, Place, Quantity};
 use systems::shared::provenance::Provenance;
 use systems::supply_chain::state::LotState;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::timeline;
 
@@ -22,7 +22,7 @@ pub(super) fn replace_party(source: &SourceLedger, us: &Party, text: &str) -> St
 pub(super) fn map_subject(workspace: &Workspace, source: &SourceLedger, old: &Subject) -> Result<Subject> {
     let us = workspace.party();
     let mapped = match migrated_partner(workspace, source, old)? {
-        Some(partner) => Subject::owned("partner", &us, partner.number()).ok(),
+        Some(partner) => SubjectType::Partner.subject(&us, partner.number()).ok(),
         None => replace_party(source, &us, old.as_str()).parse().ok(),
     };
     mapped.ok_or_else(|| ErrorCode::BadSubject.at("subject").with("value", old))
@@ -33,7 +33,7 @@ fn migrated_partner(workspace: &Workspace, source: &SourceLedger, old: &Subject)
     let Some(mut partner) = source.partners.get(old).cloned() else {
         return Ok(None);
     };
-    let clear = Subject::owned("partner", &workspace.party(), &partner.number).ok();
+    let clear = SubjectType::Partner.subject(&workspace.party(), &partner.number).ok();
     let clear = clear.map(|clear| workspace.node.pending_entry(&clear)).transpose()?;
     if clear.flatten().is_some() {
         partner.id = None;
@@ -46,7 +46,7 @@ fn migrated_partner(workspace: &Workspace, source: &SourceLedger, old: &Subject)
 /// A product as it was last amended, if it was.
 fn current_details(source: &SourceLedger, original: &Payload) -> Result<Option<Payload>> {
     let subject = match original {
-        Payload::ProductDefined(product) => Subject::owned("product", &source.party, &product.number).ok(),
+        Payload::ProductDefined(product) => SubjectType::Product.subject(&source.party, &product.number).ok(),
         _ => None,
     };
     let entry = subject
@@ -79,7 +79,7 @@ pub(super) fn migrated_payload(
 ) -> Result<Payload> {
     let mut payload = creation.payload.clone();
     let lot = |number: &str| {
-        let subject = Subject::owned("lot", &source.party, number).ok()?;
+        let subject = SubjectType::Lot.subject(&source.party, number).ok()?;
         Some((source.lots.get(&subject)?, *source.amounts.get(&subject)?))
     };
     if let Some(current) = current_details(source, &payload)? {

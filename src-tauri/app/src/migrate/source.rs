@@ -22,7 +22,7 @@ use systems::shared::goods::PartyRef;
 use systems::shared::reservation;
 use systems::supply_chain::state::LotState;
 use systems::view::Row;
-use systems::{KindId, Payload, State};
+use systems::{KindId, Payload, State, SubjectType};
 use workspace::keys::ROOT_KEY_NAME;
 use workspace::listeners::Listeners;
 use workspace::open_ledger::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
@@ -136,7 +136,7 @@ impl SourceLedger {
     fn load_goods(&mut self) -> Result<()> {
         loop {
             let query = RowQuery {
-                type_filter: vec!["product".to_owned(), "lot".to_owned()],
+                type_filter: vec![SubjectType::Product.into(), SubjectType::Lot.into()],
                 sort: "number".to_owned(),
                 offset: u32::try_from(self.rows.len()).unwrap_or(u32::MAX),
                 limit: PAGE_SIZE,

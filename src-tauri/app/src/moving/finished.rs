@@ -10,7 +10,7 @@ use node::Participation;
 use std::collections::{BTreeSet, HashMap};
 use systems::brought::{Prefix, is_of_deal, may_follow_later, prefix};
 use systems::shared::stock;
-use systems::{Payload, RuleSet, State};
+use systems::{HasSubjectType, Payload, RuleSet, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::records::subjects::parse_payload;
 
@@ -100,10 +100,16 @@ impl Deals {
         let mut open = BTreeSet::from_iter(&self.revised);
         let written: BTreeSet<&Subject> = self.outlines.iter().flat_map(|outline| &outline.written).collect();
         for subject in written {
-            let is_open = match subject.type_name() {
+            let is_open = match subject.subject_type() {
                 // Validators that knew of more stock than there is would let two clerks sell the same goods.
-                "lot" => !matches!(old.confirmed_state(subject)?.as_deref(), Some(State::Lot(lot)) if lot.left == 0),
-                "order" | "shipment" | "invoice" | "contract" | "filing" => {
+                SubjectType::Lot => {
+                    !matches!(old.confirmed_state(subject)?.as_deref(), Some(State::Lot(lot)) if lot.left == 0)
+                }
+                SubjectType::Order
+                | SubjectType::Shipment
+                | SubjectType::Invoice
+                | SubjectType::Contract
+                | SubjectType::Filing => {
                     matches!(
                         old.node
                             .with_confirmed(|tables| tables.participation(subject, &old.party()))?,
@@ -131,7 +137,12 @@ impl Deals {
                 .map(|(_, first)| *first)
                 .collect()
         };
-        let is_business = |subject: &Subject| matches!(subject.type_name(), "order" | "shipment" | "invoice");
+        let is_business = |subject: &Subject| {
+            matches!(
+                subject.subject_type(),
+                SubjectType::Order | SubjectType::Shipment | SubjectType::Invoice
+            )
+        };
         let moving = groups_where(&|one| one.must_move || one.written.iter().any(|subject| open.contains(subject)));
         let mut finished = &groups_where(&|one| one.written.iter().any(is_business)) - &moving;
         for _ in 0..REHEARSALS {
@@ -162,7 +173,7 @@ const fn revises_goods(payload: &Payload) -> bool {
 
 /// Such a deal took more for a while than its lot may have later.
 fn gives_goods_back(record: &Record, payload: &Payload) -> bool {
-    record.subjects().iter().any(|subject| subject.type_name() == "lot")
+    record.subjects().iter().any(|subject| subject.is_a(SubjectType::Lot))
         && stock::uses(payload).iter().any(|used| used.amount < 0)
 }
 

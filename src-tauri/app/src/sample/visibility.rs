@@ -10,6 +10,7 @@ use node::NodeError;
 use parking_lot::Mutex;
 use systems::access::Reading;
 use systems::projection::{AttestedFacts, DisclosedGoods};
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::disclosures;
 
@@ -85,7 +86,7 @@ pub(crate) fn disclosed_instead(workspace: &Workspace, subject: &Subject) -> Res
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", subject);
     match reading(workspace, &us, subject)? {
         Reading::None | Reading::Routing => Err(unknown()),
-        Reading::Disclosure if matches!(subject.type_name(), "lot" | "item") => {
+        Reading::Disclosure if matches!(subject.subject_type(), SubjectType::Lot | SubjectType::Item) => {
             let file = disclosures::fetch(workspace, subject, &Audience::Party(us))?;
             let facts = AttestedFacts::of(&file.statement).map_err(|_| UserError::from(NodeError::NotAttested))?;
             let mut goods = facts.disclosed_goods(file.head.time).into_iter();

@@ -7,7 +7,7 @@ use ledger::{Hash, Record, Subject};
 use partner_files::copies::FileCopy;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;
-use systems::{Payload, ValidatedPayload};
+use systems::{HasSubjectType, Payload, SubjectType, ValidatedPayload};
 use trade::sales::query::TERMS_FIELD;
 use workspace::local::import_history::{self, ImportRun};
 use workspace::open_ledger::Workspace;
@@ -234,7 +234,9 @@ pub(super) fn settle(workspace: &Workspace, originals: &[Original]) -> Result<bo
         .iter()
         .any(|original| original.rejected.violates("shared.already-exists"))
     {
-        for subject in documents.filter(|subject| ["order", "invoice", "shipment"].contains(&subject.type_name())) {
+        for subject in documents.filter(|subject| {
+            [SubjectType::Order, SubjectType::Invoice, SubjectType::Shipment].contains(&subject.subject_type())
+        }) {
             is_done &= is_on_ledger(workspace, subject)?;
         }
     }

@@ -14,7 +14,7 @@ use systems::logistics::state::{ShipmentState, Stage};
 use systems::sealed_texts::TEXTS_FIELD;
 use systems::shared::corrections::creates;
 use systems::shared::goods::PartyRef;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
 use trade::dispatches::goods_issue::is_issue_number;
 use trade::dispatches::{self, Dispatch};
@@ -104,7 +104,7 @@ impl<'a> Rejected<'a> {
             }
             _ => {
                 let links = pending.state(goods)?.map(|state| state.links());
-                return Ok(links.into_iter().flatten().find(|link| link.type_name() == "product"));
+                return Ok(links.into_iter().flatten().find(|link| link.is_a(SubjectType::Product)));
             }
         };
         let Some(product) = product else { return Ok(None) };
@@ -252,7 +252,9 @@ impl<'a> Rejected<'a> {
         if let Some((original, plan)) = self.plan() {
             // A colleague has shipped the same order.
             let number = second_number(&plan.number, original);
-            let second = Subject::owned("shipment", &workspace.party(), &number).map_err(UserError::bad_reply)?;
+            let second = SubjectType::Shipment
+                .subject(&workspace.party(), &number)
+                .map_err(UserError::bad_reply)?;
             if pending.state(&second)?.is_none() {
                 let plan = ShipmentPlanned { number, ..plan.clone() };
                 changes.push((Payload::ShipmentPlanned(plan), PrivateValues::new()));
@@ -308,7 +310,7 @@ impl<'a> Rejected<'a> {
             return Ok(Some(Replacement::default()));
         }
         // Goods that were sent elsewhere name no order. Without their packing, their lot is unknown again.
-        let changes = match state.tells.iter().find(|one| one.type_name() == "order") {
+        let changes = match state.tells.iter().find(|one| one.is_a(SubjectType::Order)) {
             Some(order) => self.for_parcel(pending, order, state.packages == 0)?,
             None => Vec::new(),
         };

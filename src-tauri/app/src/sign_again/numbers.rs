@@ -7,8 +7,8 @@ use node::RejectedRecord;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::view::Row;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::series::{self, infer::Example};
 use workspace::open_ledger::Workspace;
 use workspace::query::{days, numbering};
@@ -18,18 +18,18 @@ use workspace::records::texts;
 /// Local store namespace: the numbers that a rejected record has given up, by its id.
 const NAMESPACE: &str = "lost-numbers";
 /// Products and lots are not among them: their numbers are on labels.
-const RENUMBERED_TYPES: [&str; 11] = [
-    "contract",
-    "filing",
-    "finance",
-    "guarantee",
-    "inquiry",
-    "invoice",
-    "loan",
-    "order",
-    "partner",
-    "shipment",
-    "tender",
+const RENUMBERED_TYPES: [SubjectType; 11] = [
+    SubjectType::Contract,
+    SubjectType::Filing,
+    SubjectType::Finance,
+    SubjectType::Guarantee,
+    SubjectType::Inquiry,
+    SubjectType::Invoice,
+    SubjectType::Loan,
+    SubjectType::Order,
+    SubjectType::Partner,
+    SubjectType::Shipment,
+    SubjectType::Tender,
 ];
 
 /// A subject that a rejected record was to create.
@@ -60,7 +60,7 @@ fn free_number(workspace: &Workspace, original: &Original, subject: &Subject, pl
     }
     let mut number = number_of(subject);
     loop {
-        number = numbering::next_after(workspace, subject.type_name(), &number)?;
+        number = numbering::next_after(workspace, subject.subject_type(), &number)?;
         if !planned.contains(&number) {
             return Ok(number);
         }
@@ -142,22 +142,22 @@ impl Numbers {
         originals: impl Iterator<Item = &'a Original>,
     ) -> Result<()> {
         let pending = workspace.pending();
-        let mut planned = BTreeMap::<&str, Vec<String>>::new();
+        let mut planned = BTreeMap::<SubjectType, Vec<String>>::new();
         // The shop numbers its orders.
         for original in originals.filter(|original| original.shop_subject().is_none()) {
             let Some(subject) = original
                 .creates
                 .iter()
-                .find(|subject| RENUMBERED_TYPES.contains(&subject.type_name()))
+                .find(|subject| RENUMBERED_TYPES.contains(&subject.subject_type()))
             else {
                 continue;
             };
             if pending.state(subject)?.is_none() {
                 continue;
             }
-            let planned = planned.entry(subject.type_name()).or_default();
+            let planned = planned.entry(subject.subject_type()).or_default();
             let number = free_number(workspace, original, subject, planned)?;
-            let successor = Subject::owned(subject.type_name(), &workspace.party(), &number);
+            let successor = subject.subject_type().subject(&workspace.party(), &number);
             planned.push(number);
             self.add(LostNumber {
                 subject: subject.clone(),

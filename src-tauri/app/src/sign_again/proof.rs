@@ -4,8 +4,8 @@
 use super::original::Original;
 use base::error::Result;
 use ledger::Record;
-use systems::State;
 use systems::credit::state::FinanceStage;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::keys::party_state;
 use workspace::open_ledger::Workspace;
 
@@ -42,8 +42,8 @@ fn has_missed_turn(workspace: &Workspace, old: &Record) -> Result<bool> {
 fn has_outdated_subscribers(workspace: &Workspace, old: &Record, copy: &Record) -> Result<bool> {
     for subject in old.subjects() {
         let state = workspace.confirmed_state(subject)?;
-        let is_outdated = match (subject.type_name(), state.as_deref()) {
-            ("order" | "loan", state) => {
+        let is_outdated = match (subject.subject_type(), state.as_deref()) {
+            (SubjectType::Order | SubjectType::Loan, state) => {
                 let named = workspace.node.withheld_subscribers(subject, state.is_some())?;
                 let subscribers = named.as_deref().or(state.map(State::subscribers)).unwrap_or_default();
                 subscribers

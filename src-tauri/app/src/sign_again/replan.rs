@@ -5,9 +5,9 @@ use super::original::Original;
 use super::{Options, sign_round};
 use base::error::{Result, UserError};
 use ledger::Subject;
-use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
 use systems::shared::goods::PartyRef;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::parties::is_shop;
 use workspace::records::private;
@@ -58,8 +58,9 @@ impl Replan<'_> {
 
     /// Plans the shipment with its sealed details, and returns whether it did. Its packing is left for a later pass.
     pub(super) fn sign(&self, workspace: &Workspace, originals: &[Original]) -> Result<bool> {
-        let shipment =
-            Subject::owned("shipment", &workspace.party(), &self.plan.number).map_err(UserError::bad_reply)?;
+        let shipment = SubjectType::Shipment
+            .subject(&workspace.party(), &self.plan.number)
+            .map_err(UserError::bad_reply)?;
         if workspace.pending().state(&shipment)?.is_none() && !self.sign_plan(workspace)? {
             return Ok(false);
         }

@@ -9,7 +9,7 @@ use goods::labels::address::base_url;
 use ledger::{Hash, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
-use systems::Payload;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::consumers::types::{Consumer, ParcelNumbers, Shop, ShopSale};
 use trade::consumers::{self, CONSUMER_FIELD, NUMBERS_FIELD, PAGE_ALIAS_FIELD, SALE_FIELD};
 use workspace::open_ledger::Workspace;
@@ -52,7 +52,7 @@ fn is_equal(pending: &PendingView<'_>, copy: &Hash, order: &Subject) -> Result<b
 /// Whether a record adds nothing to the ledger.
 fn is_redundant(pending: &PendingView<'_>, original: &Original, copied: &BTreeSet<&Subject>) -> Result<bool> {
     if let Some(subject) = &original.copy_of {
-        return Ok(subject.type_name() == "partner" || is_equal(pending, &original.id(), subject)?);
+        return Ok(subject.is_a(SubjectType::Partner) || is_equal(pending, &original.id(), subject)?);
     }
     let Some(about) = original.names.iter().find(|subject| copied.contains(subject)) else {
         return Ok(false);
@@ -85,7 +85,7 @@ fn keep_page_addresses(workspace: &Workspace, originals: &[Original]) -> Result<
     let pending = workspace.pending();
     let mut changes = Vec::<Change>::new();
     for original in originals {
-        if let Some(order) = original.copy_of.as_ref().filter(|one| one.type_name() == "order")
+        if let Some(order) = original.copy_of.as_ref().filter(|one| one.is_a(SubjectType::Order))
             && base_url(workspace)?.is_some()
             && let Some(copy) = read_private_field::<ShopSale>(workspace, &original.id(), SALE_FIELD)?
             && let Some(known) = consumers::read(&pending, order)?
@@ -129,7 +129,7 @@ pub(super) fn settle(workspace: &Workspace, originals: &[Original]) -> Result<bo
             Some(true) => redundant.push(original),
             Some(false) if builds_on_copy && original.copy_of.is_none() && !is_setting => {
                 work.insert(original.id());
-                changed.extend(named.into_iter().filter(|one| one.type_name() == "order").cloned());
+                changed.extend(named.into_iter().filter(|one| one.is_a(SubjectType::Order)).cloned());
             }
             Some(false) => {}
         }

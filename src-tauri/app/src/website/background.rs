@@ -12,6 +12,7 @@ use node::JournalPosition;
 use std::sync::mpsc::{RecvTimeoutError, TryRecvError};
 use std::sync::{Arc, Weak};
 use std::time::{Duration, Instant};
+use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 use workspace::read_model;
 
@@ -101,8 +102,9 @@ impl Watcher {
 /// Uploads batches until none is due or possible.
 fn run(workspace: &Arc<Workspace>, is_stopped: &dyn Fn() -> bool) -> Result<Step> {
     // Thousands of stale orders are left to the read model's own thread, so that this one stays free for recalls.
-    let may_read =
-        |type_name: &str| -> Result<bool> { Ok(read_model::long_backlog(workspace, &[type_name])?.is_none()) };
+    let may_read = |subject_type: SubjectType| -> Result<bool> {
+        Ok(read_model::long_backlog(workspace, &[subject_type])?.is_none())
+    };
     let mut unreported_since: Option<Instant> = None;
     loop {
         let uploader = Uploader {

@@ -13,7 +13,7 @@ use goods::passport::{lost_recalls, our_goods};
 use goods::supply_chain::recalls::recall_cases;
 use ledger::Subject;
 use parcels::page::online as parcel_pages;
-use systems::KindId;
+use systems::{HasSubjectType, KindId, SubjectType};
 use trade::consumers;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -22,8 +22,8 @@ use workspace::query::pending::PendingView;
 fn parse_subjects(workspace: &Workspace, texts: &[String]) -> Result<Vec<Subject>> {
     let parse = |text: &String| -> Result<Subject> {
         let subject = parse_subject(text).or_else(|_| our_goods(workspace, text))?;
-        match subject.type_name() {
-            "product" | "lot" | "item" | "order" => Ok(subject),
+        match subject.subject_type() {
+            SubjectType::Product | SubjectType::Lot | SubjectType::Item | SubjectType::Order => Ok(subject),
             _ => Err(ErrorCode::BadSubject.at("subjects").with("value", text)),
         }
     };
@@ -31,7 +31,7 @@ fn parse_subjects(workspace: &Workspace, texts: &[String]) -> Result<Vec<Subject
 }
 
 fn state(pending: &PendingView<'_>, subject: &Subject) -> Result<PageState> {
-    if subject.type_name() != "order" {
+    if !subject.is_a(SubjectType::Order) {
         return passports::state(pending.workspace, subject);
     }
     let order = consumers::read(pending, subject)?;
@@ -77,8 +77,8 @@ fn check(workspace: &Workspace, subjects: Option<&[String]>) -> Result<Vec<Websi
         let site = PublicSite::new(workspace, &base_url)?;
         let mut orders = Vec::new();
         for subject in &subjects {
-            match subject.type_name() {
-                "order" => orders.extend(consumers::read(&pending, subject)?),
+            match subject.subject_type() {
+                SubjectType::Order => orders.extend(consumers::read(&pending, subject)?),
                 _ => {
                     passports::check(workspace, &base_url, &site, subject)?;
                     parcel_pages::check_written_lot(workspace, &base_url, &site, subject)?;

@@ -10,6 +10,7 @@ use goods::passport::site_files::FileRole;
 use goods::passport::storage::client::Storage;
 use ledger::Subject;
 use parcels::page::online as parcel_pages;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 
 /// Bounds the memory of the files that are read at once.
@@ -81,7 +82,9 @@ impl StoredPages<'_> {
             };
             searched.push((goods.clone(), reason));
             let passports = passports::paths(workspace, goods)?.into_iter();
-            let part = (goods.type_name() == "lot").then(|| (PageKind::ParcelLot, parcel_pages::lot_path(goods)));
+            let part = goods
+                .is_a(SubjectType::Lot)
+                .then(|| (PageKind::ParcelLot, parcel_pages::lot_path(goods)));
             let is_trusted = search::newer_at(workspace, goods)?.is_none();
             for (kind, path) in passports.map(|path| (PageKind::Passport, path)).chain(part) {
                 if !is_trusted || kind.upload(workspace, goods)?.is_none() {

@@ -19,6 +19,7 @@ use parking_lot::Mutex;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
+use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 
 /// The kinds of pages that carry recalls.
@@ -56,7 +57,7 @@ pub(super) struct Uploader<'a> {
     pub workspace: &'a Workspace,
     pub is_stopped: &'a dyn Fn() -> bool,
     /// Whether the queues of this type of subject may be read, which derives all stale ones.
-    pub may_read: &'a dyn Fn(&str) -> Result<bool>,
+    pub may_read: &'a dyn Fn(SubjectType) -> Result<bool>,
     /// Failed pages are tried again if their pause had ended by then.
     pub retries_until: Instant,
 }
@@ -204,8 +205,8 @@ impl Uploader<'_> {
             // Only a parcel's page is blank without the shared files.
             let has_files = shared.is_ok() || queue == Queue::Deletions;
             let is_ready = match kind {
-                PageKind::Parcel => has_files && (self.may_read)("order")?,
-                PageKind::Shipment => (self.may_read)("shipment")?,
+                PageKind::Parcel => has_files && (self.may_read)(SubjectType::Order)?,
+                PageKind::Shipment => (self.may_read)(SubjectType::Shipment)?,
                 PageKind::Passport | PageKind::ParcelLot => true,
             };
             if is_ready && self.upload_from(website, session, queue, kind)? {

@@ -5,7 +5,7 @@ use ledger::{Hash, Subject};
 use node::{Node, StoredRecord};
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::KindId;
+use systems::{HasSubjectType, KindId, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::{self, DecodedRecord};
@@ -44,7 +44,7 @@ struct Searches(Mutex<BTreeMap<(Subject, Vec<KindId>), Search>>);
 pub(crate) fn of_kinds(workspace: &Workspace, goods: &Subject, kinds: &[KindId]) -> Result<Vec<StoredRecord>> {
     let node = &workspace.node;
     let count = node.entry(goods)?.map_or(0, |entry| entry.count);
-    let is_lot_detail = goods.type_name() == "lot" && kinds.iter().all(|kind| LOT_DETAILS.contains(kind));
+    let is_lot_detail = goods.is_a(SubjectType::Lot) && kinds.iter().all(|kind| LOT_DETAILS.contains(kind));
     let short = if is_lot_detail {
         SHORT_LOT_HISTORY
     } else {

@@ -3,9 +3,9 @@
 use base::error::Result;
 use goods::supply_chain::products::articles::shipped_product;
 use ledger::Subject;
-use systems::Payload;
 use systems::logistics::records::Packed;
 use systems::shared::goods::Quantity;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::consumers::types::{Consumer, ConsumerOrder};
 use workspace::query::pending::PendingView;
 
@@ -66,7 +66,7 @@ pub(crate) fn contents_of(pending: &PendingView<'_>, packings: &[Packed]) -> Res
             let product = state
                 .iter()
                 .flat_map(|state| state.links())
-                .find(|link| link.type_name() == "product");
+                .find(|link| link.is_a(SubjectType::Product));
             let product = product.unwrap_or_else(|| content.subject.clone());
             contents.push(ParcelContent {
                 product: shipped_product(pending, &packed.shipment, &content, &product)?,

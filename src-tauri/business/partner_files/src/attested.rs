@@ -23,7 +23,7 @@ use systems::shared::goods::{LocalText, PartyRef, Place};
 use systems::shared::money::Prices;
 use systems::supply_chain::records::Hazard;
 use systems::view::Stage;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use trade::pricing::{CommercialLine, Pricing};
 use trade::sales::query::TERMS_FIELD;
 use trade::sales::types::OrderTerms;
@@ -48,15 +48,15 @@ pub(super) fn advice(file: &Disclosure, sender: Party) -> Result<Advice> {
     advice.head.sender = reader.firm(&reader.sender);
     let products = reader.facts.goods.iter().filter(|goods| goods.product.is_none());
     advice.products = products.map(product).collect();
-    match file.statement.about.type_name() {
-        "order" => {
+    match file.statement.about.subject_type() {
+        SubjectType::Order => {
             advice.order = Some(
                 reader
                     .order(&mut advice.head.terms)
                     .ok_or(ErrorCode::PartnerFileNoOrder)?,
             )
         }
-        "shipment" | "lot" => {
+        SubjectType::Shipment | SubjectType::Lot => {
             for shipment in &reader.facts.shipments {
                 let sides = shipment.consignor.as_ref().zip(shipment.consignee.as_ref());
                 let sides = sides.map(|(from, to)| [reader.side(from), reader.side(to)]);

@@ -8,8 +8,8 @@ use goods::serials::query::product_of;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::BTreeSet;
-use systems::State;
 use systems::shared::goods::Quantity;
+use systems::{HasSubjectType, State, SubjectType};
 use trade::purchases::expected::advised_lots;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
@@ -31,12 +31,12 @@ pub(super) fn advised_goods(workspace: &Workspace, shipment: &Subject) -> Result
 /// The lots that a shipment brings.
 pub fn bought_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<BoughtInLot>> {
     let mut found = Vec::new();
-    if shipment.type_name() != "shipment" {
+    if !shipment.is_a(SubjectType::Shipment) {
         return Ok(found);
     }
     for lot in if_here(advised_lots(workspace, shipment))?.unwrap_or_default() {
         if let Some(State::Lot(state)) = workspace.pending().state(&lot)?.as_deref() {
-            let product = state.links.iter().find(|link| link.type_name() == "product");
+            let product = state.links.iter().find(|link| link.is_a(SubjectType::Product));
             let links = if_here(Links::read(workspace, &lot))?.unwrap_or_default();
             let runs = links.by.values().flat_map(|link| &link.serials);
             found.push(BoughtInLot {
@@ -61,7 +61,7 @@ pub fn supplier_numbers(workspace: &Workspace, view: &View) -> Result<Vec<String
     let contents = view.packages.iter().flat_map(|package| &package.contents);
     let packed: BTreeSet<_> = contents.map(|one| &one.subject).collect();
     let mut numbers = Vec::new();
-    for lot in packed.into_iter().filter(|one| one.type_name() == "lot") {
+    for lot in packed.into_iter().filter(|one| one.is_a(SubjectType::Lot)) {
         let links = if_here(Links::read(workspace, lot))?.unwrap_or_default();
         for theirs in links.by.values().filter_map(Link::carton_number) {
             let number = carton_number(&workspace.pending(), lot)?;

@@ -6,7 +6,7 @@ use super::links::{CustomsData, Links};
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{DAY_MILLIS, Subject};
-use systems::State;
+use systems::{State, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
 use workspace::query::names::number_of;
@@ -42,7 +42,7 @@ impl CustomsData {
 /// Warns once of each differing statement, and keeps it for Home.
 pub(super) fn compare(intake: &mut Intake<'_>, theirs: &Product, number: &str) -> Result<()> {
     let workspace = intake.plan.after();
-    let ours = own_subject(workspace, "product", number)?;
+    let ours = own_subject(workspace, SubjectType::Product, number)?;
     let stated = CustomsData {
         hs: theirs.hs.clone(),
         net_grams: theirs.net_grams,

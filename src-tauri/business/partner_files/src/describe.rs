@@ -28,7 +28,7 @@ use systems::shared::amendment::Amendment;
 use systems::shared::goods::{EventTime, PartyRef};
 use systems::supply_chain::records::Hazard;
 use systems::view::Stage;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use trade::packing::query::packing_list;
 use trade::packing::types::PackedLine;
 use trade::pricing::{Pricing, apportion};
@@ -117,7 +117,7 @@ pub(super) fn gravest_recall(workspace: &Workspace, shipment: &Subject) -> Resul
 impl<'a> Outgoing<'a> {
     /// An advice with nothing but the two firms.
     pub fn to(workspace: &'a Workspace, partner: &Subject) -> Result<Self> {
-        if partner.type_name() != "partner" {
+        if !partner.is_a(SubjectType::Partner) {
             return Err(ErrorCode::PartnerFileSameLedger.at("partner"));
         }
         let to = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
@@ -487,8 +487,8 @@ fn lots(
     let workspace = pending.workspace;
     let mut lots = Vec::new();
     for content in packages.iter().flat_map(|package| package.total_contents()) {
-        let id = match content.subject.type_name() {
-            "item" => unit_of(workspace, &content.subject)?.map_or(content.subject.clone(), |(lot, _)| lot),
+        let id = match content.subject.subject_type() {
+            SubjectType::Item => unit_of(workspace, &content.subject)?.map_or(content.subject.clone(), |(lot, _)| lot),
             _ => content.subject.clone(),
         };
         let state = pending.state(&id)?;

@@ -8,7 +8,7 @@ use super::types::PartnerFileOutcome as Outcome;
 use base::error::{ErrorCode, Result, UserError};
 use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::Subject;
-use systems::brought;
+use systems::{SubjectType, brought};
 use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
@@ -32,7 +32,10 @@ pub(super) fn describe(workspace: &Workspace, advice: &mut Advice) -> Result<()>
     };
     order.ids.document = id_of(workspace, &order.ids.id)?;
     for invoice in order.invoices.iter().flatten() {
-        let id = id_of(workspace, &own_subject(workspace, "invoice", &invoice.number)?)?;
+        let id = id_of(
+            workspace,
+            &own_subject(workspace, SubjectType::Invoice, &invoice.number)?,
+        )?;
         order.invoice_ids.extend(id.map(|id| (invoice.number.clone(), id)));
     }
     Ok(())

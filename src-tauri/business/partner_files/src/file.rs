@@ -8,6 +8,7 @@ use goods::verify::evidence_file::EvidenceFile;
 use ledger::disclosure::{Audience, Disclosure};
 use ledger::{Hash, Party, Time, Trust};
 use serde_json::json;
+use systems::{HasSubjectType, SubjectType};
 use workspace::records::private::values_of;
 
 /// A file that has passed every check. Whose network it is from is not yet known.
@@ -70,7 +71,7 @@ impl PartnerFile {
             .owner()
             .filter(|_| audience != Audience::Public)
             .ok_or(ErrorCode::PartnerFileNone)?;
-        let is_plain = about.type_name() != "notes";
+        let is_plain = !about.is_a(SubjectType::Notes);
         let advice = if is_plain {
             attested::advice(file, party)?
         } else {

@@ -13,9 +13,9 @@ use goods::supply_chain::receiving::suppliers::foreign_key;
 use ledger::{Hash, Subject, Time};
 use shipping::tracking::types::StatusEvent;
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::marketplace::records::Received;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::purchases::invoice_match;
 use workspace::query::names;
 use workspace::records::compose::PrivateValues;
@@ -209,7 +209,7 @@ impl<'a> Intake<'a> {
 
     pub fn save_link(&mut self, ours: &Subject, theirs: &Subject, mut link: Link, thread: Option<Hash>) -> Result<()> {
         // Lots are found through their deliveries.
-        if link.theirs.as_ref() != Some(theirs) && ours.type_name() != "lot" {
+        if link.theirs.as_ref() != Some(theirs) && !ours.is_a(SubjectType::Lot) {
             self.store(&self.key(theirs)?, &Target(ours.clone()))?;
         }
         // Plain evidence and the files of earlier releases have no id, which does not take it back.

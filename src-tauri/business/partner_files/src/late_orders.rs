@@ -9,7 +9,7 @@ use base::error::{ErrorCode, Result};
 use goods::supply_chain::receiving::suppliers::foreign_key;
 use ledger::Subject;
 use systems::view::Stage;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::records::details;
@@ -78,7 +78,7 @@ pub(super) fn sign(workspace: &Workspace, late: LateOrder) -> Result<()> {
     let mut planned = next_version(workspace, &late.shipment)?
         .ok_or(ErrorCode::BadRecord)?
         .details;
-    planned.number = numbers::document(workspace, "shipment", "IN", late.shipment.as_str())?;
+    planned.number = numbers::document(workspace, SubjectType::Shipment, "IN", late.shipment.as_str())?;
     let orders = planned.orders.get_or_insert_default();
     orders.push(late.order);
     orders.sort();

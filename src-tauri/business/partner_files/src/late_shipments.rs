@@ -15,10 +15,10 @@ use node::number_key;
 use serde_json::{Value, json};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use systems::State;
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::view::Stage;
+use systems::{HasSubjectType, State, SubjectType};
 use trade::purchases::expected::{SentGoods, goods_of};
 use trade::sales::query::order_sheet;
 use workspace::query::days::day_of;
@@ -29,7 +29,7 @@ use workspace::query::view_types::View;
 use workspace::read_model::{Derivation, Role};
 
 /// Our shipments from partners to us with goods that no file of the consignor states, by consignor.
-const UNADVISED: Role = Role::new("unadvised", &["shipment"]);
+const UNADVISED: Role = Role::new("unadvised", &[SubjectType::Shipment]);
 /// The choice that the file's shipment is none of ours.
 pub(super) const NEW: &str = "new";
 /// How long after its departure, or before its file, a delivery of an unknown order is looked for.
@@ -190,7 +190,7 @@ fn compare(
     state: &ShipmentState,
     link: Link,
 ) -> Result<Option<Candidate>> {
-    let orders = Vec::from_iter(state.tells.iter().filter(|one| one.type_name() == "order"));
+    let orders = Vec::from_iter(state.tells.iter().filter(|one| one.is_a(SubjectType::Order)));
     let has_order = orders.iter().any(|order| stated.orders.contains(*order));
     let delivered = state.last.filter(|_| state.stage == Stage::Delivered);
     let sent = stated.departed.unwrap_or(intake.file.as_of.millis());

@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use shipping::tracking::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
 use systems::supply_chain::records::Hazard;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::payables::bookings::Booking;
 use trade::payables::types::StatedInvoice;
 use trade::purchases::advised_packing::AdvisedPacking;
@@ -253,7 +253,10 @@ impl Details for Target {
 
 /// The partners that have a copy of a subject, and how old our knowledge of each is.
 pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCopy>> {
-    if !matches!(subject.type_name(), "order" | "shipment" | "lot") {
+    if !matches!(
+        subject.subject_type(),
+        SubjectType::Order | SubjectType::Shipment | SubjectType::Lot
+    ) {
         return Ok(Vec::new());
     }
     let copy = |(partner, link): (String, Link)| {

@@ -24,7 +24,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::goods::{EventTime, Quantity};
 use systems::supply_chain::records::LotMade;
 use systems::supply_chain::state::LotState;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::records::details::{self, Details, Merge};
@@ -53,7 +53,12 @@ pub(super) fn choose_numbers(intake: &mut Intake<'_>, chosen: Option<bool>) -> R
 fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Subject> {
     let workspace = intake.plan.after();
     let number = match intake.report.own_lot_numbers {
-        Some(true) => numbers::document(workspace, "lot", "LOT", &format!("{} {}", lot.shipment, lot.id))?,
+        Some(true) => numbers::document(
+            workspace,
+            SubjectType::Lot,
+            "LOT",
+            &format!("{} {}", lot.shipment, lot.id),
+        )?,
         _ => lot.carton_number(),
     };
     let product = intake.product(&lot.product)?;

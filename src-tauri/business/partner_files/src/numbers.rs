@@ -8,10 +8,10 @@ use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{Hash, Subject};
 use membership::parties::new_partner::new_partner;
 use serde_json::json;
-use systems::Payload;
 use systems::parties::records::{Role, Visibility};
 use systems::parties::sealed;
 use systems::shared::goods::LocalText;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::numbering;
 use workspace::records::compose::PrivateValues;
@@ -21,11 +21,16 @@ use workspace::signing::plan::Plan;
 const LETTERS: &[u8] = b"BCDFGHJKLMNPQRSTVWXZ";
 
 /// The first unused one of the numbers that follow from `source`.
-fn derived(workspace: &Workspace, type_name: &str, source: &str, spell: impl Fn(&Hash) -> String) -> Result<String> {
+fn derived(
+    workspace: &Workspace,
+    subject_type: SubjectType,
+    source: &str,
+    spell: impl Fn(&Hash) -> String,
+) -> Result<String> {
     let mut hash = Hash::of(format!("number {} {source}", workspace.party()).as_bytes());
     while workspace
         .pending()
-        .state(&own_subject(workspace, type_name, &spell(&hash))?)?
+        .state(&own_subject(workspace, subject_type, &spell(&hash))?)?
         .is_some()
     {
         hash = Hash::of(hash.as_bytes());
@@ -38,12 +43,12 @@ pub(super) fn is_only_computer(workspace: &Workspace) -> Result<bool> {
 }
 
 /// The next of the series in a firm with one computer; otherwise one like `IN-KFQXBT`.
-pub(super) fn document(workspace: &Workspace, type_name: &str, prefix: &str, source: &str) -> Result<String> {
+pub(super) fn document(workspace: &Workspace, subject_type: SubjectType, prefix: &str, source: &str) -> Result<String> {
     if is_only_computer(workspace)? {
-        return numbering::next_number(workspace, type_name, prefix);
+        return numbering::next_number(workspace, subject_type, prefix);
     }
     let letter = |byte: &u8| char::from(LETTERS[usize::from(*byte) % LETTERS.len()]);
-    derived(workspace, type_name, source, |hash| {
+    derived(workspace, subject_type, source, |hash| {
         format!(
             "{prefix}-{}",
             hash.as_bytes().iter().take(6).map(letter).collect::<String>()
@@ -54,14 +59,14 @@ pub(super) fn document(workspace: &Workspace, type_name: &str, prefix: &str, sou
 /// The id of a new partner. Only those who have a file of this sender for us can work it out.
 fn partner_id(workspace: &Workspace, file: &PartnerFile, name: &LocalText) -> Result<String> {
     let source = format!("{} {} {}", file.network, file.audience, json!(name));
-    derived(workspace, "partner", &source, |hash| {
+    derived(workspace, SubjectType::Partner, &source, |hash| {
         sealed::partner_id(std::array::from_fn(|at| hash.as_bytes()[at]))
     })
 }
 
 pub(super) fn add_partner(plan: &mut Plan, file: &PartnerFile, firm: &Firm, role: Role) -> Result<Subject> {
     let id = partner_id(plan.after(), file, &firm.name)?;
-    let subject = own_subject(plan.after(), "partner", &id)?;
+    let subject = own_subject(plan.after(), SubjectType::Partner, &id)?;
     let mut named = new_partner(any_language(&firm.name), role, firm.country.clone());
     (named.id, named.profile.visibility) = (Some(id), Some(Visibility::Unlisted));
     (named.profile.name, named.profile.address) = (firm.name.clone(), firm.address.clone());

@@ -11,9 +11,9 @@ use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::Subject;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
-use systems::State;
 use systems::marketplace::records::Delivery;
 use systems::marketplace::state::OrderStage;
+use systems::{State, SubjectType};
 use trade::pricing::Pricing;
 use trade::sales::change::{add_changes, add_step};
 use trade::sales::order::{default_number, order_changes};
@@ -94,7 +94,7 @@ fn find(intake: &Intake<'_>, order: &Order) -> Result<Option<Subject>> {
     let workspace = intake.plan.after();
     let Some(ours) = linked
         .clone()
-        .or_else(|| own_subject(workspace, "order", reference?).ok())
+        .or_else(|| own_subject(workspace, SubjectType::Order, reference?).ok())
     else {
         return Ok(None);
     };
@@ -129,7 +129,7 @@ fn create(intake: &mut Intake<'_>, order: &Order, pricing: Pricing) -> Result<Su
     let number = if numbers::is_only_computer(workspace)? {
         default_number(workspace, purpose, stated.ordered)?
     } else {
-        numbers::document(workspace, "order", prefix, order.ids.id.as_str())?
+        numbers::document(workspace, SubjectType::Order, prefix, order.ids.id.as_str())?
     };
     let terms = OrderTerms {
         reference: Some(names::number_of(&order.ids.id)),
@@ -147,7 +147,7 @@ fn create(intake: &mut Intake<'_>, order: &Order, pricing: Pricing) -> Result<Su
         ..input(purpose, pricing, terms)
     };
     intake.plan.add(order_changes(intake.plan.after(), entered)?)?;
-    own_subject(intake.plan.after(), "order", &number)
+    own_subject(intake.plan.after(), SubjectType::Order, &number)
 }
 
 /// Applies the `changed` parts.

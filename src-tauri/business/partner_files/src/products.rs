@@ -10,9 +10,9 @@ use goods::supply_chain::products::barcodes;
 use goods::supply_chain::products::catalog::{Catalog, CatalogProduct};
 use goods::supply_chain::receiving::suppliers::{Articles, foreign_key, own_subject};
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::shared::amendment::Lifecycle;
 use systems::supply_chain::records::ProductDefined;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::{amendment, names};
 use workspace::records::compose::PrivateValues;
@@ -38,7 +38,9 @@ fn propose(catalog: &Catalog<'_>, product: &Product, number: &str) -> (String, b
 
 /// The record that defines a product, or brings back an archived one.
 fn definition(workspace: &Workspace, product: &Product, number: &str) -> Result<Payload> {
-    let found = workspace.pending().find(&own_subject(workspace, "product", number)?)?;
+    let found = workspace
+        .pending()
+        .find(&own_subject(workspace, SubjectType::Product, number)?)?;
     let amendment = found.and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records));
     if let Some(Payload::ProductAmended(mut next)) = amendment {
         next.lifecycle = Lifecycle::Active;
@@ -102,7 +104,7 @@ pub(super) fn take(
         }
         intake.products.insert(
             product.id.clone(),
-            own_subject(intake.plan.after(), "product", &number)?,
+            own_subject(intake.plan.after(), SubjectType::Product, &number)?,
         );
         articles.insert(theirs.clone(), number.clone());
         let known_as = known.map(|known| known.name.clone());

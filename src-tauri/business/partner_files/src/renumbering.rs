@@ -6,7 +6,7 @@ use base::error::Result;
 use goods::supply_chain::receiving::inbound::ArrivesIn;
 use goods::supply_chain::receiving::suppliers::{Deliveries, foreign_key, own_subject};
 use ledger::{Hash, Subject};
-use systems::Payload;
+use systems::{Payload, SubjectType};
 use trade::purchases::expected::advised_lots;
 use workspace::hooks::traits::CorrectionHooks;
 use workspace::open_ledger::Workspace;
@@ -27,24 +27,24 @@ impl CorrectionHooks for Renumbering {
             .added
             .iter()
             .find_map(|step| match (&replaced, &step.payload) {
-                (Payload::LotMade(old), Payload::LotMade(new)) => Some(("lot", &old.number, &new.number)),
+                (Payload::LotMade(old), Payload::LotMade(new)) => Some((SubjectType::Lot, &old.number, &new.number)),
                 // To a wrong consignee the shipment is cancelled.
                 (Payload::ShipmentPlanned(old), Payload::ShipmentPlanned(new)) if old.consignee == new.consignee => {
-                    Some(("shipment", &old.number, &new.number))
+                    Some((SubjectType::Shipment, &old.number, &new.number))
                 }
                 _ => None,
             });
-        let Some((type_name, old, new)) = numbers.filter(|(_, old, new)| old != new) else {
+        let Some((subject_type, old, new)) = numbers.filter(|(_, old, new)| old != new) else {
             return Ok(());
         };
-        let old = own_subject(workspace, type_name, old)?;
-        let new = own_subject(workspace, type_name, new)?;
+        let old = own_subject(workspace, subject_type, old)?;
+        let new = own_subject(workspace, subject_type, new)?;
         let links = Links::read(correction.before(), &old)?;
         if links.by.is_empty() {
             return Ok(());
         }
-        let mut changes = match type_name {
-            "lot" => move_lot(correction.before(), &old, &new, &links),
+        let mut changes = match subject_type {
+            SubjectType::Lot => move_lot(correction.before(), &old, &new, &links),
             _ => move_shipment(correction.before(), &old, &new, links.clone()),
         }?;
         // Whatever takes the old number is something else.

@@ -11,10 +11,10 @@ use ledger::{Hash, Party, Subject};
 use membership::parties::duplicates::{self, KNOWN_AS};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::parties::records::Role;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, parties, timeline};
@@ -102,7 +102,7 @@ impl Pin {
 }
 
 pub(super) fn is_our_partner(workspace: &Workspace, subject: &Subject) -> Result<bool> {
-    Ok(subject.type_name() == "partner"
+    Ok(subject.is_a(SubjectType::Partner)
         && subject.owner() == Some(workspace.party())
         && workspace.pending().state(subject)?.is_some()
         && !names::row(workspace, subject)?.number.starts_with(UNDONE_MARK))

@@ -14,9 +14,9 @@ use recall::cases::{buyer_recalls, by_file, file_answers};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::time::{Duration, Instant};
-use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::billing::query::read_invoice;
 use workspace::hooks::traits::StorageHooks;
 use workspace::open_ledger::Workspace;
@@ -59,7 +59,7 @@ pub fn sign(workspace: &Workspace, outgoing: Outgoing<'_>) -> Result<Vec<u8>> {
     // A new subject keeps earlier advices out of the file, and a statement may name any of this type.
     let about = own_subject(
         workspace,
-        "partner",
+        SubjectType::Partner,
         &format!("advice.{}", hex::encode(node::random::<16>()?)),
     )?;
     let annotation = details::annotation(workspace, &about, false)?;
@@ -121,9 +121,9 @@ pub(crate) fn order_of(workspace: &Workspace, invoice: &Subject) -> Result<Subje
 
 /// Writes the advice about an order, an invoice or a shipment.
 pub fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Subject) -> Result<()> {
-    match subject.type_name() {
-        "invoice" => outgoing.add_order(&order_of(workspace, subject)?)?,
-        "order" => outgoing.add_order(subject)?,
+    match subject.subject_type() {
+        SubjectType::Invoice => outgoing.add_order(&order_of(workspace, subject)?)?,
+        SubjectType::Order => outgoing.add_order(subject)?,
         _ => outgoing.add_shipment(subject)?,
     }
     outgoing.add_invoices()?;
@@ -133,7 +133,7 @@ pub fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Su
         .order
         .as_ref()
         .is_some_and(|order| order.invoices.is_some());
-    if subject.type_name() == "invoice" && !has_invoices {
+    if subject.is_a(SubjectType::Invoice) && !has_invoices {
         return Err(ErrorCode::DetailsNotHere.into());
     }
     let partner = outgoing.recipient();

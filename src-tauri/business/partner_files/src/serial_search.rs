@@ -7,12 +7,13 @@ use goods::supply_chain::lot_identity::filed_serials;
 use ledger::Subject;
 use serde_json::json;
 use std::collections::BTreeMap;
+use systems::SubjectType;
 use trade::purchases::expected::advised_lots;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
 /// Incoming shipments by the stems of their serial numbers. The data is a lot with its runs, in upper case.
-const ADVISED_SERIALS: Role = Role::new("advised-serials", &["shipment"]);
+const ADVISED_SERIALS: Role = Role::new("advised-serials", &[SubjectType::Shipment]);
 
 type Runs = Vec<(String, u32)>;
 

@@ -13,7 +13,7 @@ use goods::supply_chain::receiving::suppliers::{StatedRecall, delivered_lot, ite
 use ledger::Subject;
 use systems::logistics::records::Package;
 use systems::supply_chain::records::SerialMade;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
@@ -33,7 +33,7 @@ pub(super) fn add_shipped(
     let mut by_lot = shipped(workspace, shipment)?;
     let mut room = MAX_RUNS;
     for content in packages.iter().flat_map(|package| &package.contents) {
-        if content.subject.type_name() == "item"
+        if content.subject.is_a(SubjectType::Item)
             && let Some((lot, serial)) = unit_of(workspace, &content.subject)?
         {
             by_lot.entry(lot).or_default().push(serial);

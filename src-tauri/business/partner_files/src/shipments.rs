@@ -23,7 +23,7 @@ use systems::logistics::records::ShipmentPlanned;
 use systems::parties::records::Role;
 use systems::shared::goods::PartyRef;
 use systems::view::Stage;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use trade::purchases::advised_packing::{AdvisedMass, AdvisedPacking};
 use workspace::query::{names, shipments};
 use workspace::records::details;
@@ -118,7 +118,12 @@ fn create(
             None => {}
         }
     }
-    let number = numbers::document(intake.plan.after(), "shipment", "IN", &shipment.thread.to_string())?;
+    let number = numbers::document(
+        intake.plan.after(),
+        SubjectType::Shipment,
+        "IN",
+        &shipment.thread.to_string(),
+    )?;
     let plan = json!({
         "number": number,
         "consignor": sides.first(),
@@ -130,7 +135,7 @@ fn create(
     let planned = Payload::ShipmentPlanned(patched(plan, shipment.plan.clone())?);
     intake.plan.add(vec![(planned, plans::freight_in(&shipment.plan))])?;
     adopt(intake, shipment, &shipment.plan)?;
-    let ours = own_subject(intake.plan.after(), "shipment", &number)?;
+    let ours = own_subject(intake.plan.after(), SubjectType::Shipment, &number)?;
     intake.store(
         &foreign_key(intake.plan.after(), &shipment.thread.to_string())?,
         &Target(ours.clone()),

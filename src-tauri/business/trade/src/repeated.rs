@@ -11,8 +11,8 @@ use print::values;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::shared::money::Money;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
@@ -23,7 +23,15 @@ use workspace::read_model::{self, Derivation, Role};
 use workspace::records::private::{find_record, read_private_field};
 
 /// Recent work under the code of its entry and what a repetition would share with it. Its data is a [`Work`].
-const RECENT_WORK: Role = Role::new("recent-work", &["order", "invoice", "partner", "party"]);
+const RECENT_WORK: Role = Role::new(
+    "recent-work",
+    &[
+        SubjectType::Order,
+        SubjectType::Invoice,
+        SubjectType::Partner,
+        SubjectType::Party,
+    ],
+);
 /// Both may be right, so the entry lapses. A record may wait offline for half of this time.
 const REMINDER_MILLIS: i64 = 60 * DAY_MILLIS;
 const RECEIPT_CODE: &str = "payment-repeated";
@@ -94,7 +102,7 @@ fn is_overcredited(workspace: &Workspace, records: &[DecodedRecord]) -> Result<b
 /// Notes the entry of our order, or the credit notes of our invoice.
 pub(crate) fn derive(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> Result<()> {
     let workspace = derivation.workspace;
-    let is_open_order = derivation.subject.type_name() == "order" && derivation.row.status != "cancelled";
+    let is_open_order = derivation.subject.is_a(SubjectType::Order) && derivation.row.status != "cancelled";
     for decoded in records {
         let record = &decoded.stored.record;
         match &decoded.payload {

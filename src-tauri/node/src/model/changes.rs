@@ -10,13 +10,14 @@ use crate::views::UNCONFIRMED_ROWS;
 use ledger::{Hash, Record, Subject, Time};
 use rusqlite::{Connection, params};
 use std::collections::BTreeSet;
+use systems::{HasSubjectType, SubjectType};
 
 /// What the read model is to show.
 pub struct ModelScope<'a> {
     /// Names all that every row depends on, such as the program and the firm. With another one all are derived anew.
     pub context: &'a str,
     /// The types of subjects that have rows.
-    pub types: &'a [&'a str],
+    pub types: &'a [SubjectType],
     /// The unconfirmed records.
     pub outbox: &'a [Record],
     /// The current time.
@@ -88,12 +89,12 @@ impl ReadModel<'_> {
     }
 
     /// Up to `limit` stale subjects of these types.
-    pub fn stale(self, types: &[&str], limit: u32) -> Result<Vec<StaleSubject>> {
+    pub fn stale(self, types: &[SubjectType], limit: u32) -> Result<Vec<StaleSubject>> {
         let sql = format!(
             "SELECT id, {SUBJECT} FROM stale AS model WHERE type IN (SELECT value FROM json_each(?1)) LIMIT ?2"
         );
         self.0.read(|views| {
-            views.query_all(&sql, params![serde_json::json!(types).to_string(), limit], |row| {
+            views.query_all(&sql, params![json_list(types), limit], |row| {
                 Ok(StaleSubject {
                     id: row.get(0)?,
                     subject: parse_subject(&row.get::<_, String>(1)?)?,
@@ -103,10 +104,9 @@ impl ReadModel<'_> {
     }
 
     /// The number of stale subjects of these types.
-    pub fn backlog(self, types: &[&str]) -> Result<u64> {
+    pub fn backlog(self, types: &[SubjectType]) -> Result<u64> {
         let sql = "SELECT count(*) FROM stale WHERE type IN (SELECT value FROM json_each(?1))";
-        self.0
-            .read(|views| views.query_u64(sql, [serde_json::json!(types).to_string()]))
+        self.0.read(|views| views.query_u64(sql, [json_list(types)]))
     }
 
     /// Deletes the rows of the stale subjects, which may hold what has been erased.
@@ -157,7 +157,7 @@ impl Marker<'_> {
         }
         for row_type in self.scope.types {
             let sql = "INSERT OR IGNORE INTO stale SELECT type, id FROM rows WHERE type = ?1";
-            self.views.execute_cached(sql, [row_type])?;
+            self.views.execute_cached(sql, [row_type.name()])?;
         }
         Ok(())
     }
@@ -167,11 +167,11 @@ impl Marker<'_> {
     }
 
     fn subject(&self, subject: &Subject, id: impl FnOnce() -> Result<i64>) -> Result<()> {
-        if self.scope.types.contains(&subject.type_name()) {
+        if self.scope.types.contains(&subject.subject_type()) {
             let sql = "INSERT OR IGNORE INTO stale VALUES(?1, ?2)";
             self.views.execute_cached(sql, params![subject.type_name(), id()?])?;
         }
-        if matches!(subject.type_name(), "party" | "partner") {
+        if matches!(subject.subject_type(), SubjectType::Party | SubjectType::Partner) {
             self.readers_of(Input::ANY_NAME)?;
         }
         self.readers_of(Input::subject(subject))
@@ -250,4 +250,9 @@ impl Marker<'_> {
         }
         Ok(())
     }
+}
+
+/// The names of types, for `json_each`.
+fn json_list(types: &[SubjectType]) -> String {
+    serde_json::Value::from_iter(types.iter().copied().map(SubjectType::name)).to_string()
 }

@@ -9,6 +9,7 @@ use chrono::NaiveDate;
 use ledger::{Hash, Subject};
 use rusqlite::{Row, params};
 use systems::shared::goods::Unit;
+use systems::{HasSubjectType, SubjectType};
 
 /// What is on hand of a lot.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -107,7 +108,7 @@ fn read_balance(row: &Row<'_>) -> Result<StockBalance> {
 pub(super) fn stocks_of(goods: &Subject, with_spent: bool) -> String {
     let number = "(SELECT number FROM identifiers WHERE text = ?1)";
     let left = if with_spent { "" } else { "AND held > 0" };
-    if goods.type_name() == "lot" {
+    if goods.is_a(SubjectType::Lot) {
         return format!("(SELECT * FROM stocks WHERE lot = {number} AND product IS NOT NULL {left}) AS stocks");
     }
     let index = if with_spent { "stocks_product" } else { "stocks_held" };

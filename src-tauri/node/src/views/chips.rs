@@ -9,6 +9,7 @@ use ledger::{DAY_MILLIS, Time};
 use rusqlite::{Connection, OptionalExtension, params};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::view::Row;
+use systems::{HasSubjectType, SubjectType};
 
 /// A shipment in transit is arriving from this long before its ETA: three days.
 const ARRIVING_MILLIS: i64 = 3 * DAY_MILLIS;
@@ -31,7 +32,9 @@ const FLAGS: [(&str, RowTest); 14] = [
     ("own-recall", |_, recall| recall == "own"),
     ("inherited-recall", |_, recall| recall == "inherited"),
     ("pending", |row, _| row.pending.is_some()),
-    ("unpaid", |row, _| row.r#type == "invoice" && row.status != "settled"),
+    ("unpaid", |row, _| {
+        row.is_a(SubjectType::Invoice) && row.status != "settled"
+    }),
     ("open", |row, _| is_open_shipment(row)),
     ("departing", |row, _| matches!(&*row.status, "planned" | "packed")),
     ("in-transit", |row, _| is_in_transit(row)),
@@ -54,7 +57,7 @@ const SHIPMENT_CHIPS: [&str; 6] = ["open", "departing", "in-transit", "held", "i
 
 /// Whether a row is a shipment that is neither delivered nor cancelled.
 pub fn is_open_shipment(row: &Row) -> bool {
-    row.r#type == "shipment" && !matches!(&*row.status, "delivered" | "cancelled")
+    row.is_a(SubjectType::Shipment) && !matches!(&*row.status, "delivered" | "cancelled")
 }
 
 fn is_at_destination(row: &Row) -> bool {
@@ -87,10 +90,13 @@ pub fn flag(chip: &str) -> Option<u32> {
 pub fn late_after(row: &Row) -> Option<&str> {
     let due = row.due.as_deref();
     let expected = row.expected.as_deref();
-    let deadline = match (&*row.r#type, &*row.status) {
+    let deadline = match (row.subject_type(), &*row.status) {
         _ if is_open_shipment(row) => due.or(expected),
-        ("invoice", _) | ("order", "agreed") | ("filing", "requested") | ("finance", "drawn") => due,
-        ("loan", "running" | "defaulted") => due,
+        (SubjectType::Invoice, _)
+        | (SubjectType::Order, "agreed")
+        | (SubjectType::Filing, "requested")
+        | (SubjectType::Finance, "drawn") => due,
+        (SubjectType::Loan, "running" | "defaulted") => due,
         _ => None,
     }?;
     Some(if expected > Some(deadline) { ALREADY } else { deadline })
@@ -99,13 +105,13 @@ pub fn late_after(row: &Row) -> Option<&str> {
 /// The time after which a row lapses.
 pub fn expired_after(row: &Row) -> Option<&str> {
     let lapses = matches!(
-        (&*row.r#type, &*row.status),
-        ("certificate", "ok")
-            | ("guarantee", "offered" | "standing")
-            | ("inquiry", "asked")
-            | ("loan", "proposed")
-            | ("tender", "seeking" | "gathering")
-            | ("dispute", "referred")
+        (row.subject_type(), &*row.status),
+        (SubjectType::Certificate, "ok")
+            | (SubjectType::Guarantee, "offered" | "standing")
+            | (SubjectType::Inquiry, "asked")
+            | (SubjectType::Loan, "proposed")
+            | (SubjectType::Tender, "seeking" | "gathering")
+            | (SubjectType::Dispute, "referred")
     );
     row.due.as_deref().filter(|_| lapses)
 }

@@ -12,7 +12,7 @@ use systems::shared::facts::GoodsFacts;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::order_terms::Line;
 use systems::shared::reservation::expand;
-use systems::{Lookup, State};
+use systems::{HasSubjectType, Lookup, State, SubjectType};
 
 const fn has_arrived(tracked: &OrderShipment) -> bool {
     tracked.arrived.is_some() || tracked.delivered
@@ -29,7 +29,7 @@ pub fn has_begun(order: &OrderState) -> bool {
 
 /// The orders whose goods a shipment carries.
 pub fn orders_of(shipment: &ShipmentState) -> impl Iterator<Item = &Subject> {
-    shipment.tells.iter().filter(|told| told.type_name() == "order")
+    shipment.tells.iter().filter(|told| told.is_a(SubjectType::Order))
 }
 
 /// What the shipments of an order have brought.
@@ -135,7 +135,7 @@ fn held_amounts(shipment: &State, lines: &[Line], lookup: &Lookup<'_>) -> Option
     let mut held = vec![0_i64; lines.len()];
     for (goods, amount) in contents {
         let goods = lookup(goods)?;
-        let product = goods.links().into_iter().find(|link| link.type_name() == "product");
+        let product = goods.links().into_iter().find(|link| link.is_a(SubjectType::Product));
         let mut sums = lines.iter().zip(&mut held);
         if let Some((line, sum)) = sums.find(|(line, _)| product.as_ref() == Some(&line.product)) {
             let unit = match goods.goods() {

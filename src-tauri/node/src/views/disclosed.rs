@@ -10,10 +10,11 @@ use ledger::Subject;
 use rusqlite::Connection;
 use std::collections::{BTreeSet, HashMap};
 use systems::projection::DisclosedGoods;
+use systems::{HasSubjectType, SubjectType};
 
 /// What is stored about a subject.
 pub fn disclosed_goods(views: &Connection, subject: &Subject) -> Result<Option<DisclosedGoods>> {
-    if !["lot:", "item:"].iter().any(|of| subject.as_str().starts_with(of)) {
+    if !matches!(subject.subject_type(), SubjectType::Lot | SubjectType::Item) {
         return Ok(None);
     }
     let sql = "SELECT goods FROM disclosed WHERE subject = ?1";
@@ -92,7 +93,7 @@ impl Views {
 
     /// For the read model, a change of these links is one of the lot or item.
     fn read_links<T>(&self, goods: &Subject, run_query: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
-        if goods.type_name() == "product" {
+        if goods.is_a(SubjectType::Product) {
             return self.read(run_query);
         }
         inputs::note(|| Input::subject(goods));

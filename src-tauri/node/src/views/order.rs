@@ -12,17 +12,18 @@ use crate::store::Sql;
 use ledger::Hash;
 use rusqlite::types::Value;
 use rusqlite::{Connection, params_from_iter};
+use systems::SubjectType;
 
 /// The types whose subjects have a [`DocumentRow`](super::documents::DocumentRow).
-pub const DOCUMENT_TYPES: [&str; 8] = [
-    "order",
-    "invoice",
-    "shipment",
-    "lot",
-    "finance",
-    "loan",
-    "guarantee",
-    "filing",
+pub const DOCUMENT_TYPES: [SubjectType; 8] = [
+    SubjectType::Order,
+    SubjectType::Invoice,
+    SubjectType::Shipment,
+    SubjectType::Lot,
+    SubjectType::Finance,
+    SubjectType::Loan,
+    SubjectType::Guarantee,
+    SubjectType::Filing,
 ];
 
 /// Shipped goods are where their shipment is.
@@ -88,7 +89,7 @@ impl RowQuery {
             return Some(self.missing_last(&format!("sort_keys ->> '{}'", self.sort)));
         }
         let key = match (row_type.as_str(), self.sort.as_str()) {
-            (other, _) if !DOCUMENT_TYPES.contains(&other) => return None,
+            (other, _) if !DOCUMENT_TYPES.contains(&SubjectType::named(other)) => return None,
             ("shipment", "date") => return None,
             (_, "amount") => return Some(money_key("total")),
             (_, "balance") => return Some(money_key("open")),

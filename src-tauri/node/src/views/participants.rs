@@ -5,9 +5,9 @@ use crate::store::{Sql, hash_prefix};
 use ledger::{Hash, Party, Subject};
 use rusqlite::Connection;
 use std::collections::BTreeSet;
-use systems::State;
 use systems::shared::goods::PartyRef;
 use systems::view::Row;
+use systems::{HasSubjectType, State, SubjectType};
 
 /// The column `party` for a did:key.
 pub fn party_column(did: &str) -> i64 {
@@ -16,19 +16,19 @@ pub fn party_column(did: &str) -> i64 {
 
 /// Whether no party can act on a row any more.
 fn is_closed(row: &Row) -> bool {
-    match (row.r#type.as_str(), row.status.as_str()) {
-        ("order" | "contract" | "guarantee", "declined")
-        | ("invoice", "settled")
-        | ("filing", "declared")
-        | ("inquiry", "refused" | "read" | "proof-read")
-        | ("guarantee", "released")
-        | ("finance", "repaid" | "ended")
-        | ("shipment", "cancelled")
-        | ("loan", "repaid" | "settled" | "cancelled")
-        | ("tender", "closed") => true,
-        ("opinion", status) => status != "flag",
-        ("dispute", status) => !matches!(status, "referred" | "contested"),
-        ("shipment", "delivered") => row.exceptions == 0 && row.discrepancy.is_none(),
+    match (row.subject_type(), row.status.as_str()) {
+        (SubjectType::Order | SubjectType::Contract | SubjectType::Guarantee, "declined")
+        | (SubjectType::Invoice, "settled")
+        | (SubjectType::Filing, "declared")
+        | (SubjectType::Inquiry, "refused" | "read" | "proof-read")
+        | (SubjectType::Guarantee, "released")
+        | (SubjectType::Finance, "repaid" | "ended")
+        | (SubjectType::Shipment, "cancelled")
+        | (SubjectType::Loan, "repaid" | "settled" | "cancelled")
+        | (SubjectType::Tender, "closed") => true,
+        (SubjectType::Opinion, status) => status != "flag",
+        (SubjectType::Dispute, status) => !matches!(status, "referred" | "contested"),
+        (SubjectType::Shipment, "delivered") => row.exceptions == 0 && row.discrepancy.is_none(),
         _ => false,
     }
 }
@@ -81,7 +81,7 @@ pub fn of(subject: &Subject, state: &State) -> BTreeSet<Party> {
         _ => return BTreeSet::new(),
     };
     let links = state.links();
-    let named = links.iter().filter(|link| link.as_str().starts_with("party:"));
+    let named = links.iter().filter(|link| link.is_a(SubjectType::Party));
     let named = named.filter_map(Subject::owner).chain(subject.owner());
     named.chain(more.into_iter().flatten()).collect()
 }

@@ -9,8 +9,8 @@ use crate::store::Sql;
 use ledger::Subject;
 use rusqlite::Connection;
 use std::collections::HashMap;
-use systems::State;
 use systems::view::Row;
+use systems::{HasSubjectType, State, SubjectType};
 
 /// The column `recall` of a row that depends on goods without a current disclosure.
 pub const UNKNOWN: &str = "unknown";
@@ -28,7 +28,7 @@ fn query_subjects(views: &Connection, sql: &str, of: &Subject) -> Result<Vec<Sub
 pub fn insert_link(views: &Connection, derived: &Subject, source: &Subject) -> Result<()> {
     let sql = "INSERT OR IGNORE INTO sources(derived, source) VALUES(?1, ?2)";
     let pair = [derived.as_str(), source.as_str()];
-    if views.execute_cached(sql, pair)? > 0 && source.type_name() != "product" {
+    if views.execute_cached(sql, pair)? > 0 && !source.is_a(SubjectType::Product) {
         note_changed(views, source)?;
     }
     Ok(())
@@ -50,7 +50,7 @@ pub fn retain_sources(views: &Connection, shipment: &Subject, contents: &[Subjec
 fn note_changed(views: &Connection, goods: &Subject) -> Result<()> {
     let sql = "SELECT id FROM rows WHERE subject = ?1
                UNION ALL SELECT id FROM sources CROSS JOIN rows ON subject = source WHERE derived = ?2";
-    let item = (goods.type_name() == "item").then_some(goods.as_str());
+    let item = goods.is_a(SubjectType::Item).then_some(goods.as_str());
     let ids: Vec<i64> = views.query_column(sql, [Some(goods.as_str()), item])?;
     ids.into_iter().try_for_each(|id| note_rewritten(views, id))
 }
@@ -85,7 +85,7 @@ pub fn has_new_sources(state: &State) -> bool {
 pub fn replace_sources(views: &Connection, goods: &Subject, state: &State, links: &[Subject]) -> Result<Vec<Subject>> {
     let product = links_of_type(links, "product:")
         .next()
-        .filter(|_| goods.type_name() == "lot");
+        .filter(|_| goods.is_a(SubjectType::Lot));
     let sources = Vec::from_iter(
         links_of_type(links, "lot:")
             .filter(|_| !state.is_vacant())
@@ -101,7 +101,7 @@ pub fn replace_sources(views: &Connection, goods: &Subject, state: &State, links
             [goods.as_str(), former.as_str()],
         )?;
         note_changed(views, &former)?;
-        if let Some(product) = product.filter(|_| former.type_name() == "product") {
+        if let Some(product) = product.filter(|_| former.is_a(SubjectType::Product)) {
             let sql = "UPDATE OR REPLACE recalled SET product = ?1 WHERE product = ?2 AND lot = ?3";
             views.execute_cached(sql, [product, &former, goods].map(Subject::as_str))?;
             stale.extend([former, product.clone()]);

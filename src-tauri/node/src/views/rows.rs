@@ -25,7 +25,7 @@ use systems::sealed_texts::{self, SealedText};
 use systems::shared::goods::PartyRef;
 use systems::shared::reservation::expand;
 use systems::view::{Row, has_generated_number, is_fully_packed, name_of, packing_of};
-use systems::{Entry, KindId, Payload, State};
+use systems::{Entry, HasSubjectType, KindId, Payload, State, SubjectType};
 
 /// Kinds that change a name which other rows show.
 const RENAMING_KINDS: [&str; 4] = [
@@ -282,7 +282,7 @@ impl<'a> RowWriter<'a> {
                 referring.extend(names::rows_showing(self.views, names::firm_column(subject))?);
             }
             // The sides may have settled a claim that is before a third party.
-            if subject.as_str().starts_with("contract:")
+            if subject.is_a(SubjectType::Contract)
                 && matches!(self.state(subject).as_deref(), Some(State::Contract(contract)) if contract.may_have_disputes())
             {
                 let sql = "SELECT subject FROM rows WHERE type = 'dispute' AND status = ?1";
@@ -572,18 +572,18 @@ impl<'a> RowWriter<'a> {
             .chain(self.unconfirmed(subject).iter().copied());
         let named = records
             .flat_map(Record::subjects)
-            .filter(|named| named.type_name() == "shipment");
+            .filter(|named| named.is_a(SubjectType::Shipment));
         Ok(Vec::from_iter(named.cloned().collect::<BTreeSet<_>>()))
     }
 
     /// Adds the goods of a closed reservation to its shipment or outputs. The rows of both are then out of date.
     fn link_reserved(&self, state: &State) -> Result<()> {
         let targets = recalls::link_reserved(self.views, state)?;
-        if targets.iter().any(|target| target.as_str().starts_with("shipment:")) {
+        if targets.iter().any(|target| target.is_a(SubjectType::Shipment)) {
             let lots = state.links().into_iter();
             self.stale
                 .borrow_mut()
-                .extend(lots.filter(|link| link.as_str().starts_with("lot:")));
+                .extend(lots.filter(|link| link.is_a(SubjectType::Lot)));
         }
         self.stale.borrow_mut().extend(targets.iter().cloned());
         Ok(())
@@ -686,7 +686,7 @@ impl<'a> RowWriter<'a> {
             .iter()
             .filter(|(subject, (_, last))| renames(last) && subject.owner().is_some());
         let mut amended: Vec<Subject> = amended.map(|(subject, _)| subject.clone()).collect();
-        amended.retain(|subject| matches!(subject.type_name(), "partner" | "product"));
+        amended.retain(|subject| matches!(subject.subject_type(), SubjectType::Partner | SubjectType::Product));
         let mut next = 0;
         while let Some(subject) = amended.get(next) {
             if let Some(State::Partner(partner)) = self.state(subject).as_deref() {

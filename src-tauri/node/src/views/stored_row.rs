@@ -6,6 +6,7 @@ use crate::error::{NodeError, Result};
 use lz4_flex::block::{compress_prepend_size_with_dict, decompress_with_dict, uncompressed_size};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use systems::view::Row;
+use systems::{HasSubjectType, SubjectType};
 
 /// What a query begins with for [`read`].
 pub const ROW_COLUMNS: &str = "row, rows.subject || members";
@@ -39,7 +40,7 @@ impl Serialize for Members<'_> {
             ("reference", &row.reference),
             ("hs", &row.hs),
         ];
-        if matches!(&*row.r#type, "party" | "partner") {
+        if matches!(row.subject_type(), SubjectType::Party | SubjectType::Partner) {
             members.serialize_entry("name", &row.name)?;
             texts.push(("country", &row.country));
         }

@@ -6,7 +6,7 @@ use crate::folding::{fold, write_out_umlauts};
 use ledger::Subject;
 use systems::shared::goods::LocalText;
 use systems::view::{Row, place_search_terms};
-use systems::{Lookup, State};
+use systems::{HasSubjectType, Lookup, State, SubjectType};
 
 /// A name in all its languages.
 pub fn join_languages(name: &LocalText) -> String {
@@ -22,8 +22,8 @@ fn written_out(text: &str) -> String {
 /// A number that people type, without its punctuation and after a space, if it has any: `bw500` finds `BW-500`.
 fn unpunctuated(row: &Row) -> Option<String> {
     let is_typed = matches!(
-        row.r#type.as_str(),
-        "product" | "lot" | "order" | "contract" | "invoice"
+        row.subject_type(),
+        SubjectType::Product | SubjectType::Lot | SubjectType::Order | SubjectType::Contract | SubjectType::Invoice
     );
     (is_typed && !row.number.chars().all(char::is_alphanumeric)).then(|| format!(" {}", number_key(&row.number)))
 }
@@ -83,7 +83,7 @@ pub fn search_text(
     text.extend(unpunctuated(row));
     // A search for an article is to find the product, not its newest lots.
     if let State::Lot(lot) = state
-        && let Some(product) = lot.links.iter().find(|link| link.type_name() == "product")
+        && let Some(product) = lot.links.iter().find(|link| link.is_a(SubjectType::Product))
     {
         let article = Row::from_subject(product).number;
         text.push(char::from(FILTER_ONLY));

@@ -10,6 +10,7 @@ use serde_json::{Map, Value};
 use systems::parties::sealed::PROFILE_FIELD;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::view::Row;
+use systems::{HasSubjectType, SubjectType};
 use workspace::records::texts;
 
 pub(super) const DIGITAL_LINK_PREFIX: &str = "https://id.gs1.org/";
@@ -103,7 +104,7 @@ impl DisclosureScan {
         // An item is one piece.
         for value in members
             .values()
-            .filter(|value| value.is_object() && !goods.starts_with("item:"))
+            .filter(|value| value.is_object() && !goods.is_a(SubjectType::Item))
         {
             if let Ok(quantity) = Quantity::deserialize(value) {
                 let number = goods.parse().map(|subject: Subject| Row::from_subject(&subject).number);

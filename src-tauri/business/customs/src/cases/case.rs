@@ -20,10 +20,10 @@ use formats::day::Day;
 use ledger::{Subject, Time};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
 use systems::marketplace::state::Validity;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
@@ -253,7 +253,7 @@ fn case_badges(workspace: &Workspace, view: &FilingView, cargo: &Cargo) -> Resul
     let lots = whole_lots(&workspace.pending(), packed)?;
     let products = BTreeSet::from_iter(lines.iter().map(|line| &line.product));
     let cited = cited_certificates(view);
-    let is_product = |goods: &BadgeGoods| goods.subject.starts_with("product:");
+    let is_product = |goods: &BadgeGoods| goods.subject.is_a(SubjectType::Product);
     let mut found: Vec<Badge> = Vec::new();
     // Products come first, since a lot's disclosure repeats their certificates with fewer details.
     for subject in products.into_iter().chain(&lots).chain(&cited) {
@@ -389,7 +389,7 @@ fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>
             at: view.at,
             origin: view.origin,
         }),
-        Some(View::Disclosed(goods)) if lot.as_str().starts_with("lot:") => {
+        Some(View::Disclosed(goods)) if lot.is_a(SubjectType::Lot) => {
             let place = goods.place();
             goods.facts.map(|facts| CaseOrigin {
                 lot: lot.to_string(),

@@ -16,6 +16,7 @@ use ledger::{Hash, Party, Record, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
 use systems::customs::view::FilingView;
+use systems::{HasSubjectType, SubjectType};
 use workspace::attachments::attach::{MAX_ATTACHMENTS, forwarding_id};
 use workspace::attachments::types::DocumentLine;
 use workspace::hooks::home_entries::home_entry;
@@ -29,7 +30,7 @@ use workspace::{attachments, notes};
 
 /// Our notes with files by their text. The scan of a paper certificate is a note on only one of its goods, and is
 /// titled with standard and number.
-const SCANS: Role = Role::new("titled-scan", &["product", "lot"]);
+const SCANS: Role = Role::new("titled-scan", &[SubjectType::Product, SubjectType::Lot]);
 /// The private field that marks a note as passing on certificates.
 const MARK_FIELD: &str = "certificates";
 
@@ -120,7 +121,7 @@ fn originals(workspace: &Workspace, shipment: &Subject) -> Result<Originals> {
     for certificate in cargo.documents.certificates.iter().filter(|one| one.is_valid_on(today)) {
         let number = certificate.number.as_deref().unwrap_or_default();
         let signed = number.parse::<Subject>().ok();
-        if signed.is_some_and(|subject| subject.type_name() == "certificate") {
+        if signed.is_some_and(|subject| subject.is_a(SubjectType::Certificate)) {
             let all = notes::page(workspace, number)?.notes;
             records.extend(all.into_iter().filter(|note| note.shared).map(|note| note.id));
         } else {
@@ -197,8 +198,8 @@ fn of_filing(workspace: &Workspace, filing: &Subject) -> Result<Vec<CertificateF
 /// The certificates' files of a shipment or of our filing.
 pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<CertificateFiles> {
     let readers = other_parties(workspace, subject)?;
-    let files = match subject.type_name() {
-        "filing" => of_filing(workspace, subject)?,
+    let files = match subject.subject_type() {
+        SubjectType::Filing => of_filing(workspace, subject)?,
         _ => of_shipment(workspace, subject, &readers)?,
     };
     let readers = readers.iter().map(|party| names::party_name(workspace, party));
@@ -216,7 +217,7 @@ pub(super) fn send(workspace: &Workspace, subject: &Subject, scans: &[String]) -
     let mut ids: Vec<String> = unsent.map(|file| file.id.clone()).collect();
     let mut changes = Vec::new();
     // The new notes replace the earlier ones, or a broker would get each file twice.
-    if subject.type_name() == "shipment" && !ids.is_empty() {
+    if subject.is_a(SubjectType::Shipment) && !ids.is_empty() {
         ids = originals(workspace, subject)?.files.iter().map(forwarding_id).collect();
         ids.retain(|id| allowed.iter().any(|file| file.id == *id));
         for note in passed_on(workspace, &workspace.party(), subject)? {

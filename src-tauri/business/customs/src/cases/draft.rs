@@ -19,13 +19,13 @@ use formats::decimal::Decimal;
 use ledger::{Hash, Party, Subject};
 use node::RowQuery;
 use serde_json::{Value, json};
-use systems::Payload;
 use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
 use systems::marketplace::records::Identifiers;
 use systems::parties::records::Role;
 use systems::shared::goods::{LocalText, PartyRef, Quantity};
 use systems::shared::money::Prices;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -107,7 +107,7 @@ pub(crate) fn prefill(
         side,
         cells: Vec::new(),
         missing: Vec::new(),
-        reserved: numbering::unconfirmed_numbers(workspace, "filing")?,
+        reserved: numbering::unconfirmed_numbers(workspace, SubjectType::Filing)?,
     };
     let own_filings = precedents::of_shipment(&builder.pending, &parse_subject(shipment)?, side)?;
     let previous = builder.previous_persons(&own_filings)?;
@@ -202,7 +202,7 @@ fn export_modes(cargo: &Cargo, day: Day, packs: &Packs) -> Vec<ExportModes> {
 /// Members of the alliance that decide as authorities at that border.
 pub(crate) fn border_authorities(workspace: &Workspace, us: &Party, side: BorderSide) -> Result<Vec<Party>> {
     let query = RowQuery {
-        type_filter: vec!["alliance".to_owned()],
+        type_filter: vec![SubjectType::Alliance.into()],
         chip: "authority".to_owned(),
         limit: u32::MAX,
         now: workspace.clock.now().to_string(),
@@ -434,7 +434,9 @@ impl DraftBuilder<'_> {
                 "{}{end}",
                 number.get(..MAX_REFERENCE_CHARS - end.len()).unwrap_or(&number)
             );
-            let taken = Subject::owned("filing", us, &reference).map(|subject| self.workspace.node.entry(&subject));
+            let taken = SubjectType::Filing
+                .subject(us, &reference)
+                .map(|subject| self.workspace.node.entry(&subject));
             if matches!(taken, Ok(Ok(None))) && !self.reserved.contains(&reference) {
                 return reference;
             }
@@ -459,6 +461,6 @@ pub(crate) fn goods_description(name: &LocalText, more: Option<&LocalText>, side
 /// Whether a certificate is on this ledger and covers the product.
 fn covers_product(certificate: &Certificate, product: &str) -> bool {
     let number = certificate.number.as_deref().unwrap_or_default();
-    let is_on_ledger = number.starts_with("certificate:");
+    let is_on_ledger = number.is_a(SubjectType::Certificate);
     is_on_ledger && certificate.covers.iter().any(|covered| covered == product)
 }

@@ -6,13 +6,14 @@ use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::customs::view::FilingView;
 use systems::view::OrderView;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::read_model::Role;
 
-pub(crate) const TYPES: &[&str] = &["filing"];
+pub(crate) const TYPES: &[SubjectType] = &[SubjectType::Filing];
 /// The filings on which we must decide, under the empty target.
 pub(super) const AWAITING_US: Role = Role::new("awaiting-authority", TYPES);
 /// Our filings by MRN.
@@ -74,7 +75,7 @@ pub(super) fn order_numbers(pending: &PendingView<'_>, filing: &FilingView) -> R
     let state = pending.state(&parse_subject(&filing.shipment)?)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     Ok(subscribers
-        .filter(|subject| subject.type_name() == "order")
+        .filter(|subject| subject.is_a(SubjectType::Order))
         .map(names::number_of)
         .collect())
 }
@@ -84,7 +85,7 @@ pub(super) fn shipment_orders(pending: &PendingView<'_>, shipment: &Subject) -> 
     let state = pending.state(shipment)?;
     let mut orders = Vec::new();
     let subscribers = state.iter().flat_map(|state| state.subscribers());
-    for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
+    for order in subscribers.filter(|subscribers| subscribers.is_a(SubjectType::Order)) {
         if let Some(View::Order(view)) = pending.view_or_disclosure(order)? {
             orders.push(view);
         }

@@ -8,11 +8,11 @@ use base::convert::parse_subject;
 use base::error::Result;
 use node::{RowPage, RowQuery, SealedIndex, number_key};
 use serde_json::json;
-use systems::State;
 use systems::customs::view::FilingView;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::{Money, minor_digits};
 use systems::view::Row;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
@@ -64,7 +64,7 @@ fn facts(pending: &PendingView<'_>, view: &FilingView, declared: &DeclarationDoc
 }
 
 pub(super) fn row_facts(pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
-    if row.r#type != "filing" {
+    if !row.is_a(SubjectType::Filing) {
         return Ok(None);
     }
     let view = find_filing(pending.workspace, &row.subject)?;

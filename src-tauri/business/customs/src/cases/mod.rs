@@ -41,9 +41,9 @@ use crate::sanctions::query::CLEARANCES_NAMESPACE;
 use crate::sanctions::warnings::sanctions_warnings;
 use base::error::Result;
 use base::i18n::translate;
-use systems::Payload;
 use systems::customs::records::FilingWithdrawn;
 use systems::view::Row;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::firm_data::Shared;
 use workspace::hooks::system::{AvailableAction, PendingAction, SigningContext, Viewer};
 use workspace::hooks::traits::{CorrectionHooks, DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
@@ -69,14 +69,14 @@ pub const DETAILS: &[Declaration] = &[
 pub struct Customs;
 
 impl DerivationHooks for Customs {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["filing", "lot", "product"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[SubjectType::Filing, SubjectType::Lot, SubjectType::Product]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        match derivation.subject.type_name() {
-            "product" => certificate_files::derive_scans(derivation),
-            "lot" => {
+        match derivation.subject.subject_type() {
+            SubjectType::Product => certificate_files::derive_scans(derivation),
+            SubjectType::Lot => {
                 outdated::derive_lot(derivation)?;
                 certificate_files::derive_scans(derivation)
             }

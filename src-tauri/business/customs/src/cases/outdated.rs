@@ -21,7 +21,7 @@ use systems::shared::goods::{LocalText, PartyRef, Quantity};
 use systems::shared::money::{Money, Prices};
 use systems::supply_chain::records::ProductDefined;
 use systems::view::OrderView;
-use systems::{KindId, Payload};
+use systems::{HasSubjectType, KindId, Payload, SubjectType};
 use trade::papers::consignment::values;
 use trade::papers::issued::{affected_subjects, shipments_of_lot};
 use trade::papers::render::consignment::{Quantities, are_same_goods, is_same_quantity, sum_by_product};
@@ -149,13 +149,10 @@ fn corrected_code(pending: &PendingView<'_>, product: &Subject, declared: &str) 
     Ok(corrected(|version| version.tariff.as_deref()).or_else(|| corrected(|version| version.hs.as_deref())))
 }
 
-fn subscribers(pending: &PendingView<'_>, shipment: &Subject, type_name: &str) -> Result<Vec<Subject>> {
+fn subscribers(pending: &PendingView<'_>, shipment: &Subject, subject_type: SubjectType) -> Result<Vec<Subject>> {
     let state = pending.state(shipment)?;
     let all = state.iter().flat_map(|state| state.subscribers());
-    Ok(all
-        .filter(|subject| subject.type_name() == type_name)
-        .cloned()
-        .collect())
+    Ok(all.filter(|subject| subject.is_a(subject_type)).cloned().collect())
 }
 
 /// One of our filings that is in force.
@@ -200,7 +197,7 @@ impl<'a> Filed<'a> {
     /// The later records of the shipment and its orders, voids included.
     fn later_records(&self) -> Result<Vec<DecodedRecord>> {
         let mut records = Vec::new();
-        for subject in subscribers(self.pending, &self.shipment, "order")?
+        for subject in subscribers(self.pending, &self.shipment, SubjectType::Order)?
             .iter()
             .chain([&self.shipment])
         {
@@ -306,7 +303,7 @@ impl<'a> Filed<'a> {
             .flat_map(|package| &package.contents)
             .map(|content| &content.subject);
         for lot in contents
-            .filter(|goods| goods.type_name() == "lot")
+            .filter(|goods| goods.is_a(SubjectType::Lot))
             .collect::<BTreeSet<_>>()
         {
             let correction = origin_correction(self.pending, lot)?.filter(|decoded| self.precedes(decoded));
@@ -393,7 +390,10 @@ pub(super) fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
         return Ok(());
     }
     for shipment in shipments_of_lot(pending, lot)? {
-        for view in load_filings(derivation.workspace, subscribers(pending, &shipment, "filing")?)? {
+        for view in load_filings(
+            derivation.workspace,
+            subscribers(pending, &shipment, SubjectType::Filing)?,
+        )? {
             if find(pending, &view)?.is_some_and(|found| found.origins.iter().any(|(known, _)| known == lot)) {
                 let mut entry = home_entry(
                     "filing-origin",
@@ -431,9 +431,12 @@ pub(super) fn explain(correction: &Plan) -> Result<Vec<SigningEffect>> {
     let mut effects = Vec::new();
     for shipment in affected_subjects(correction)?
         .iter()
-        .filter(|subject| subject.type_name() == "shipment")
+        .filter(|subject| subject.is_a(SubjectType::Shipment))
     {
-        for view in load_filings(correction.after(), subscribers(&pending, shipment, "filing")?)? {
+        for view in load_filings(
+            correction.after(),
+            subscribers(&pending, shipment, SubjectType::Filing)?,
+        )? {
             let Some(found) = find(&pending, &view)? else { continue };
             if find(&correction.before().pending(), &view)?.as_ref() != Some(&found) {
                 let lots = found.lot_numbers(&pending)?;

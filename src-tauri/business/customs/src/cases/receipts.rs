@@ -12,9 +12,9 @@ use base::sort::IndirectSort;
 use ledger::{Subject, Time};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::customs::view::{FilingStatus, FilingView};
 use systems::logistics::state::Stage;
+use systems::{HasSubjectType, State, SubjectType};
 use trade::consumers;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
@@ -32,7 +32,7 @@ const BY_ORDER: Role = Role::new("exported-order", TYPES);
 const BY_WAYBILL: Role = Role::new("exported-waybill", TYPES);
 
 /// Parcels that were declared under 9610, by the reference of the list and by the order number in it.
-pub const QUOTED_AS: Role = Role::new("parcel-quoted-as", &["order"]);
+pub const QUOTED_AS: Role = Role::new("parcel-quoted-as", &[SubjectType::Order]);
 
 fn load(workspace: &Workspace, namespace: &str, filing: &str) -> Result<Vec<CustomsReceipt>> {
     Ok(workspace.local_store.get_as(namespace, filing)?.unwrap_or_default())
@@ -89,7 +89,7 @@ fn matching_filings(workspace: &Workspace, receipt: &CustomsReceipt) -> Result<V
         AnsweredMessage::Order | AnsweredMessage::Payment => BY_ORDER.subjects(workspace, &receipt.number),
         AnsweredMessage::Waybill => BY_WAYBILL.subjects(workspace, &receipt.number.to_ascii_uppercase()),
         AnsweredMessage::Declaration | AnsweredMessage::Withdrawal => {
-            let Ok(subject) = Subject::owned("filing", &workspace.party(), &receipt.number) else {
+            let Ok(subject) = SubjectType::Filing.subject(&workspace.party(), &receipt.number) else {
                 return Ok(Vec::new());
             };
             let view = if_here(find_filing(workspace, subject.as_str()))?;
@@ -170,8 +170,10 @@ fn keep(
         let was_open = load(workspace, OPEN, &subject)?;
         for receipt in read {
             // What is cut from a parcel's remark depends on its present tracking number.
-            let is_same = |one: &CustomsReceipt| match filing.type_name() {
-                "order" => (one.answers, one.at, &one.status) == (receipt.answers, receipt.at, &receipt.status),
+            let is_same = |one: &CustomsReceipt| match filing.subject_type() {
+                SubjectType::Order => {
+                    (one.answers, one.at, &one.status) == (receipt.answers, receipt.at, &receipt.status)
+                }
                 _ => *one == receipt,
             };
             if all.iter().any(is_same) {
@@ -191,7 +193,7 @@ fn keep(
         if all != before {
             all_rows.push((subject.clone(), json!(all)));
         }
-        let shown = if filing.type_name() == "order" {
+        let shown = if filing.is_a(SubjectType::Order) {
             open.pop()
         } else {
             all.pop()

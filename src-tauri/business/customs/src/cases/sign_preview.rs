@@ -4,8 +4,8 @@ use super::case::contradiction_warning;
 use super::enclosed::omission_warning;
 use base::error::Result;
 use ledger::Subject;
-use systems::Payload;
 use systems::customs::records::{CustomsDecided, Decision};
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
@@ -32,19 +32,15 @@ fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Ve
     let mut lines = vec![effect_message(decision, [])];
     lines.extend(record.corrects.map(|_| effect_message("consequence.corrects-slip", [])));
     let subscribers = shipment_subscribers(workspace, &record.filing)?;
-    let of = |name: &'static str| {
-        subscribers
-            .iter()
-            .filter(move |subject| subject.as_str().starts_with(name))
-    };
+    let of = |wanted: SubjectType| subscribers.iter().filter(move |subject| subject.is_a(wanted));
     if record.decision.holds_goods() {
-        let waiting = of("order:").count();
+        let waiting = of(SubjectType::Order).count();
         if waiting > 0 {
             lines.push(effect_message("consequence.orders-wait", []).with_value("count", waiting));
         }
         return Ok(lines);
     }
-    for filing in of("filing:").filter(|filing| **filing != record.filing) {
+    for filing in of(SubjectType::Filing).filter(|filing| **filing != record.filing) {
         let filing = workspace.pending().entry(filing)?;
         let facts = filing.as_ref().and_then(|entry| entry.state.filing());
         if facts.is_some_and(|facts| facts.held.is_some()) {

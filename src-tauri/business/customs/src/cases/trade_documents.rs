@@ -29,6 +29,7 @@ use systems::parties::records::IdentifierScheme;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::money::{Money, Prices, minor_digits};
 use systems::view::OrderView;
+use systems::{HasSubjectType, SubjectType};
 use trade::papers::consignment::values::{self, GoodsValues};
 use trade::papers::render::consignment::{Quantities, are_same_goods, sum_by_product};
 use trade::pricing::{Calculation, FeeKind, ProductValue};
@@ -583,9 +584,9 @@ pub(super) fn whole_lots<'a>(
     let mut lots = BTreeSet::new();
     for one in packed {
         let mut lot = None;
-        if one.type_name() == "item" {
+        if one.is_a(SubjectType::Item) {
             let links = pending.state(one)?.map(|state| state.links()).unwrap_or_default();
-            lot = links.into_iter().find(|link| link.type_name() == "lot");
+            lot = links.into_iter().find(|link| link.is_a(SubjectType::Lot));
         }
         lots.insert(lot.unwrap_or_else(|| one.clone()));
     }

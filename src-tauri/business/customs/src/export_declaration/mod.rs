@@ -27,11 +27,10 @@ use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
 use base::sort::IndirectSort;
 use formats::day::Day;
-use ledger::Subject;
 use prepare::prepare;
-use systems::Payload;
 use systems::customs::records::{FilingAmended, FilingMade};
 use systems::customs::view::FilingStatus;
+use systems::{Payload, SubjectType};
 use types::{DeclarationDraft, DeclarationForm, DeclarationFormat, DeclarationInput};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -115,7 +114,7 @@ impl Prepared {
         }
         let made: FilingMade =
             base::json::from_value(self.draft.body.clone()).map_err(|error| ErrorCode::BadCall.with("what", error))?;
-        let subject = Subject::owned("filing", &workspace.party(), &made.number);
+        let subject = SubjectType::Filing.subject(&workspace.party(), &made.number);
         let subject = subject.map_err(|_| ErrorCode::BadSubject.with("value", &made.number))?;
         let payload = match &self.amends {
             Some((_, reason)) => Payload::FilingAmended(FilingAmended {

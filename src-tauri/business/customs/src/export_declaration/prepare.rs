@@ -30,6 +30,7 @@ use systems::customs::records::Regime;
 use systems::customs::view::{FilingStatus, FilingView};
 use systems::shared::goods::Quantity;
 use systems::shared::money::Prices;
+use systems::{HasSubjectType, SubjectType};
 use trade::papers::consignment;
 use trade::papers::render::consignment::Consignment;
 use workspace::open_ledger::Workspace;
@@ -178,7 +179,7 @@ fn stated_goods(
 fn open_filing(workspace: &Workspace, shipment: &Subject, regime: Option<Regime>) -> Result<Option<FilingView>> {
     let state = workspace.pending().state(shipment)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
-    let is_ours = |one: &&Subject| one.as_str().starts_with("filing:") && one.owner() == Some(workspace.party());
+    let is_ours = |one: &&Subject| one.is_a(SubjectType::Filing) && one.owner() == Some(workspace.party());
     for subject in subscribers.filter(is_ours) {
         let filing = find_filing(workspace, subject.as_str())?;
         let is_open = filing.status.is_undecided() || filing.status == FilingStatus::Held;

@@ -5,6 +5,7 @@ use super::types::{DeclarationFormat, DeclarationInput, DeclarationReview};
 use base::error::Result;
 use base::logging::warn_on_error;
 use base::replies::GeneratedFile;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::signing::review::{review_changes, sign_changes};
 
@@ -26,7 +27,7 @@ pub(crate) fn file(
     input: Option<&DeclarationInput>,
     format: DeclarationFormat,
 ) -> Result<GeneratedFile> {
-    if subject.starts_with("filing:") {
+    if subject.is_a(SubjectType::Filing) {
         return super::filing_file(workspace, subject, format);
     }
     let prepared = super::prepare(workspace, subject, &input.cloned().unwrap_or_default())?;

@@ -9,12 +9,13 @@ use parking_lot::Mutex;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
+use systems::{HasSubjectType, SubjectType};
 use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{self, Derivation, Role, data_of};
 
 /// Our partners that are not archived and the other firms of the network, under each of their names and with all.
-const SCREENED: Role = Role::new("screened-name", &["party", "partner"]);
+const SCREENED: Role = Role::new("screened-name", &[SubjectType::Party, SubjectType::Partner]);
 
 #[derive(Default)]
 struct ListedNames {
@@ -34,14 +35,14 @@ struct LastScreening {
 pub struct Sanctions;
 
 impl DerivationHooks for Sanctions {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         SCREENED.types
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         let row = derivation.row;
         // A validator also holds other firms' partners.
-        if derivation.is_ours() == (row.r#type == "partner") && !matches!(&*row.status, "archived" | "cancelled") {
+        if derivation.is_ours() == row.is_a(SubjectType::Partner) && !matches!(&*row.status, "archived" | "cancelled") {
             let names = json!(Vec::from_iter(row.name.texts())).to_string();
             for name in row.name.texts() {
                 derivation.relate_ranked(SCREENED, name.trim(), 0, Some(names.clone()));

@@ -6,8 +6,8 @@ use ledger::{Hash, Subject};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use systems::logistics::records::ShipmentPlanned;
-use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, SubjectType};
 use trade::sales;
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
@@ -74,7 +74,7 @@ impl NamedFirms {
 
     /// Adds a party or partner, or the firms of a document and of those that it rests on, as far as we may read them.
     pub fn add(&mut self, pending: &PendingView<'_>, subject: &Subject) -> Result<()> {
-        if matches!(type_of(subject), "party" | "partner") {
+        if matches!(subject.subject_type(), SubjectType::Party | SubjectType::Partner) {
             self.parties.insert(subject.clone());
             return Ok(());
         }
@@ -100,7 +100,7 @@ impl NamedFirms {
                 self.add_parties(shipment.custody.into_iter().map(|link| link.to));
                 self.add_parties(shipment.offer.map(|offer| offer.to));
                 let subscribers = found.entry.state.subscribers().iter();
-                for order in subscribers.filter(|subscriber| type_of(subscriber) == "order") {
+                for order in subscribers.filter(|subscriber| subscriber.is_a(SubjectType::Order)) {
                     self.add(pending, order)?;
                 }
             }

@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use systems::view::{Row, RowFilter};
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names, shipments};
@@ -231,7 +232,7 @@ fn partners(workspace: &Workspace) -> Result<Vec<Screened>> {
     let us = workspace.party();
     let mut all = Vec::new();
     let query = RowQuery {
-        type_filter: vec!["party".to_owned(), "partner".to_owned()],
+        type_filter: vec![SubjectType::Party.into(), SubjectType::Partner.into()],
         chip: "active".to_owned(),
         sort: "at".to_owned(),
         descending: true,
@@ -240,7 +241,7 @@ fn partners(workspace: &Workspace) -> Result<Vec<Screened>> {
     };
     for row in read_model::rows(workspace, &query)?.rows {
         // A validator also holds other firms' partners.
-        if (parse_subject(&row.subject)?.owner() == Some(us)) == (row.r#type == "partner") {
+        if (parse_subject(&row.subject)?.owner() == Some(us)) == row.is_a(SubjectType::Partner) {
             all.push(Screened::from(row));
         }
     }

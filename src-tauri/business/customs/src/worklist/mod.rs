@@ -28,6 +28,7 @@ use search::Search;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use systems::shared::money::minor_digits;
+use systems::{HasSubjectType, SubjectType};
 use types::{OfficerCase, OfficerCaseSource, WorklistPage, WorklistQuery};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
@@ -161,7 +162,7 @@ pub(crate) fn case(workspace: &Workspace, id: &str) -> Result<Option<OfficerCase
 
 /// Records the MRN of a filing, of which we are the authority or the declarant, or of a declaration from a table.
 pub(crate) fn save_mrn(workspace: &Workspace, id: &str, mrn: &str) -> Result<Done> {
-    if !id.starts_with("filing:") {
+    if !id.is_a(SubjectType::Filing) {
         return tables::save_mrn(workspace, id, mrn);
     }
     let view = find_filing(workspace, id)?;

@@ -8,9 +8,9 @@ use base::error::{ErrorCode, Result};
 use formats::currencies::money_text;
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::marketplace::view::InvoiceStatus;
 use systems::shared::void::Void;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::billing::query::customer::firm_of;
 use trade::billing::query::invoice::{TRANSFER_FIELD, account_payments};
 use trade::billing::query::payable::MoneyHolder;
@@ -206,7 +206,7 @@ pub(super) fn enter_again(correction: &mut Plan) -> Result<()> {
 }
 
 pub(super) fn close_if_paid(correction: &mut Plan, subject: &Subject) -> Result<()> {
-    if subject.type_name() == "invoice" {
+    if subject.is_a(SubjectType::Invoice) {
         let sheet = read_invoice(&correction.after().pending(), subject)?;
         let is_paid = sheet.balance.as_ref().is_some_and(|balance| balance.open <= 0);
         if is_paid && sheet.standing != InvoiceStatus::Settled && sheet.lender.is_none() {
@@ -218,8 +218,8 @@ pub(super) fn close_if_paid(correction: &mut Plan, subject: &Subject) -> Result<
 
 /// What a holder has received and not passed on.
 fn cover(holder: &MoneyHolder, subject: &Subject, currency: &str) -> i64 {
-    match subject.type_name() {
-        "invoice" => holder.lines.iter().map(|(_, line)| line.gross()).sum(),
+    match subject.subject_type() {
+        SubjectType::Invoice => holder.lines.iter().map(|(_, line)| line.gross()).sum(),
         _ => holder.free_in(currency),
     }
 }
@@ -263,7 +263,7 @@ fn explain(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect
         effect_message(code, [("amount", money(amount, currency)), ("party", party.clone())])
             .with_value("number", &number)
     };
-    if subject.type_name() == "invoice" {
+    if subject.is_a(SubjectType::Invoice) {
         let balances = after.invoices.iter().filter_map(|sheet| sheet.balance.as_ref());
         let effects = balances.map(|sums| match (sums.open, sums.written_off) {
             (0, 0) => say("consequence.account-settled", 0, &sums.currency),

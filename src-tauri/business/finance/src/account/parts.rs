@@ -6,9 +6,9 @@ use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::marketplace::records::PaymentConfirmed;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::billing::confirmation_time;
 use trade::billing::query::invoice::{AMOUNT_FIELD, TRANSFER_FIELD};
 use trade::billing::query::payable::MoneyHolder;
@@ -167,7 +167,7 @@ impl Part {
     /// Its records on the present state. What an invoice does not take goes on account.
     pub(super) fn into_changes(mut self, pending: &PendingView<'_>) -> Result<Vec<Change>> {
         let subject = parse_subject(&self.subject)?;
-        if subject.type_name() != "invoice" || self.line.gross() < 0 {
+        if !subject.is_a(SubjectType::Invoice) || self.line.gross() < 0 {
             let annotation = details::annotation(pending.workspace, &subject, true)?;
             let change = self.with_fields(Payload::MarketplaceAnnotated(annotation));
             return Ok(Vec::from_iter((self.line.gross() != 0).then_some(change)));

@@ -4,6 +4,7 @@ use super::types::{Allocation, CashReceiptDraft};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use std::collections::BTreeSet;
+use systems::{HasSubjectType, SubjectType};
 use trade::billing::query::read_invoice;
 use trade::billing::types::PayableItem;
 use workspace::query::pending::PendingView;
@@ -14,7 +15,7 @@ fn lender_of(pending: &PendingView<'_>, item: &PayableItem) -> Result<Option<Str
         .subject
         .lines()
         .next()
-        .filter(|holder| holder.starts_with("invoice:"))
+        .filter(|holder| holder.is_a(SubjectType::Invoice))
     {
         Some(invoice) => Ok(read_invoice(pending, &parse_subject(invoice)?)?.lender),
         None => Ok(None),

@@ -9,6 +9,7 @@ use base::replies::GeneratedFile;
 use formats::list_file::{Cell, Sheet};
 use node::model::{MonthlySales, SalesFilter, month_number};
 use std::ops::RangeInclusive;
+use systems::{HasSubjectType, SubjectType};
 use trade::billing::query::customer::firm_of;
 use trade::billing::roles::UNREAD_INVOICE;
 use trade::consumers::derive::UNREADABLE;
@@ -62,7 +63,7 @@ pub(super) fn report(
         party: customer.transpose()?.as_ref().map(names::subject_of),
         by_product: query.by == SalesRows::Product,
     };
-    let model = read_model::current(workspace, &["invoice", "order"])?;
+    let model = read_model::current(workspace, &[SubjectType::Invoice, SubjectType::Order])?;
     let currencies = model.sales_currencies(&filter)?;
     let currency = currency.or(currencies.first().cloned()).unwrap_or_default();
     let page = model.sales(&filter, &currency, offset, limit)?;
@@ -74,7 +75,7 @@ pub(super) fn report(
             .transpose()?;
         let numbered = row
             .as_ref()
-            .filter(|row| row.r#type != "party" && row.generated_number.is_none());
+            .filter(|row| !row.is_a(SubjectType::Party) && row.generated_number.is_none());
         rows.push(SalesRow {
             subject: subject.as_ref().map(ToString::to_string),
             number: numbered.map(|row| row.number.clone()).unwrap_or_default(),

@@ -9,6 +9,7 @@ use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
+use systems::{HasSubjectType, SubjectType};
 use trade::billing::entries::EntryKind;
 use trade::billing::query::customer::subjects_of_firm;
 use trade::billing::query::payable::MoneyHolder;
@@ -175,9 +176,9 @@ fn customer_entries(workspace: &Workspace, aliases: &[Subject]) -> Result<Vec<St
             kind,
         };
         entries.push(StatementEntry {
-            document: match entry.subject.type_name() {
-                "invoice" => document(EntryKind::Invoice),
-                "order" => document(EntryKind::Deposit),
+            document: match entry.subject.subject_type() {
+                SubjectType::Invoice => document(EntryKind::Invoice),
+                SubjectType::Order => document(EntryKind::Deposit),
                 _ => Document::ACCOUNT,
             },
             kind: entry.kind,

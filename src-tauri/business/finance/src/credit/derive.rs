@@ -3,14 +3,14 @@
 use crate::lending::roles::ANSWERED_INQUIRY;
 use base::convert::parse_subject;
 use base::error::Result;
-use systems::State;
 use systems::credit::view::{FinanceStage, GuaranteeStage, InquiryStage};
+use systems::{State, SubjectType};
 use trade::billing::roles::FINANCING_ASKED;
 use workspace::query::view_types::View;
 use workspace::read_model::{Derivation, Role};
 
 /// Our inquiries that can still be answered, by the did:key of the firm.
-pub(super) const OPEN_INQUIRY: Role = Role::new("open-inquiry", &["inquiry"]);
+pub(super) const OPEN_INQUIRY: Role = Role::new("open-inquiry", &[SubjectType::Inquiry]);
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     use InquiryStage::{Asked, Consented, ProofRead, Proved, Read};

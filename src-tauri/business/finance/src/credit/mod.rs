@@ -17,7 +17,7 @@ pub mod types;
 use base::error::{Result, UserError};
 use ledger::{Party, Record};
 use report::{credit_page, deposit_model};
-use systems::Payload;
+use systems::{Payload, SubjectType};
 use trade::marketplace::unread_amount::unread_amount_error;
 use workspace::hooks::system::{AvailableAction, HomeNote, PendingAction, SigningContext, Viewer};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
@@ -31,8 +31,8 @@ use workspace::signing::types::SigningEffect;
 pub struct Credit;
 
 impl DerivationHooks for Credit {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["inquiry", "guarantee", "finance"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[SubjectType::Inquiry, SubjectType::Guarantee, SubjectType::Finance]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {

@@ -10,10 +10,10 @@ use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, NaiveDate};
 use goods::concerns::Finder;
 use node::model::MoneyEntry;
-use systems::Payload;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use systems::view::Row;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::home_entries::entry_with_party;
 use workspace::hooks::system::{HomeColumn, SigningContext};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks};
@@ -30,7 +30,7 @@ use workspace::signing::types::SigningEffect;
 pub struct Lending;
 
 impl DerivationHooks for Lending {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         TYPES
     }
 
@@ -93,7 +93,7 @@ impl DerivationHooks for Lending {
 
 impl PageHooks for Lending {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
-        if !TYPES.contains(&row.r#type.as_str()) {
+        if !TYPES.contains(&row.subject_type()) {
             return Ok(None);
         }
         Ok(figures::read(pending, &parse_subject(&row.subject)?)?

@@ -22,10 +22,10 @@ use ledger::Subject;
 use query::exposure::{Limit, read_limits};
 use query::loan::{Loan, TERMS_FIELD};
 use serde_json::json;
-use systems::Payload;
 use systems::credit::records::{LoanProposed, LoanStep, LoanUpdated};
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
+use systems::{Payload, SubjectType};
 use trade::billing::query::invoice::{AMOUNT_FIELD, MAX_BILLED};
 use trade::sales::query::is_currency;
 use types::{LoanInput, LoanStepInput};
@@ -80,7 +80,7 @@ pub(crate) fn review_loan(workspace: &Workspace, input: LoanInput) -> Result<Rev
     let schedule = query::schedule::build(input.amount, input.terms)?;
     let number = match input.number {
         Some(number) => number,
-        None => numbering::next_number(workspace, "loan", "LN")?,
+        None => numbering::next_number(workspace, SubjectType::Loan, "LN")?,
     };
     let mut fields = note_field(input.note.as_deref());
     fields.insert(AMOUNT_FIELD.to_owned(), json!(schedule.amount));
@@ -98,7 +98,7 @@ pub(crate) fn review_loan(workspace: &Workspace, input: LoanInput) -> Result<Rev
     let mut changes = vec![(Payload::LoanProposed(proposal), fields)];
     let start = days::parse_day(&schedule.terms.start, "start")?;
     // The proposal's own rules report a bad number.
-    if let Ok(subject) = Subject::owned("loan", &party, &number)
+    if let Ok(subject) = SubjectType::Loan.subject(&party, &number)
         && is_one_sided
         && start <= today
     {

@@ -1,8 +1,9 @@
 //! The relations and accounts of lending in the read model.
 
+use systems::SubjectType;
 use workspace::read_model::Role;
 
-pub(super) const TYPES: &[&str] = &["finance", "loan", "guarantee"];
+pub(super) const TYPES: &[SubjectType] = &[SubjectType::Finance, SubjectType::Loan, SubjectType::Guarantee];
 /// Our open positions and offers, under the empty target.
 pub(super) const IN_BOOK: Role = Role::new("in-lending-book", TYPES);
 /// Open business of which not even the firms can be read, under the empty target.
@@ -18,4 +19,4 @@ pub(super) const LENT: &str = "lent";
 pub(super) const FINANCED: &str = "financed";
 
 /// Our inquiries that were answered with a report or proof, by the did:key of the firm. `credit` derives it.
-pub(crate) const ANSWERED_INQUIRY: Role = Role::new("answered-inquiry", &["inquiry"]);
+pub(crate) const ANSWERED_INQUIRY: Role = Role::new("answered-inquiry", &[SubjectType::Inquiry]);

@@ -7,9 +7,9 @@ use base::error::Result;
 use ledger::{Party, Subject};
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
-use systems::State;
 use systems::marketplace::records::ClaimAbout;
 use systems::marketplace::view::{ClaimStatus, evaluate_claims};
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::reads::Lookups;
 
@@ -46,7 +46,7 @@ pub(super) fn report(workspace: &Workspace, subject: &Subject) -> Result<BadgeRe
 
 /// A certificate, or for quality the inspections of a lot. A lot's origin is only its maker's word.
 fn cited(workspace: &Workspace, evidence: &Subject, topic: ClaimAbout) -> Result<Vec<Badge>> {
-    if evidence.type_name() == "certificate" {
+    if evidence.is_a(SubjectType::Certificate) {
         return super::of(workspace, evidence);
     }
     if topic != ClaimAbout::Quality {
@@ -71,7 +71,7 @@ pub fn certified(workspace: &Workspace, topic: ClaimAbout) -> Result<Vec<String>
             continue;
         };
         // The index has checked a certificate's goods, topic and period, so none is read again.
-        let is_trusted = if evidence.type_name() == "certificate" {
+        let is_trusted = if evidence.is_a(SubjectType::Certificate) {
             let standing = match standings.entry((signer, seller)) {
                 Entry::Occupied(known) => *known.get(),
                 Entry::Vacant(new) => *new.insert(issuer(workspace, &signer, &[seller])?.standing),

@@ -13,8 +13,8 @@ use crate::conformity::query::goods::Goods;
 use base::error::Result;
 use formats::day::Day;
 use ledger::{DAY_MILLIS, Party, Subject, Time};
-use systems::State;
 use systems::marketplace::state::Validity;
+use systems::{HasSubjectType, State, SubjectType};
 use types::{Badge, BadgeGoods, BadgeKind, BadgeReport, BadgeStatus, Issuer, IssuerStanding};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -64,7 +64,7 @@ pub fn stated_day(time: Time) -> Day {
 }
 
 fn report(workspace: &Workspace, subject: &Subject) -> Result<BadgeReport> {
-    if subject.type_name() == "listing" {
+    if subject.is_a(SubjectType::Listing) {
         return listings::report(workspace, subject);
     }
     Ok(BadgeReport {
@@ -75,9 +75,9 @@ fn report(workspace: &Workspace, subject: &Subject) -> Result<BadgeReport> {
 
 /// Today's badges of a product, lot or item, with those of its lot and product; or the badge of a certificate.
 pub fn of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Badge>> {
-    let badges = match subject.type_name() {
-        "certificate" => Vec::from_iter(of_certificate(workspace, subject)?),
-        "product" | "lot" | "item" => {
+    let badges = match subject.subject_type() {
+        SubjectType::Certificate => Vec::from_iter(of_certificate(workspace, subject)?),
+        SubjectType::Product | SubjectType::Lot | SubjectType::Item => {
             let mut goods = Goods::read(workspace, subject)?;
             if goods.disclosed.is_none() && workspace.node.is_withheld(&goods.subject)? {
                 goods.is_current = false;

@@ -16,7 +16,7 @@ use systems::projection::{AttestedCertificate, AttestedInspection};
 use systems::shared::corrections::Corrections;
 use systems::shared::goods::Outcome;
 use systems::supply_chain::records::Inspected;
-use systems::{KindId, Payload};
+use systems::{KindId, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::{days, names, timeline};
@@ -235,7 +235,7 @@ impl Reader<'_> {
             let corrected = corrections.apply(&one.stored.record.id(), &one.payload);
             match corrected.as_deref() {
                 Some(Payload::Certified(record)) => {
-                    let subject = Subject::owned("certificate", &author, &record.number).ok();
+                    let subject = SubjectType::Certificate.subject(&author, &record.number).ok();
                     issued.extend(subject.map(|subject| AttestedCertificate {
                         revoked: false,
                         standard: record.standard.clone(),

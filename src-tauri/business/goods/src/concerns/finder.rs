@@ -13,6 +13,7 @@ use ledger::Subject;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, SharedReads};
@@ -69,7 +70,7 @@ impl<'a> Finder<'a> {
             // An item, its lot, and their product.
             while let Some(subject) = next {
                 next = self.check_goods(&subject, needed_on, &mut findings)?;
-                if subject.type_name() == "product" {
+                if subject.is_a(SubjectType::Product) {
                     lot_products.insert(subject);
                 } else {
                     assessed = subject;

@@ -21,6 +21,7 @@ pub use revision::read_lot_details;
 use base::error::Result;
 use base::logging::warn_on_error;
 use ledger::Subject;
+use systems::{HasSubjectType, SubjectType};
 use types::Concerns;
 use workspace::hooks::traits::{DerivationHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
@@ -53,12 +54,17 @@ fn for_page(workspace: &Workspace, subject: &Subject) -> Result<Concerns> {
 pub struct GoodsConcerns;
 
 impl DerivationHooks for GoodsConcerns {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["lot", "shipment", "order", "invoice"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[
+            SubjectType::Lot,
+            SubjectType::Shipment,
+            SubjectType::Order,
+            SubjectType::Invoice,
+        ]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        if derivation.subject.type_name() == "lot" {
+        if derivation.subject.is_a(SubjectType::Lot) {
             return revision::derive(derivation);
         }
         home::derive(derivation)

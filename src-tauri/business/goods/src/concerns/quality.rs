@@ -17,7 +17,7 @@ use systems::parties::records::Role;
 use systems::projection::AttestedInspection;
 use systems::shared::corrections::Corrections;
 use systems::shared::goods::{LocalText, Outcome};
-use systems::{KindId, Payload, State};
+use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::query::pending::PendingView;
 
 /// Serial numbers that a counterfeit warning names; the lot's page has all.
@@ -51,7 +51,7 @@ impl GoodsFacts {
     pub(super) fn read(pending: &PendingView<'_>, goods: &Subject) -> Result<Self> {
         // First, so that the facts are not older.
         let revision = revision::of(pending, goods)?;
-        let kinds: &[ConcernKind] = if goods.type_name() == "product" {
+        let kinds: &[ConcernKind] = if goods.is_a(SubjectType::Product) {
             &[Recall, FailedInspection]
         } else {
             &[Recall, MaterialRecall, Counterfeit, FailedInspection, Expiry]
@@ -79,7 +79,7 @@ impl GoodsFacts {
             findings.unknown.extend(kinds);
         }
         check_inspections(pending, goods, inspections, &mut findings)?;
-        if goods.type_name() == "lot" {
+        if goods.is_a(SubjectType::Lot) {
             check_serials(pending, goods, &mut findings)?;
         }
         let expires = expiry::of(pending, goods)?;
@@ -113,10 +113,10 @@ impl GoodsFacts {
 }
 
 fn parent_among(goods: &Subject, links: Vec<Subject>) -> Option<Subject> {
-    let first = |type_name: &str| links.iter().find(|link| link.type_name() == type_name).cloned();
-    match goods.type_name() {
-        "item" => first("lot").or_else(|| first("product")),
-        "lot" => first("product"),
+    let first = |subject_type: SubjectType| links.iter().find(|link| link.is_a(subject_type)).cloned();
+    match goods.subject_type() {
+        SubjectType::Item => first(SubjectType::Lot).or_else(|| first(SubjectType::Product)),
+        SubjectType::Lot => first(SubjectType::Product),
         _ => None,
     }
 }
@@ -188,7 +188,7 @@ fn is_by_outsider(pending: &PendingView<'_>, goods: &Subject, inspection: &Inspe
     let Some(author) = inspection.author else {
         return Ok(false);
     };
-    if goods.type_name() != "product" || goods.owner() == Some(author) || author == pending.workspace.party() {
+    if !goods.is_a(SubjectType::Product) || goods.owner() == Some(author) || author == pending.workspace.party() {
         return Ok(false);
     }
     let inspects = |role: &Role| matches!(role, Role::Inspector | Role::Authority);

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, VecDeque};
 use systems::projection::DisclosedGoods;
 use systems::shared::reservation::expand;
 use systems::supply_chain::state::{GoodsStatus, OpenRecall};
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::query::disclosed;
 use workspace::query::pending::PendingView;
 use workspace::records::private::find_record;
@@ -59,9 +59,9 @@ impl Origins {
                 findings.unknown.insert(MaterialRecall);
             }
             for link in expanded.links {
-                if link.type_name() == "product" || lot.found_with.as_ref() == Some(&link) {
+                if link.is_a(SubjectType::Product) || lot.found_with.as_ref() == Some(&link) {
                     queue.push_front((link, kind));
-                } else if link.type_name() == "lot" {
+                } else if link.is_a(SubjectType::Lot) {
                     queue.push_back((link, MaterialRecall));
                 }
             }

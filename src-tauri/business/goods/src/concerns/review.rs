@@ -16,7 +16,7 @@ use systems::shared::goods::PartyRef;
 use systems::shared::order_terms::Line;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::Hazard;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -109,18 +109,18 @@ impl<'a> Reviewed<'a> {
     fn note_creation(&mut self, payload: &Payload) {
         let us = self.pending.workspace.party();
         let planned = match payload {
-            Payload::ShipmentPlanned(plan) => Subject::owned("shipment", &us, &plan.number).ok(),
-            Payload::ShipmentAmended(amendment) => Subject::owned("shipment", &us, &amendment.details.number).ok(),
+            Payload::ShipmentPlanned(plan) => SubjectType::Shipment.subject(&us, &plan.number).ok(),
+            Payload::ShipmentAmended(amendment) => SubjectType::Shipment.subject(&us, &amendment.details.number).ok(),
             _ => None,
         };
         self.arrivals.extend(planned.zip(stated_arrival(payload)));
         if let Payload::LotMade(made) = payload
-            && let Ok(lot) = Subject::owned("lot", &us, &made.number)
+            && let Ok(lot) = SubjectType::Lot.subject(&us, &made.number)
         {
             self.new_lots.insert(lot, made.product.clone());
         }
         if let Payload::ShipmentPlanned(plan) = payload
-            && let Ok(shipment) = Subject::owned("shipment", &us, &plan.number)
+            && let Ok(shipment) = SubjectType::Shipment.subject(&us, &plan.number)
         {
             let country = plan.legs.last().and_then(|leg| country_of(&leg.to));
             self.new_shipments.insert(shipment, country);

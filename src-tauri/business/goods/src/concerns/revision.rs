@@ -4,7 +4,7 @@ use crate::history;
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeMap;
-use systems::KindId;
+use systems::{HasSubjectType, KindId, SubjectType};
 use workspace::query::pending::PendingView;
 use workspace::read_model::Derivation;
 
@@ -21,7 +21,7 @@ const KINDS: [KindId; 8] = [
 ];
 
 fn is_our_lot(pending: &PendingView<'_>, goods: &Subject) -> bool {
-    goods.type_name() == "lot" && goods.owner() == Some(pending.workspace.party())
+    goods.is_a(SubjectType::Lot) && goods.owner() == Some(pending.workspace.party())
 }
 
 fn count_unconfirmed(pending: &PendingView<'_>, lot: &Subject) -> Result<usize> {

@@ -17,7 +17,7 @@ use systems::marketplace::records::Delivery;
 use systems::shared::goods::{PartyRef, Place};
 use systems::shared::reservation::expand;
 use systems::view::OrderView;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::query::{days, names};
@@ -88,9 +88,14 @@ impl<'a> Scope<'a> {
 
     /// Adds the goods of a subject. `day` is that of an event of a lot or shipment, which may be entered late.
     pub(super) fn add(&mut self, subject: &Subject, day: Option<NaiveDate>) -> Result<()> {
-        match subject.type_name() {
-            "product" | "lot" | "item" => self.add_goods(subject, None, day),
-            "listing" | "order" | "shipment" | "filing" | "invoice" | "finance" => self.add_document(subject, day)?,
+        match subject.subject_type() {
+            SubjectType::Product | SubjectType::Lot | SubjectType::Item => self.add_goods(subject, None, day),
+            SubjectType::Listing
+            | SubjectType::Order
+            | SubjectType::Shipment
+            | SubjectType::Filing
+            | SubjectType::Invoice
+            | SubjectType::Finance => self.add_document(subject, day)?,
             _ => {}
         }
         Ok(())
@@ -101,7 +106,7 @@ impl<'a> Scope<'a> {
             country: country.map(str::to_owned),
             day: day.unwrap_or_else(|| days::today(self.pending.workspace)),
         };
-        if goods.type_name() == "product" {
+        if goods.is_a(SubjectType::Product) {
             self.products.insert((goods.clone(), usage));
         } else {
             self.lots.insert((goods.clone(), usage));
@@ -123,7 +128,7 @@ impl<'a> Scope<'a> {
             Some(whole @ State::Shipment(shipment)) => self.add_shipment(subject, whole, shipment, day)?,
             Some(State::Filing(filing)) => self.add_filing(subject, &filing.shipment)?,
             Some(State::Invoice(invoice)) => {
-                for order in invoice.links.iter().filter(|link| link.type_name() == "order") {
+                for order in invoice.links.iter().filter(|link| link.is_a(SubjectType::Order)) {
                     match current_state(&self.pending, order)? {
                         Some(_) => self.add_order(order, Some(subject))?,
                         None => self.findings.unknown.extend(ConcernKind::ALL),
@@ -250,7 +255,7 @@ impl<'a> Scope<'a> {
         }
         let expanded = expand(state, |part| self.pending.state(part))?;
         let mut contents = expanded.links;
-        contents.retain(|link| matches!(link.type_name(), "lot" | "item"));
+        contents.retain(|link| matches!(link.subject_type(), SubjectType::Lot | SubjectType::Item));
         // A supplier on another ledger has packed nothing here. The goods receipt names its lots, and until then its file.
         let workspace = self.pending.workspace;
         if contents.is_empty() && subject.owner() == Some(workspace.party()) {
@@ -326,7 +331,7 @@ impl<'a> Scope<'a> {
     fn has_expired_grant(&self, subject: &Subject, shipment: &ShipmentState) -> Result<bool> {
         let workspace = self.pending.workspace;
         let us = workspace.party();
-        let linked = shipment.links.iter().filter(|link| link.type_name() == "party");
+        let linked = shipment.links.iter().filter(|link| link.is_a(SubjectType::Party));
         let parties: BTreeSet<Party> = linked.chain([subject]).filter_map(Subject::owner).collect();
         if parties.contains(&us) {
             return Ok(false);
@@ -348,7 +353,7 @@ impl<'a> Scope<'a> {
     }
 
     fn add_products_of_orders(&mut self, shipment: &ShipmentState) -> Result<()> {
-        for subject in shipment.tells.iter().filter(|one| one.type_name() == "order") {
+        for subject in shipment.tells.iter().filter(|one| one.is_a(SubjectType::Order)) {
             if let Some(View::Order(order)) = self.view(subject)? {
                 self.add_ordered_products(&order)?;
             }

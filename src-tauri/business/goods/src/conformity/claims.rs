@@ -13,8 +13,8 @@ use base::replies::Done;
 use formats::decimal::Decimal;
 use ledger::{Hash, Party, Subject};
 use serde_json::json;
-use systems::shared::context::type_of;
 use systems::shared::places::country_name;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::records::details::{self, Change};
@@ -63,7 +63,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SupplierClaim
 
 /// The firms with a key to which we have shipped a lot.
 fn customers(workspace: &Workspace, lot: &Subject) -> Result<Vec<Party>> {
-    if workspace.network().is_none() || type_of(lot) != "lot" {
+    if workspace.network().is_none() || !lot.is_a(SubjectType::Lot) {
         return Ok(Vec::new());
     }
     let us = workspace.party();

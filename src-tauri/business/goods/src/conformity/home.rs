@@ -6,6 +6,7 @@ use super::types::RequirementState::{self, Expired, Expiring, Revoked, Upcoming}
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, Days, NaiveDate};
 use formats::day::Day;
+use systems::SubjectType;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::hooks::system::HomeColumn;
@@ -14,7 +15,7 @@ use workspace::query::names;
 use workspace::read_model::{Derivation, Role};
 
 /// Our products by the code of their warning, the earliest first. The data is the day.
-const WARNED: Role = Role::new("conformity-warning", &["product"]);
+const WARNED: Role = Role::new("conformity-warning", &[SubjectType::Product]);
 
 const WARNINGS: [(&str, [RequirementState; 2], HomeColumn); 2] = [
     ("conformity-lost", [Expired, Revoked], HomeColumn::Now),

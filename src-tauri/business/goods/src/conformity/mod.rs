@@ -22,7 +22,7 @@ use export::export_claims;
 use formats::spelling::spelling_key;
 use ledger::{Hash, Subject};
 use query::rules::{CustomPack, Exemption};
-use systems::shared::context::type_of;
+use systems::{HasSubjectType, SubjectType};
 use types::{CertificateTerms, ConformityChange};
 use unicode_normalization::UnicodeNormalization as _;
 use workspace::notes;
@@ -71,7 +71,9 @@ fn optional(text: Option<&str>, most: usize, field: &str) -> Result<Option<Strin
 /// One of our products or lots.
 fn own_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
     let subject = query::goods::resolve(workspace, text)?;
-    if subject.owner() == Some(workspace.party()) && matches!(type_of(&subject), "product" | "lot") {
+    if subject.owner() == Some(workspace.party())
+        && matches!(subject.subject_type(), SubjectType::Product | SubjectType::Lot)
+    {
         Ok(subject)
     } else {
         Err(ErrorCode::ConformityNotOurs.at("goods"))

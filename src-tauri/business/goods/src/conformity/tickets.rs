@@ -17,11 +17,10 @@ use formats::serial_ranges::run_contains;
 use ledger::Subject;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::logistics::view::Stage;
 use systems::shared::annotation::Annotation;
-use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
@@ -37,7 +36,7 @@ use workspace::signing::types::SignResult;
 const MAX_TEXT_CHARS: usize = 4_000;
 const MAX_MONTHS: u16 = 600;
 /// Our party under the empty target, with the number of open tickets.
-const OPEN_TICKETS: Role = Role::new("open-tickets", &["party"]);
+const OPEN_TICKETS: Role = Role::new("open-tickets", &[SubjectType::Party]);
 
 impl Details for ServiceTicket {
     const NAME: &'static str = "service_ticket";
@@ -200,13 +199,16 @@ fn lines(typed: &[String], field: &str) -> Result<Vec<String>> {
 /// The lot or item of a ticket, and its serial number, which must not be one that was never made.
 fn unit(workspace: &Workspace, ticket: &ServiceTicket) -> Result<(Subject, Option<String>)> {
     let subject = goods::resolve(workspace, &ticket.goods).map_err(|error| error.at("goods"))?;
-    match (type_of(&subject), optional(ticket.serial.as_deref(), 60, "serial")?) {
-        ("item", _) => {
+    match (
+        subject.subject_type(),
+        optional(ticket.serial.as_deref(), 60, "serial")?,
+    ) {
+        (SubjectType::Item, _) => {
             let serial = serials::query::unit_of(workspace, &subject)?.map(|(_, serial)| serial);
             Ok((subject, serial))
         }
-        ("lot", None) => Ok((subject, None)),
-        ("lot", Some(serial)) => match serials::query::made(workspace, &subject, &serial)? {
+        (SubjectType::Lot, None) => Ok((subject, None)),
+        (SubjectType::Lot, Some(serial)) => match serials::query::made(workspace, &subject, &serial)? {
             Made::Never => Err(ErrorCode::TicketSerial.at("serial").with("value", serial)),
             Made::AsItem(item) => Ok((item, Some(serial))),
             _ => Ok((subject, Some(serial))),

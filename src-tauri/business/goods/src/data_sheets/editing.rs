@@ -18,6 +18,7 @@ use formats::table::Cell;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::shared::goods::LocalText;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::records::details;
 use workspace::signing::review::sign_changes;
@@ -32,12 +33,12 @@ const OWN_PREFIX: &str = "own-";
 /// Our product or lot, and the serial number if a unit of the lot is meant.
 pub(super) fn resolve(workspace: &Workspace, subject: &str, serial: Option<&str>) -> Result<(Subject, Option<String>)> {
     let goods = our_goods(workspace, subject)?;
-    if goods.type_name() == "item" {
+    if goods.is_a(SubjectType::Item) {
         let (lot, serial) = query::unit_of(workspace, &goods)?.ok_or(ErrorCode::SerialsNeedLot)?;
         return Ok((lot, Some(serial)));
     }
     let serial = serial.map(str::trim).filter(|serial| !serial.is_empty());
-    if serial.is_some() && goods.type_name() != "lot" {
+    if serial.is_some() && !goods.is_a(SubjectType::Lot) {
         return Err(ErrorCode::SerialsNeedLot.at("serial"));
     }
     Ok((goods, serial.map(str::to_owned)))

@@ -11,9 +11,9 @@ use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::LocalText;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details, Merge};
@@ -85,7 +85,7 @@ pub(super) struct Sheet {
 
 impl Sheet {
     pub fn read(workspace: &Workspace, goods: &Subject) -> Result<Self> {
-        let is_lot = goods.type_name() == "lot";
+        let is_lot = goods.is_a(SubjectType::Lot);
         let product = if is_lot { product_of(workspace, goods)? } else { None };
         let product = product.unwrap_or_else(|| goods.clone());
         Ok(Self {

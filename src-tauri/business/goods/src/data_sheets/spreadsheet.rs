@@ -23,6 +23,7 @@ use ledger::Subject;
 use rust_xlsxwriter::{Format, Workbook, Worksheet, XlsxError};
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 
 const ARTICLE_HEADERS: &[&str] = &["article", "articlenumber", "sku", "artikel", "artikelnummer", "货号"];
@@ -143,7 +144,9 @@ fn mark_of(values: &[FiledValue]) -> Option<DecimalMark> {
 fn goods_of(workspace: &Workspace, value: &FiledValue, open: &Subject) -> Result<Subject> {
     let unknown = |number: &str| ErrorCode::DataSheetGoods.with("value", number);
     let product = value.article.as_deref().map(|article| {
-        let product = Subject::owned("product", &workspace.party(), article).map_err(|_| unknown(article))?;
+        let product = SubjectType::Product
+            .subject(&workspace.party(), article)
+            .map_err(|_| unknown(article))?;
         workspace
             .pending()
             .state(&product)?

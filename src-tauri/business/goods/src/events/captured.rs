@@ -8,8 +8,8 @@ use node::RowQuery;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use systems::Payload;
 use systems::shared::corrections::void_pairs;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::records::captured;
 use workspace::records::subjects::parse_payload;
@@ -62,7 +62,7 @@ pub fn all(workspace: &Workspace) -> Result<Vec<Arc<StoredEvent>>> {
     outbox.retain(|record| record.subjects().iter().any(|one| one.as_str().starts_with(&ours)));
     workspace.node.wait_for_views();
     let query = |limit| RowQuery {
-        type_filter: vec!["event".to_owned()],
+        type_filter: vec![SubjectType::Event.into()],
         by: party.to_string(),
         limit,
         ..RowQuery::default()

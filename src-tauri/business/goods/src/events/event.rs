@@ -9,6 +9,7 @@ use std::sync::Arc;
 use systems::shared::goods::{EventTime, Quantity, Unit};
 use systems::supply_chain::epcis::{self, EpcRef, EventSummary, EventType};
 use systems::view::Row;
+use systems::{HasSubjectType, SubjectType};
 
 /// The namespace of our extensions, and of goods that have no GS1 key.
 pub const OWN_NAMESPACE: &str = "urn:sealroad:";
@@ -236,7 +237,7 @@ fn identify(reference: &EpcRef, described: &[Arc<LotName>]) -> Goods {
     };
     let gtin = value("01");
     let serial = value("21");
-    let own = named_subject(&reference.canonical).filter(|subject| subject.as_str().starts_with("lot:"));
+    let own = named_subject(&reference.canonical).filter(|subject| subject.is_a(SubjectType::Lot));
     let lot = match (&gtin, value("10"), own) {
         (Some(gtin), Some(number), _) => Some(LotName::of_gtin(gtin, &number)),
         (.., Some(own)) => Some(LotName {

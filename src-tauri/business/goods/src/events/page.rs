@@ -12,9 +12,9 @@ use base::error::Result;
 use formats::gs1::label::Label;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::view::Row;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
@@ -65,7 +65,7 @@ fn named_in<'a>(
         Some(State::Product(product)) => product.gtin.clone(),
         _ => None,
     };
-    let unit = serials::query::unit_of(workspace, goods)?.filter(|_| goods.as_str().starts_with("item:"));
+    let unit = serials::query::unit_of(workspace, goods)?.filter(|_| goods.is_a(SubjectType::Item));
     let mut found = Vec::new();
     for named in log.replay.named.values() {
         let one = &named.goods;

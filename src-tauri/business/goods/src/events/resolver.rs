@@ -11,10 +11,10 @@ use ledger::Subject;
 use node::RowQuery;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use systems::State;
 use systems::supply_chain::records::SerialSeries;
 use systems::supply_chain::state::LotState;
 use systems::view::Row;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::Lookups;
@@ -38,7 +38,7 @@ pub struct Resolver<'a> {
 impl<'a> Resolver<'a> {
     pub fn new(workspace: &'a Workspace) -> Result<Self> {
         let query = RowQuery {
-            type_filter: vec!["product".to_owned()],
+            type_filter: vec![SubjectType::Product.into()],
             limit: u32::MAX,
             ..RowQuery::default()
         };
@@ -140,7 +140,8 @@ impl<'a> Resolver<'a> {
                 [key, row.number.as_str()].map(|product| qualified_number(&name.number, product));
             let numbers = [name.number.clone(), by_key, by_article];
             let owners = [self.pending.workspace.party()].into_iter().chain(product.owner());
-            let mut lots = owners.flat_map(|owner| numbers.iter().map(move |one| Subject::owned("lot", &owner, one)));
+            let mut lots =
+                owners.flat_map(|owner| numbers.iter().map(move |one| SubjectType::Lot.subject(&owner, one)));
             lots.find_map(|lot| (lot.ok()).filter(|lot| links_of(lot).is_some_and(|links| links.contains(product))))
         };
         let named = named_subject(&name.id).filter(|lot| links_of(lot).is_some());
@@ -191,7 +192,7 @@ impl<'a> Resolver<'a> {
         Ok(match self.pending.state(&item)?.as_deref() {
             Some(State::Serial(state)) if !state.void => {
                 let mut links = state.links.iter();
-                links.find(|link| link.as_str().starts_with("lot:")).cloned()
+                links.find(|link| link.is_a(SubjectType::Lot)).cloned()
             }
             _ => None,
         })

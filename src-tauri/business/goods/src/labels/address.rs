@@ -19,8 +19,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::shared::amendment::amended_subject;
 use systems::shared::annotation::Annotation;
-use systems::shared::context::type_of;
-use systems::{KindId, Payload, State};
+use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::timeline;
@@ -135,13 +134,13 @@ fn mark(goods: &Subject) -> String {
 impl Address {
     /// The address of a product or lot that we hold or know from its disclosure.
     pub fn of(workspace: &Workspace, goods: &Subject) -> Result<Self> {
-        let product = match type_of(goods) {
-            "product" => Some(goods.clone()),
+        let product = match goods.subject_type() {
+            SubjectType::Product => Some(goods.clone()),
             _ => serials::query::product_of(workspace, goods)?,
         };
         let printed = carton_number(&workspace.pending(), goods)?;
         let gtin = product.map(|product| gtin(workspace, &product)).transpose()?.flatten();
-        let has_lot_link = match gtin.as_ref().filter(|_| type_of(goods) == "lot") {
+        let has_lot_link = match gtin.as_ref().filter(|_| goods.is_a(SubjectType::Lot)) {
             Some(gtin) if printed == stored_plain(workspace, goods)? && !barcodes::is_shared(workspace, gtin)? => {
                 is_plain_segment(&printed)
             }
@@ -158,7 +157,7 @@ impl Address {
     }
 
     fn is_lot(&self) -> bool {
-        type_of(&self.goods) == "lot"
+        self.goods.is_a(SubjectType::Lot)
     }
 
     fn gs1_directory(&self) -> Option<String> {
@@ -308,7 +307,7 @@ fn former_subjects(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subject
     let number = ids::decode(serials::query::local_part(goods));
     Ok(owners
         .iter()
-        .filter_map(|owner| Subject::owned(type_of(goods), owner, &number).ok())
+        .filter_map(|owner| goods.subject_type().subject(owner, &number).ok())
         .collect())
 }
 
@@ -396,18 +395,18 @@ impl LabelData {
     fn find_stored(&self, workspace: &Workspace) -> Result<Option<Subject>> {
         let candidates = match (&self.lot, &self.product, &self.gtin) {
             (Some(number), _, Some(gtin)) => {
-                let mut lots = numbered(workspace, "lot", number)?;
+                let mut lots = numbered(workspace, SubjectType::Lot, number)?;
                 for product in [products_with(workspace, gtin)?, former_claimants(workspace, gtin)?].concat() {
                     lots.extend(numbered(
                         workspace,
-                        "lot",
+                        SubjectType::Lot,
                         &qualified_number(number, &number_of(&product)),
                     )?);
                 }
                 lots
             }
-            (Some(number), _, None) => numbered(workspace, "lot", number)?,
-            (None, Some(number), _) => numbered(workspace, "product", number)?,
+            (Some(number), _, None) => numbered(workspace, SubjectType::Lot, number)?,
+            (None, Some(number), _) => numbered(workspace, SubjectType::Product, number)?,
             (None, None, Some(gtin)) => return self.find_by_gtin(workspace, gtin),
             (None, None, None) => Vec::new(),
         };
@@ -475,9 +474,9 @@ impl LabelData {
 }
 
 /// The known products or lots with a number, ours first.
-fn numbered(workspace: &Workspace, kind: &str, number: &str) -> Result<Vec<Subject>> {
+fn numbered(workspace: &Workspace, wanted: SubjectType, number: &str) -> Result<Vec<Subject>> {
     let mut found = Vec::new();
-    if let Ok(ours) = Subject::owned(kind, &workspace.party(), number)
+    if let Ok(ours) = wanted.subject(&workspace.party(), number)
         && workspace.pending().state(&ours)?.is_some()
     {
         found.push(ours);
@@ -486,7 +485,7 @@ fn numbered(workspace: &Workspace, kind: &str, number: &str) -> Result<Vec<Subje
         .node
         .with_confirmed(|tables| tables.numbered(number))?
         .into_iter();
-    let rows = rows.filter(|row| row.r#type == kind && row.number == number);
+    let rows = rows.filter(|row| row.is_a(wanted) && row.number == number);
     found.extend(rows.filter_map(|row| row.subject.parse::<Subject>().ok()));
     Ok(found)
 }
@@ -504,6 +503,6 @@ pub(crate) fn products_with(workspace: &Workspace, gtin: &str) -> Result<Vec<Sub
         .node
         .with_confirmed(|tables| tables.numbered(&code))?
         .into_iter();
-    let rows = rows.filter(|row| row.r#type == "product" && row.code.as_ref() == Some(&code));
+    let rows = rows.filter(|row| row.is_a(SubjectType::Product) && row.code.as_ref() == Some(&code));
     Ok(rows.filter_map(|row| row.subject.parse().ok()).collect())
 }

@@ -10,10 +10,9 @@ use base::error::{ErrorCode, Result};
 use formats::gs1;
 use formats::gs1::label::{Label, escape};
 use ledger::{Hash, Subject};
-use systems::State;
 use systems::shared::codes::{ContainerNumber, Gtin, S10, Sscc};
-use systems::shared::context::type_of;
 use systems::view::Row;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 
 /// More than any serial number has, so that a forged one can be named too.
@@ -77,10 +76,10 @@ fn unless_void(workspace: &Workspace, goods: Option<Subject>) -> Result<Option<S
 
 /// Completes what the public codes of a label have given with its lot, series or address of our own form.
 fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut ResolvedCode) -> Result<()> {
-    let first = |kind: &str| resolved.known.iter().find(|one| type_of(one) == kind).cloned();
-    let item = first("item");
-    let lot = first("lot");
-    let product = first("product");
+    let first = |wanted| resolved.known.iter().find(|one| one.is_a(wanted)).cloned();
+    let item = first(SubjectType::Item);
+    let lot = first(SubjectType::Lot);
+    let product = first(SubjectType::Product);
     let serial = data.serial.clone().filter(|serial| is_serial(serial));
     if let Some(item) = item {
         let goods = serials::query::unit_of(workspace, &item)?.map(|(lot, _)| lot);
@@ -122,7 +121,7 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
             is_made = (made != Made::Undecided).then(|| made.is_made());
             let product = serials::query::product_of(workspace, lot)?;
             resolved.unknown = (!made.is_made()).then(|| UnknownGoods {
-                r#type: "item".to_owned(),
+                r#type: SubjectType::Item.into(),
                 number: number.clone(),
                 product: Row::from_subject(product.as_ref().unwrap_or(lot)).number,
             });
@@ -191,14 +190,14 @@ fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode> {
     };
     let lot = label.lot().map(find).transpose()?.flatten();
     let missing = match (label.serial(), label.lot()) {
-        (Some(serial), _) if piece.is_none() => Some(("item", serial)),
-        (_, Some(number)) if lot.is_none() => Some(("lot", number)),
+        (Some(serial), _) if piece.is_none() => Some((SubjectType::Item, serial)),
+        (_, Some(number)) if lot.is_none() => Some((SubjectType::Lot, number)),
         _ => None,
     };
     resolved.unknown = missing
         .zip(products.first())
         .map(|((kind, number), product)| UnknownGoods {
-            r#type: kind.to_owned(),
+            r#type: kind.into(),
             number: number.to_owned(),
             product: Row::from_subject(product).number,
         });
@@ -221,7 +220,7 @@ fn code_claimants(workspace: &Workspace, code: &str) -> Result<Vec<Subject>> {
 /// The one shipment that has a package with this mark.
 fn find_shipment(workspace: &Workspace, sscc: &str) -> Result<Option<Subject>> {
     let mut rows = workspace.node.search(sscc, u32::MAX)?;
-    rows.retain(|row| row.r#type == "shipment");
+    rows.retain(|row| row.is_a(SubjectType::Shipment));
     Ok(match rows.as_slice() {
         [row] => row.subject.parse().ok(),
         _ => None,
@@ -239,7 +238,7 @@ fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<S
             .node
             .with_confirmed(|tables| tables.numbered(&code))?
             .into_iter();
-        let mut items = rows.filter(|row| row.r#type == "item" && row.code.as_ref() == Some(&code));
+        let mut items = rows.filter(|row| row.is_a(SubjectType::Item) && row.code.as_ref() == Some(&code));
         first = items.next().and_then(|row| row.subject.parse().ok());
     }
     unless_void(workspace, first)
@@ -249,7 +248,9 @@ fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<S
 /// product.
 fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result<Option<Subject>> {
     let rows = workspace.node.with_confirmed(|tables| tables.numbered(number))?;
-    let numbered = rows.iter().filter(|row| row.r#type == "lot" && row.number == number);
+    let numbered = rows
+        .iter()
+        .filter(|row| row.is_a(SubjectType::Lot) && row.number == number);
     let others: Vec<Subject> = numbered.filter_map(|row| row.subject.parse().ok()).collect();
     for product in products {
         let numbers = [
@@ -258,7 +259,7 @@ fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result
         ];
         let own = numbers
             .iter()
-            .filter_map(|number| Subject::owned("lot", &product.owner()?, number).ok());
+            .filter_map(|number| SubjectType::Lot.subject(&product.owner()?, number).ok());
         for lot in own.chain(others.iter().cloned()) {
             if let Some(State::Lot(state)) = workspace.confirmed_state(&lot)?.as_deref()
                 && state.links.contains(product)
@@ -367,6 +368,6 @@ impl ParsedQuery {
     /// not.
     pub fn is_exact_match(&self, row: &Row) -> bool {
         let names_goods = self.goods.is_some() || self.label.as_ref().is_some_and(|label| label.gtin().is_some());
-        self.read_as != "words" && (!names_goods || row.r#type == "event")
+        self.read_as != "words" && (!names_goods || row.is_a(SubjectType::Event))
     }
 }

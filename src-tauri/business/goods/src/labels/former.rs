@@ -7,12 +7,12 @@ use ledger::{Party, Subject};
 use node::BlobStore;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::projection::{AttestedGoods, AttestedSeries};
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::LocalText;
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::view::RecallView;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::timeline;
 use workspace::records::details::{self, Details, Merge};
@@ -147,7 +147,7 @@ pub(crate) fn owners(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<
 pub(crate) fn lots_left_behind(workspace: &Workspace, product: &Subject) -> Result<Vec<String>> {
     let mut left = Vec::new();
     for number in read(workspace, product)?.labelled_lots {
-        if let Ok(lot) = Subject::owned("lot", &workspace.party(), &number)
+        if let Ok(lot) = SubjectType::Lot.subject(&workspace.party(), &number)
             && workspace.node.entry(&lot)?.is_none()
         {
             left.push(number);

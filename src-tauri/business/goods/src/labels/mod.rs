@@ -27,9 +27,8 @@ use ledger::{Hash, Subject, ids};
 use render::layout::ProductLabel;
 use render::stock::Stock;
 use render::symbol::{Code, Elements, element_string};
-use systems::State;
-use systems::shared::context::type_of;
 use systems::supply_chain::records::MAX_SERIALS;
+use systems::{HasSubjectType, State, SubjectType};
 use types::{LabelDrawing, LabelFile, LabelFormat, LabelRequest, LabelSymbol};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -84,10 +83,10 @@ impl Template {
         if is_void || goods.owner() != Some(workspace.party()) {
             return Err(ErrorCode::LabelsNotOurs.at("subject"));
         }
-        let unit = serials::query::unit_of(workspace, &goods)?.filter(|_| type_of(&goods) == "item");
+        let unit = serials::query::unit_of(workspace, &goods)?.filter(|_| goods.is_a(SubjectType::Item));
         let address = Address::of(workspace, unit.as_ref().map_or(&goods, |(lot, _)| lot))?;
         let product = serials::query::product_of(workspace, &goods)?;
-        let product = product.or_else(|| Some(goods.clone()).filter(|goods| type_of(goods) == "product"));
+        let product = product.or_else(|| Some(goods.clone()).filter(|goods| goods.is_a(SubjectType::Product)));
         let name = match product
             .as_ref()
             .map(|one| workspace.pending().state(one))
@@ -127,7 +126,10 @@ impl Template {
     }
 
     fn lot(&self) -> Option<&str> {
-        (type_of(&self.address.goods) == "lot").then_some(self.address.printed.as_str())
+        self.address
+            .goods
+            .is_a(SubjectType::Lot)
+            .then_some(self.address.printed.as_str())
     }
 
     fn url(&self, serial: Option<&str>) -> Result<String> {

@@ -8,9 +8,8 @@ use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use systems::Payload;
 use systems::shared::annotation::Annotation;
-use systems::shared::context::type_of;
+use systems::{HasSubjectType, Payload, SubjectType};
 use unicode_normalization::UnicodeNormalization as _;
 use workspace::firm_data::namespaces::PASSPORT_DEFAULTS;
 use workspace::open_ledger::Workspace;
@@ -176,7 +175,7 @@ pub fn save(
     new_picture: Option<String>,
 ) -> Result<SignResult> {
     let product = our_goods(workspace, product)?;
-    if type_of(&product) != "product" {
+    if !product.is_a(SubjectType::Product) {
         return Err(ErrorCode::BadSubject.at("product").with("value", product));
     }
     let stored = picture(workspace, Some(&product))?;

@@ -16,9 +16,8 @@ use std::collections::BTreeSet;
 use systems::logistics::state::Stage;
 use systems::projection::{AttestedEvent, AttestedFacts, AttestedShipment};
 use systems::shared::annotation::Annotation;
-use systems::shared::context::type_of;
 use systems::shared::places::localised_name;
-use systems::{KindId, Payload, State};
+use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
 use workspace::records::details::{self, Change, Details, Merge};
@@ -105,7 +104,7 @@ pub(super) fn locodes(facts: &AttestedFacts) -> Vec<String> {
 
 /// The shipments of a lot that can be shown.
 pub(super) fn choices(workspace: &Workspace, goods: &Subject) -> Result<Vec<PassportShipment>> {
-    if type_of(goods) != "lot" {
+    if !goods.is_a(SubjectType::Lot) {
         return Ok(Vec::new());
     }
     let shown = chosen(workspace, goods)?;

@@ -42,7 +42,7 @@ use base::replies::GeneratedFile;
 use ledger::Subject;
 use page::PageData;
 use std::collections::BTreeSet;
-use systems::shared::context::type_of;
+use systems::{HasSubjectType, SubjectType};
 use types::{PassportShipment, PassportStatus, PassportWitness};
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
@@ -76,10 +76,15 @@ pub fn our_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
     let us = workspace.party();
     let numbered = [
         lot_identity::own_lot(workspace, text)?,
-        Subject::owned("product", &us, text).ok(),
+        SubjectType::Product.subject(&us, text).ok(),
     ];
     for goods in parse_subject(text).into_iter().chain(numbered.into_iter().flatten()) {
-        if goods.owner() != Some(us) || !matches!(type_of(&goods), "product" | "lot" | "item") {
+        if goods.owner() != Some(us)
+            || !matches!(
+                goods.subject_type(),
+                SubjectType::Product | SubjectType::Lot | SubjectType::Item
+            )
+        {
             return Err(ErrorCode::PassportNotOurs.at("subject"));
         }
         if workspace.pending().state(&goods)?.is_some() {
@@ -91,7 +96,7 @@ pub fn our_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
 
 /// The product of goods, or the product itself, if it has their owner.
 fn own_product(workspace: &Workspace, goods: &Subject) -> Result<Option<Subject>> {
-    if type_of(goods) == "product" {
+    if goods.is_a(SubjectType::Product) {
         return Ok(Some(goods.clone()));
     }
     Ok(serials::query::product_of(workspace, goods)?.filter(|product| product.owner() == goods.owner()))
@@ -99,7 +104,7 @@ fn own_product(workspace: &Workspace, goods: &Subject) -> Result<Option<Subject>
 
 /// The goods whose page has the address of these: for an item its lot, for a replaced lot its successor.
 fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
-    if type_of(&goods) != "item" {
+    if !goods.is_a(SubjectType::Item) {
         return lot_identity::successor(workspace, goods);
     }
     Ok(serials::query::unit_of(workspace, &goods)?.map_or(goods, |(lot, _)| lot))
@@ -123,7 +128,7 @@ fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
     }
     journey::refresh(workspace, goods)?;
     // Earlier releases published no numbers.
-    if type_of(goods) == "lot" && !workspace.is_locked() {
+    if goods.is_a(SubjectType::Lot) && !workspace.is_locked() {
         let numbers = lot_identity::all_numbers(&workspace.pending(), goods)?;
         if let Some(change) = lot_identity::publish(workspace, goods, &numbers)? {
             sign_changes(workspace, vec![change])?;
@@ -236,8 +241,8 @@ pub(crate) fn status(workspace: &Workspace, subject: &str) -> Result<PassportSta
 /// The passport of goods, or of one unit of a lot, as one file.
 pub(crate) fn file(workspace: &Workspace, subject: &str, serial: Option<&str>) -> Result<GeneratedFile> {
     let goods = our_goods(workspace, subject)?;
-    let (goods, serial) = match type_of(&goods) {
-        "item" => {
+    let (goods, serial) = match goods.subject_type() {
+        SubjectType::Item => {
             serials::query::unit_of(workspace, &goods)?.map_or((goods, None), |(lot, serial)| (lot, Some(serial)))
         }
         _ => (goods, serial.map(|serial| serial.trim().to_owned())),

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use systems::projection::AttestedFacts;
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::view::RecallView;
-use systems::{KindId, Payload, State};
+use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::keys;
 use workspace::open_ledger::Workspace;
 use workspace::records::details::Merge;
@@ -32,7 +32,7 @@ impl Publication for NoticeKeys {
 
 /// Publishes who may sign notices. A firm whose founding key publishes its passports needs no list.
 pub(super) fn publish_keys(workspace: &Workspace, goods: &Subject) -> Result<()> {
-    if !workspace.is_alliance() || workspace.is_locked() || goods.type_name() == "item" {
+    if !workspace.is_alliance() || workspace.is_locked() || goods.is_a(SubjectType::Item) {
         return Ok(());
     }
     let listed = publications::read::<NoticeKeys>(workspace, goods)?.remove("");

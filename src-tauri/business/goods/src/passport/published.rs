@@ -14,8 +14,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use systems::projection::{AttestedFacts, NoticeKind};
-use systems::shared::context::type_of;
-use systems::{KindId, State};
+use systems::{HasSubjectType, KindId, State, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
@@ -33,7 +32,7 @@ const FOLDER: &str = "passport-folder";
 const AS_NOTICE: &str = "notice ";
 
 /// The goods whose pages are out of date, by the code of their entry on Home.
-const OUTDATED: Role = Role::new("outdated-passport", &["product", "lot"]);
+const OUTDATED: Role = Role::new("outdated-passport", &[SubjectType::Product, SubjectType::Lot]);
 
 /// The kinds that change what a passport shows, apart from recalls.
 const SHOWN_KINDS: &[KindId] = &[
@@ -75,7 +74,7 @@ pub(super) fn items(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subjec
         Some(State::Lot(lot)) if lot.items > 0 => workspace.node.derived_from(goods)?,
         _ => Vec::new(),
     };
-    derived.retain(|one| type_of(one) == "item");
+    derived.retain(|one| one.is_a(SubjectType::Item));
     Ok(derived)
 }
 
@@ -167,7 +166,7 @@ impl Entry {
         }
         // It also shows the origins of the inputs, and that they were corrected.
         for input in workspace::query::origins::nearest_origins(workspace, goods, usize::MAX)? {
-            if !has_changed && type_of(&input) == "lot" {
+            if !has_changed && input.is_a(SubjectType::Lot) {
                 let records = history::of_kinds(workspace, &input, &[KindId::GoodsCorrected])?;
                 has_changed = records.iter().any(|stored| stored.height > self.height);
             }

@@ -6,9 +6,9 @@ use super::{our_goods, own_product};
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
-use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{self, Details, Merge};
 use workspace::signing::review::sign_changes;
@@ -35,7 +35,7 @@ pub fn firm_of(workspace: &Workspace, goods: &Subject) -> Result<Option<PartyRef
 
 pub(super) fn save(workspace: &Workspace, product: &str, firm: Option<PartyRef>) -> Result<SignResult> {
     let product = our_goods(workspace, product)?;
-    if product.type_name() != "product" {
+    if !product.is_a(SubjectType::Product) {
         return Err(ErrorCode::BadSubject.at("product").with("value", product));
     }
     sign_changes(

@@ -17,8 +17,8 @@ use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde_json::json;
 use std::collections::BTreeSet;
-use systems::shared::context::type_of;
 use systems::supply_chain::records::serial_id;
+use systems::{HasSubjectType, SubjectType};
 use workspace::destination::resolve_destination;
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
@@ -180,7 +180,7 @@ pub(super) fn add_passport(
     let mut data = PageData::of(workspace, goods)?;
     data.base_url = Some(entry.base_url.clone());
     data.url = Some(address.url(&entry.base_url, None));
-    let is_complete = type_of(goods) != "lot" || add_units(workspace, files, address, entry, &mut data)?;
+    let is_complete = !goods.is_a(SubjectType::Lot) || add_units(workspace, files, address, entry, &mut data)?;
     for (number, file) in data_sheets::publication::unit_files(workspace, goods)? {
         files.add(&format!("{directory}/sheets/{number}.json"), &file)?;
     }

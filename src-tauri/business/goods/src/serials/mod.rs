@@ -23,10 +23,9 @@ use query::{CODE_ALPHABET, CodeSecret, Made};
 use serde_json::json;
 use series::{add_series, check_count, excerpt, line_of};
 use std::collections::HashSet;
-use systems::shared::context::type_of;
 use systems::supply_chain::records::{MAX_SERIAL_LENGTH, SerialRange, SerialSeries, serial_id};
 use systems::supply_chain::state::LotState;
-use systems::{KindId, State};
+use systems::{HasSubjectType, KindId, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::numbering;
 use workspace::reads::if_here;
@@ -52,7 +51,7 @@ const FIRST_SERIAL: &str = "SN000001";
 pub fn find_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
     let ours = [
         own_lot(workspace, text)?,
-        Subject::owned("product", &workspace.party(), text).ok(),
+        SubjectType::Product.subject(&workspace.party(), text).ok(),
     ];
     for goods in text
         .parse::<Subject>()
@@ -60,7 +59,10 @@ pub fn find_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
         .into_iter()
         .chain(ours.into_iter().flatten())
     {
-        let is_goods = matches!(type_of(&goods), "product" | "lot" | "item");
+        let is_goods = matches!(
+            goods.subject_type(),
+            SubjectType::Product | SubjectType::Lot | SubjectType::Item
+        );
         if is_goods && workspace.pending().state(&goods)?.is_some() {
             return Ok(goods);
         }
@@ -78,7 +80,7 @@ fn lot_state(workspace: &Workspace, lot: &Subject) -> Result<LotState> {
 /// The serial numbers of goods. A draft also proposes the next range, which reads all lots of the product.
 pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Result<SerialsPage> {
     let goods = find_goods(workspace, subject)?;
-    let lot_of_item = query::unit_of(workspace, &goods)?.filter(|_| type_of(&goods) == "item");
+    let lot_of_item = query::unit_of(workspace, &goods)?.filter(|_| goods.is_a(SubjectType::Item));
     let address = Address::of(workspace, lot_of_item.as_ref().map_or(&goods, |(lot, _)| lot))?;
     let is_ours = goods.owner() == Some(workspace.party());
     let secrets = DetailsReader::new(workspace)?.versions::<CodeSecret>(&address.goods)?;
@@ -90,7 +92,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
         hidden_codes: !secrets.is_empty(),
         ..SerialsPage::default()
     };
-    if type_of(&goods) != "lot" {
+    if !goods.is_a(SubjectType::Lot) {
         return Ok(page);
     }
     let state = lot_state(workspace, &goods)?;

@@ -16,9 +16,8 @@ use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 use systems::projection::AttestedSeries;
 use systems::shared::annotation::Annotation;
-use systems::shared::context::type_of;
 use systems::supply_chain::records::{MAX_SERIALS, SerialRange, SerialSeries};
-use systems::{KindId, Payload, State};
+use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{Details, DetailsReader, Merge};
 use workspace::records::documents;
@@ -219,17 +218,17 @@ pub fn made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Made> 
     Ok(if is_decided { Made::Never } else { Made::Undecided })
 }
 
-fn link(workspace: &Workspace, goods: &Subject, wanted: &str) -> Result<Option<Subject>> {
+fn link(workspace: &Workspace, goods: &Subject, wanted: SubjectType) -> Result<Option<Subject>> {
     Ok(match workspace.pending().state(goods)?.as_deref() {
-        Some(State::Lot(lot)) => lot.links.iter().find(|one| type_of(one) == wanted).cloned(),
-        Some(State::Serial(item)) => item.links.iter().find(|one| type_of(one) == wanted).cloned(),
+        Some(State::Lot(lot)) => lot.links.iter().find(|one| one.is_a(wanted)).cloned(),
+        Some(State::Serial(item)) => item.links.iter().find(|one| one.is_a(wanted)).cloned(),
         _ => None,
     })
 }
 
 /// The product of a lot or item.
 pub fn product_of(workspace: &Workspace, goods: &Subject) -> Result<Option<Subject>> {
-    link(workspace, goods, "product")
+    link(workspace, goods, SubjectType::Product)
 }
 
 /// The lots of a product that we know.
@@ -238,7 +237,7 @@ pub fn lots_of(workspace: &Workspace, product: &Subject) -> Result<Vec<Subject>>
     let pending = workspace.node.pending_entries()?.into_iter();
     let pending = pending.filter(|(_, entry)| matches!(&*entry.state, State::Lot(lot) if lot.links.contains(product)));
     lots.extend(pending.map(|(lot, _)| lot));
-    lots.retain(|lot| type_of(lot) == "lot");
+    lots.retain(|lot| lot.is_a(SubjectType::Lot));
     lots.sort();
     lots.dedup();
     Ok(lots)
@@ -262,7 +261,7 @@ pub fn unit_of(workspace: &Workspace, item: &Subject) -> Result<Option<(Subject,
         Some(product) => local_part(item).strip_prefix(&format!("{}.", local_part(product))),
         None => local_part(item).rsplit('.').next(),
     };
-    Ok(link(workspace, item, "lot")?.zip(serial.map(ledger::ids::decode)))
+    Ok(link(workspace, item, SubjectType::Lot)?.zip(serial.map(ledger::ids::decode)))
 }
 
 /// The secret from which the hidden codes of a lot's units derive.

@@ -5,17 +5,17 @@ use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
 use serde_json::json;
 use std::collections::BTreeMap;
-use systems::KindId;
 use systems::supply_chain::records::{SerialRange, SerialSeries};
 use systems::supply_chain::state::LotState;
+use systems::{KindId, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 use workspace::records::documents;
 
 /// Lots by the stem of each of their ranges, with its series.
-const RANGES: Role = Role::new("serial-range", &["lot"]);
+const RANGES: Role = Role::new("serial-range", &[SubjectType::Lot]);
 /// Our lots with the series of each of their lists, all under the empty target.
-const LISTS: Role = Role::new("serial-list", &["lot"]);
+const LISTS: Role = Role::new("serial-list", &[SubjectType::Lot]);
 
 /// What all serial numbers of a range have in common.
 pub fn stem(serial: &str) -> String {

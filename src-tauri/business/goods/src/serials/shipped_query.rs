@@ -7,8 +7,8 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::annotation::Annotation;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::reads::if_here;
@@ -73,7 +73,7 @@ pub fn shipped(workspace: &Workspace, shipment: &Subject) -> Result<BTreeMap<Sub
 pub(crate) fn shipments_of(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Vec<Subject>> {
     let mut found = Vec::new();
     for shipment in workspace.node.derived_from(lot)? {
-        if shipment.as_str().starts_with("shipment:")
+        if shipment.is_a(SubjectType::Shipment)
             && (shipped(workspace, &shipment)?.get(lot)).is_some_and(|all| all.iter().any(|one| one == serial))
         {
             found.push(shipment);
@@ -95,7 +95,7 @@ pub(super) fn repeated_elsewhere(
     }
     workspace.node.wait_for_views();
     for other in workspace.node.derived_from(lot)? {
-        if other.type_name() == "shipment" && other != *shipment {
+        if other.is_a(SubjectType::Shipment) && other != *shipment {
             let entered = if_here(shipped(workspace, &other))?.and_then(|mut by_lot| by_lot.remove(lot));
             let repeated = entered.into_iter().flatten().find(|serial| serials.contains(serial));
             if let Some(serial) = repeated

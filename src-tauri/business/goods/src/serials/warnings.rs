@@ -8,7 +8,7 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
-use systems::shared::context::type_of;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{Merge, MergeRules};
 use workspace::records::shape::Shape;
@@ -71,7 +71,7 @@ pub(crate) fn of_lot(workspace: &Workspace, lot: &Subject) -> Result<LotWarnings
 pub fn of_goods<'a>(workspace: &Workspace, goods: impl Iterator<Item = &'a Subject>) -> Result<Vec<LotWarnings>> {
     let mut lots = BTreeSet::new();
     for one in goods {
-        let unit = (type_of(one) == "item").then(|| query::unit_of(workspace, one));
+        let unit = one.is_a(SubjectType::Item).then(|| query::unit_of(workspace, one));
         lots.insert(unit.transpose()?.flatten().map_or_else(|| one.clone(), |(lot, _)| lot));
     }
     let all = lots.iter().map(|lot| of_lot(workspace, lot));

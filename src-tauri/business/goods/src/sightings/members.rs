@@ -9,8 +9,8 @@ use base::error::{ErrorCode, Result};
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use systems::shared::context::type_of;
 use systems::shared::places::country_name;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 
 const TOPIC: &str = "supply-chain.sighting";
@@ -79,10 +79,10 @@ fn record(workspace: &Workspace, report: &Report, sent: Time) -> Result<()> {
     let named = &report.goods;
     let serial = report.serial.as_str();
     let is_ours = named.owner() == Some(workspace.party()) && workspace.confirmed_state(named)?.is_some();
-    let mut lots = match type_of(named) {
+    let mut lots = match named.subject_type() {
         _ if !is_ours || report.act == Act::Claim || !codes::is_serial(serial) => return Ok(()),
-        "lot" => vec![named.clone()],
-        "product" => serials::query::lots_of(workspace, named)?,
+        SubjectType::Lot => vec![named.clone()],
+        SubjectType::Product => serials::query::lots_of(workspace, named)?,
         _ => return Ok(()),
     };
     lots.retain(|lot| !matches!(codes::is_made(workspace, lot, serial), Ok(Some(false))));

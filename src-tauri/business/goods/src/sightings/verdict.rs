@@ -15,8 +15,8 @@ use ledger::disclosure::Disclosure;
 use ledger::{Subject, ids};
 use serde::Deserialize;
 use systems::projection::{AttestedFacts, AttestedGoods};
-use systems::shared::context::type_of;
 use systems::supply_chain::records::serial_id;
+use systems::{HasSubjectType, SubjectType};
 use workspace::call::Host;
 use workspace::open_ledger::Workspace;
 
@@ -70,10 +70,10 @@ impl PassportFile {
         let statement = Disclosure::parse(self.evidence.as_bytes()).ok()?.statement;
         let facts = AttestedFacts::of(&statement).ok()?;
         let find = |subject: &Subject| facts.goods.iter().find(|goods| goods.subject == *subject);
-        let goods = find(&statement.about).filter(|goods| type_of(&goods.subject) != "product")?;
+        let goods = find(&statement.about).filter(|goods| !goods.subject.is_a(SubjectType::Product))?;
         let lot = goods.lot.as_ref().and_then(find).unwrap_or(goods);
-        let (serial, is_made) = match (type_of(&goods.subject), &self.serial) {
-            ("item", _) => {
+        let (serial, is_made) = match (goods.subject.subject_type(), &self.serial) {
+            (SubjectType::Item, _) => {
                 let local = serials::query::local_part(&goods.subject);
                 let product = goods
                     .product

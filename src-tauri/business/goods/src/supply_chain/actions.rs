@@ -1,6 +1,6 @@
 //! The available actions on products, lots and items.
 
-use systems::KindId;
+use systems::{HasSubjectType, KindId, SubjectType};
 use workspace::hooks::system::{AvailableAction, Viewer};
 use workspace::query::view_types::View;
 
@@ -26,7 +26,7 @@ pub(super) fn available_actions(view: &View, viewer: &Viewer<'_>) -> Vec<Availab
             (KindId::GoodsCorrected, owner_only),
             (KindId::Recalled, owner_only),
         ],
-        View::Disclosed(goods) if goods.subject.as_str().starts_with("lot:") => vec![
+        View::Disclosed(goods) if goods.subject.is_a(SubjectType::Lot) => vec![
             (KindId::Processed, None),
             (KindId::Inspected, None),
             (KindId::ShipmentPlanned, None),

@@ -8,29 +8,35 @@ use super::lots::{expiry, origin_conflicts};
 use crate::passport::published;
 use crate::{conformity, serials};
 use base::error::Result;
-use systems::State;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::query::days::day_of_event;
 use workspace::query::list_types::TradeFacts;
 use workspace::read_model::Derivation;
 
 /// Without items, of which there may be a million. Their lot answers for them.
-pub(super) const TYPES: &[&str] = &["product", "lot", "shipment", "reservation", "party"];
+pub(super) const TYPES: &[SubjectType] = &[
+    SubjectType::Product,
+    SubjectType::Lot,
+    SubjectType::Shipment,
+    SubjectType::Reservation,
+    SubjectType::Party,
+];
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
-    let kind = derivation.subject.type_name();
-    if derivation.is_ours() && matches!(kind, "lot" | "product") {
-        derivation.relate_ranked(stock::OWN, kind, 0, None);
+    let kind = derivation.subject.subject_type();
+    if derivation.is_ours() && matches!(kind, SubjectType::Lot | SubjectType::Product) {
+        derivation.relate_ranked(stock::OWN, kind.name(), 0, None);
     }
     match kind {
-        "lot" => derive_lot(derivation),
-        "product" => {
+        SubjectType::Lot => derive_lot(derivation),
+        SubjectType::Product => {
             derivation.or_mark(home::derive_product(derivation))?;
             derivation.or_mark(conformity::home::derive(derivation))?;
             derivation.or_mark(origin_conflicts::derive_product(derivation))?;
             published::derive(derivation)
         }
-        "shipment" => packings::derive_shipment(derivation),
-        "reservation" => stock::derive_reservation(derivation),
+        SubjectType::Shipment => packings::derive_shipment(derivation),
+        SubjectType::Reservation => stock::derive_reservation(derivation),
         _ => conformity::tickets::derive(derivation),
     }?;
     overturned::derive(derivation)?;

@@ -19,7 +19,7 @@ use systems::supply_chain::epcis::parse;
 use systems::supply_chain::making::Making;
 use systems::supply_chain::records::{AdjustmentReason, Inspected, SerialMade, SeriesMade, StockAdjusted};
 use systems::view::Row;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::corrected;
 use workspace::query::timeline::DecodedRecord;
@@ -84,12 +84,14 @@ fn document(workspace: &Workspace, events: &[String]) -> Result<String> {
 fn record_events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<Value>> {
     let record = decoded.stored.record.id().to_string();
     let party = decoded.stored.record.party();
-    let own = |kind: &str, number: &str| {
-        Subject::owned(kind, party, number).map_err(|_| UserError::new(ErrorCode::BadSubject))
+    let own_lot = |number: &str| {
+        SubjectType::Lot
+            .subject(party, number)
+            .map_err(|_| UserError::new(ErrorCode::BadSubject))
     };
     Ok(match &decoded.payload {
         Payload::LotMade(made) => {
-            let subject = own("lot", &made.number)?;
+            let subject = own_lot(&made.number)?;
             let lot = ExportedLot::of(workspace, &subject, Some(&made.quantity))?;
             let making = making::of(&workspace.pending(), &subject)?;
             Vec::from_iter(lot.zip(making).map(|(lot, making)| lot.first_event(&record, &making)))
@@ -109,7 +111,7 @@ fn record_events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<V
             for output in &processed.outputs {
                 lots.extend(ExportedLot::of(
                     workspace,
-                    &own("lot", &output.number)?,
+                    &own_lot(&output.number)?,
                     Some(&output.quantity),
                 )?);
             }
@@ -262,13 +264,11 @@ fn series_events(workspace: &Workspace, decoded: &DecodedRecord, made: &SeriesMa
 /// The commissioning event of a serialised item.
 fn serial_event(decoded: &DecodedRecord, made: &SerialMade) -> Value {
     let record = &decoded.stored.record;
-    let of = |start: &str| {
-        record
-            .subjects()
-            .iter()
-            .find(|subject| subject.as_str().starts_with(start))
-    };
-    let epc = of("gs1:").or_else(|| of("item:")).map(subject_uri).unwrap_or_default();
+    let of = |wanted: SubjectType| record.subjects().iter().find(|subject| subject.is_a(wanted));
+    let epc = of(SubjectType::Gs1)
+        .or_else(|| of(SubjectType::Item))
+        .map(subject_uri)
+        .unwrap_or_default();
     let goods = json!({ "epcList": [epc] });
     object_event(
         &record.id().to_string(),
@@ -297,7 +297,7 @@ fn stock_event(workspace: &Workspace, record: &str, entry: &StockAdjusted) -> Re
 
 /// The event of an inspection.
 fn inspection_event(workspace: &Workspace, record: &str, one: &Inspected) -> Result<Value> {
-    let goods = if one.about.as_str().starts_with("item:") {
+    let goods = if one.about.is_a(SubjectType::Item) {
         json!({ "epcList": [item_epc(workspace, &one.about)?] })
     } else {
         json!({ "quantityList": [{ "epcClass": epc_class(workspace, &one.about)? }] })
@@ -396,7 +396,7 @@ fn aggregation_event(workspace: &Workspace, record: &str, package: &Package, pac
     let mut children = Vec::new();
     let mut quantities = Vec::new();
     for content in &package.contents {
-        if content.subject.as_str().starts_with("item:") {
+        if content.subject.is_a(SubjectType::Item) {
             children.push(item_epc(workspace, &content.subject)?);
         } else {
             quantities.push(quantity_element(
@@ -421,10 +421,7 @@ fn item_epc(workspace: &Workspace, item: &Subject) -> Result<String> {
     let entry = workspace.node.entry(item)?;
     let links = entry.map(|entry| entry.state.links()).unwrap_or_default();
     Ok(subject_uri(
-        links
-            .iter()
-            .find(|link| link.as_str().starts_with("gs1:"))
-            .unwrap_or(item),
+        links.iter().find(|link| link.is_a(SubjectType::Gs1)).unwrap_or(item),
     ))
 }
 
@@ -432,11 +429,7 @@ fn item_epc(workspace: &Workspace, item: &Subject) -> Result<String> {
 fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String> {
     let state = |subject: &Subject| workspace.confirmed_state(subject);
     let product = match state(goods)?.as_deref() {
-        Some(State::Lot(lot)) => lot
-            .links
-            .iter()
-            .find(|link| link.as_str().starts_with("product:"))
-            .cloned(),
+        Some(State::Lot(lot)) => lot.links.iter().find(|link| link.is_a(SubjectType::Product)).cloned(),
         Some(State::Product(_)) => Some(goods.clone()),
         _ => None,
     };

@@ -6,11 +6,11 @@ use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Subject, Time};
 use node::RowQuery;
-use systems::State;
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::state::LotState;
 use systems::supply_chain::view::RecallView;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::hooks::system::HomeColumn;
@@ -23,16 +23,16 @@ use workspace::read_model::{self, Derivation, Role};
 const EXPIRY_WARNING_MILLIS: i64 = 90 * DAY_MILLIS;
 
 /// Other firms' recalled products, all under the empty target.
-const RECALLED_PRODUCT: Role = Role::new("recalled-product", &["product"]);
+const RECALLED_PRODUCT: Role = Role::new("recalled-product", &[SubjectType::Product]);
 /// The recalled lots that we have handled, by product.
-const RECALLED_LOT: Role = Role::new("recalled-lot", &["lot"]);
+const RECALLED_LOT: Role = Role::new("recalled-lot", &[SubjectType::Lot]);
 /// The lots that we have handled and of which a recall cannot be ruled out, all under the empty target.
-const RECALL_UNKNOWN: Role = Role::new("recall-unknown", &["lot"]);
+const RECALL_UNKNOWN: Role = Role::new("recall-unknown", &[SubjectType::Lot]);
 
 /// Adds what no single subject decides: other firms' recalled products that we have traded or handled, and the number of
 /// lots and items of which a recall cannot be ruled out.
 pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let model = read_model::current(workspace, &["product", "lot", "order"])?;
+    let model = read_model::current(workspace, &[SubjectType::Product, SubjectType::Lot, SubjectType::Order])?;
     let count = |role: Role, target: &str| model.related(role.name, target, 0, 0).map(|page| page.total);
     for related in model.related(RECALLED_PRODUCT.name, "", 0, u32::MAX)?.rows {
         let product = &related.subject;
@@ -45,7 +45,7 @@ pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     }
     // Only a light node has such items, and only those that it follows.
     let items = RowQuery {
-        type_filter: vec!["item".to_owned()],
+        type_filter: vec![SubjectType::Item.into()],
         chip: "recall-unknown".to_owned(),
         ..RowQuery::default()
     };
@@ -90,7 +90,7 @@ pub(super) fn derive_lot(
         // The index is by product, which a disclosure may withhold.
         None => workspace.node.derived_from(subject)?,
     };
-    for item in candidates.iter().filter(|goods| goods.type_name() == "item") {
+    for item in candidates.iter().filter(|goods| goods.is_a(SubjectType::Item)) {
         let open = recalls::direct_recalls(workspace, item)?;
         if !open.is_empty() && is_handled(workspace, item)? {
             derivation.add_news(HomeColumn::Watch, recall_entry("recall", item, &open));
@@ -192,7 +192,7 @@ fn is_handled(workspace: &Workspace, goods: &Subject) -> Result<bool> {
         .chain(&workspace.node.shipments_of_items(goods)?)
     {
         if user.owner() == Some(workspace.party())
-            || (user.type_name() == "shipment" && is_involved_in(workspace, user)?)
+            || (user.is_a(SubjectType::Shipment) && is_involved_in(workspace, user)?)
         {
             return Ok(true);
         }

@@ -24,8 +24,8 @@ use lots::lot_records::LotRecords;
 use products::{articles, barcodes};
 use recalls::{blocking, recall_cases};
 use receiving::{inbound, receipts, rejected, suppliers};
-use systems::Payload;
 use systems::view::Row;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::system::{AvailableAction, SigningContext, Viewer};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
@@ -65,7 +65,7 @@ pub const DETAILS: &[Declaration] = &[
 pub struct SupplyChain;
 
 impl DerivationHooks for SupplyChain {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         derive::TYPES
     }
 
@@ -76,7 +76,7 @@ impl DerivationHooks for SupplyChain {
 
 impl PageHooks for SupplyChain {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
-        if row.r#type != "lot" {
+        if !row.is_a(SubjectType::Lot) {
             return Ok(None);
         }
         let lot = parse_subject(&row.subject)?;

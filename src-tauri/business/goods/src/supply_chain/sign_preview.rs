@@ -3,8 +3,7 @@
 use crate::labels;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
-use systems::Payload;
-use systems::shared::context::type_of;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
@@ -40,7 +39,7 @@ fn passport_warnings(workspace: &Workspace, about: &[Subject]) -> Result<Vec<Sig
     if workspace.is_alliance() && labels::address::base_url(workspace)?.is_some() {
         warnings.push(effect_message("consequence.recall-passports", []));
     }
-    for product in about.iter().filter(|goods| type_of(goods) == "product") {
+    for product in about.iter().filter(|goods| goods.is_a(SubjectType::Product)) {
         left.extend(labels::former::lots_left_behind(workspace, product)?);
     }
     if left.len() > MAX_NAMED_LOTS {

@@ -10,10 +10,9 @@ use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use systems::shared::context::type_of;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
 use systems::shared::state_parts::StoredPlace;
-use systems::{KindId, Payload, State};
+use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use types::{SharedInput, Trace, TraceEdge, TraceFirm, TraceNode};
 use workspace::open_ledger::Workspace;
 use workspace::query::origins::nearest_origins;
@@ -59,7 +58,7 @@ fn record_flows(decoded: &DecodedRecord) -> Vec<Flow> {
     match &decoded.payload {
         Payload::Processed(step) => {
             let made = step.outputs.iter();
-            let made = made.filter_map(|output| Subject::owned("lot", record.party(), &output.number).ok());
+            let made = made.filter_map(|output| SubjectType::Lot.subject(record.party(), &output.number).ok());
             let mut flows = Vec::new();
             for lot in made {
                 let inputs = step.inputs.iter();
@@ -68,7 +67,10 @@ fn record_flows(decoded: &DecodedRecord) -> Vec<Flow> {
             flows
         }
         Payload::SerialMade(made) => {
-            let pieces = record.subjects().iter().filter(|subject| has_prefix(subject, "item:"));
+            let pieces = record
+                .subjects()
+                .iter()
+                .filter(|subject| subject.is_a(SubjectType::Item));
             pieces.map(|piece| flow(&made.lot, piece, &ONE_PIECE, 1)).collect()
         }
         Payload::Packed(packed) => {
@@ -81,15 +83,11 @@ fn record_flows(decoded: &DecodedRecord) -> Vec<Flow> {
     }
 }
 
-fn has_prefix(subject: &Subject, prefix: &str) -> bool {
-    subject.as_str().starts_with(prefix)
-}
-
 /// Returns the flows one step upstream, towards the raw material.
 fn incoming_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
-    let records = match type_of(subject) {
-        "shipment" => timeline::history_of_kinds(workspace, subject, &[KindId::Packed])?,
-        "lot" | "item"
+    let records = match subject.subject_type() {
+        SubjectType::Shipment => timeline::history_of_kinds(workspace, subject, &[KindId::Packed])?,
+        SubjectType::Lot | SubjectType::Item
             if !workspace
                 .confirmed_state(subject)?
                 .is_some_and(|state| state.is_vacant()) =>
@@ -112,7 +110,7 @@ fn outgoing_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>>
         KindId::Packed,
         KindId::PackingReserved,
     ];
-    if !matches!(type_of(subject), "lot" | "item") {
+    if !matches!(subject.subject_type(), SubjectType::Lot | SubjectType::Item) {
         return Ok(Vec::new());
     }
     if workspace.node.disclosed_goods(subject)?.is_some() {
@@ -137,7 +135,7 @@ fn flows_of_items(workspace: &Workspace, lot: &Subject) -> Result<Vec<Flow>> {
         let items = BTreeSet::from_iter(workspace.node.derived_from(lot)?);
         for shipment in workspace.node.shipments_of_items(lot)? {
             let packed = incoming_flows(workspace, &shipment)?.into_iter();
-            flows.extend(packed.filter(|flow| has_prefix(&flow.from, "item:") && items.contains(&flow.from)));
+            flows.extend(packed.filter(|flow| flow.from.is_a(SubjectType::Item) && items.contains(&flow.from)));
         }
         return Ok(flows);
     }
@@ -153,7 +151,7 @@ fn flows_of_withheld(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flo
     let mut sources = BTreeSet::from([subject.clone()]);
     let mut targets = BTreeSet::new();
     for derived in workspace.node.derived_from(subject)? {
-        if has_prefix(&derived, "item:") {
+        if derived.is_a(SubjectType::Item) {
             targets.extend(workspace.node.derived_from(&derived)?);
             sources.insert(derived);
         } else {
@@ -174,7 +172,7 @@ fn flows_of_withheld(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flo
 /// Returns the shipments that a lot or item was packed into.
 pub fn shipments_containing(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<Subject>> {
     let targets = outgoing_flows(workspace, goods)?.into_iter().map(|flow| flow.to);
-    Ok(targets.filter(|target| has_prefix(target, "shipment:")).collect())
+    Ok(targets.filter(|target| target.is_a(SubjectType::Shipment)).collect())
 }
 
 struct Graph<'a> {
@@ -293,7 +291,7 @@ fn trace_node(workspace: &Workspace, subject: &Subject, step: i32) -> Result<Tra
     let pending = workspace.pending();
     let day = match &founding {
         Some(Payload::SerialMade(made)) => Some(making::local_day(Some(&made.at), time)),
-        _ if subject.type_name() == "item" => Some(making::local_day(None, time)),
+        _ if subject.is_a(SubjectType::Item) => Some(making::local_day(None, time)),
         _ => making::stated_day(&pending, subject)?,
     };
     node.day = day.map(|day| day.to_string());

@@ -13,6 +13,7 @@ use systems::shared::goods::{LocalText, PartyRef, Place};
 use systems::shared::places::{country_name, localised_name};
 use systems::shared::state_parts::StoredPlace;
 use systems::supply_chain::view::RecallView;
+use systems::{HasSubjectType, SubjectType};
 use workspace::query::disclosed::{material_text, recall_view};
 
 /// Goods described one by one; the rest are only counted.
@@ -46,7 +47,7 @@ pub fn summary(file: &Disclosure) -> AttestedSummary {
     let about = &file.statement.about;
     let mut goods = facts.disclosed_goods(file.head.time);
     let is_main = |one: &DisclosedGoods| one.subject == *about || facts.claims.contains(&one.subject);
-    let is_lot = |one: &DisclosedGoods| one.subject.as_str().starts_with("lot:");
+    let is_lot = |one: &DisclosedGoods| one.subject.is_a(SubjectType::Lot);
     // A shipment's items count towards their lots.
     if goods.iter().any(is_main) {
         goods.retain(is_main);

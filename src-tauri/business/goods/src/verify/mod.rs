@@ -24,12 +24,12 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use systems::parties::sealed;
 use systems::projection::AttestedFacts;
-use systems::sealed_texts;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::view::RecallView;
 use systems::view::ContractView;
 use systems::{CommittedRecord, Entry, Lookup, Payload, State};
+use systems::{HasSubjectType, SubjectType, sealed_texts};
 use types::{Journey, Verdict};
 use workspace::local::trusted_networks::{self, TrustStore};
 use workspace::open_ledger::Workspace;
@@ -81,7 +81,7 @@ pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict> 
         return Err(ErrorCode::SerialsLocked.at("code").with("recalls", recalls.len()));
     }
     if let Some(goods) = &resolved.unknown {
-        let code = if goods.r#type == "lot" {
+        let code = if goods.r#type == SubjectType::Lot.name() {
             ErrorCode::UnknownLot
         } else {
             ErrorCode::UnknownSerial
@@ -136,7 +136,7 @@ fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>> 
     }
     let mut same = rows
         .iter()
-        .filter(|row| row.r#type != "code" && (row.number == code || row.code.as_deref() == Some(code)));
+        .filter(|row| !row.is_a(SubjectType::Code) && (row.number == code || row.code.as_deref() == Some(code)));
     let first = same.next().and_then(|row| row.subject.parse().ok());
     Ok(if same.next().is_none() { first } else { None })
 }
@@ -207,7 +207,7 @@ fn shipment_journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) ->
     let goods = state
         .links
         .iter()
-        .filter(|link| link.as_str().starts_with("lot:") || link.as_str().starts_with("item:"))
+        .filter(|link| link.is_a(SubjectType::Lot) || link.is_a(SubjectType::Item))
         .map(|link| {
             (
                 name_of(evidence, link).unwrap_or_default(),
@@ -328,9 +328,7 @@ fn timeline_of(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Vec<
 
 /// Returns whether this is a logistics record in a file about a lot or item; such records belong in its timeline.
 fn is_journey_record(evidence: &Evidence, shown: &ShownRecord) -> bool {
-    let goods = ["item:", "lot:"]
-        .iter()
-        .any(|kind| evidence.about.as_str().starts_with(kind));
+    let goods = matches!(evidence.about.subject_type(), SubjectType::Item | SubjectType::Lot);
     goods && shown.record.kind().system() == "logistics"
 }
 
@@ -431,8 +429,8 @@ fn name_of(evidence: &Evidence, subject: &Subject) -> Option<LocalText> {
         State::Product(product) => return Some(product.name.clone()),
         State::Party(party) => return Some(firm_name(evidence, subject, party.name.clone())),
         State::Partner(partner) => return Some(firm_name(evidence, subject, partner.name.clone())),
-        State::Lot(lot) => lot.links.iter().find(|link| link.as_str().starts_with("product:")),
-        State::Serial(item) => item.links.iter().find(|link| link.as_str().starts_with("product:")),
+        State::Lot(lot) => lot.links.iter().find(|link| link.is_a(SubjectType::Product)),
+        State::Serial(item) => item.links.iter().find(|link| link.is_a(SubjectType::Product)),
         _ => None,
     }?;
     match subject_state(evidence, product)? {

@@ -20,12 +20,12 @@ use goods::supply_chain::lots::origin::Origin;
 use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::codes::Gtin;
 use systems::shared::goods::{LocalText, Place, Quantity, Unit};
 use systems::supply_chain::records::{Corrected, CorrectionReason, LotMade, ProductDefined};
 use systems::supply_chain::state::LotState;
 use systems::view::Row;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::views;
 use workspace::reads::Lookups;
@@ -164,7 +164,7 @@ impl<'a> Planner<'a> {
                 let article = name.article.as_ref();
                 let number = article.filter(|one| self.resolver.with_article(one).is_none());
                 let number = number.unwrap_or(&key).clone();
-                let subject = Subject::owned("product", &self.workspace.party(), &number);
+                let subject = SubjectType::Product.subject(&self.workspace.party(), &number);
                 let line = self.plan.add_line("product", New, &number, &label);
                 let product = ProductDefined {
                     number,
@@ -227,7 +227,7 @@ impl<'a> Planner<'a> {
     fn free_number(&self, lookups: &Lookups, name: &LotName) -> Option<(String, Subject)> {
         let numbers = [name.number.clone(), qualified_number(&name.number, name.product_key()?)];
         numbers.into_iter().find_map(|number| {
-            let subject = Subject::owned("lot", &self.workspace.party(), &number).ok()?;
+            let subject = SubjectType::Lot.subject(&self.workspace.party(), &number).ok()?;
             let is_free = !self.taken.contains(&subject) && lookups.value(self.resolver.lot_state(&subject)).is_none();
             is_free.then_some((number, subject))
         })

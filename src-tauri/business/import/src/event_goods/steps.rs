@@ -9,9 +9,9 @@ use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::Subject;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::supply_chain::records::{LotMade, Processed};
 use systems::supply_chain::state::LotState;
+use systems::{Payload, SubjectType};
 use workspace::firm_data::namespaces::EVENT_LOTS;
 use workspace::hooks;
 use workspace::open_ledger::Workspace;
@@ -283,7 +283,7 @@ impl GoodsPlan {
 
 /// Notes the quantities before they are signed, so that an interrupted import can be repeated.
 fn remember_quantities(workspace: &Workspace, steps: &[Step]) -> Result<()> {
-    let own = |number: &str| Subject::owned("lot", &workspace.party(), number).ok();
+    let own = |number: &str| SubjectType::Lot.subject(&workspace.party(), number).ok();
     let mut entries = Vec::new();
     for step in steps {
         let lots = match &step.payload {

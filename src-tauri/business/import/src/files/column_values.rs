@@ -10,11 +10,12 @@ use formats::spelling::spelling_key;
 use formats::table::{Mapping, Table};
 use formats::unread_columns::{self, Evidence, Suspect};
 use node::RowQuery;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 
 fn known_values(workspace: &Workspace) -> Result<KnownValues> {
     let query = RowQuery {
-        type_filter: vec!["product".to_owned(), "partner".to_owned()],
+        type_filter: vec![SubjectType::Product.into(), SubjectType::Partner.into()],
         by: workspace.party().to_string(),
         limit: u32::MAX,
         ..RowQuery::default()
@@ -22,7 +23,7 @@ fn known_values(workspace: &Workspace) -> Result<KnownValues> {
     workspace.node.wait_for_views();
     let mut known = KnownValues::default();
     for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
-        if row.r#type == "partner" {
+        if row.is_a(SubjectType::Partner) {
             known.partners.extend(row.name.texts().map(spelling_key));
         } else {
             known.products.insert(spelling_key(&row.number));

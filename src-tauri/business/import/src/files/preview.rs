@@ -12,7 +12,7 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::amendment::Amendable as _;
 use systems::shared::goods::LocalText;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 
 /// Maximum rows shown per group.
@@ -77,7 +77,7 @@ fn fill_party_names(workspace: &Workspace, partners: &[Payload], rows: &mut [Imp
     let party = workspace.party();
     let mut known: BTreeMap<String, (LocalText, String)> = BTreeMap::new();
     for partner in partners.iter().filter_map(Payload::partner) {
-        if let Ok(subject) = Subject::owned("partner", &party, partner.number()) {
+        if let Ok(subject) = SubjectType::Partner.subject(&party, partner.number()) {
             known.insert(
                 subject.to_string(),
                 (partner.profile.name.clone(), partner.profile.country.clone()),

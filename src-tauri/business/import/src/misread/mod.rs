@@ -19,6 +19,7 @@ use serde_json::json;
 use shipping::tracking::origin::{ChangedReadings, SHIPMENT_READING, UsedReading};
 use shipping::tracking::{misread as freight, times};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::{HasSubjectType, SubjectType};
 use trade::consumers;
 use types::{Misread, MisreadStatus, Uncorrected};
 use workspace::firm_data::namespaces::STATUS_DISMISSED;
@@ -107,7 +108,7 @@ impl Changes {
 }
 
 fn is_shipment(subject: &Subject) -> bool {
-    subject.type_name() == "shipment"
+    subject.is_a(SubjectType::Shipment)
 }
 
 fn freight_statuses(workspace: &Workspace, shipment: &Subject, changes: &Changes) -> Result<Vec<MisreadStatus>> {

@@ -3,6 +3,7 @@
 use super::plan::Unit;
 use base::error::Result;
 use chrono::Datelike as _;
+use systems::{HasSubjectType, SubjectType};
 use trade::billing::entries::UNINVOICED;
 use trade::payables::entry_place;
 use workspace::open_ledger::Workspace;
@@ -10,14 +11,14 @@ use workspace::query::days;
 use workspace::read_model;
 use workspace::records::private::find_record;
 
-const BOOKED_TYPES: &[&str] = &["order", "invoice"];
+const BOOKED_TYPES: &[SubjectType] = &[SubjectType::Order, SubjectType::Invoice];
 
 /// The first year before this one in which these units have invoices or sales.
 pub(super) fn find(workspace: &Workspace, removed: &[&Unit]) -> Result<Option<i32>> {
     let mut years = Vec::new();
     let mut documents = Vec::new();
     for unit in removed {
-        if BOOKED_TYPES.contains(&unit.subject.type_name()) {
+        if BOOKED_TYPES.contains(&unit.subject.subject_type()) {
             documents.push(unit.subject.clone());
         }
         // A supplier's invoices are booked together, under the supplier or a purchase.

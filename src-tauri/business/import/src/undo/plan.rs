@@ -3,13 +3,12 @@
 use super::marks;
 use base::error::Result;
 use base::sort::IndirectSort;
-use goods::supply_chain::receiving::suppliers::FOREIGN_TYPE;
 use ledger::{Hash, Record, Subject, Time};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::amendment::{Lifecycle, amended_subject};
 use systems::shared::void::is_void;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::payables::entry_place;
 use workspace::local::import_history;
 use workspace::open_ledger::Workspace;
@@ -31,10 +30,10 @@ pub(super) struct Unit {
 impl Unit {
     /// Subjects refer only to those of their own or a higher level.
     pub(super) fn level(&self) -> u8 {
-        match self.subject.type_name() {
-            "product" | "partner" => 3,
-            "lot" => 2,
-            "order" => 1,
+        match self.subject.subject_type() {
+            SubjectType::Product | SubjectType::Partner => 3,
+            SubjectType::Lot => 2,
+            SubjectType::Order => 1,
             _ => 0,
         }
     }
@@ -69,7 +68,7 @@ fn subject_of(record: &Record, payload: &Payload) -> Result<Option<Subject>> {
     match payload {
         Payload::Packed(packed) => Ok(Some(packed.shipment.clone())),
         // A supplier's recall must still find a lot that has to stay.
-        _ => Ok(Some(subjects::topic(record)?).filter(|subject| subject.type_name() != FOREIGN_TYPE)),
+        _ => Ok(Some(subjects::topic(record)?).filter(|subject| !subject.is_a(SubjectType::Foreign))),
     }
 }
 
@@ -147,7 +146,7 @@ fn voided_entries(workspace: &Workspace, ids: &[Hash]) -> Result<BTreeSet<Time>>
 
 /// Whether the subject's creation was voided after this record, even if its number is in use again.
 fn is_gone(workspace: &Workspace, subject: &Subject, record: &Hash) -> Result<bool> {
-    if matches!(subject.type_name(), "product" | "partner") {
+    if matches!(subject.subject_type(), SubjectType::Product | SubjectType::Partner) {
         return Ok(false);
     }
     let created = workspace

@@ -10,6 +10,7 @@ use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Record, Subject};
 use parking_lot::Mutex;
 use std::collections::BTreeSet;
+use systems::SubjectType;
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -184,7 +185,7 @@ impl<'a> Run<'a> {
             let invoice = unit.invoices.first();
             let mut row = names::row(self.workspace, invoice.map_or(&unit.subject, |(holder, _)| holder))?;
             if let Some((_, number)) = invoice {
-                "invoice".clone_into(&mut row.r#type);
+                row.r#type = SubjectType::Invoice.into();
                 row.number.clone_from(number);
             }
             report.kept.push(KeptSubject { row, reason });

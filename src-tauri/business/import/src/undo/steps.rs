@@ -5,9 +5,9 @@ use super::plan::{LaterWork, Unit, Uses};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Record};
 use serde_json::Value;
-use systems::Payload;
 use systems::logistics::plan::plan_of;
 use systems::shared::amendment::amended_subject;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::consumers;
 use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
@@ -46,7 +46,7 @@ impl<'a> Undoing<'a> {
         let is_new = steps
             .iter()
             .any(|step| step.payload.creates(step.record.party(), &unit.subject));
-        let shop_order = if !is_new && unit.subject.type_name() == "order" {
+        let shop_order = if !is_new && unit.subject.is_a(SubjectType::Order) {
             consumers::read(&workspace.pending(), &unit.subject)?
         } else {
             None
@@ -115,7 +115,7 @@ impl<'a> Undoing<'a> {
                 .is_some_and(|step| is_version(&step.payload) && !has_orders(step));
         for step in self.steps.iter().rev() {
             // A removed partner never comes back, so its terms can stay. A shop exists by its details.
-            let keeps_details = self.unit.subject.type_name() == "partner" && !is_shop(&self.unit.subject);
+            let keeps_details = self.unit.subject.is_a(SubjectType::Partner) && !is_shop(&self.unit.subject);
             let is_covered = is_retired && (is_version(&step.payload) || keeps_details);
             let is_alignment = self.is_shop_update && step.payload.annotation().is_none();
             if !is_covered && !is_alignment && amended_subject(&step.record).is_none() {

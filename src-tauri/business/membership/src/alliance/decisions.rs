@@ -17,7 +17,7 @@ use systems::alliance::records::MemberVote;
 use systems::alliance::state::{MemberState, MemberStatus, Proposal, ValidatorsState, is_operator};
 use systems::alliance::view::key_of;
 use systems::shared::goods::{LocalText, PartyRef};
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
@@ -29,7 +29,7 @@ use workspace::records::private::find_record;
 /// Namespace and key of the last list number given out, and of the numbers of the listed decisions.
 const NUMBERS_KEY: (&str, &str) = ("alliance", "decision-numbers");
 /// The members on which a vote is open, under the empty target.
-pub(super) const VOTED_ON: Role = Role::new("open-member-vote", &["alliance"]);
+pub(super) const VOTED_ON: Role = Role::new("open-member-vote", &[SubjectType::Alliance]);
 
 /// A pending decision with the votes that a yes casts.
 pub(crate) struct Decision {

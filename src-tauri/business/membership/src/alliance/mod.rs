@@ -26,7 +26,7 @@ pub mod validators;
 pub mod vouching;
 
 use base::error::{ErrorCode, Result};
-use systems::Payload;
+use systems::{Payload, SubjectType};
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{DerivationHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
@@ -37,7 +37,7 @@ use workspace::signing::types::SigningEffect;
 pub struct Alliance;
 
 impl DerivationHooks for Alliance {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         decisions::VOTED_ON.types
     }
 

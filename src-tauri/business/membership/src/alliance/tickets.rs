@@ -5,9 +5,9 @@ use ledger::{DAY_MILLIS, Hash, Party, PublicKey, SecretKey, Subject, Time};
 use node::{Applicant, Invitation};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use systems::Payload;
 use systems::parties::records::PartnerLinked;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::records::compose::PrivateValues;
@@ -51,7 +51,7 @@ pub(crate) fn is_held_by(workspace: &Workspace, ticket: &PublicKey, applicant: &
 
 /// Returns the secret of a new ticket, which replaces the partner's earlier one.
 pub(crate) fn issue(workspace: &Workspace, partner: &Subject) -> Result<Hash> {
-    let is_ours = partner.type_name() == "partner" && partner.owner() == Some(workspace.party());
+    let is_ours = partner.is_a(SubjectType::Partner) && partner.owner() == Some(workspace.party());
     if !is_ours || workspace.pending().state(partner)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("partner").with("value", partner));
     }

@@ -6,6 +6,7 @@ use ledger::{CommitCertificate, Party, Profile, PublicKey, Subject, ValidatorSet
 use node::transport::Presence;
 use node::{Node, RowQuery, ValidatorDescriptor};
 use std::collections::BTreeMap;
+use systems::SubjectType;
 use systems::alliance::records::{MemberVote, ValidatorChange, ValidatorEndpoint};
 use workspace::open_ledger::Workspace;
 
@@ -174,7 +175,7 @@ pub fn works_alone(workspace: &Workspace) -> Result<bool> {
         return Ok(false);
     }
     let parties = RowQuery {
-        type_filter: vec!["party".to_owned()],
+        type_filter: vec![SubjectType::Party.into()],
         ..RowQuery::default()
     };
     Ok(workspace.node.rows(&parties)?.total <= 1)

@@ -8,9 +8,9 @@ pub mod types;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Party, Record};
 use request::Request;
-use systems::Payload;
 use systems::shared::consent::{AskedVoid, ConsentAnswered, ConsentAsked, ConsentStage, MAX_ASKED_VOIDS};
 use systems::shared::goods::PartyRef;
+use systems::{Payload, SubjectType};
 use types::NeededConsent;
 use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::hooks::system::SigningContext;
@@ -31,8 +31,8 @@ use workspace::signing::types::{Correcting, Review, SigningEffect};
 pub struct Consents;
 
 impl DerivationHooks for Consents {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["consent"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[SubjectType::Consent]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {

@@ -11,7 +11,7 @@ use systems::shared::consent::{ConsentAsked, ConsentStage, ConsentState};
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::Bps;
 use systems::shared::void::voided_by;
-use systems::{Alliance, BlockContext, Payload, State};
+use systems::{Alliance, BlockContext, HasSubjectType, Payload, State, SubjectType};
 use workspace::hooks::effects::order_total_by_subject;
 use workspace::open_ledger::Workspace;
 use workspace::query::overwritten::void_with_figures;
@@ -109,7 +109,7 @@ fn contracts_of(workspace: &Workspace, original: &Record) -> Result<BTreeSet<Sub
     for order in original
         .subjects()
         .iter()
-        .filter(|subject| subject.type_name() == "order")
+        .filter(|subject| subject.is_a(SubjectType::Order))
     {
         contracts.extend(
             workspace

@@ -5,7 +5,7 @@ use ledger::Hash;
 use node::AwaitedConfirmation;
 use std::collections::BTreeMap;
 use systems::shared::goods::PartyRef;
-use systems::{Payload, logistics, marketplace, supply_chain};
+use systems::{HasSubjectType, Payload, SubjectType, logistics, marketplace, supply_chain};
 use workspace::open_ledger::Workspace;
 
 /// The confirming payload for each outbox record that awaits our confirmation.
@@ -23,9 +23,8 @@ fn confirmation_payload(record: Hash, awaited: AwaitedConfirmation) -> Payload {
         PartyRef::Party(_) => None,
         PartyRef::Partner(partner) => Some(partner),
     };
-    let is = |kind: &str| about.as_str().starts_with(kind);
-    let shipment = is("shipment:");
-    let order = is("order:");
+    let shipment = about.is_a(SubjectType::Shipment);
+    let order = about.is_a(SubjectType::Order);
     match partner {
         partner if shipment => Payload::ShipmentConfirmed(logistics::records::Confirmed {
             shipment: about,

@@ -17,8 +17,8 @@ use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::Arc;
-use systems::Payload;
 use systems::shared::goods::{LocalText, PartyRef};
+use systems::{HasSubjectType, Payload, SubjectType};
 use types::{
     ConflictLine, ContactLine, DirectExchangeOverview, ExchangePages, ExchangeStatus, ExchangeTotals,
     PendingRecordLine, RejectedRecordLine,
@@ -407,8 +407,14 @@ impl<'a> PageContext<'a> {
         }
         // Two firms can agree on a deal without a validator. Anything else asks for an answer once it is confirmed.
         let is_deal = matches!(
-            about.type_name(),
-            "order" | "invoice" | "contract" | "inquiry" | "guarantee" | "finance" | "loan"
+            about.subject_type(),
+            SubjectType::Order
+                | SubjectType::Invoice
+                | SubjectType::Contract
+                | SubjectType::Inquiry
+                | SubjectType::Guarantee
+                | SubjectType::Finance
+                | SubjectType::Loan
         );
         let view = if is_deal {
             self.pending.view(&about)?

@@ -7,10 +7,10 @@ use base::error::{Result, UserError};
 use ledger::{DAY_MILLIS, Record, Subject, Time};
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::grants::{grant_reader, grant_subject, is_grantable};
 use systems::shared::goods::PartyRef;
 use systems::view::{GrantView, grants_view};
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::hooks::home_entries::entry_with_party;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
@@ -21,7 +21,7 @@ use workspace::read_model::{Derivation, Role};
 /// How long Home announces a grant to us: a week.
 const NEWS_MILLIS: i64 = 7 * DAY_MILLIS;
 /// The grants to us that Home announces, the newest first, under the empty target.
-pub(super) const NEWS: Role = Role::new("recent-grant", &["grant"]);
+pub(super) const NEWS: Role = Role::new("recent-grant", &[SubjectType::Grant]);
 
 /// All grants of our firm.
 pub(crate) fn grants_page(workspace: &Workspace) -> Result<GrantsPage> {
@@ -65,7 +65,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         if shared.status != GrantStatus::InForce {
             continue;
         }
-        let is_score = shared.row.r#type == "credit";
+        let is_score = shared.row.is_a(SubjectType::Credit);
         let code = if is_score { "score-shared" } else { "subject-shared" };
         let mut announcement = entry_with_party(code, &shared.row, Some(shared.grant.given), shared.other);
         if is_score {
@@ -131,7 +131,7 @@ fn outlasts_grants(workspace: &Workspace, subject: &Subject, grants: &[(GrantVie
 /// The `grant:` subjects of which our firm is owner or reader, including those that only the outbox has.
 fn our_pairs(workspace: &Workspace, outbox: &[Record]) -> Result<BTreeSet<Subject>> {
     let query = RowQuery {
-        type_filter: vec!["grant".to_owned()],
+        type_filter: vec![SubjectType::Grant.into()],
         reader: Some(workspace.party()),
         open: true,
         limit: u32::MAX,

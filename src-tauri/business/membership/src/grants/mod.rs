@@ -14,7 +14,7 @@ use ledger::{Party, Record, Subject, Time};
 use lists::grants_page;
 use std::collections::BTreeSet;
 use systems::grants::is_grantable;
-use systems::{KindId, Payload};
+use systems::{KindId, Payload, SubjectType};
 use workspace::hooks::system::{AvailableAction, SigningContext};
 use workspace::hooks::traits::{DerivationHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
@@ -27,7 +27,7 @@ use workspace::signing::types::SigningEffect;
 pub struct Grants;
 
 impl DerivationHooks for Grants {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         lists::NEWS.types
     }
 

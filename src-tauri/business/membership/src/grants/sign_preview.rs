@@ -2,10 +2,10 @@
 
 use base::error::Result;
 use ledger::Subject;
-use systems::Payload;
 use systems::grants::{grant_subject, is_granted};
 use systems::shared::goods::PartyRef;
 use systems::view::Row;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::party_effect;
 use workspace::hooks::system::SigningContext;
 use workspace::signing::types::SigningEffect;
@@ -39,9 +39,9 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
 
 /// The message that says what the reader of this subject learns.
 fn what_is_read(subject: &Subject) -> &'static str {
-    match Row::from_subject(subject).r#type.as_str() {
-        "credit" => "consequence.grant-credit",
-        "product" | "lot" | "item" | "event" => "consequence.grant-goods",
+    match Row::from_subject(subject).subject_type() {
+        SubjectType::Credit => "consequence.grant-credit",
+        SubjectType::Product | SubjectType::Lot | SubjectType::Item | SubjectType::Event => "consequence.grant-goods",
         _ => "consequence.grant-trade",
     }
 }

@@ -9,6 +9,7 @@ use node::Mail;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::SubjectType;
 use systems::shared::entitlement::scope_of;
 use systems::shared::goods::PartyRef;
 use workspace::device;
@@ -171,8 +172,8 @@ pub(crate) fn mark_read(workspace: &Workspace, ids: &[String]) -> Result<Done> {
 pub struct UnreadMessages;
 
 impl DerivationHooks for UnreadMessages {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["party"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[SubjectType::Party]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {

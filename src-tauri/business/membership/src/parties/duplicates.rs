@@ -8,6 +8,7 @@ use ledger::Subject;
 use node::model::ReadModel;
 use serde::Serialize;
 use std::collections::BTreeMap;
+use systems::SubjectType;
 use systems::shared::goods::LocalText;
 use systems::view::Row;
 use ts_rs::TS;
@@ -16,9 +17,9 @@ use workspace::query::names;
 use workspace::read_model::{self, Derivation, Role};
 
 /// Our partners in use, by the keys of their names and identifiers. The data is the name.
-pub const KNOWN_AS: Role = Role::new("known-as", &["partner"]);
+pub const KNOWN_AS: Role = Role::new("known-as", &[SubjectType::Partner]);
 /// Our partners in use, by the spelling keys of their contact persons' names.
-const HAS_CONTACT: Role = Role::new("has-contact", &["partner"]);
+const HAS_CONTACT: Role = Role::new("has-contact", &[SubjectType::Partner]);
 /// Partners that a warning names.
 const MAX_SHOWN: usize = 5;
 

@@ -19,8 +19,8 @@ use crate::sealed;
 use base::error::Result;
 use base::logging::warn_on_error;
 use ledger::Record;
-use systems::Payload;
 use systems::parties::records::Visibility;
+use systems::{Payload, SubjectType};
 use workspace::hooks::system::{AvailableAction, SigningContext, Viewer};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
@@ -33,7 +33,7 @@ use workspace::signing::types::SigningEffect;
 pub struct Parties;
 
 impl DerivationHooks for Parties {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         duplicates::KNOWN_AS.types
     }
 

@@ -6,6 +6,7 @@ use base::error::{Result, UserError};
 use ledger::Subject;
 use node::RowQuery;
 use std::collections::BTreeSet;
+use systems::SubjectType;
 use systems::parties::records::{PartnerNamed, Role};
 use systems::view::RowFilter;
 use workspace::open_ledger::Workspace;
@@ -44,7 +45,7 @@ pub fn roles_of(workspace: &Workspace, firm: &Subject) -> Result<Vec<Role>> {
 /// The rules cannot see a sealed number, so its uniqueness is checked here.
 pub(super) fn require_free(workspace: &Workspace, named: &PartnerNamed) -> Result<()> {
     let query = RowQuery {
-        type_filter: vec!["partner".to_owned()],
+        type_filter: vec![SubjectType::Partner.into()],
         filter: RowFilter {
             numbers: Some(vec![named.number.clone()]),
             ..RowFilter::default()

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, profile_of};
+use systems::{HasSubjectType, SubjectType};
 use workspace::backup::daily;
 use workspace::firm_data;
 use workspace::open_ledger::Workspace;
@@ -108,7 +109,7 @@ pub(super) fn personal_values(
             profiles::field_values(&opening)
                 .values()
                 .for_each(|value| values.add(value));
-        } else if subject.type_name() == "order" {
+        } else if subject.is_a(SubjectType::Order) {
             let held = held_opening(workspace, field)?;
             if let Some(private) = held.as_ref().and_then(PrivateValue::from_opening) {
                 CONSUMER_MEMBERS
@@ -268,7 +269,7 @@ fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
     }
     // A row that is being written may still show the name.
     workspace.node.wait_for_views();
-    if request.subject.type_name() != "order" {
+    if !request.subject.is_a(SubjectType::Order) {
         profiles::refresh_names(workspace, &BTreeSet::from([request.subject.clone()]), &[])?;
     }
     Ok(retained)

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::plan::plan_of;
 use systems::parties::introductions::Introduction;
 use systems::shared::goods::PartyRef;
-use systems::{KindId, Payload, State};
+use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::plan_fields::FREIGHT_FIELDS;
 use workspace::query::{names, parties, rows, timeline};
@@ -91,7 +91,7 @@ fn affected_shipments(workspace: &Workspace, records: &[Record]) -> Result<BTree
             && rows::catch_up(workspace)
         {
             let mut query = RowQuery {
-                type_filter: vec!["shipment".to_owned()],
+                type_filter: vec![SubjectType::Shipment.into()],
                 limit: u32::MAX,
                 ..RowQuery::default()
             };
@@ -101,7 +101,7 @@ fn affected_shipments(workspace: &Workspace, records: &[Record]) -> Result<BTree
             }
         }
     }
-    found.retain(|subject| subject.type_name() == "shipment");
+    found.retain(|subject| subject.is_a(SubjectType::Shipment));
     Ok(found)
 }
 

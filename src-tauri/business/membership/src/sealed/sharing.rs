@@ -10,6 +10,7 @@ use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::parties::introductions::{Introduction, introductions};
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD};
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::reads::Lookups;
 use workspace::records::profiles::{self, PendingVersions};
@@ -201,9 +202,7 @@ pub(super) fn receive(workspace: &Workspace, network: &Network, handled: &mut BT
 }
 
 fn is_foreign_firm(workspace: &Workspace, subject: &Subject) -> bool {
-    let is_firm = ["party:", "partner:"]
-        .iter()
-        .any(|prefix| subject.as_str().starts_with(prefix));
+    let is_firm = matches!(subject.subject_type(), SubjectType::Party | SubjectType::Partner);
     is_firm && subject.owner() != Some(workspace.party())
 }
 

@@ -8,6 +8,7 @@ use membership::sealed::{self, types::FieldId};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::annotation::notes_subject;
+use systems::{HasSubjectType, SubjectType};
 use trade::consumers::{CONSUMER_FIELD, PERSONAL_FIELDS, is_shop_subject};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -15,7 +16,7 @@ use workspace::read_model::{Derivation, Role};
 use workspace::records::pieces::field_of;
 
 /// Under the empty target, erased orders to which a computer added personal data before it heard of the erasure.
-const ERASED_TOO_EARLY: Role = Role::new("parcel-erased-too-early", &["order"]);
+const ERASED_TOO_EARLY: Role = Role::new("parcel-erased-too-early", &[SubjectType::Order]);
 /// Notes, the reasons of corrections, and the addresses on issued documents.
 const TEXT_FIELDS: [&str; 3] = ["text", "note", "paper_persons"];
 
@@ -37,7 +38,7 @@ fn records_of(
     let mut records = history(order)?;
     let named = records.iter().flat_map(Record::subjects);
     let papers: BTreeSet<Subject> = named
-        .filter(|one| matches!(one.type_name(), "shipment" | "invoice"))
+        .filter(|one| matches!(one.subject_type(), SubjectType::Shipment | SubjectType::Invoice))
         .cloned()
         .collect();
     for subject in &papers {
@@ -99,7 +100,7 @@ pub(super) fn erase_chosen(workspace: &Workspace, orders: &[String]) -> Result<u
     let pending = workspace.pending();
     let orders = orders.iter().map(|text| {
         let order = parse_subject(text)?;
-        if order.type_name() == "order" && is_shop_subject(&pending, &order)? {
+        if order.is_a(SubjectType::Order) && is_shop_subject(&pending, &order)? {
             Ok(order)
         } else {
             Err(ErrorCode::AfterSaleOrder.at("orders").with("value", text))

@@ -18,7 +18,7 @@ pub(crate) use restock::packed_for;
 pub(crate) use returns::unreturned_lines;
 
 use base::error::{ErrorCode, Result};
-use systems::Payload;
+use systems::{Payload, SubjectType};
 use trade::consumers::{self, types::ConsumerOrder};
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{CorrectionHooks, DerivationHooks, ReviewHooks};
@@ -39,8 +39,8 @@ pub const DETAILS: &[Declaration] = &[
 pub struct AfterSale;
 
 impl DerivationHooks for AfterSale {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["order"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[SubjectType::Order]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {

@@ -7,7 +7,7 @@ use base::error::{ErrorCode, Result};
 use formats::spelling::tokenize;
 use ledger::{Hash, Subject, Time};
 use std::collections::BTreeSet;
-use systems::State;
+use systems::{State, SubjectType};
 use trade::consumers::derive::derived_order;
 use trade::consumers::{
     self, CONSUMER_FIELD,
@@ -21,9 +21,9 @@ use workspace::read_model::{Derivation, Role};
 use workspace::records::private::read_private_field;
 
 /// Orders by the [`bucket`] of their consumer's e-mail address and name.
-const PARCEL_PERSON: Role = Role::new("parcel-person", &["order"]);
+const PARCEL_PERSON: Role = Role::new("parcel-person", &[SubjectType::Order]);
 /// Under [`ALL`], the orders with a consumer that need no shipping, by the time from which they are kept.
-pub(super) const PARCEL_PERSONAL: Role = Role::new("parcel-personal", &["order"]);
+pub(super) const PARCEL_PERSONAL: Role = Role::new("parcel-personal", &[SubjectType::Order]);
 pub(super) const ALL: &str = "all";
 /// An e-mail address with more names is a platform's or a shop's, and not that of somebody who sends gifts.
 const MAX_NAMES: usize = 3;

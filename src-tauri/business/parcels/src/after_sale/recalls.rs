@@ -20,9 +20,9 @@ use recall::cases::wording::Wording;
 use recall::impact::types::ImpactLine;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::goods::LocalText;
 use systems::supply_chain::records::Hazard;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::consumers::roles::PARCEL_SENT_IN;
 use trade::consumers::{self, types::ConsumerOrder};
 use trade::papers::set::zip_files;
@@ -93,7 +93,7 @@ pub(super) fn recalled(workspace: &Workspace, goods: &[Subject]) -> Result<Vec<S
     if !terms_of(workspace, goods)?.is_empty() {
         for one in goods {
             if !terms_of(workspace, std::slice::from_ref(one))?.is_empty() {
-                let is_lot = one.type_name() == "lot";
+                let is_lot = one.is_a(SubjectType::Lot);
                 numbers.push(if is_lot {
                     carton_number(&workspace.pending(), one)?
                 } else {
@@ -131,7 +131,9 @@ fn by_order<'a>(workspace: &Workspace, lines: &'a [ImpactLine]) -> Result<BTreeM
     for line in lines.iter().filter(|line| line.quantity.value > 0) {
         let Some(shipment) = &line.shipment else { continue };
         for number in &shipment.orders {
-            let order = Subject::owned("order", &workspace.party(), number).map_err(UserError::bad_reply)?;
+            let order = SubjectType::Order
+                .subject(&workspace.party(), number)
+                .map_err(UserError::bad_reply)?;
             orders.entry(order).or_default().push(line);
         }
         if shipment.orders.is_empty()

@@ -14,9 +14,9 @@ use ledger::{Hash, Subject};
 use serde::Deserialize;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::void::Void;
+use systems::{Payload, SubjectType};
 use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus, ShopLine, ShopLineCount};
 use trade::consumers::{RETURN_FIELD, elsewhere};
 use trade::dispatches::unknown;
@@ -327,7 +327,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
         // Scripts may name a lot by its number on the ledger.
         if let Some(number) = &mut back.lot
             && open.iter().all(|one| !one.lots.contains(number))
-            && let Ok(lot) = Subject::owned("lot", &pending.workspace.party(), number.as_str())
+            && let Ok(lot) = SubjectType::Lot.subject(&pending.workspace.party(), number.as_str())
         {
             *number = carton_number(pending, &lot)?;
         }

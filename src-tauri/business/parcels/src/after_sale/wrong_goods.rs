@@ -3,9 +3,9 @@
 use base::error::Result;
 use goods::supply_chain::products::articles::shipped_product;
 use std::collections::BTreeSet;
-use systems::State;
 use systems::logistics::records::Packed;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, State, SubjectType};
 use trade::consumers;
 use workspace::hooks::effects::effect_message;
 use workspace::query::names::number_of;
@@ -19,7 +19,7 @@ pub(super) fn warnings(pending: &PendingView<'_>, packed: &Packed) -> Result<Vec
         return Ok(Vec::new());
     };
     let is_parcel = matches!(&state.consignee, PartyRef::Partner(partner) if is_shop(partner));
-    let order = state.tells.iter().find(|one| is_parcel && one.type_name() == "order");
+    let order = state.tells.iter().find(|one| is_parcel && one.is_a(SubjectType::Order));
     let Some(order) = order.map_or(Ok(None), |order| consumers::read(pending, order))? else {
         return Ok(Vec::new());
     };
@@ -30,7 +30,7 @@ pub(super) fn warnings(pending: &PendingView<'_>, packed: &Packed) -> Result<Vec
             .state(&content.subject)?
             .map(|state| state.links())
             .unwrap_or_default();
-        if let Some(product) = links.iter().find(|link| link.type_name() == "product") {
+        if let Some(product) = links.iter().find(|link| link.is_a(SubjectType::Product)) {
             sent.insert(shipped_product(pending, &packed.shipment, &content, product)?);
         }
     }

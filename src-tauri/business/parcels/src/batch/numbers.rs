@@ -10,6 +10,7 @@ use formats::table::raw::clean_cell;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::codes::S10;
+use systems::{HasSubjectType, SubjectType};
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelNumbers, ParcelStage, Shop};
 use workspace::open_ledger::Workspace;
@@ -144,7 +145,7 @@ impl Numbering<'_> {
         if let Some(order) = text
             .parse::<Subject>()
             .ok()
-            .filter(|subject| subject.type_name() == "order")
+            .filter(|subject| subject.is_a(SubjectType::Order))
         {
             return Ok(vec![order]);
         }
@@ -353,7 +354,7 @@ pub(super) fn save(
         options,
         report: NumberedParcels::default(),
     };
-    read_model::current(workspace, &["order"])?;
+    read_model::current(workspace, &[SubjectType::Order])?;
     for entry in typed {
         let slips = || read_model::without_collecting(|| numbering.candidates(&entry.tracking));
         let is_slip = !entry.tracking.is_empty() && !slips()?.is_empty();

@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Content, Packed};
 use systems::shared::goods::{EventTime, Place, Quantity, Unit};
 use systems::view::Stage;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use trade::consumers::{self, country_place};
 use trade::packing::query::catalogue::Catalogue;
@@ -402,7 +402,7 @@ fn next_shipment(
     let mut attempt = 1_u32;
     let prefix: String = number.chars().take(NUMBER_PREFIX).collect();
     loop {
-        let shipment = Subject::owned("shipment", &workspace.party(), &number);
+        let shipment = SubjectType::Shipment.subject(&workspace.party(), &number);
         let shipment = shipment.map_err(|_| ErrorCode::BadSubject.with("value", &number))?;
         match composer.state(&shipment)?.as_deref() {
             None => return Ok((shipment, true)),

@@ -14,9 +14,9 @@ use formats::decimal::Decimal;
 use ledger::{Hash, Subject};
 use serde_json::json;
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::places::country_name;
+use systems::{Payload, SubjectType};
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use workspace::alias::as_before;
@@ -30,12 +30,13 @@ use workspace::read_model::{Derivation, Role};
 use workspace::records::details::{self, Change, Details, DetailsReader, Merge};
 use workspace::records::shape::Shape;
 
-const TYPES: &[&str] = &["order"];
+const TYPES: &[SubjectType] = &[SubjectType::Order];
 /// Shipped orders by the declaration that they lack, `9610` or `h7`, and under `rejected` or `held` by China's customs.
 /// Under `changed` they no longer are what was declared.
-pub const PARCEL_UNDECLARED: Role = Role::new("parcel-undeclared", &["lot", "order"]);
+pub const PARCEL_UNDECLARED: Role = Role::new("parcel-undeclared", &[SubjectType::Lot, SubjectType::Order]);
 /// Those that are declared without being chosen. A carrier may have declared one that has arrived.
-pub(super) const UNDECLARED_UNDER_WAY: Role = Role::new("parcel-undeclared-under-way", &["lot", "order"]);
+pub(super) const UNDECLARED_UNDER_WAY: Role =
+    Role::new("parcel-undeclared-under-way", &[SubjectType::Lot, SubjectType::Order]);
 
 impl Details for ParcelDeclared {
     const NAME: &'static str = "parcel_declared";
@@ -310,7 +311,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
 pub struct ParcelCustoms;
 
 impl DerivationHooks for ParcelCustoms {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         TYPES
     }
 

@@ -14,9 +14,9 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::places::country_name;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::consumers::{self, is_ioss_number};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
@@ -247,7 +247,7 @@ pub(super) fn save(workspace: &Workspace, entries: Vec<ParcelCustomsValue>) -> R
     let pending = workspace.pending();
     let mut changes = Vec::new();
     for (about, mut values) in typed {
-        if about.type_name() == "product" {
+        if about.is_a(SubjectType::Product) {
             let cell = |name: &str| base::json::from_value::<DeclarationCell>(name.into()).ok();
             let cells = values
                 .iter()

@@ -10,10 +10,10 @@ use formats::gazetteer::{country_of, known_country};
 use formats::tax_numbers::{is_eu_member, vat_state};
 use goods::concerns::read_lot_details;
 use ledger::Subject;
-use systems::State;
 use systems::logistics::records::{Content, Packed};
 use systems::shared::goods::Place;
 use systems::shared::places::country_name;
+use systems::{HasSubjectType, State, SubjectType};
 use trade::consumers::types::ConsumerOrder;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -176,7 +176,7 @@ pub(super) fn eu_warehouse(pending: &PendingView<'_>, subject: &Subject) -> Resu
     let has_supplier = lot
         .links
         .iter()
-        .any(|link| matches!(link.type_name(), "party" | "partner"));
+        .any(|link| matches!(link.subject_type(), SubjectType::Party | SubjectType::Partner));
     let is_suppliers_place = has_supplier && (lot.origin.is_none() || lot.origin == country);
     Ok(country.filter(|country| is_in_eu(country) && !is_suppliers_place))
 }

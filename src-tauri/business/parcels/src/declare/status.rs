@@ -6,6 +6,7 @@ use base::error::{ErrorCode, Result, UserError};
 use ledger::Subject;
 use node::RowQuery;
 use serde::Serialize;
+use systems::SubjectType;
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::read_model;
@@ -41,7 +42,7 @@ pub(super) fn of_orders(workspace: &Workspace, orders: &[Subject]) -> Result<Vec
     }
     for (target, _) in PARCEL_UNDECLARED.targets(workspace, "")? {
         let mut query = RowQuery {
-            type_filter: vec!["order".to_owned()],
+            type_filter: vec![SubjectType::Order.into()],
             among: Some(orders.iter().map(ToString::to_string).collect()),
             sort: "number".to_owned(),
             limit: MAX_ORDERS,

@@ -6,6 +6,7 @@ use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
+use systems::SubjectType;
 use trade::consumers::types::{Consumer, ConsumerOrder, ShopLine, ShopSale};
 use trade::consumers::{self, elsewhere};
 use trade::dispatches::unknown::{self, UnknownLotCause};
@@ -106,7 +107,7 @@ fn edit_line(workspace: &Workspace, sale: &mut ShopSale, edit: &ParcelLineEdit) 
     let unknown = || ErrorCode::UnknownSubject.at("product").with("value", text);
     let product = text
         .parse::<Subject>()
-        .or_else(|_| Subject::owned("product", &workspace.party(), text))
+        .or_else(|_| SubjectType::Product.subject(&workspace.party(), text))
         .map_err(|_| unknown())?;
     workspace
         .pending()

@@ -12,6 +12,7 @@ use formats::list_file::{Cell, Sheet};
 use ledger::Subject;
 use node::{RowPage, RowQuery};
 use serde_json::json;
+use systems::SubjectType;
 use systems::view::Row;
 use trade::consumers;
 use trade::consumers::roles::{PARCEL_SHIPPED_ON, PARCEL_SHOP, PARCEL_STAGE, SEALED};
@@ -105,7 +106,7 @@ fn check_choices(filter: &ParcelFilter) -> Result<()> {
 fn rows(workspace: &Workspace, filter: &ParcelFilter, offset: u32, limit: u32) -> Result<RowPage> {
     check_choices(filter)?;
     let mut query = RowQuery {
-        type_filter: vec!["order".to_owned()],
+        type_filter: vec![SubjectType::Order.into()],
         text: filter
             .text
             .as_deref()

@@ -7,6 +7,7 @@ use base::error::Result;
 use goods::passport::online::SHARED_NAMESPACES;
 use goods::passport::types::PassportChange;
 use systems::shared::entitlement::PRICES_SCOPE;
+use systems::{HasSubjectType, SubjectType};
 use trade::consumers::derive::{derived_order, is_consumer_order};
 use workspace::firm_data::Shared;
 use workspace::hooks::home_entries::home_entry;
@@ -17,20 +18,20 @@ use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
 /// Under `any`.
-pub(super) const OUTDATED_PAGE: Role = Role::new("outdated-parcel-page", &["order"]);
+pub(super) const OUTDATED_PAGE: Role = Role::new("outdated-parcel-page", &[SubjectType::Order]);
 /// Under `any`, and under `recall` if one began or ended.
-pub(super) const OUTDATED_LOT: Role = Role::new("outdated-parcel-lot", &["lot"]);
+pub(super) const OUTDATED_LOT: Role = Role::new("outdated-parcel-lot", &[SubjectType::Lot]);
 
 pub struct ParcelPages;
 
 impl DerivationHooks for ParcelPages {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["order", "lot"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[SubjectType::Order, SubjectType::Lot]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        match derivation.subject.type_name() {
-            "lot" => derive_lot(derivation).and(online::derive_lot(derivation)),
+        match derivation.subject.subject_type() {
+            SubjectType::Lot => derive_lot(derivation).and(online::derive_lot(derivation)),
             _ => derive_order(derivation).and(online::derive_order(derivation)),
         }
     }

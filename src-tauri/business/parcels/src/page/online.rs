@@ -16,6 +16,7 @@ use goods::passport::types::PassportChange;
 use ledger::Subject;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use systems::{HasSubjectType, SubjectType};
 use trade::consumers;
 use trade::consumers::derive::{derived_order, is_consumer_order};
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
@@ -46,13 +47,13 @@ fn is_written(workspace: &Workspace, subject: &Subject) -> Result<bool> {
 
 /// The orders whose pages this computer has written for a manual upload.
 pub fn written(workspace: &Workspace) -> Result<Vec<Subject>> {
-    written_of_type(workspace, "order")
+    written_of_type(workspace, SubjectType::Order)
 }
 
-fn written_of_type(workspace: &Workspace, type_name: &str) -> Result<Vec<Subject>> {
+fn written_of_type(workspace: &Workspace, subject_type: SubjectType) -> Result<Vec<Subject>> {
     let keys = workspace.local_store.newest_keys(site::WRITTEN, u32::MAX)?;
     let subjects = keys.iter().filter_map(|key| key.parse::<Subject>().ok());
-    Ok(subjects.filter(|subject| subject.type_name() == type_name).collect())
+    Ok(subjects.filter(|subject| subject.is_a(subject_type)).collect())
 }
 
 fn choose_lots(workspace: &Workspace, website: &Website, lots: impl IntoIterator<Item = Subject>) -> Result<()> {
@@ -71,7 +72,7 @@ pub fn choose_written_lots(workspace: &Workspace, website: &Website) -> Result<(
     if site::target(workspace)?.is_none_or(|target| target.base_url != website.base_url) {
         return Ok(());
     }
-    choose_lots(workspace, website, written_of_type(workspace, "lot")?)
+    choose_lots(workspace, website, written_of_type(workspace, SubjectType::Lot)?)
 }
 
 fn state_without_lots(

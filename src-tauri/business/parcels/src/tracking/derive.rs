@@ -6,6 +6,7 @@ use super::{recalled, status_name};
 use crate::unprinted::lacks_papers;
 use base::error::Result;
 use ledger::DAY_MILLIS;
+use systems::SubjectType;
 use trade::consumers::derive::{derived_order, is_consumer_order};
 use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStage, ParcelStatus};
 use workspace::hooks::home_entries::home_entry;
@@ -16,7 +17,7 @@ use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
 /// By the name of its newest status, and under what needs attention.
-pub const PARCEL_STATUS: Role = Role::new("parcel-status", &["order"]);
+pub const PARCEL_STATUS: Role = Role::new("parcel-status", &[SubjectType::Order]);
 const UNPRINTED: &str = "unprinted";
 const UNREPORTED: &str = "unreported";
 /// Without any news for this long, a parcel is stuck.
@@ -37,7 +38,7 @@ pub(crate) fn is_concern(name: &str) -> bool {
 pub struct ParcelTracking;
 
 impl DerivationHooks for ParcelTracking {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         PARCEL_STATUS.types
     }
 

@@ -8,8 +8,8 @@ use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use shipping::tracking::origin::UsedReading;
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::shared::annotation::notes_subject;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStatus};
 use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
 use workspace::query::days::day_of;
@@ -285,7 +285,7 @@ pub fn events(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<Pa
 
 /// The day since which the status of a parcel is *lost*.
 pub fn lost_on(pending: &PendingView<'_>, shipment: &Subject, orders: &[Subject]) -> Result<Option<NaiveDate>> {
-    let Some(subject) = orders.iter().find(|subject| subject.type_name() == "order") else {
+    let Some(subject) = orders.iter().find(|subject| subject.is_a(SubjectType::Order)) else {
         return Ok(None);
     };
     // Most parcels have no such event, and reading an order costs more than its events.

@@ -7,13 +7,14 @@ use formats::status_words::Qualifier;
 use formats::status_words::parcels::{ATTENTION, OTHER};
 use ledger::{Subject, Time};
 use shipping::tracking::origin::ChangedReadings;
+use systems::SubjectType;
 use trade::consumers::types::{ConsumerOrder, ParcelProblem, ParcelStatus};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::read_model::Role;
 
 /// By the key of the reading of each status that stands.
-pub const PARCEL_READING: Role = Role::new("parcel-reading", &["order"]);
+pub const PARCEL_READING: Role = Role::new("parcel-reading", &[SubjectType::Order]);
 
 /// A signed status whose words mean something else now.
 pub struct MisreadEvent {

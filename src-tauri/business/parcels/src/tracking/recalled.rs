@@ -11,7 +11,7 @@ use goods::supply_chain::recalls::recall_cases;
 use goods::supply_chain::recalls::recall_types::RecallStatus;
 use ledger::{DAY_MILLIS, Subject, Time};
 use std::collections::BTreeSet;
-use systems::State;
+use systems::{HasSubjectType, State, SubjectType};
 use trade::consumers::elsewhere;
 use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStage, ParcelStatus};
 use trade::dispatches::unknown;
@@ -23,7 +23,7 @@ use workspace::read_model::{Derivation, Role};
 /// The status by which the list of parcels is filtered for them.
 pub(crate) const STATUS: &str = "recalled";
 /// Under each lot and item of a parcel that is on its way to the consumer, or under the product if its lot is unknown.
-pub(crate) const GOODS_UNDER_WAY: Role = Role::new("parcel-goods-under-way", &["order"]);
+pub(crate) const GOODS_UNDER_WAY: Role = Role::new("parcel-goods-under-way", &[SubjectType::Order]);
 /// After this long without news, a parcel has arrived or is lost.
 const UNDER_WAY_DAYS: i64 = 30;
 
@@ -75,7 +75,11 @@ fn products_in_recall(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
     for text in open.flat_map(|case| &case.details.scope.subjects) {
         let named = parse_subject(text)?;
         let links = pending.state(&named)?.map(|state| state.links()).unwrap_or_default();
-        for product in links.iter().chain([&named]).filter(|one| one.type_name() == "product") {
+        for product in links
+            .iter()
+            .chain([&named])
+            .filter(|one| one.is_a(SubjectType::Product))
+        {
             products.insert(our_product(&pending, product)?);
         }
     }
@@ -89,7 +93,7 @@ pub(crate) fn targets(workspace: &Workspace) -> Result<Vec<String>> {
         under_way.push(parse_subject(&target)?);
     }
     let mut recalled = recalled_at(workspace, under_way.iter(), workspace.clock.now())?;
-    if under_way.iter().any(|one| one.type_name() == "product") {
+    if under_way.iter().any(|one| one.is_a(SubjectType::Product)) {
         recalled.extend(products_in_recall(workspace)?);
     }
     Ok(recalled.iter().map(Subject::to_string).collect())

@@ -12,6 +12,7 @@ use goods::supply_chain::products::articles::our_product;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;
+use systems::{HasSubjectType, SubjectType};
 use trade::dispatches::unknown::{self, UnknownLotCause};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -74,7 +75,7 @@ pub(super) fn list(workspace: &Workspace, only: Option<Subject>) -> Result<Unkno
         if goods.cause == UnknownLotCause::Unpacked && !is_in_stock {
             continue;
         }
-        let picked = goods.picked.iter().filter(|one| one.type_name() == "lot");
+        let picked = goods.picked.iter().filter(|one| one.is_a(SubjectType::Lot));
         reply.rows.push(UnknownLotRow {
             subject: goods.subject.clone(),
             number: names::number_of(&goods.subject),

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use systems::logistics::records::{Arrived, Content, Delivered, Packed};
 use systems::logistics::state::Stage;
 use systems::shared::goods::EventTime;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use trade::consumers::elsewhere::Booked;
 use trade::consumers::{self, country_place};
 use trade::dispatches::unknown::UnknownGoods;
@@ -167,7 +167,7 @@ fn next_shipment(pending: &PendingView<'_>, order: &Subject) -> Result<(Subject,
     let mut suffix = 0_u32;
     loop {
         suffix += 1;
-        let shipment = Subject::owned("shipment", &pending.workspace.party(), &format!("{stem}-E{suffix}"));
+        let shipment = SubjectType::Shipment.subject(&pending.workspace.party(), &format!("{stem}-E{suffix}"));
         let shipment = shipment.map_err(UserError::bad_reply)?;
         match pending.state(&shipment)?.as_deref() {
             None => return Ok((shipment, true)),
@@ -223,7 +223,7 @@ pub(super) fn name(pending: &PendingView<'_>, shelf: &mut Shelf, goods: &[Unknow
     let subject = &first.subject;
     let mut taken = Taken::at(first.at);
     let mut left = shelf.part(goods.iter().map(|one| &one.product));
-    let changes = if subject.type_name() == "order" {
+    let changes = if subject.is_a(SubjectType::Order) {
         let named = Vec::from_iter(goods.iter().filter(|one| left.is_named(&one.product)).cloned());
         let chosen = if named.is_empty() { goods } else { &named };
         taken.has_returns = chosen.iter().any(|one| one.returned > 0);

@@ -13,6 +13,7 @@ use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use ledger::Subject;
 use std::collections::BTreeSet;
+use systems::{HasSubjectType, SubjectType};
 use trade::consumers::elsewhere::{self, Booked};
 use trade::consumers::types::ConsumerOrder;
 use trade::dispatches::overdrawn::Overdraft;
@@ -33,7 +34,7 @@ const CORRECTION_SIZE: usize = 20;
 type Entry = (Subject, Vec<UnknownGoods>);
 
 fn goods_of(pending: &PendingView<'_>, subject: &Subject, products: Option<&[Subject]>) -> Result<Vec<UnknownGoods>> {
-    let goods = if subject.type_name() == "shipment" {
+    let goods = if subject.is_a(SubjectType::Shipment) {
         unknown::of_shipment(pending, subject)?
     } else {
         let mut goods = unknown::of_order(pending, &consumers::require(pending, subject)?)?;
@@ -181,7 +182,7 @@ fn take_back(workspace: &Workspace, entry: &Entry) -> Result<Signed> {
         }
         return unship::void(workspace, subject, Vec::new());
     }
-    let changes = if subject.type_name() == "order" {
+    let changes = if subject.is_a(SubjectType::Order) {
         reopen(&pending, entry)?
     } else {
         vec![dispatches::change(workspace, subject, None)?]
@@ -205,7 +206,7 @@ fn mark_deducted(run: &mut Run<'_>, entries: &[Entry], is_deducted: bool) -> Res
     let mut composer = Composer::new(run.workspace);
     let mut signed = Vec::new();
     for (subject, goods) in entries {
-        if subject.type_name() != "order" {
+        if !subject.is_a(SubjectType::Order) {
             signed.push((
                 subject,
                 Err(ErrorCode::UnknownLotOpen.with("value", number_of(subject))),

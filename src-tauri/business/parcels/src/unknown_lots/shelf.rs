@@ -9,9 +9,9 @@ use goods::supply_chain::lot_identity::has_number;
 use goods::supply_chain::products::articles::our_product;
 use ledger::{Subject, Time};
 use std::collections::BTreeMap;
-use systems::State;
 use systems::logistics::records::{Content, Package};
 use systems::shared::goods::{Quantity, Unit};
+use systems::{HasSubjectType, State, SubjectType};
 use trade::packing::query::catalogue::plus;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -215,7 +215,7 @@ impl Shelf {
             let mut contents = Vec::new();
             for picked in &range.contents {
                 let product = products.get(&picked.subject).unwrap_or(&picked.subject);
-                if picked.subject.type_name() == "lot" || self.is_named(product) {
+                if picked.subject.is_a(SubjectType::Lot) || self.is_named(product) {
                     let found = self.take(product, &picked.quantity, Some(&picked.subject), taken)?;
                     found
                         .into_iter()

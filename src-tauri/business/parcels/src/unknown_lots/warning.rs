@@ -8,9 +8,9 @@ use goods::supply_chain::inventory::without_lot::Departures;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::goods::Quantity;
 use systems::shared::stock::uses;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::consumers::is_shop_subject;
 use trade::dispatches::{self, goods_issue::sale_of};
 use workspace::hooks::effects::effect_message;
@@ -42,7 +42,7 @@ fn taken_by(pending: &PendingView<'_>, payload: &Payload) -> Result<BTreeMap<Sto
         let is_return = used
             .received_in
             .map_or(Ok(false), |source| is_shop_subject(pending, source))?;
-        if used.goods.type_name() == "lot" && !is_return {
+        if used.goods.is_a(SubjectType::Lot) && !is_return {
             let sum = taken.entry(Stock::new(used.goods, used.received_in)).or_default();
             *sum = sum.saturating_add(used.amount);
         }

@@ -13,19 +13,19 @@ use ledger::{Hash, Subject, Time};
 use recall::cases::by_file::AddressedRecall;
 use serde_json::json;
 use shipping::receiving::outcome::ReportedCounts;
-use systems::State;
 use systems::shared::goods::{PartyRef, Quantity};
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::query::{days, names, twins};
 use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_here;
 
-pub(super) const TYPES: &[&str] = &["order", "shipment"];
+pub(super) const TYPES: &[SubjectType] = &[SubjectType::Order, SubjectType::Shipment];
 /// Our documents by each connected partner that they concern, the last derived first. The data is the status.
 const CONCERNS: Role = Role::new("concerns-connected", TYPES);
 /// Our open orders with connected partners, by [`likeness`].
-const OPEN_ORDERS: Role = Role::new("open-with-connected", &["order"]);
+const OPEN_ORDERS: Role = Role::new("open-with-connected", &[SubjectType::Order]);
 const PAGE_SIZE: u32 = 256;
 
 /// Whether the goods of an order or shipment with this status have arrived, or never will.
@@ -67,14 +67,14 @@ pub(crate) fn derive(derivation: &Derivation<'_>, firms: &[PartyRef]) -> Result<
         // Read, so that a new one brings the document to the top.
         super::notes::shared_on(workspace, derivation.subject)?;
         // A shipment's letter passes on what another partner has counted, data sheets and our statements.
-        if derivation.subject.type_name() == "shipment" {
+        if derivation.subject.is_a(SubjectType::Shipment) {
             if_here(ReportedCounts::read(workspace, derivation.subject))?;
             if_here(crate::data_sheets::watch(derivation))?;
             if_here(crate::statements::watch(derivation, partner))?;
         }
         // A shipment's letter has the goods receipts, which are records of its orders.
         if let Some(State::Shipment(shipment)) = workspace.pending().state(derivation.subject)?.as_deref() {
-            for order in shipment.tells.iter().filter(|link| link.type_name() == "order") {
+            for order in shipment.tells.iter().filter(|link| link.is_a(SubjectType::Order)) {
                 workspace.pending().state(order)?;
             }
         }
@@ -258,9 +258,9 @@ pub(super) fn news_of<'a>(
 
 /// The topic under which a subject travels: an invoice with its order, a part of a shipment with the whole.
 pub(super) fn topic_of(workspace: &Workspace, partner: &Subject, subject: &Subject) -> Result<Subject> {
-    match subject.type_name() {
-        "invoice" => sending::order_of(workspace, subject),
-        "shipment" => Links::whole_shipment(workspace, subject, partner),
+    match subject.subject_type() {
+        SubjectType::Invoice => sending::order_of(workspace, subject),
+        SubjectType::Shipment => Links::whole_shipment(workspace, subject, partner),
         _ => Ok(subject.clone()),
     }
 }

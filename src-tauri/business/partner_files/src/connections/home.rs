@@ -8,6 +8,7 @@ use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Subject, Time};
 use serde_json::json;
+use systems::HasSubjectType;
 use systems::shared::goods::PartyRef;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::{Home, HomeEntry};
@@ -97,7 +98,7 @@ fn is_open(workspace: &Workspace, document: &Subject) -> Result<bool> {
 /// While a partner ignores our version of open business, we may be working to terms that it does not share.
 fn add_ignored(workspace: &Workspace, home: &mut Home, channel: &Channel) -> Result<()> {
     let topics = channel.outgoing.ignored.iter().filter_map(|topic| topic.parse().ok());
-    for document in topics.filter(|topic: &Subject| documents::TYPES.contains(&topic.type_name())) {
+    for document in topics.filter(|topic: &Subject| documents::TYPES.contains(&topic.subject_type())) {
         if is_open(workspace, &document)? {
             let about = (Some(&document), &channel.partner);
             home.now.push(entry(workspace, ("letter-ignored", None), about, &[])?);

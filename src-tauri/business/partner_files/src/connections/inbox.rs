@@ -16,6 +16,7 @@ use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
+use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::records::details;
@@ -241,7 +242,9 @@ fn try_letter(
     let document = notes::named_by(&letter.topic).map_or(letter.topic.as_str(), |(_, document)| document);
     let target = details::read::<Target>(workspace, &foreign_key(workspace, &key_of(partner, document))?)?;
     let same_as = asked.and_then(|asked| asked.same_as.clone());
-    let named = same_as.as_ref().map(|number| own_subject(workspace, "order", number));
+    let named = same_as
+        .as_ref()
+        .map(|number| own_subject(workspace, SubjectType::Order, number));
     let mut question = Question {
         id: letter.id(),
         partner: partner.clone(),

@@ -11,7 +11,7 @@ use systems::logistics::plan::plan_of;
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
 use systems::view::Row;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State};
 use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::hooks::traits::ReviewHooks;
 use workspace::open_ledger::Workspace;
@@ -58,7 +58,7 @@ fn recipients(workspace: &Workspace, records: &[ReviewRecord]) -> Result<BTreeSe
         firms.extend(plan_of(&record.payload).and_then(|plan| plan.forwarder.clone()));
         let is_invoiced = matches!(record.payload, Payload::Invoiced(_));
         for row in &record.subjects {
-            if documents::TYPES.contains(&row.r#type.as_str()) && seen.insert((&row.subject, is_invoiced)) {
+            if documents::TYPES.contains(&row.subject_type()) && seen.insert((&row.subject, is_invoiced)) {
                 firms.extend(followers(workspace, row, is_invoiced)?);
             }
         }

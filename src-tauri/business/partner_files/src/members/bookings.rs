@@ -5,6 +5,7 @@ use crate::describe::{add_cargo, gravest_recall, next_version};
 use crate::plans;
 use base::error::Result;
 use ledger::Subject;
+use systems::SubjectType;
 use systems::logistics::records::{Cargo, Package};
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::PartyRef;
@@ -19,7 +20,7 @@ use workspace::records::details;
 use workspace::signing::review::sign_changes;
 
 /// Our shipments whose forwarder lacks their present packing data, under the empty target.
-const OUTDATED: Role = Role::new("booking-outdated", &["shipment"]);
+const OUTDATED: Role = Role::new("booking-outdated", &[SubjectType::Shipment]);
 /// A round waits for the block of their records, and the thread has other work.
 const BOOKINGS_PER_ROUND: u32 = 50;
 

@@ -9,7 +9,7 @@ use goods::supply_chain::receiving::suppliers::{as_first_known, foreign_key};
 use ledger::Subject;
 use systems::parties::sealed::neutral_name;
 use systems::shared::goods::PartyRef;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::hooks::traits::{DerivationHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
 use workspace::query::booking::Booking;
@@ -20,7 +20,10 @@ use workspace::reads::if_here;
 use workspace::records::details;
 
 /// Our business with a partner, by the member that it has become. The data is the status.
-pub(super) const MAILED_TO: Role = Role::new("mailed-to", &["order", "shipment", "invoice"]);
+pub(super) const MAILED_TO: Role = Role::new(
+    "mailed-to",
+    &[SubjectType::Order, SubjectType::Shipment, SubjectType::Invoice],
+);
 
 /// Business of which two firms each have a copy.
 pub struct Twins;
@@ -94,7 +97,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
         ..
     } = *derivation;
     let mut firms = sides(pending.state(subject)?.as_deref());
-    if row.r#type == "shipment" && !firms.iter().any(|firm| parties::is_shop(&names::subject_of(firm))) {
+    if row.is_a(SubjectType::Shipment) && !firms.iter().any(|firm| parties::is_shop(&names::subject_of(firm))) {
         let links = if_here(Links::read(workspace, subject))?.unwrap_or_default();
         if !links.by.is_empty() {
             if !row.recalled && if_here(holds_recalled(workspace, subject, &links))? == Some(true) {
@@ -116,7 +119,7 @@ fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
                 .map(PartyRef::Partner),
         );
     }
-    if row.r#type != "invoice" && !firms.iter().any(|firm| parties::is_shop(&names::subject_of(firm))) {
+    if !row.is_a(SubjectType::Invoice) && !firms.iter().any(|firm| parties::is_shop(&names::subject_of(firm))) {
         crate::connections::derive(derivation, &firms)?;
     }
     for firm in firms
@@ -145,18 +148,24 @@ fn derive_forwarded(derivation: &Derivation<'_>) -> Result<()> {
 }
 
 impl DerivationHooks for Twins {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["order", "shipment", "invoice", "partner", "product"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[
+            SubjectType::Order,
+            SubjectType::Shipment,
+            SubjectType::Invoice,
+            SubjectType::Partner,
+            SubjectType::Product,
+        ]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        match derivation.subject.type_name() {
-            "shipment" if !derivation.is_ours() => derive_forwarded(derivation),
+        match derivation.subject.subject_type() {
+            SubjectType::Shipment if !derivation.is_ours() => derive_forwarded(derivation),
             _ if !derivation.is_ours() => Ok(()),
-            "product" => crate::customs_data::derive(derivation),
-            "order" | "shipment" => derive_business(derivation),
+            SubjectType::Product => crate::customs_data::derive(derivation),
+            SubjectType::Order | SubjectType::Shipment => derive_business(derivation),
             _ if !derivation.workspace.is_alliance() => Ok(()),
-            "partner" => derive_partner(derivation),
+            SubjectType::Partner => derive_partner(derivation),
             _ => derive_business(derivation),
         }
     }
@@ -177,7 +186,7 @@ impl SigningHooks for Twins {
 /// Whether another firm's subject only repeats one of ours, so that nothing is derived from it.
 pub fn repeats_ours(workspace: &Workspace, subject: &Subject) -> Result<bool> {
     // Another firm's entry for us is no partner of ours.
-    if subject.type_name() == "partner"
+    if subject.is_a(SubjectType::Partner)
         && workspace
             .confirmed_state(subject)?
             .and_then(|state| state.linked_party())
@@ -193,10 +202,10 @@ pub fn repeats_ours(workspace: &Workspace, subject: &Subject) -> Result<bool> {
         return Ok(false);
     }
     let us = PartyRef::Party(workspace.party());
-    match subject.type_name() {
-        "partner" => Ok(true),
+    match subject.subject_type() {
+        SubjectType::Partner => Ok(true),
         // Its bought-in lot of our goods.
-        "lot" => match LotRecords::read(&workspace.pending(), subject)?.and_then(|records| records.maker) {
+        SubjectType::Lot => match LotRecords::read(&workspace.pending(), subject)?.and_then(|records| records.maker) {
             Some(maker @ PartyRef::Partner(_)) => Ok(names::resolve(workspace, &maker)? == us),
             _ => Ok(false),
         },

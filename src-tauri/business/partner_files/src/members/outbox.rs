@@ -10,8 +10,8 @@ use ledger::{Hash, Party, Subject};
 use node::{Network, PrivateValue};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use systems::State;
 use systems::view::Stage;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::{timeline, twins};
 use workspace::reads::Lookups;
@@ -74,7 +74,7 @@ fn follows_order(workspace: &Workspace, shipment: &Subject, partner: &Subject) -
     if let State::Shipment(state) = &*state
         && !matches!(state.stage, Stage::Delivered | Stage::Cancelled)
     {
-        for order in state.tells.iter().filter(|link| link.type_name() == "order") {
+        for order in state.tells.iter().filter(|link| link.is_a(SubjectType::Order)) {
             if Links::read(workspace, order)?
                 .of(partner)
                 .is_some_and(|link| link.theirs.is_some())
@@ -98,8 +98,8 @@ fn send_advice(
         None => return Ok(()),
     };
     let mut outgoing = Outgoing::to(workspace, partner)?;
-    let (topic, written) = match about.type_name() {
-        "order" => (ORDER_TOPIC, outgoing.add_order(about)),
+    let (topic, written) = match about.subject_type() {
+        SubjectType::Order => (ORDER_TOPIC, outgoing.add_order(about)),
         _ => (SHIPMENT_TOPIC, outgoing.add_shipment(about)),
     };
     let is_written = match written {
@@ -134,7 +134,7 @@ fn send_advice(
 
 /// An order's goods receipt travels in the advice of its shipment, which may be finished by then.
 fn send_receipts(workspace: &Workspace, network: &Network, order: &Subject, to: (Party, &Subject)) -> Result<()> {
-    if order.type_name() == "order" {
+    if order.is_a(SubjectType::Order) {
         for decoded in timeline::history(workspace, order)? {
             if let systems::Payload::GoodsReceived(receipt) = &decoded.payload {
                 let whole = Links::read(workspace, &receipt.shipment)?.part_of;

@@ -13,8 +13,8 @@ use node::Network;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
-use systems::State;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::hooks::traits::DerivationHooks;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -25,7 +25,7 @@ use workspace::signing::review::sign_changes;
 const TOPIC: &str = "supply-chain.witness";
 /// Local store namespace of the digest of the last mail, by our subject.
 const SENT_NAMESPACE: &str = "witness-mail-sent";
-const TYPES: &[&str] = &["shipment", "lot", "filing"];
+const TYPES: &[SubjectType] = &[SubjectType::Shipment, SubjectType::Lot, SubjectType::Filing];
 /// The subjects of members for which our statements have changed, under the empty target.
 const UNSENT: Role = Role::new("witness-unsent", TYPES);
 const MAILS_PER_ROUND: u32 = 50;
@@ -66,12 +66,12 @@ impl Draft {
         };
         let mut acts = match (
             permissions.of(workspace, &PartyRef::Party(brand))?.witnesses,
-            ground.type_name(),
+            ground.subject_type(),
         ) {
             (None, _) => return Ok(None),
             (Some(false), _) => Vec::new(),
-            (_, "lot") => Vec::from_iter(acts::inspected(pending, ground)?),
-            (_, "filing") => Vec::from_iter(acts::released(pending, ground)?),
+            (_, SubjectType::Lot) => Vec::from_iter(acts::inspected(pending, ground)?),
+            (_, SubjectType::Filing) => Vec::from_iter(acts::released(pending, ground)?),
             _ => acts::of_shipment(pending, ground)?,
         };
         acts.retain(|act| act.lot.as_ref().is_none_or(|lot| lot.owner() == Some(brand)));
@@ -85,7 +85,10 @@ impl Draft {
     }
 
     fn sign(self, workspace: &Workspace, ground: &Subject) -> Result<WitnessMail> {
-        let shipment = (self.about.type_name() == "shipment").then(|| Hash::of(self.about.as_str().as_bytes()));
+        let shipment = self
+            .about
+            .is_a(SubjectType::Shipment)
+            .then(|| Hash::of(self.about.as_str().as_bytes()));
         Ok(WitnessMail {
             ground: ground.clone(),
             statements: sign(workspace, self.brand, shipment, self.acts)?,
@@ -103,8 +106,8 @@ impl WitnessMail {
 
     /// Keeps the statements of a member, if they are about a shipment or lot of ours.
     pub fn keep(self, workspace: &Workspace, from: Party) -> Result<()> {
-        let is_ours =
-            self.about.owner() == Some(workspace.party()) && matches!(self.about.type_name(), "shipment" | "lot");
+        let is_ours = self.about.owner() == Some(workspace.party())
+            && matches!(self.about.subject_type(), SubjectType::Shipment | SubjectType::Lot);
         if !is_ours || workspace.pending().state(&self.about)?.is_none() {
             return Ok(());
         }
@@ -125,7 +128,7 @@ impl WitnessMail {
 pub struct Statements;
 
 impl DerivationHooks for Statements {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         TYPES
     }
 
@@ -133,7 +136,7 @@ impl DerivationHooks for Statements {
         let Derivation { workspace, subject, .. } = *derivation;
         if derivation.is_ours() {
             // Only members state anything about a lot by itself.
-            if subject.type_name() == "shipment" || workspace.is_alliance() {
+            if subject.is_a(SubjectType::Shipment) || workspace.is_alliance() {
                 if_here(witnesses::derive(derivation))?;
             }
         } else if let Some(draft) = if_here(Draft::of(derivation.pending, subject))?.flatten()

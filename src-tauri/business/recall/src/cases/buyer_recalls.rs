@@ -14,9 +14,9 @@ use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
@@ -158,10 +158,10 @@ pub(super) fn lots_named(workspace: &Workspace, report: &Report) -> Result<BTree
     let us = workspace.party();
     let recall = &report.recall;
     let by_number = recall.cartons.iter().take(MAX_LOTS);
-    let by_number = by_number.filter_map(|number| Subject::owned("lot", &us, number).ok());
+    let by_number = by_number.filter_map(|number| SubjectType::Lot.subject(&us, number).ok());
     let mut named = BTreeSet::new();
     for lot in recall.lots.iter().take(MAX_LOTS).cloned().chain(by_number) {
-        if lot.type_name() == "lot" && lot.owner() == Some(us) && workspace.pending().state(&lot)?.is_some() {
+        if lot.is_a(SubjectType::Lot) && lot.owner() == Some(us) && workspace.pending().state(&lot)?.is_some() {
             named.insert(lot);
         }
     }

@@ -13,6 +13,7 @@ use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::parties::is_shop;
 use workspace::read_model;
@@ -80,7 +81,7 @@ fn other_sources(
 ) -> Result<Hash> {
     let mut facts = vec![json!([scope, case.status(), captured::all(workspace)?.len()])];
     for product in products {
-        let model = read_model::current(workspace, &["lot", "shipment"])?;
+        let model = read_model::current(workspace, &[SubjectType::Lot, SubjectType::Shipment])?;
         facts.push(json!(model.stock_balances(product, true)?.len()));
         let sales = UntracedSales::read(workspace, product, Some(case))?;
         facts.extend(
@@ -159,7 +160,7 @@ pub(super) fn remember(
         .map(|lot| &lot.goods.product)
         .chain(&scope.subjects);
     let mut products: BTreeSet<Subject> = goods.filter_map(|text| text.parse().ok()).collect();
-    products.retain(|subject| subject.type_name() == "product");
+    products.retain(|subject| subject.is_a(SubjectType::Product));
     let sources = other_sources(workspace, case, scope, &products)?;
     let is_settled = workspace.height() == height && workspace.node.outbox()?.len() == outbox.len();
     let traced = Traced {

@@ -12,7 +12,7 @@ use goods::supply_chain::recalls::recall_cases::{self, Case};
 use goods::supply_chain::recalls::recall_types::RecallStatus;
 use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{CorrectionHooks, ReviewHooks};
@@ -105,7 +105,7 @@ pub(super) fn review(workspace: &Workspace, id: &str, subjects: Vec<String>) -> 
 pub(super) fn identified_lots(correction: &Plan) -> BTreeSet<Subject> {
     let lots = correction.added.iter().filter_map(|step| match &step.payload {
         Payload::LotMade(made) if made.maker.is_some() => {
-            Subject::owned("lot", &correction.after().party(), &made.number).ok()
+            SubjectType::Lot.subject(&correction.after().party(), &made.number).ok()
         }
         Payload::Published(published) if published.topic == LotNumber::TOPIC => Some(published.about.clone()),
         Payload::GoodsCorrected(corrected) if corrected.maker.is_some() => Some(corrected.about.clone()),

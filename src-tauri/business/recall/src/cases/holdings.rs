@@ -8,6 +8,7 @@ use base::error::{ErrorCode, Result};
 use goods::supply_chain::recalls::recall_types::{RecallAnswer, RecallProgress};
 use std::collections::BTreeMap;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
+use systems::{HasSubjectType, SubjectType};
 use trade::{consumers, sales};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -29,7 +30,7 @@ pub(super) fn holder_ref(id: &str) -> Option<PartyRef> {
     parse_party(id).or_else(|| {
         parse_subject(id)
             .ok()
-            .filter(|_| id.starts_with("partner:"))
+            .filter(|_| id.is_a(SubjectType::Partner))
             .map(PartyRef::Partner)
     })
 }
@@ -102,7 +103,7 @@ fn holding(workspace: &Workspace, holder: ImpactHolder) -> Result<RecallHolding>
     let country = holder.country.unwrap_or_default();
     // A notice counts only for a shipment of the ledger, so a delivery in EPCIS events needs a letter.
     let mut shipments = holder.lines.iter().filter_map(|line| line.shipment.as_ref());
-    let is_on_ledger = shipments.all(|one| one.subject.starts_with("shipment:"));
+    let is_on_ledger = shipments.all(|one| one.subject.is_a(SubjectType::Shipment));
     let shop = match holder_ref(&holder.id) {
         Some(PartyRef::Partner(partner)) => if_here(consumers::shop(workspace, &partner))?.flatten(),
         _ => None,

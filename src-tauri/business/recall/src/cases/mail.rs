@@ -16,8 +16,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
-use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, resolve};
 use workspace::query::twins;
@@ -124,7 +124,7 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
             if ours.has_delivery {
                 continue;
             }
-            let is_known = matches!(type_of(&one), "lot" | "item")
+            let is_known = matches!(one.subject_type(), SubjectType::Lot | SubjectType::Item)
                 && (workspace.node.disclosed_goods(&one)?.is_some() || workspace.confirmed_state(&one)?.is_some());
             if is_known && is_from_supplier(workspace, &shipment, &mail.from)? {
                 goods.insert(one);
@@ -236,7 +236,7 @@ fn notice_lines(
         .scope
         .subjects
         .iter()
-        .filter(|subject| subject.starts_with("item:"))
+        .filter(|subject| subject.is_a(SubjectType::Item))
     {
         let item = parse_subject(item)?;
         if let Some((lot, serial)) = serials::query::unit_of(workspace, &item)? {
@@ -249,7 +249,7 @@ fn notice_lines(
         let Some(shipment) = line
             .shipment
             .as_ref()
-            .filter(|one| one.subject.starts_with("shipment:"))
+            .filter(|one| one.subject.is_a(SubjectType::Shipment))
         else {
             continue;
         };

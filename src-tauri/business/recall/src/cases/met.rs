@@ -8,8 +8,8 @@ use goods::supply_chain::receiving::suppliers;
 use goods::supply_chain::receiving::suppliers::{Deliveries, RecalledItems};
 use ledger::{Party, Subject};
 use std::collections::BTreeSet;
-use systems::State;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, parties, twins};
 
@@ -31,9 +31,9 @@ pub(super) fn bought_in(
     let us = PartyRef::Party(workspace.party());
     let mut found = BoughtIn::default();
     let is_direct = matches!(workspace.confirmed_state(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == us);
-    let named = match goods.type_name() {
-        "lot" if !is_direct => Some((goods.clone(), Vec::new())),
-        "item" if !is_direct => unit_of(workspace, goods)?.map(|(lot, serial)| (lot, vec![serial])),
+    let named = match goods.subject_type() {
+        SubjectType::Lot if !is_direct => Some((goods.clone(), Vec::new())),
+        SubjectType::Item if !is_direct => unit_of(workspace, goods)?.map(|(lot, serial)| (lot, vec![serial])),
         _ => None,
     };
     let Some((lot, serials)) = named else { return Ok(found) };

@@ -36,7 +36,7 @@ use goods::supply_chain::recalls::recall_types::{
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::supply_chain::records::{RecallEnded, Recalled};
-use systems::{Payload, RuleSet, State};
+use systems::{HasSubjectType, Payload, RuleSet, State, SubjectType};
 use types::RecallReview;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
@@ -111,7 +111,7 @@ fn fixed_scope(scope: &RecallScope, impact: &RecallImpact) -> RecallScope {
     let lots = impact.lots.iter().filter(|lot| lot.tier == 0 && lot.whole);
     let mut subjects: Vec<String> = lots.map(|lot| lot.goods.lot.clone()).collect();
     let count = subjects.len();
-    subjects.extend(scope.subjects.iter().filter(|one| one.starts_with("item:")).cloned());
+    subjects.extend(scope.subjects.iter().filter(|one| one.is_a(SubjectType::Item)).cloned());
     // The conditions still choose among single items.
     let conditions = (subjects.len() > count).then(|| scope.clone());
     RecallScope {

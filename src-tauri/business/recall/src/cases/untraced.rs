@@ -6,6 +6,7 @@ use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::shared::goods::{Quantity, Unit};
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
@@ -23,7 +24,7 @@ fn products(page: &RecallPage) -> BTreeMap<Subject, bool> {
         let named = scope.subjects.iter().filter_map(|text| text.parse::<Subject>().ok());
         all.extend(
             named
-                .filter(|one| one.type_name() == "product")
+                .filter(|one| one.is_a(SubjectType::Product))
                 .map(|product| (product, true)),
         );
     }

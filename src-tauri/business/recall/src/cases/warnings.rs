@@ -12,7 +12,7 @@ use goods::supply_chain::receiving::receipts;
 use goods::supply_chain::receiving::suppliers::SupplierNotice;
 use ledger::Subject;
 use std::collections::BTreeSet;
-use systems::Payload;
+use systems::{Payload, SubjectType};
 use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
@@ -120,7 +120,7 @@ fn handles_any(workspace: &Workspace, lots: &BTreeSet<Subject>) -> Result<bool> 
         if lot.owner() == Some(workspace.party()) {
             return Ok(true);
         }
-        let model = read_model::current(workspace, &["lot", "shipment"])?;
+        let model = read_model::current(workspace, &[SubjectType::Lot, SubjectType::Shipment])?;
         if !model.stock_balances(lot, true)?.is_empty() {
             return Ok(true);
         }

@@ -21,6 +21,7 @@ use goods::supply_chain::recalls::recall_types::RecallScope;
 use ledger::Subject;
 use snapshot::Snapshot;
 use std::collections::BTreeSet;
+use systems::SubjectType;
 use types::{GapCode, ImpactGap, RecallImpact};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
@@ -57,7 +58,7 @@ pub(crate) fn impact_to_sign(workspace: &Workspace, scope: &RecallScope) -> Resu
 }
 
 pub(crate) fn are_sales_far_behind(workspace: &Workspace) -> Result<bool> {
-    Ok(read_model::long_backlog(workspace, &["order", "invoice"])?.is_some())
+    Ok(read_model::long_backlog(workspace, &[SubjectType::Order, SubjectType::Invoice])?.is_some())
 }
 
 /// The impact on lots, and the products that are recalled with or without lots.

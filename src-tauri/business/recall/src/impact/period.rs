@@ -5,7 +5,7 @@ use base::error::Result;
 use chrono::{Days, NaiveDate};
 use goods::supply_chain::recalls::recall_cases::Case;
 use ledger::Subject;
-use systems::State;
+use systems::{State, SubjectType};
 use trade::dispatches::unknown::{self, UnknownGoods, UnknownLotCause};
 use trade::dispatches::unpacked::UnpackedSale;
 use workspace::open_ledger::Workspace;
@@ -71,7 +71,7 @@ pub(super) fn first_day(
     let Some(first) = made.and_then(|day| day.checked_sub_days(MARGIN)) else {
         return Ok(None);
     };
-    let model = read_model::current(pending.workspace, &["lot", "shipment"])?;
+    let model = read_model::current(pending.workspace, &[SubjectType::Lot, SubjectType::Shipment])?;
     for balance in model.stock_balances(product, true)? {
         if let Some(State::Lot(lot)) = pending.state(&balance.lot)?.as_deref()
             && !lot.void

@@ -7,8 +7,8 @@ use base::error::Result;
 use goods::events::links::EventLinks;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use systems::shared::context::type_of;
 use systems::supply_chain::state::LotState;
+use systems::{HasSubjectType, SubjectType};
 use workspace::query::parallel::read_each;
 
 /// An affected lot.
@@ -67,13 +67,13 @@ pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
             continue;
         };
         let derived = snapshot.derived_from(&subject)?.into_iter();
-        let (items, others): (Vec<Subject>, Vec<Subject>) = derived.partition(|next| type_of(next) == "item");
+        let (items, others): (Vec<Subject>, Vec<Subject>) = derived.partition(|next| next.is_a(SubjectType::Item));
         lot.items = items;
         if !lot.items.is_empty() {
             with_items.push(subject.clone());
         }
         for next in others {
-            if type_of(&next) == "shipment" {
+            if next.is_a(SubjectType::Shipment) {
                 reach.shipments.insert(next);
                 continue;
             }

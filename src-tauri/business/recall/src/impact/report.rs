@@ -25,12 +25,12 @@ use goods::{labels, serials};
 use ledger::{Party, Subject};
 use node::model::StockPlace;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
-use systems::State;
 use systems::logistics::state::Stage;
 use systems::shared::goods::{LocalText, PartyRef, Quantity, Unit};
 use systems::shared::places::localised_name;
 use systems::supply_chain::records::SerialSeries;
 use systems::view::Row;
+use systems::{State, SubjectType};
 use trade::sales;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -316,7 +316,10 @@ impl<'a> Report<'a> {
     /// Adds a line for each destination that EPCIS events give a lot, and returns their sum.
     fn add_event_deliveries(&mut self, subject: &Subject, lot: &ReachedLot, goods: &ImpactGoods, unit: Unit) -> i64 {
         let events = self.events;
-        let product = lot.state.as_ref().and_then(|state| link(&state.links, "product"));
+        let product = lot
+            .state
+            .as_ref()
+            .and_then(|state| link(&state.links, SubjectType::Product));
         let single = (!lot.is_whole).then(|| serials_of(lot.items.iter(), product));
         let mut total = 0_i64;
         for delivery in events.deliveries(subject) {
@@ -389,7 +392,7 @@ impl<'a> Report<'a> {
             return Ok(None);
         }
         let state = lot.state.as_ref();
-        let product = state.and_then(|state| link(&state.links, "product"));
+        let product = state.and_then(|state| link(&state.links, SubjectType::Product));
         let ours = product.map(|named| self.held_as(subject, named)).transpose()?;
         let goods = self.goods(subject, ours.as_ref())?;
         let unit = state.map(|state| state.unit).or(booked.and_then(|booked| booked.unit));
@@ -560,7 +563,10 @@ fn to_be_named(snapshot: &Snapshot<'_>, faulty: &Faulty, reach: &Reach) -> Vec<S
     let products = faulty.products.iter().filter(|product| snapshot.is_ours(product));
     let mut about: BTreeSet<&Subject> = products.collect();
     for (subject, lot) in reach.lots.iter().filter(|(subject, _)| snapshot.is_ours(subject)) {
-        let product = lot.state.as_ref().and_then(|state| link(&state.links, "product"));
+        let product = lot
+            .state
+            .as_ref()
+            .and_then(|state| link(&state.links, SubjectType::Product));
         if !lot.is_whole {
             about.extend(&lot.items);
         } else if !reach.inheriting.contains(subject) && !product.is_some_and(|product| about.contains(product)) {

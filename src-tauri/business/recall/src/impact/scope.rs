@@ -17,15 +17,14 @@ use goods::supply_chain::receiving::receipts;
 use ledger::{Party, Subject};
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::logistics::state::{ShipmentState, Stage};
 use systems::sealed_texts::is_token;
-use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
 use systems::shared::places::localised_name;
 use systems::shared::reservation::expand;
 use systems::shared::state_parts::StoredPlace;
 use systems::view::RowFilter;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::query::names;
 use workspace::reads::if_here;
 
@@ -119,13 +118,13 @@ fn parse_supplier(snapshot: &Snapshot<'_>, text: &str) -> Result<PartyRef> {
     let subject = text.parse::<Subject>().ok();
     let member = subject
         .as_ref()
-        .filter(|firm| type_of(firm) == "party")
+        .filter(|firm| firm.is_a(SubjectType::Party))
         .and_then(Subject::owner);
     if let Some(party) = text.parse::<Party>().ok().or(member) {
         return Ok(PartyRef::Party(party));
     }
     match subject {
-        Some(firm) if type_of(&firm) == "partner" && snapshot.state(&firm)?.is_some() => {
+        Some(firm) if firm.is_a(SubjectType::Partner) && snapshot.state(&firm)?.is_some() => {
             names::resolve(snapshot.workspace, &PartyRef::Partner(firm))
         }
         _ => Err(ErrorCode::UnknownSubject.at("supplier").with("value", text)),
@@ -226,15 +225,15 @@ impl Conditions {
 }
 
 /// All subjects of a type that pass a query, with those of the outbox.
-fn listed(snapshot: &Snapshot<'_>, type_name: &str, query: RowQuery) -> Result<BTreeSet<Subject>> {
+fn listed(snapshot: &Snapshot<'_>, subject_type: SubjectType, query: RowQuery) -> Result<BTreeSet<Subject>> {
     let query = RowQuery {
-        type_filter: vec![type_name.to_owned()],
+        type_filter: vec![subject_type.into()],
         limit: u32::MAX,
         ..query
     };
     let rows = snapshot.workspace.node.rows(&query)?.rows.into_iter();
     let confirmed = rows.filter_map(|row| row.subject.parse().ok());
-    Ok(confirmed.chain(snapshot.pending_subjects(type_name)?).collect())
+    Ok(confirmed.chain(snapshot.pending_subjects(subject_type)?).collect())
 }
 
 /// What was packed for us, other than returns of what we had sent out.
@@ -247,7 +246,7 @@ fn packed_for_us(snapshot: &Snapshot<'_>) -> Result<Arrivals> {
         ..RowQuery::default()
     };
     let mut arrivals = Arrivals::new();
-    for subject in listed(snapshot, "shipment", query)? {
+    for subject in listed(snapshot, SubjectType::Shipment, query)? {
         let shipment = snapshot.shipment(&subject)?;
         let Some(shipment) = shipment.filter(|shipment| snapshot.is_us(&shipment.consignee)) else {
             continue;
@@ -275,13 +274,13 @@ fn packed_for_us(snapshot: &Snapshot<'_>) -> Result<Arrivals> {
 
 /// A lot itself, or the lot of an item.
 fn lot_of(snapshot: &Snapshot<'_>, goods: &Subject) -> Result<Option<Subject>> {
-    if type_of(goods) == "lot" {
+    if goods.is_a(SubjectType::Lot) {
         return Ok(Some(goods.clone()));
     }
     let Some(state) = snapshot.state(goods)? else {
         return Ok(None);
     };
-    Ok(link(&expand(&state, |part| snapshot.state(part))?.links, "lot").cloned())
+    Ok(link(&expand(&state, |part| snapshot.state(part))?.links, SubjectType::Lot).cloned())
 }
 
 /// The goods that the scope names, a product standing for its lots.
@@ -290,17 +289,17 @@ fn named_goods(snapshot: &Snapshot<'_>, texts: &[String]) -> Result<Faulty> {
     for text in texts {
         let subject = parse_subject(text)?;
         let is_disclosed = snapshot.workspace.node.disclosed_goods(&subject)?.is_some();
-        match (type_of(&subject), snapshot.state(&subject)?.as_deref()) {
+        match (subject.subject_type(), snapshot.state(&subject)?.as_deref()) {
             (_, Some(State::Serial(item))) if item.void => {}
             (_, Some(State::Serial(item))) => {
-                if let Some(lot) = link(&item.links, "lot") {
+                if let Some(lot) = link(&item.links, SubjectType::Lot) {
                     faulty.items.entry(lot.clone()).or_default().insert(subject.clone());
                 }
             }
-            ("lot", state) if state.is_some() || is_disclosed => faulty.lots.extend([subject.clone()]),
-            ("product", state) if state.is_some() || !snapshot.is_ours(&subject) => {
+            (SubjectType::Lot, state) if state.is_some() || is_disclosed => faulty.lots.extend([subject.clone()]),
+            (SubjectType::Product, state) if state.is_some() || !snapshot.is_ours(&subject) => {
                 let derived = snapshot.derived_from(&subject)?.into_iter();
-                faulty.lots.extend(derived.filter(|lot| type_of(lot) == "lot"));
+                faulty.lots.extend(derived.filter(|lot| lot.is_a(SubjectType::Lot)));
                 faulty.products.insert(subject.clone());
             }
             (_, Some(_)) => return Err(ErrorCode::ImpactNotGoods.at("subjects").with("value", text)),
@@ -314,7 +313,7 @@ fn named_goods(snapshot: &Snapshot<'_>, texts: &[String]) -> Result<Faulty> {
 fn is_sent_to_us(snapshot: &Snapshot<'_>, lot: &Subject, is_entered: bool) -> Result<bool> {
     let mut shipments = snapshot.derived_from(lot)?;
     shipments.extend(snapshot.workspace.node.shipments_of_items(lot)?);
-    for subject in shipments.iter().filter(|one| type_of(one) == "shipment") {
+    for subject in shipments.iter().filter(|one| one.is_a(SubjectType::Shipment)) {
         let consignee = if is_entered {
             snapshot
                 .state(subject)?
@@ -365,7 +364,7 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
         return Err(ErrorCode::ImpactNoScope.at("subjects"));
     }
     let mut faulty = named_goods(snapshot, &scope.subjects)?;
-    let named_lots = scope.subjects.iter().filter(|text| text.starts_with("lot:"));
+    let named_lots = scope.subjects.iter().filter(|text| text.is_a(SubjectType::Lot));
     let named_lots = named_lots.map(|text| parse_subject(text)).collect::<Result<Vec<_>>>()?;
     add_deliveries(snapshot, &mut faulty, &named_lots)?;
     // The index links a member's lot neither to our product for it nor, if it is disclosed, to its own.
@@ -381,7 +380,7 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
     for subject in arrivals.keys() {
         let product = snapshot
             .lot(subject)?
-            .and_then(|lot| link(&lot.links, "product").cloned());
+            .and_then(|lot| link(&lot.links, SubjectType::Product).cloned());
         let ours = product
             .as_ref()
             .map(|product| our_product(&pending, product))
@@ -406,7 +405,7 @@ pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Fa
             by: snapshot.us.to_string(),
             ..RowQuery::default()
         };
-        let lots = listed(snapshot, "lot", query)?.into_iter();
+        let lots = listed(snapshot, SubjectType::Lot, query)?.into_iter();
         faulty.lots.extend(lots.filter(|lot| snapshot.is_ours(lot)));
     }
     let candidates: Vec<Subject> = faulty.lots.iter().chain(faulty.items.keys()).cloned().collect();

@@ -7,7 +7,7 @@ use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::state::ShipmentState;
 use systems::shared::goods::Quantity;
-use systems::{KindId, Payload};
+use systems::{KindId, Payload, SubjectType};
 use workspace::records::parts;
 
 /// What the orders have received of each product, after recounts. Empty until all of them have counted the shipment.
@@ -71,7 +71,7 @@ pub(super) fn missing(
                 .state(&content.subject)?
                 .map(|goods| goods.links())
                 .unwrap_or_default();
-            let Some(product) = link(&links, "product") else {
+            let Some(product) = link(&links, SubjectType::Product) else {
                 return Ok(found);
             };
             packed

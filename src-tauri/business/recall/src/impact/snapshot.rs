@@ -9,12 +9,11 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use systems::logistics::records::Packed;
 use systems::logistics::state::{ShipmentState, Stage};
-use systems::shared::context::type_of;
 use systems::shared::corrections::void_pairs;
 use systems::shared::goods::PartyRef;
 use systems::shared::reservation::expand;
 use systems::supply_chain::state::LotState;
-use systems::{KindId, Payload, State};
+use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{names, rows, twins};
@@ -33,8 +32,8 @@ pub(super) struct Snapshot<'a> {
 }
 
 /// The first link of a type.
-pub(super) fn link<'a>(links: &'a [Subject], type_name: &str) -> Option<&'a Subject> {
-    links.iter().find(|link| type_of(link) == type_name)
+pub(super) fn link(links: &[Subject], subject_type: SubjectType) -> Option<&Subject> {
+    links.iter().find(|link| link.is_a(subject_type))
 }
 
 impl<'a> Snapshot<'a> {
@@ -56,7 +55,7 @@ impl<'a> Snapshot<'a> {
                     if item.void {
                         voided_items.insert(subject.clone());
                     }
-                    sources.retain(|source| type_of(source) == "lot");
+                    sources.retain(|source| source.is_a(SubjectType::Lot));
                 }
                 _ => continue,
             }
@@ -124,12 +123,9 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The subjects of a type that the outbox writes.
-    pub(super) fn pending_subjects(&self, type_name: &str) -> Result<Vec<Subject>> {
+    pub(super) fn pending_subjects(&self, subject_type: SubjectType) -> Result<Vec<Subject>> {
         let written = self.pending.written()?.into_iter().map(|(subject, _)| subject);
-        Ok(written
-            .filter(|subject| type_of(subject) == type_name)
-            .cloned()
-            .collect())
+        Ok(written.filter(|subject| subject.is_a(subject_type)).cloned().collect())
     }
 
     /// The lots and items made directly from goods, voided items aside, and the confirmed shipments that hold them.

@@ -2,8 +2,7 @@
 //! after a typo.
 
 use base::error::Result;
-use ledger::Subject;
-use systems::Payload;
+use systems::{Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::query::pending::PendingView;
@@ -20,7 +19,7 @@ pub fn find(pending: &PendingView<'_>, payload: &Payload) -> Result<Option<Repla
         return Ok(None);
     };
     let plan = &amendment.details;
-    let Ok(shipment) = Subject::owned("shipment", &pending.workspace.party(), &plan.number) else {
+    let Ok(shipment) = SubjectType::Shipment.subject(&pending.workspace.party(), &plan.number) else {
         return Ok(None);
     };
     let progress = super::progress(pending, &shipment)?;

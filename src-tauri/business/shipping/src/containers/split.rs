@@ -16,9 +16,9 @@ use base::sort::IndirectSort;
 use formats::status_words::StatusKind;
 use goods::supply_chain::recalls::blocking::CarriesRecalled;
 use ledger::Subject;
-use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
 use systems::shared::goods::PartyRef;
+use systems::{Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -31,7 +31,9 @@ use workspace::signing::types::Review;
 use workspace::signing::versions;
 
 fn own_shipment(workspace: &Workspace, number: &str) -> Result<Subject> {
-    Subject::owned("shipment", &workspace.party(), number).map_err(|_| ErrorCode::PackingMissing.at("number"))
+    SubjectType::Shipment
+        .subject(&workspace.party(), number)
+        .map_err(|_| ErrorCode::PackingMissing.at("number"))
 }
 
 /// The given number, or the first free one of `S-1-2`, `S-1-3` and so on.

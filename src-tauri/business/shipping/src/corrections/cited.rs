@@ -4,15 +4,15 @@ use super::history::{History, stop_of};
 use base::error::Result;
 use ledger::Hash;
 use std::collections::BTreeSet;
-use systems::State;
 use systems::logistics::records::{CitedMovement, Corrected, place_of_movement};
 use systems::logistics::state::ShipmentState;
 use systems::shared::void::Void;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 
 /// A firm that reports alone need cite nothing.
 fn is_needed(workspace: &Workspace, shipment: &ShipmentState) -> bool {
-    shipment.tells.iter().any(|told| told.type_name() == "order")
+    shipment.tells.iter().any(|told| told.is_a(SubjectType::Order))
         && shipment.events.iter().any(|event| event.party != workspace.party())
 }
 

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use systems::logistics::records::{cited_by, place_of_movement};
 use systems::shared::goods::{LocalText, Unit};
 use systems::view::Stage;
-use systems::{KindId, Payload};
+use systems::{HasSubjectType, KindId, Payload, SubjectType};
 use trade::packing::is_made_for;
 use workspace::hooks::effects::{effect_message, party_effect};
 use workspace::open_ledger::Workspace;
@@ -97,7 +97,7 @@ fn shipment_effects(correction: &Plan, shipment: &Subject) -> Result<Vec<Signing
                 .with_value("after", after.packages),
         );
     }
-    if after.tells.iter().any(|told| told.type_name() == "order") {
+    if after.tells.iter().any(|told| told.is_a(SubjectType::Order)) {
         effects.extend(lost_arrival(correction, shipment)?);
     }
     let packs = |step: &Step| step.payload.kind_id() == KindId::Packed && shipment_in(step).as_ref() == Some(shipment);

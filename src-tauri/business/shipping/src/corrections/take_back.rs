@@ -15,7 +15,7 @@ use systems::shared::reservation::{Release, bound_by};
 use systems::shared::stock::{counting_stock, uses};
 use systems::shared::void::Void;
 use systems::view::Stage;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::voided::void_of;
@@ -85,7 +85,7 @@ fn resting_on(correction: &Plan, original: &Step, history: &History) -> Result<V
 }
 
 fn linked_orders(history: &History) -> impl Iterator<Item = &Subject> {
-    history.state.tells.iter().filter(|told| told.type_name() == "order")
+    history.state.tells.iter().filter(|told| told.is_a(SubjectType::Order))
 }
 
 /// Our later reports that depend on a departure or arrival, newest first.

@@ -11,6 +11,7 @@ use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::logistics::records::Leg;
 use systems::shared::goods::{Mode, Place};
+use systems::{HasSubjectType, SubjectType};
 use trade::packing::dangerous_goods;
 use trade::packing::query::packing_list;
 use workspace::query::pending::PendingView;
@@ -44,7 +45,7 @@ pub fn stated(
     subject: &Subject,
     records: &[DecodedRecord],
 ) -> Result<BTreeMap<String, String>> {
-    if subject.type_name() != "shipment" {
+    if !subject.is_a(SubjectType::Shipment) {
         return Ok(BTreeMap::new());
     }
     let fields = PlanFields::read(pending.workspace, records)?;

@@ -8,6 +8,7 @@ use crate::waybills::{customers, live_page};
 use crate::working_status::chips;
 use base::error::Result;
 use systems::logistics::plan::plan_of;
+use systems::{HasSubjectType, SubjectType};
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::view_types::View;
 use workspace::read_model::Derivation;
@@ -15,7 +16,7 @@ use workspace::read_model::Derivation;
 /// A part that cannot be read does not take the others with it.
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     let Derivation { pending, row, .. } = *derivation;
-    if row.r#type == "partner" {
+    if row.is_a(SubjectType::Partner) {
         customers::derive_partner(derivation);
         return Ok(());
     }

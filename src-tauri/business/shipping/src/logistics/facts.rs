@@ -4,6 +4,7 @@ use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
 use std::collections::BTreeMap;
+use systems::SubjectType;
 use systems::shared::working_status::Lateness;
 use systems::view::Row;
 use trade::sales::facts::order_reference;
@@ -14,7 +15,7 @@ use workspace::query::{days, names};
 use workspace::read_model::{self, Derivation, Role};
 
 /// A shipment without a reference of its own, by its subject. The data is that of its orders.
-const ORDER_REFERENCES: Role = Role::new("shipment-order-references", &["shipment"]);
+const ORDER_REFERENCES: Role = Role::new("shipment-order-references", &[SubjectType::Shipment]);
 
 /// The day after which a delay grows: the deadline, or an ETA beyond an agreed date.
 fn delay_grows_after(row: &Row, lateness: &Lateness) -> NaiveDate {

@@ -4,11 +4,10 @@
 //! left before rule set 3.
 
 use base::error::{Result, UserError};
-use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::logistics::plan::plan_of;
 use systems::shared::goods::PartyRef;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::subject_of;
 
@@ -16,7 +15,7 @@ use workspace::query::names::subject_of;
 pub fn find_conflict(workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
     let shipment = match payload {
         Payload::ShipmentPlanned(plan) if workspace.is_alliance() => {
-            Subject::owned("shipment", &workspace.party(), &plan.number).ok()
+            SubjectType::Shipment.subject(&workspace.party(), &plan.number).ok()
         }
         _ => None,
     };

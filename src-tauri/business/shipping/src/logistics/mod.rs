@@ -16,9 +16,9 @@ pub mod twin_jobs;
 use crate::working_status::delivery;
 use base::error::{Result, UserError};
 use ledger::{Record, Subject, Time};
-use systems::Payload;
 use systems::marketplace::records::Delivery;
 use systems::view::Row;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::system::{AvailableAction, SigningContext, Viewer};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
@@ -32,8 +32,8 @@ use workspace::signing::types::SigningEffect;
 pub struct Logistics;
 
 impl DerivationHooks for Logistics {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["shipment", "partner"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[SubjectType::Shipment, SubjectType::Partner]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
@@ -43,7 +43,7 @@ impl DerivationHooks for Logistics {
 
 impl PageHooks for Logistics {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
-        (row.r#type == "shipment")
+        row.is_a(SubjectType::Shipment)
             .then(|| facts::read(pending, row))
             .transpose()
     }

@@ -10,6 +10,7 @@ use node::number_key;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
+use systems::SubjectType;
 use systems::logistics::records::ShipmentPlanned;
 use systems::shared::goods::Place;
 use systems::view::{ShipmentView, Stage};
@@ -21,9 +22,9 @@ use workspace::query::plan_fields::{JOB_NUMBER, PlanFields};
 use workspace::read_model::{Derivation, Role};
 
 /// The shipments that we forward, by the [`number_key`] of our own number for each.
-const NUMBERED: Role = Role::new("forwarded-job", &["shipment"]);
+const NUMBERED: Role = Role::new("forwarded-job", &[SubjectType::Shipment]);
 /// Those without one that are not delivered, under the empty target. The data is the [`Job`].
-const UNNUMBERED: Role = Role::new("forwarded-without-job", &["shipment"]);
+const UNNUMBERED: Role = Role::new("forwarded-without-job", &[SubjectType::Shipment]);
 
 /// What tells one transport from another. Numbers are in the form of [`number_key`].
 #[derive(Serialize, Deserialize)]

@@ -9,11 +9,11 @@ use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use serde::Serialize;
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::ShipmentPlanned;
 use systems::shared::amendment::Amendable as _;
 use systems::view::{ShipmentView, Stage};
+use systems::{HasSubjectType, Payload, SubjectType};
 use ts_rs::TS;
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
@@ -109,7 +109,7 @@ fn twin_of(pending: &PendingView<'_>, one: &Candidate) -> Result<Option<Subject>
 
 /// The twins of which this shipment is one.
 pub fn find(pending: &PendingView<'_>, shipment: &Subject) -> Result<Option<TwinJobs>> {
-    if shipment.type_name() != "shipment" {
+    if !shipment.is_a(SubjectType::Shipment) {
         return Ok(None);
     }
     let Some(one) = candidate(pending, shipment)? else {

@@ -11,6 +11,7 @@ use formats::gazetteer;
 use formats::gazetteer::types::PlaceList;
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::SubjectType;
 use systems::logistics::view::ShipmentView;
 use systems::shared::goods::Place;
 use systems::view::Row;
@@ -107,7 +108,7 @@ fn late_or_held(workspace: &Workspace, query: &RowQuery) -> Result<Vec<String>> 
 /// A page of our shipments that are neither delivered nor cancelled and contain the words of `text`.
 pub(crate) fn read(workspace: &Workspace, text: &str, offset: u32, is_late_only: bool) -> Result<ShipmentMap> {
     let query = RowQuery {
-        type_filter: vec!["shipment".to_owned()],
+        type_filter: vec![SubjectType::Shipment.into()],
         text: text.to_owned(),
         reader: Some(workspace.party()),
         open: true,

@@ -8,7 +8,6 @@ use formats::gazetteer::is_same_place;
 use formats::incoterms::names_origin;
 use ledger::{DAY_MILLIS, Hash, Subject, Time};
 use std::sync::Arc;
-use systems::State;
 use systems::contracts::evaluate::clause_outcome;
 use systems::contracts::records::Condition;
 use systems::contracts::state::{ContractState, Stage};
@@ -17,6 +16,7 @@ use systems::marketplace::state::OrderStage;
 use systems::shared::goods::{LocalText, PartyRef, Place};
 use systems::shared::money::{Bps, Money, Prices};
 use systems::view::OrderView;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -28,7 +28,7 @@ pub(super) fn agreed_orders(pending: &PendingView<'_>, shipment: &Subject) -> Re
     let state = pending.state(shipment)?;
     let mut orders = Vec::new();
     let subscribers = state.iter().flat_map(|state| state.subscribers());
-    for subject in subscribers.filter(|subject| subject.as_str().starts_with("order:")) {
+    for subject in subscribers.filter(|subject| subject.is_a(SubjectType::Order)) {
         if let Some(View::Order(order)) = pending.view(subject)?
             && order.stage == OrderStage::Agreed
         {

@@ -8,6 +8,7 @@ use super::journey::{Journey, place_key};
 use base::error::Result;
 use ledger::Time;
 use serde_json::json;
+use systems::SubjectType;
 use systems::shared::places::localised_name;
 use systems::shared::state_parts::StoredPlace;
 use systems::view::{Row, ShipmentView};
@@ -15,10 +16,10 @@ use workspace::query::timeline::DecodedRecord;
 use workspace::read_model::{Derivation, Role};
 
 /// By station, its name and run, ranked by the arrival there.
-pub(super) const LONG_STAY: Role = Role::new("long-stay", &["shipment"]);
+pub(super) const LONG_STAY: Role = Role::new("long-stay", &[SubjectType::Shipment]);
 /// By the order or contract whose deadline the shipment misses, the last to arrive first. The data is the deadline's
 /// number, party and time.
-pub(super) const MISSES_DEADLINE: Role = Role::new("misses-deadline", &["shipment"]);
+pub(super) const MISSES_DEADLINE: Role = Role::new("misses-deadline", &[SubjectType::Shipment]);
 
 /// A train or voyage, and the day that tells its runs apart.
 pub(super) type Run = (String, String);

@@ -7,10 +7,9 @@ use goods::labels;
 use goods::labels::sscc::IssuedSsccs;
 use ledger::Subject;
 use std::collections::BTreeMap;
-use systems::Payload;
-use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
 use systems::view::{ShipmentView, Stage};
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::packing::query::packing_list;
 use trade::packing::types::PackingList;
 use workspace::open_ledger::Workspace;
@@ -111,7 +110,10 @@ impl Expected {
         let offered = view.offer.as_ref().filter(|offer| offer.to == us);
         let mut items = BTreeMap::new();
         for package in &view.packages {
-            let serialised = package.contents.iter().filter(|one| type_of(&one.subject) == "item");
+            let serialised = package
+                .contents
+                .iter()
+                .filter(|one| one.subject.is_a(SubjectType::Item));
             items.extend(serialised.map(|one| (one.subject.clone(), package.mark.clone())));
         }
         let mut parts = super::query::receipts(workspace, shipment)?;

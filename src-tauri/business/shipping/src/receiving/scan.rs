@@ -9,7 +9,7 @@ use formats::gs1::label::Label;
 use goods::labels::codes;
 use ledger::Subject;
 use node::RowQuery;
-use systems::shared::context::type_of;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, recalls};
 
@@ -40,14 +40,19 @@ pub(super) fn read_list(text: &str) -> Result<Vec<String>> {
 /// The shipment that an item was last packed in.
 pub(super) fn last_shipment(workspace: &Workspace, item: &Subject) -> Result<Option<Subject>> {
     let links = workspace.pending().entry(item)?.map(|entry| entry.state.links());
-    Ok(links.into_iter().flatten().find(|link| type_of(link) == "shipment"))
+    Ok(links
+        .into_iter()
+        .flatten()
+        .find(|link| link.is_a(SubjectType::Shipment)))
 }
 
 /// What a code names, if that is an item or a shipment.
 fn look_up(workspace: &Workspace, expected: &Expected, code: &str) -> Result<Option<Subject>> {
     let resolved = codes::resolve(workspace, code)?;
     if let Some(subject) = resolved.exact_subject() {
-        return Ok(matches!(type_of(subject), "item" | "shipment").then(|| subject.clone()));
+        return Ok(
+            matches!(subject.subject_type(), SubjectType::Item | SubjectType::Shipment).then(|| subject.clone()),
+        );
     }
     // Where any code counts as a package, one like "17" must not be taken for a serial number.
     if !expected.knows_marks() {
@@ -55,7 +60,7 @@ fn look_up(workspace: &Workspace, expected: &Expected, code: &str) -> Result<Opt
     }
     // An item's number is that of its product, a dot and the serial number.
     let query = RowQuery {
-        type_filter: vec!["item".to_owned()],
+        type_filter: vec![SubjectType::Item.into()],
         text: format!(".{code}"),
         limit: u32::MAX,
         ..RowQuery::default()
@@ -104,7 +109,7 @@ fn identify(workspace: &Workspace, expected: &Expected, code: &str, mark: &str) 
         });
     }
     match look_up(workspace, expected, code.trim())? {
-        Some(item) if type_of(&item) == "item" => identify_item(workspace, expected, item),
+        Some(item) if item.is_a(SubjectType::Item) => identify_item(workspace, expected, item),
         shipment => {
             let belongs_to = shipment.filter(|shipment| *shipment != expected.shipment);
             Ok(Found {

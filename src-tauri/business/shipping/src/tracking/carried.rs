@@ -8,6 +8,7 @@ use base::error::{Result, UserError};
 use ledger::{DAY_MILLIS, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
+use systems::SubjectType;
 use systems::shared::goods::{Mode, Place};
 use systems::view::{ShipmentView, Stage};
 use workspace::open_ledger::Workspace;
@@ -16,7 +17,7 @@ use workspace::query::plan_fields::PlanFields;
 use workspace::read_model::{self, Derivation, Role};
 
 /// By the carrier's name in lower case, which may be empty.
-const CARRIED_BY: Role = Role::new("carried-by", &["shipment"]);
+const CARRIED_BY: Role = Role::new("carried-by", &[SubjectType::Shipment]);
 /// How long after a delivery the return of an empty container is awaited; a shipper's own never comes back.
 const RETURN_MILLIS: i64 = 60 * DAY_MILLIS;
 

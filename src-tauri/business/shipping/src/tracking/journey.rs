@@ -21,7 +21,7 @@ use systems::logistics::summary::package_count;
 use systems::shared::amendment::Version;
 use systems::shared::goods::{EventTime, Mode, Place};
 use systems::view::Stage;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::local::import_history::is_undone;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::signed_history;
@@ -198,7 +198,7 @@ impl Journey {
 
     /// A shipment of the same planner.
     pub(crate) fn sibling(&self, number: &str) -> Option<Subject> {
-        Subject::owned("shipment", &self.subject.owner()?, number).ok()
+        SubjectType::Shipment.subject(&self.subject.owner()?, number).ok()
     }
 
     fn forget_cancelled_parts(&mut self, pending: &PendingView<'_>) -> Result<()> {

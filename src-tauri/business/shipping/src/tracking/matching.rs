@@ -13,6 +13,7 @@ use formats::status_words::StatusKind;
 use ledger::{DAY_MILLIS, Subject, Time};
 use node::NumberKind;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::shipments;
@@ -115,7 +116,7 @@ impl Index {
                 .parse::<Subject>()
                 .ok()
                 .map(|subject| (NumberKind::Number, subject));
-            let mut named = Vec::from_iter(whole.filter(|(_, subject)| subject.type_name() == "shipment"));
+            let mut named = Vec::from_iter(whole.filter(|(_, subject)| subject.is_a(SubjectType::Shipment)));
             for (kind, row) in rows {
                 named.push((kind, parse_subject(&row.subject)?));
             }

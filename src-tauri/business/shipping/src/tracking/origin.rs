@@ -10,6 +10,7 @@ use ledger::Hash;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::ops::Not;
+use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::read_model::{Derivation, Role};
@@ -17,7 +18,7 @@ use workspace::records::compose::PrivateValues;
 use workspace::records::private::read_private_field;
 
 /// By the [`UsedReading::key`] of each status that stands.
-pub const SHIPMENT_READING: Role = Role::new("shipment-reading", &["shipment"]);
+pub const SHIPMENT_READING: Role = Role::new("shipment-reading", &[SubjectType::Shipment]);
 /// The private field of a movement or hold that has no entry in the log.
 const ORIGIN_FIELD: &str = "status_origin";
 /// The private field of a movement, hold or release that names the file or feed which reported it.

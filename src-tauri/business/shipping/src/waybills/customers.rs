@@ -4,6 +4,7 @@ use base::error::{Result, UserError};
 use ledger::{DAY_MILLIS, Subject};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::SubjectType;
 use systems::shared::goods::{LocalText, PartyRef};
 use workspace::open_ledger::Workspace;
 use workspace::query::plan_fields::PlanFields;
@@ -14,11 +15,11 @@ use workspace::read_model::{self, Derivation, Role};
 const DELIVERED_MILLIS: i64 = 14 * DAY_MILLIS;
 
 /// By the names of consignor and consignee, each as JSON.
-const SHIPPED_FOR: Role = Role::new("shipped-for", &["shipment"]);
+const SHIPPED_FOR: Role = Role::new("shipped-for", &[SubjectType::Shipment]);
 /// By the customer that an import has named; by the empty name if that cannot be read.
-pub(super) const IMPORTED_FOR: Role = Role::new("imported-for", &["shipment"]);
+pub(super) const IMPORTED_FOR: Role = Role::new("imported-for", &[SubjectType::Shipment]);
 /// Our partners by [`name_key`]. The data is the name, country and number.
-const REPORT_NAME: Role = Role::new("report-name", &["partner"]);
+const REPORT_NAME: Role = Role::new("report-name", &[SubjectType::Partner]);
 
 /// A name without case and surplus spaces.
 pub(super) fn name_key(name: &str) -> String {

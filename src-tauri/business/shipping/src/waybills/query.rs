@@ -7,9 +7,9 @@ use base::convert::any_language;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::shared::goods::LocalText;
 use systems::view::ShipmentView;
+use systems::{HasSubjectType, Payload, SubjectType};
 use trade::packing::query::details;
 use trade::packing::{self, dangerous_goods};
 use trade::papers::consignment;
@@ -30,7 +30,7 @@ fn trade_of(
     view: &ShipmentView,
 ) -> Result<Consignment> {
     let subscribers = found.entry.state.subscribers();
-    let has_order = subscribers.iter().any(|one| one.as_str().starts_with("order:"));
+    let has_order = subscribers.iter().any(|one| one.is_a(SubjectType::Order));
     let is_forwarded = Booking::for_us(pending, &found.records)?.is_some();
     if (has_order && !is_forwarded) || !view.packages.is_empty() {
         consignment::of_shipment(pending.workspace, shipment)

@@ -7,8 +7,8 @@ use ledger::Subject;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use systems::Payload;
 use systems::shared::annotation::Annotation;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::reads::discard_if_damaged;
 use workspace::records::details::{self, Change, Details, Merge};
@@ -50,7 +50,7 @@ struct Series {
 impl Series {
     fn read(workspace: &Workspace, settings: &SsccSettings) -> Result<Self> {
         let stem = format!("{}{}", settings.extension, settings.prefix);
-        let subject = Subject::owned("sscc", &workspace.party(), &stem);
+        let subject = SubjectType::Sscc.subject(&workspace.party(), &stem);
         let subject = subject.map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
         let mut counter: Counter = details::read(workspace, &subject)?.unwrap_or_default();
         // Labels may be on cartons even if their record was rejected, or stayed behind on a solo ledger.
@@ -164,11 +164,7 @@ pub fn reset_damaged(workspace: &Workspace) -> Result<()> {
     if stored.prefix.is_empty() {
         return Ok(());
     }
-    let subject = Subject::owned(
-        "sscc",
-        &workspace.party(),
-        &format!("{}{}", stored.extension, stored.prefix),
-    );
+    let subject = SubjectType::Sscc.subject(&workspace.party(), &format!("{}{}", stored.extension, stored.prefix));
     let subject = subject.map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
     discard_if_damaged::<u64>(local, STORE_NAMESPACE, subject.as_str())
 }

@@ -30,6 +30,7 @@ use systems::marketplace::view::InvoiceStatus;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use systems::view::{InvoiceView, Row};
+use systems::{HasSubjectType, SubjectType};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::home_types::HomeEntry;
 use workspace::hooks::system::HomeColumn;
@@ -52,16 +53,16 @@ const FORWARDED_DAYS: chrono::Days = chrono::Days::new(90);
 pub struct Billing;
 
 impl DerivationHooks for Billing {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         MONEY_HOLDERS
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        match derivation.subject.type_name() {
+        match derivation.subject.subject_type() {
             // The shop has collected the money.
-            "order" if is_consumer_order(derivation) => Ok(()),
-            "order" => derive_order(derivation),
-            "invoice" => list_invoice(derivation),
+            SubjectType::Order if is_consumer_order(derivation) => Ok(()),
+            SubjectType::Order => derive_order(derivation),
+            SubjectType::Invoice => list_invoice(derivation),
             _ => derive_money_on_account(derivation),
         }
     }
@@ -69,7 +70,7 @@ impl DerivationHooks for Billing {
 
 impl PageHooks for Billing {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
-        if row.r#type != "invoice" {
+        if !row.is_a(SubjectType::Invoice) {
             return Ok(None);
         }
         facts_of(pending, &read_invoice(pending, &parse_subject(&row.subject)?)?).map(Some)

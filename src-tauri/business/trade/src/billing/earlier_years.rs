@@ -10,8 +10,8 @@ use chrono::Datelike as _;
 use ledger::Subject;
 use print::values;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::shared::money::Money;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::{days, names};
@@ -57,13 +57,13 @@ fn money_holders(correction: &Plan) -> Result<BTreeSet<Subject>> {
     }
     // An invoice's use of a deposit has its other half on the order.
     let mut orders = Vec::new();
-    for subject in subjects.iter().filter(|subject| subject.type_name() == "invoice") {
+    for subject in subjects.iter().filter(|subject| subject.is_a(SubjectType::Invoice)) {
         if let Some(State::Invoice(invoice)) = pending.state(subject)?.as_deref() {
             orders.extend(invoice.links.iter().cloned());
         }
     }
     subjects.extend(orders);
-    subjects.retain(|subject| MONEY_HOLDERS.contains(&subject.type_name()));
+    subjects.retain(|subject| MONEY_HOLDERS.contains(&subject.subject_type()));
     Ok(subjects)
 }
 

@@ -8,6 +8,7 @@ use base::error::Result;
 use ledger::Subject;
 use print::values;
 use std::collections::BTreeMap;
+use systems::SubjectType;
 use systems::shared::entitlement::PRICES_SCOPE;
 use systems::shared::money::Money;
 use workspace::device;
@@ -35,7 +36,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
 /// Two clerks may have used the same money on account. Merged partners share one account.
 fn warn_of_overdrawn_accounts(workspace: &Workspace, account: &str, home: &mut Home) -> Result<()> {
     let mut sums = BTreeMap::<(Subject, String), i64>::new();
-    for total in read_model::current(workspace, &["partner", "party"])?.account_totals(account)? {
+    for total in read_model::current(workspace, &[SubjectType::Partner, SubjectType::Party])?.account_totals(account)? {
         let customer = names::subject_of(&names::resolve(workspace, &firm_of(&total.party)?)?);
         *sums.entry((customer, total.currency)).or_default() += total.amount;
     }

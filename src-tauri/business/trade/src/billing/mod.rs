@@ -44,10 +44,9 @@ use ledger::Subject;
 use query::invoice::{AMOUNT_FIELD, MAX_BILLED, last_payment_day};
 use replaced::Replaced;
 use serde_json::json;
-use systems::Payload;
 use systems::marketplace::records::PaymentConfirmed;
-use systems::shared::context::type_of;
 use systems::shared::goods::{EventTime, LocalText, Quantity, Unit};
+use systems::{HasSubjectType, Payload, SubjectType};
 use types::{Billed, BillingDraft, BillingInput, PaymentLine};
 use workspace::hooks;
 use workspace::open_ledger::Workspace;
@@ -67,7 +66,7 @@ type Prepared = (BillingDraft, Vec<Change>);
 
 fn prepare(workspace: &Workspace, input: &BillingInput, corrects: Option<&Correcting>) -> Result<Prepared> {
     let about = parse_subject(&input.about)?;
-    if type_of(&about) == "partner" && workspace.pending().state(&about)?.is_none() {
+    if about.is_a(SubjectType::Partner) && workspace.pending().state(&about)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("about").with("value", &about));
     }
     let replaced = corrects
@@ -75,7 +74,7 @@ fn prepare(workspace: &Workspace, input: &BillingInput, corrects: Option<&Correc
         .transpose()?;
     match &replaced {
         Some(note) if note.invoiced.is_none() => credit_note::prepare(workspace, &about, input, Some(note)),
-        None if type_of(&about) == "invoice" => {
+        None if about.is_a(SubjectType::Invoice) => {
             set_off::require_confirmed(&workspace.pending(), &about)?;
             credit_note::prepare(workspace, &about, input, None)
         }
@@ -137,7 +136,7 @@ pub(crate) fn review(
     let changes = records_of(prepared)?;
     let mut review = match changes.first() {
         Some((Payload::Invoiced(record), _)) if record.order.is_none() && is_unshipped => {
-            let invoice = own_subject(workspace, "invoice", &record.number)?;
+            let invoice = own_subject(workspace, SubjectType::Invoice, &record.number)?;
             review_with_goods(plan, &invoice, changes, goods)?
         }
         _ => plan.review_with(changes)?,

@@ -6,7 +6,7 @@ use super::types::{BillingDraft, BillingInput, InvoiceSheet};
 use crate::series::types::SeriesKind;
 use crate::series::{self, UsedNumbers};
 use base::error::{ErrorCode, Result};
-use ledger::Subject;
+use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 use workspace::query::{days, numbering};
 
@@ -49,7 +49,7 @@ pub(super) fn revision_of(number: &str, is_taken: impl Fn(&str) -> Result<bool>)
 
 /// Whether an invoice of ours has this number, even a void one.
 pub(super) fn is_taken(workspace: &Workspace, number: &str) -> Result<bool> {
-    let Ok(invoice) = Subject::owned("invoice", &workspace.party(), number) else {
+    let Ok(invoice) = SubjectType::Invoice.subject(&workspace.party(), number) else {
         return Ok(false);
     };
     Ok(workspace

@@ -6,11 +6,11 @@ use super::{amount_field, billed_fields, check_text};
 use crate::sales::terms::check_currency;
 use base::error::{ErrorCode, Result, UserError};
 use chrono::NaiveDate;
-use ledger::{Party, Subject};
+use ledger::Party;
 use serde_json::json;
-use systems::Payload;
 use systems::marketplace::records::{Invoiced, PaymentConfirmed};
 use systems::shared::goods::PartyRef;
+use systems::{Payload, SubjectType};
 use workspace::query::days;
 use workspace::records::details::Change;
 use workspace::records::private::PARTNER_NOTE;
@@ -53,7 +53,7 @@ impl OpeningInvoice {
     pub fn changes(&self, us: &Party) -> Result<Vec<Change>> {
         self.check()?;
         let number = check_text(&self.number, 1, 60, "number")?;
-        let invoice = Subject::owned("invoice", us, &number);
+        let invoice = SubjectType::Invoice.subject(us, &number);
         let invoice = invoice.map_err(|_| UserError::relayed("shared.subject-long").at("number"))?;
         let billed = Billed {
             day: self.day.to_string(),

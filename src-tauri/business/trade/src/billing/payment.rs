@@ -12,12 +12,11 @@ use chrono::NaiveDate;
 use formats::currencies::money_text;
 use ledger::{Hash, Subject};
 use serde_json::json;
-use systems::Payload;
 use systems::marketplace::records::{Paid, PaymentConfirmed};
 use systems::marketplace::state::OrderStage;
 use systems::marketplace::view::InvoiceStatus;
-use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
@@ -181,9 +180,9 @@ pub fn payment_changes(workspace: &Workspace, input: &PaymentInput) -> Result<Ve
     let pending = workspace.pending();
     let gross = input.amount + transfer.charges;
     let received = (gross, day);
-    let (parts, currency) = if type_of(&about) == "order" {
+    let (parts, currency) = if about.is_a(SubjectType::Order) {
         deposit(&pending, &about, received)?
-    } else if matches!(type_of(&about), "partner" | "party") {
+    } else if matches!(about.subject_type(), SubjectType::Partner | SubjectType::Party) {
         refund_from_account(&pending, &about, input, gross)?
     } else {
         let (payload, currency) = payment(&pending, about, input, received)?;

@@ -6,8 +6,8 @@ use super::types::{Billed, BilledPart, BillingInput, InvoiceSheet};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use serde::Deserialize as _;
-use systems::Payload;
 use systems::marketplace::records::Invoiced;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::signing::plan::Step;
 use workspace::signing::types::Correcting;
@@ -30,7 +30,7 @@ impl Replaced {
     pub(super) fn of(step: &Step) -> Option<Self> {
         let (number, invoice, invoiced, field) = match &step.payload {
             Payload::Invoiced(record) => {
-                let invoice = Subject::owned("invoice", step.record.party(), &record.number).ok()?;
+                let invoice = SubjectType::Invoice.subject(step.record.party(), &record.number).ok()?;
                 (&record.number, invoice, Some(record.clone()), BILLED_FIELD)
             }
             Payload::Credited(record) => (&record.number, record.invoice.clone(), None, CREDITED_FIELD),

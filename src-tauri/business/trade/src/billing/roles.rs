@@ -1,24 +1,30 @@
 //! The relations of billing in the read model. Unless it says otherwise, a role's target is the buyer.
 
+use systems::SubjectType;
 use workspace::read_model::Role;
 
 /// The types of the subjects on which money is recorded.
-pub const MONEY_HOLDERS: &[&str] = &["order", "invoice", "partner", "party"];
+pub const MONEY_HOLDERS: &[SubjectType] = &[
+    SubjectType::Order,
+    SubjectType::Invoice,
+    SubjectType::Partner,
+    SubjectType::Party,
+];
 
 /// Our invoices: open ones first, then the newest.
-pub(super) const INVOICED_TO: Role = Role::new("invoiced-to", &["invoice"]);
+pub(super) const INVOICED_TO: Role = Role::new("invoiced-to", &[SubjectType::Invoice]);
 /// Replacements by the seller and the number of the void invoice, which a line break separates.
-pub(super) const REPLACES: Role = Role::new("replaces-invoice", &["invoice"]);
+pub(super) const REPLACES: Role = Role::new("replaces-invoice", &[SubjectType::Invoice]);
 /// Our invoices on which we owe money, ranked by that amount. Its data is the currency.
-pub const IN_CREDIT: Role = Role::new("invoice-in-credit", &["invoice"]);
+pub const IN_CREDIT: Role = Role::new("invoice-in-credit", &[SubjectType::Invoice]);
 /// Our open invoices whose payee is a lender.
-pub const PLEDGED_AGAINST: Role = Role::new("pledged-against", &["invoice"]);
+pub const PLEDGED_AGAINST: Role = Role::new("pledged-against", &[SubjectType::Invoice]);
 /// Our paid invoices, ranked by their days late.
-pub const PAID_BY: Role = Role::new("paid-by", &["invoice"]);
+pub const PAID_BY: Role = Role::new("paid-by", &[SubjectType::Invoice]);
 /// Our overdue invoices, ranked by their due day, which counts from the start of the common era.
-pub const OVERDUE_FROM: Role = Role::new("overdue-from", &["invoice"]);
+pub const OVERDUE_FROM: Role = Role::new("overdue-from", &[SubjectType::Invoice]);
 /// Our overdue invoices of which this device lacks an amount, under the empty target.
-pub(super) const OVERDUE_UNREAD: Role = Role::new("overdue-unread", &["invoice"]);
+pub(super) const OVERDUE_UNREAD: Role = Role::new("overdue-unread", &[SubjectType::Invoice]);
 /// Each deposit, payment and refund, the newest first. Its data is its position among the subject's confirmed ones.
 pub(super) const RECEIVED_FROM: Role = Role::new("received-from", MONEY_HOLDERS);
 /// The same under the id of its receipt. Its data is its RecordId.
@@ -26,17 +32,17 @@ pub const RECEIPT_PART: Role = Role::new("receipt-part", MONEY_HOLDERS);
 /// The money that has come from a bank, ranked by its day. Its data is its currency and its `PaymentLine`.
 pub const RECEIPT_FROM: Role = Role::new("receipt-from", MONEY_HOLDERS);
 /// Our invoices and orders that can take money. Its data is the `PayableItem`.
-pub const PAYABLE_BY: Role = Role::new("payable-by", &["order", "invoice"]);
+pub const PAYABLE_BY: Role = Role::new("payable-by", &[SubjectType::Order, SubjectType::Invoice]);
 /// Our invoices of which this device lacks an amount, under the empty target.
-pub const UNREAD_INVOICE: Role = Role::new("unread-invoice", &["invoice"]);
+pub const UNREAD_INVOICE: Role = Role::new("unread-invoice", &[SubjectType::Invoice]);
 /// Our sales of which this device lacks an amount.
 pub const INCOMPLETE_SALE: Role = Role::new("incomplete-sale", MONEY_HOLDERS);
 /// Our sales by buyer and currency, which a line break separates.
-pub(super) const SOLD_IN: Role = Role::new("sold-in", &["order", "invoice"]);
+pub(super) const SOLD_IN: Role = Role::new("sold-in", &[SubjectType::Order, SubjectType::Invoice]);
 /// The open requests for finance in which we have a part, by invoice. The credit system derives it.
-pub const FINANCING_ASKED: Role = Role::new("financing-asked", &["finance"]);
+pub const FINANCING_ASKED: Role = Role::new("financing-asked", &[SubjectType::Finance]);
 /// Overdue invoices, under `late`.
-pub(super) const INVOICE_CHIP: Role = Role::new("invoice-chip", &["invoice"]);
+pub(super) const INVOICE_CHIP: Role = Role::new("invoice-chip", &[SubjectType::Invoice]);
 
 /// The chips of a list of invoices, which have no sealed numbers.
 pub const INVOICE_INDEX: node::SealedIndex = node::SealedIndex {

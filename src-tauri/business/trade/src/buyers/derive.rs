@@ -7,18 +7,18 @@ use systems::marketplace::state::{OpinionState, OrderStage, TenderState};
 use systems::marketplace::view::PledgeTotals;
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
-use systems::{KindId, State};
+use systems::{KindId, State, SubjectType};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::system::HomeColumn::{Now, Waiting, Watch};
 use workspace::query::names;
 use workspace::read_model::{Derivation, Role};
 
 /// Our pledges, by group order.
-pub(super) const PLEDGED_TO: Role = Role::new("pledged-to", &["order"]);
+pub(super) const PLEDGED_TO: Role = Role::new("pledged-to", &[SubjectType::Order]);
 /// The quotations between us and a member, by [`request_key`].
-pub(super) const QUOTED_FOR: Role = Role::new("quoted-for", &["order"]);
+pub(super) const QUOTED_FOR: Role = Role::new("quoted-for", &[SubjectType::Order]);
 /// The orders that prove a purchase of ours, by [`purchase_key`].
-pub(super) const PURCHASE: Role = Role::new("purchase", &["order"]);
+pub(super) const PURCHASE: Role = Role::new("purchase", &[SubjectType::Order]);
 
 /// How long an unanswered flag stays on Home: a seller need not reply.
 const FLAG_SHOWN_MILLIS: i64 = 60 * DAY_MILLIS;

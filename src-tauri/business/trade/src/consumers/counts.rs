@@ -2,6 +2,7 @@
 
 use super::types::{ConsumerOrder, LineHistory, ParcelStage, SentAhead, ShopLine, ShopLineCount, ShopSale};
 use ledger::Subject;
+use systems::SubjectType;
 
 impl SentAhead {
     /// Takes the product off a line that the shop has sent.
@@ -80,7 +81,7 @@ impl ConsumerOrder {
         if self.sale.sent_ahead.is_some() || self.sale.follows.is_some() {
             return None;
         }
-        let by_sku = || Subject::owned("product", &self.order.owner()?, &line.sku).ok();
+        let by_sku = || SubjectType::Product.subject(&self.order.owner()?, &line.sku).ok();
         history.former_product.clone().or_else(by_sku)
     }
 

@@ -11,6 +11,7 @@ use base::error::Result;
 use chrono::{Datelike as _, NaiveDate};
 use ledger::DAY_MILLIS;
 use systems::shared::money::Money;
+use systems::{HasSubjectType, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
 use workspace::query::days;
@@ -26,7 +27,7 @@ const RETURNABLE_MILLIS: i64 = 60 * DAY_MILLIS;
 
 /// Whether the subject is a consumer's order. One that cannot be read is left to the derivations that report that.
 pub fn is_consumer_order(derivation: &Derivation<'_>) -> bool {
-    derivation.subject.type_name() == "order"
+    derivation.subject.is_a(SubjectType::Order)
         && matches!(derivation.found(), Ok(Some(found)) if entry_of(found).is_some())
 }
 

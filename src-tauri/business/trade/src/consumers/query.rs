@@ -17,7 +17,7 @@ use systems::shared::amendment::Lifecycle;
 use systems::shared::annotation::notes_subject;
 use systems::shared::goods::{PartyRef, Place};
 use systems::shared::places::country_name;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::parties::is_shop;
 use workspace::query::pending::{PendingSubject, PendingView};
@@ -78,7 +78,7 @@ pub(super) fn order_number(shop: &Shop, number: &str) -> String {
 }
 
 pub fn order_subject(workspace: &Workspace, shop: &Shop, number: &str) -> Result<Subject> {
-    let order = Subject::owned("order", &workspace.party(), &order_number(shop, number));
+    let order = SubjectType::Order.subject(&workspace.party(), &order_number(shop, number));
     order.map_err(|_| out_of_bounds("shared.text-length", "number", 1, 39))
 }
 
@@ -343,7 +343,7 @@ fn parcels_of(pending: &PendingView<'_>, order: &PendingSubject, buyer: &PartyRe
     for decoded in order.records.iter().rev() {
         if let Payload::ShipmentPlanned(plan) = &decoded.payload
             && plan.consignee == *buyer
-            && let Ok(subject) = Subject::owned("shipment", decoded.stored.record.party(), &plan.number)
+            && let Ok(subject) = SubjectType::Shipment.subject(decoded.stored.record.party(), &plan.number)
             && parcels.iter().all(|known| known.shipment != subject)
             && let Some(state) = pending.state(&subject)?
             && state
@@ -410,7 +410,7 @@ pub fn by_number_in(pending: &PendingView<'_>, shops: &[(Subject, Shop)], number
         .map(|(_, shop)| order_number(shop, number))
         .chain([number.trim().to_owned()]);
     let mut found = Vec::new();
-    for order in numbers.filter_map(|number| Subject::owned("order", &pending.workspace.party(), &number).ok()) {
+    for order in numbers.filter_map(|number| SubjectType::Order.subject(&pending.workspace.party(), &number).ok()) {
         if let Some(State::Order(state)) = pending.state(&order)?.as_deref()
             && !state.void
             && shops

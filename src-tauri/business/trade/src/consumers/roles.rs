@@ -1,23 +1,24 @@
 //! What consumers' orders are found by. Stage, shop and day list the oldest order first.
 
+use systems::SubjectType;
 use workspace::read_model::Role;
 
 /// By the name of its stage, and under `all`.
-pub const PARCEL_STAGE: Role = Role::new("parcel-stage", &["order"]);
+pub const PARCEL_STAGE: Role = Role::new("parcel-stage", &[SubjectType::Order]);
 /// By the shop's partner.
-pub const PARCEL_SHOP: Role = Role::new("parcel-shop", &["order"]);
-pub const PARCEL_SHIPPED_ON: Role = Role::new("parcel-shipped-on", &["order"]);
+pub const PARCEL_SHOP: Role = Role::new("parcel-shop", &[SubjectType::Order]);
+pub const PARCEL_SHIPPED_ON: Role = Role::new("parcel-shipped-on", &[SubjectType::Order]);
 /// By the [`tracking_key`](super::tracking_key) of both its numbers.
-pub const PARCEL_TRACKING: Role = Role::new("parcel-tracking", &["order"]);
+pub const PARCEL_TRACKING: Role = Role::new("parcel-tracking", &[SubjectType::Order]);
 /// By the shipments that book what was sent elsewhere.
-pub const PARCEL_SENT_IN: Role = Role::new("parcel-sent-in", &["order"]);
+pub const PARCEL_SENT_IN: Role = Role::new("parcel-sent-in", &[SubjectType::Order]);
 /// By the token of its page.
-pub const PARCEL_PAGE: Role = Role::new("parcel-page", &["order"]);
+pub const PARCEL_PAGE: Role = Role::new("parcel-page", &[SubjectType::Order]);
 /// By one text of all that a search finds it by.
-pub const PARCEL_WORDS: Role = Role::new("parcel-words", &["order"]);
+pub const PARCEL_WORDS: Role = Role::new("parcel-words", &[SubjectType::Order]);
 /// Every order, under [`CONSUMER`] or [`BUSINESS`]; the latter also under its step, `late`, and its
 /// [chips](crate::sales::outstanding::CHIPS).
-pub const ORDER_KIND: Role = Role::new("order-kind", &["order"]);
+pub const ORDER_KIND: Role = Role::new("order-kind", &[SubjectType::Order]);
 pub const CONSUMER: &str = "consumer";
 pub const BUSINESS: &str = "business";
 

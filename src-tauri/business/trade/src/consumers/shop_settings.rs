@@ -6,11 +6,11 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use node::RowQuery;
-use systems::Payload;
 use systems::parties::records::{PartnerNamed, Profile, Role};
 use systems::shared::amendment::Lifecycle;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::LocalText;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::parties::{SHOP_PREFIX, is_shop};
@@ -30,7 +30,7 @@ impl Details for Shop {
 /// The partners that stand for our shops, by code, whether or not this device can read their settings.
 pub fn shop_partners(workspace: &Workspace) -> Result<Vec<Subject>> {
     let query = RowQuery {
-        type_filter: vec!["partner".to_owned()],
+        type_filter: vec![SubjectType::Partner.into()],
         text: SHOP_PREFIX.trim_end_matches('.').to_owned(),
         by: workspace.party().to_string(),
         sort: "number".to_owned(),
@@ -60,7 +60,7 @@ pub fn shop(workspace: &Workspace, partner: &Subject) -> Result<Option<Shop>> {
 }
 
 fn partner_of(workspace: &Workspace, code: &str) -> Result<Subject> {
-    let partner = Subject::owned("partner", &workspace.party(), &format!("{SHOP_PREFIX}{code}"));
+    let partner = SubjectType::Partner.subject(&workspace.party(), &format!("{SHOP_PREFIX}{code}"));
     partner.map_err(|_| out_of_bounds("shared.text-length", "code", 1, MAX_CODE))
 }
 

@@ -6,7 +6,7 @@ use ledger::Subject;
 use systems::contracts::earlier::replay;
 use systems::contracts::records::{ContractAccepted, ContractOffered, EarlierFacts, FactsStated};
 use systems::contracts::state::ContractState;
-use systems::{CommittedRecord, Payload, State};
+use systems::{CommittedRecord, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
@@ -51,7 +51,7 @@ pub(super) fn complete_payload(workspace: &Workspace, payload: &mut Payload) -> 
     match payload {
         Payload::ContractOffered(offer) => {
             // The rules report a number that is too long.
-            let contract = Subject::owned("contract", &workspace.party(), &offer.number).ok();
+            let contract = SubjectType::Contract.subject(&workspace.party(), &offer.number).ok();
             let stated = contract.zip(replay_order(workspace, offer, usize::MAX)?);
             return Ok(stated.map(|(contract, (_, facts))| {
                 Payload::FactsStated(FactsStated {

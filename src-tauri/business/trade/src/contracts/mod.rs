@@ -23,7 +23,7 @@ use clauses::{clause_templates, clause_text};
 use disputes::contestable_entries;
 use ledger::Record;
 use replay::replay;
-use systems::Payload;
+use systems::{Payload, SubjectType};
 use workspace::hooks::system::{AvailableAction, PendingAction, SigningContext, Viewer};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks};
 use workspace::open_ledger::Workspace;
@@ -36,8 +36,8 @@ use workspace::signing::types::SigningEffect;
 pub struct Contracts;
 
 impl DerivationHooks for Contracts {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["contract", "dispute"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[SubjectType::Contract, SubjectType::Dispute]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {

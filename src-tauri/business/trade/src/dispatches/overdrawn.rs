@@ -6,10 +6,10 @@ use goods::supply_chain::inventory::counts::{Stock, lot_state};
 use goods::supply_chain::receiving::overdrawn::{self, Overdrawn};
 use ledger::{Hash, Record, Subject};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::logistics::records::Packed;
 use systems::shared::goods::Unit;
 use systems::shared::stock::{counting_stock, uses};
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -35,7 +35,11 @@ fn packing_of(pending: &PendingView<'_>, record: &Record) -> Result<Option<Hash>
     match parse_payload(record).filter(|_| *record.party() == pending.workspace.party()) {
         Some(Payload::Packed(_)) => packing = Some(record.clone()),
         Some(Payload::PackingReserved(_)) => {
-            for reservation in record.subjects().iter().filter(|one| one.type_name() == "reservation") {
+            for reservation in record
+                .subjects()
+                .iter()
+                .filter(|one| one.is_a(SubjectType::Reservation))
+            {
                 for decoded in pending.history(reservation)? {
                     if matches!(decoded.payload, Payload::Packed(_)) {
                         packing = Some(decoded.stored.record);

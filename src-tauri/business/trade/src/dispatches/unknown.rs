@@ -15,8 +15,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
+use systems::{HasSubjectType, State, SubjectType};
 use ts_rs::TS;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
@@ -27,7 +27,7 @@ use workspace::query::{days, names};
 use workspace::read_model::{Derivation, Role};
 
 /// Shipments whose packing was rejected, under [`ALL`].
-const DISPATCHED: Role = Role::new("lot-unknown-shipment", &["shipment"]);
+const DISPATCHED: Role = Role::new("lot-unknown-shipment", &[SubjectType::Shipment]);
 const ALL: &str = "all";
 const PIECE: i64 = 1_000_000;
 
@@ -92,7 +92,7 @@ pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<
     if is_parcel && state.packages > 0 {
         return Ok(Vec::new());
     }
-    let orders = Vec::from_iter(state.tells.iter().filter(|one| one.type_name() == "order").cloned());
+    let orders = Vec::from_iter(state.tells.iter().filter(|one| one.is_a(SubjectType::Order)).cloned());
     let entry = |product: Subject, quantity: Quantity, at: Time| UnknownGoods {
         subject: shipment.clone(),
         orders: orders.clone(),
@@ -204,7 +204,7 @@ fn of_overdrafts(workspace: &Workspace) -> Result<Vec<UnknownGoods>> {
         let key = (shipment.clone(), overdraft.product.clone(), overdraft.unit);
         let goods = found.entry(key).or_insert_with(|| UnknownGoods {
             subject: shipment.clone(),
-            orders: Vec::from_iter(state.tells.iter().filter(|one| one.type_name() == "order").cloned()),
+            orders: Vec::from_iter(state.tells.iter().filter(|one| one.is_a(SubjectType::Order)).cloned()),
             holder: state.consignee.clone(),
             product: overdraft.product.clone(),
             cause: UnknownLotCause::Overdrawn,
@@ -238,7 +238,7 @@ fn add_move(derivation: &Derivation<'_>, stated: &Subject, details: &impl Serial
 
 /// The customer of an invoice that has no order. What is later packed for it without one is the same goods.
 fn direct_customer(subject: &Subject, holder: &PartyRef) -> Option<Subject> {
-    (subject.type_name() == "invoice").then(|| names::subject_of(holder))
+    subject.is_a(SubjectType::Invoice).then(|| names::subject_of(holder))
 }
 
 fn add_departure(derivation: &Derivation<'_>, goods: &UnknownGoods) -> Result<()> {

@@ -2,9 +2,9 @@
 
 use base::error::Result;
 use ledger::{Hash, Subject};
-use systems::Payload;
 use systems::marketplace::state::{ClaimRef, ListingState};
 use systems::marketplace::view::{ClaimStatus, evaluate_claims};
+use systems::{Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::query::names::number_of;
@@ -18,7 +18,7 @@ pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
         Payload::ListingChanged(record) => (&record.listing, &record.page),
         _ => return Ok(Vec::new()),
     };
-    let Ok(product) = Subject::owned("product", signing.us, &number_of(subject)) else {
+    let Ok(product) = SubjectType::Product.subject(signing.us, &number_of(subject)) else {
         return Ok(Vec::new());
     };
     let claims = page.claims.iter().map(|claim| ClaimRef {

@@ -15,7 +15,7 @@ use systems::marketplace::state::{CertificateState, ListingState};
 use systems::marketplace::view::{ClaimStatus, evaluate_claims};
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
-use systems::{KindId, State};
+use systems::{HasSubjectType, KindId, State, SubjectType};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::system::HomeColumn;
 use workspace::query::names::{display_name, id_of};
@@ -24,17 +24,17 @@ use workspace::read_model::{Derivation, Role};
 use workspace::reads::Lookups;
 
 /// Our purchases, by each product of which we have received some.
-pub(super) const RECEIVED_PRODUCT: Role = Role::new("received-product", &["order"]);
+pub(super) const RECEIVED_PRODUCT: Role = Role::new("received-product", &[SubjectType::Order]);
 /// Our sales with delivered goods that no invoice bills, by their buyer.
-pub(super) const UNBILLED_TO: Role = Role::new("unbilled-to", &["order"]);
+pub(super) const UNBILLED_TO: Role = Role::new("unbilled-to", &[SubjectType::Order]);
 
 /// A certificate is flagged for 90 days before and after it expires.
 const EXPIRY_WARNING_MILLIS: i64 = 90 * DAY_MILLIS;
 
 pub(super) fn subject(derivation: &Derivation<'_>) -> Result<()> {
-    match derivation.subject.type_name() {
-        "order" => return order(derivation),
-        "opinion" | "tender" if !derivation.is_open() => return Ok(()),
+    match derivation.subject.subject_type() {
+        SubjectType::Order => return order(derivation),
+        SubjectType::Opinion | SubjectType::Tender if !derivation.is_open() => return Ok(()),
         _ => {}
     }
     match derivation.pending.state(derivation.subject)?.as_deref() {

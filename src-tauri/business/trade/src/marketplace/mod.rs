@@ -25,7 +25,7 @@ use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{Hash, Record, Subject};
 use systems::view::Row;
-use systems::{KindId, Payload};
+use systems::{HasSubjectType, KindId, Payload, SubjectType};
 use unread_amount::{incomplete_balance_warning, unread_amount_error};
 use workspace::hooks::system::{AvailableAction, PendingAction, SigningContext, Viewer};
 use workspace::hooks::traits::{DerivationHooks, PageHooks, ReviewHooks, SigningHooks, StorageHooks};
@@ -46,8 +46,14 @@ pub const DETAILS: &[Declaration] = &[Declaration::of::<unbilled::Dismissal>()];
 pub struct Marketplace;
 
 impl DerivationHooks for Marketplace {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["order", "listing", "certificate", "opinion", "tender"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[
+            SubjectType::Order,
+            SubjectType::Listing,
+            SubjectType::Certificate,
+            SubjectType::Opinion,
+            SubjectType::Tender,
+        ]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
@@ -57,8 +63,8 @@ impl DerivationHooks for Marketplace {
 
 impl PageHooks for Marketplace {
     fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
-        match row.r#type.as_str() {
-            "order" => facts::read(pending, &parse_subject(&row.subject)?, row).map(Some),
+        match row.subject_type() {
+            SubjectType::Order => facts::read(pending, &parse_subject(&row.subject)?, row).map(Some),
             _ => Ok(None),
         }
     }

@@ -11,14 +11,14 @@ use std::collections::btree_map::Entry;
 use systems::alliance::state::is_operator;
 use systems::alliance::vouching::VouchedRole;
 use systems::marketplace::state::ListingState;
-use systems::{KindId, Payload};
+use systems::{KindId, Payload, SubjectType};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::{timeline, vouching};
 use workspace::read_model::{Derivation, Role};
 
 /// Listings with reviews, under their own name and under [`ALL_LISTINGS`]. The data are each buyer's latest stars.
-const REVIEWED: Role = Role::new("reviewed", &["listing"]);
+const REVIEWED: Role = Role::new("reviewed", &[SubjectType::Listing]);
 const ALL_LISTINGS: &str = "";
 
 /// The stars of some buyers, one review each.

@@ -4,7 +4,7 @@ use crate::billing::query::invoice::TRANSFER_FIELD;
 use crate::billing::query::rejected;
 use base::error::Result;
 use std::collections::BTreeSet;
-use systems::Payload;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::query::view_types::View;
@@ -24,7 +24,7 @@ pub(super) fn warning(signing: &SigningContext<'_>) -> Result<Option<SigningEffe
     };
     let mut subjects = BTreeSet::from([about.to_string()]);
     // The same money may have been entered as the order's deposit.
-    if about.type_name() == "invoice"
+    if about.is_a(SubjectType::Invoice)
         && let Some(View::Invoice(invoice)) = signing.workspace.pending().view(about)?
     {
         subjects.extend(invoice.orders().map(str::to_owned));

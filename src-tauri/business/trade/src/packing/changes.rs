@@ -28,7 +28,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::{Package, Packed, ShipmentPlanned};
 use systems::shared::goods::{EventTime, PartyRef, Place};
 use systems::supply_chain::records::LotMade;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -118,7 +118,7 @@ fn plan_record(
     let us = workspace.party();
     let Some(existing) = &target.existing else {
         let plan = with_transport(new_plan(workspace, target, input)?, input, details);
-        let shipment = Subject::owned("shipment", &us, &plan.number).ok();
+        let shipment = SubjectType::Shipment.subject(&us, &plan.number).ok();
         let shipment = shipment.ok_or_else(|| ErrorCode::PackingMissing.at("number"))?;
         if workspace
             .pending()
@@ -255,7 +255,7 @@ fn stock_draws(stock: &Stock, reserved: &Stock, cartons: &[Cartons]) -> Vec<Stoc
 /// Says which single items must go into the cartons.
 pub(super) fn items_taken(packages: &[Package]) -> Option<SigningEffect> {
     let contents = packages.iter().flat_map(|package| &package.contents);
-    let items = contents.filter(|content| content.subject.type_name() == "item");
+    let items = contents.filter(|content| content.subject.is_a(SubjectType::Item));
     let numbers = join_names(items.map(|content| number_of(&content.subject)));
     (!numbers.is_empty()).then(|| effect_message("consequence.stock-items-taken", []).with_value("lots", numbers))
 }

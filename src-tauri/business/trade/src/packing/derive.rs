@@ -4,8 +4,8 @@ use crate::dispatches::goods_issue::is_issue_number;
 use crate::dispatches::{unknown, unpacked};
 use base::error::Result;
 use goods::supply_chain::inventory::without_lot::INVOICED;
-use systems::State;
 use systems::shared::goods::PartyRef;
+use systems::{State, SubjectType};
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{DerivationHooks, ReviewHooks};
 use workspace::query::names::{number_of, subject_of};
@@ -13,14 +13,14 @@ use workspace::read_model::{Derivation, Role};
 use workspace::signing::types::SigningEffect;
 
 /// The active shipments that we have planned and send, by consignee, and all of them under [`ANYBODY`].
-pub(super) const SHIPPED_TO: Role = Role::new("shipped-to", &["shipment"]);
+pub(super) const SHIPPED_TO: Role = Role::new("shipped-to", &[SubjectType::Shipment]);
 pub(super) const ANYBODY: &str = "";
 
 /// Packing's part of the read model.
 pub struct Packings;
 
 impl DerivationHooks for Packings {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         SHIPPED_TO.types
     }
 

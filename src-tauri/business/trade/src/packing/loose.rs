@@ -12,9 +12,9 @@ use base::error::{ErrorCode, Result};
 use goods::supply_chain::lot_identity::carton_number;
 use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{Subject, Time};
-use systems::Payload;
 use systems::logistics::records::{Package, Packed};
 use systems::shared::goods::{EventTime, Place, Quantity};
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::records::details::Change;
@@ -119,7 +119,7 @@ pub(crate) fn pack(workspace: &Workspace, shipment: &Subject, place: &Place, goo
 
 /// The lots that [`pack`] would take, by the numbers on their cartons. A lot that it would make has none.
 pub(crate) fn lots(workspace: &Workspace, goods: Loose<'_>) -> Result<Vec<IssueLine>> {
-    let unplanned = own_subject(workspace, "shipment", "proposal")?;
+    let unplanned = own_subject(workspace, SubjectType::Shipment, "proposal")?;
     let (target, mut planned) = allocate(workspace, &unplanned, &country_place(""), goods, true)?;
     let pending = workspace.pending();
     let mut lines = Vec::<IssueLine>::new();

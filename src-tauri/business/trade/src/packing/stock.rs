@@ -21,9 +21,9 @@ use goods::supply_chain::products::articles::{our_product, stock_product};
 use ledger::{Subject, Time};
 use recalled::RecalledLot;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use systems::State;
 use systems::logistics::records::{Content, Package};
 use systems::shared::goods::{EventTime, Quantity, Unit};
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -101,7 +101,7 @@ fn product_in(pending: &PendingView<'_>, catalogue: &Catalogue, found: &Candidat
         .state
         .links()
         .into_iter()
-        .find(|link| link.type_name() == "product")
+        .find(|link| link.is_a(SubjectType::Product))
     else {
         return Ok(None);
     };
@@ -417,7 +417,7 @@ impl Stock {
             let (number, lot) = loop {
                 serial += 1;
                 let number = format!("{prefix}-{serial}");
-                let lot = Subject::owned("lot", &us, &number);
+                let lot = SubjectType::Lot.subject(&us, &number);
                 let lot = lot.map_err(|_| ErrorCode::BadSubject.at("number").with("value", &number))?;
                 if pending.entry(&lot)?.is_none() {
                     break (number, lot);

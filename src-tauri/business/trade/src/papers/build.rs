@@ -14,11 +14,11 @@ use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::contracts::view::ContractStage;
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
 use systems::view::Row;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::contract_order;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, today};
@@ -35,10 +35,6 @@ pub(super) struct Content {
     #[serde(with = "stored_days")]
     pub(super) date: NaiveDate,
     pub(super) consignment: Consignment,
-}
-
-pub(super) fn type_of(subject: &Subject) -> &str {
-    subject.as_str().split(':').next().unwrap_or_default()
 }
 
 /// Fails for a subject that we do not read.
@@ -81,9 +77,9 @@ impl<'a> Builder<'a> {
         let mut home = subject.clone();
         let mut paper = choice.paper;
         let mut number = None;
-        match (type_of(subject), paper) {
-            ("shipment", PdfKind::Invoice) => home = self.invoice_of(subject, choice.number.as_deref())?,
-            ("invoice", PdfKind::CreditNote) => {
+        match (subject.subject_type(), paper) {
+            (SubjectType::Shipment, PdfKind::Invoice) => home = self.invoice_of(subject, choice.number.as_deref())?,
+            (SubjectType::Invoice, PdfKind::CreditNote) => {
                 number = Some(match &choice.number {
                     Some(number) => number.clone(),
                     None => {
@@ -93,7 +89,7 @@ impl<'a> Builder<'a> {
                     }
                 });
             }
-            ("contract", PdfKind::Contract | PdfKind::SalesContract) => {
+            (SubjectType::Contract, PdfKind::Contract | PdfKind::SalesContract) => {
                 paper = PdfKind::SalesContract;
                 if let Some(order) = contract_order(self.pending.workspace, subject)?
                     && OrderHistory::read(&self.pending, &order)?.view.contract.as_deref() == Some(subject.as_str())
@@ -112,21 +108,21 @@ impl<'a> Builder<'a> {
         let workspace = self.pending.workspace;
         let number = choice.number.as_deref();
         require_known(pending, subject)?;
-        let mut content = match (type_of(subject), choice.paper) {
+        let mut content = match (subject.subject_type(), choice.paper) {
             (
-                "order",
+                SubjectType::Order,
                 kind @ (Kind::Quotation
                 | Kind::ProForma
                 | Kind::OrderConfirmation
                 | Kind::SalesContract
                 | Kind::PurchaseOrder),
             ) => of_order(pending, kind, subject)?,
-            ("contract", Kind::Contract | Kind::SalesContract) => of_contract(pending, subject)?,
-            ("invoice", Kind::Invoice) => of_invoice(pending, subject)?,
-            ("invoice", Kind::CreditNote) => of_credit_note(pending, subject, number)?,
-            ("shipment", Kind::Invoice) => of_invoice(pending, &self.invoice_of(subject, number)?)?,
+            (SubjectType::Contract, Kind::Contract | Kind::SalesContract) => of_contract(pending, subject)?,
+            (SubjectType::Invoice, Kind::Invoice) => of_invoice(pending, subject)?,
+            (SubjectType::Invoice, Kind::CreditNote) => of_credit_note(pending, subject, number)?,
+            (SubjectType::Shipment, Kind::Invoice) => of_invoice(pending, &self.invoice_of(subject, number)?)?,
             (
-                "shipment",
+                SubjectType::Shipment,
                 kind
                 @ (Kind::PackingList | Kind::ShippingInstruction | Kind::OriginApplication | Kind::OriginStatement),
             ) => {

@@ -1,6 +1,6 @@
 //! Lists the documents of an order, invoice or shipment, and what ours still lack.
 
-use super::build::{is_ours, order_kinds, require_known, shipment_kinds, type_of};
+use super::build::{is_ours, order_kinds, require_known, shipment_kinds};
 use super::consignment::order::OrderHistory;
 use super::render::consignment::{Consignment, TradeLine};
 use super::types::{PaperChoice, PaperGap, PaperGapCode as Gap, PaperOptions, PdfKind};
@@ -14,6 +14,7 @@ use base::i18n::Language;
 use formats::spelling::is_han;
 use ledger::{Hash, Subject};
 use systems::shared::goods::{LocalText, PartyRef};
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -58,9 +59,9 @@ fn lacks_latin_name(line: &TradeLine) -> bool {
 
 /// Adds what our invoice, or those of a shipment, lack for VAT. Returns the notice if one must be an e-invoice.
 fn add_vat_gaps(pending: &PendingView<'_>, subject: &Subject, gaps: &mut Vec<PaperGap>) -> Result<Option<LocalText>> {
-    let invoices = match type_of(subject) {
-        "invoice" => vec![subject.clone()],
-        "shipment" => billing::query::invoices_of_shipment(pending.workspace, subject)?,
+    let invoices = match subject.subject_type() {
+        SubjectType::Invoice => vec![subject.clone()],
+        SubjectType::Shipment => billing::query::invoices_of_shipment(pending.workspace, subject)?,
         _ => Vec::new(),
     };
     let mut notice = None;
@@ -104,14 +105,14 @@ pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
     require_known(&pending, &subject)?;
     let mut shipment = None;
     let mut e_invoice = None;
-    let (papers, trade, mut gaps) = match type_of(&subject) {
-        "order" => of_order(&pending, &subject)?,
-        "invoice" => {
+    let (papers, trade, mut gaps) = match subject.subject_type() {
+        SubjectType::Order => of_order(&pending, &subject)?,
+        SubjectType::Invoice => {
             let sheet = billing::query::invoice_sheet(workspace, &subject)?;
             shipment = shipment_of(&pending, &sheet)?;
             of_invoice(&pending, &subject, &sheet)?
         }
-        "shipment" => of_shipment(workspace, &subject)?,
+        SubjectType::Shipment => of_shipment(workspace, &subject)?,
         _ => return Err(ErrorCode::PaperOfAnother.at("subject")),
     };
     let ours = is_ours(workspace, &trade);

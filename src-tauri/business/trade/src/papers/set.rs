@@ -1,6 +1,6 @@
 //! Makes all documents of a shipment as one ZIP file: a PDF of each, one workbook, and the shared attachments.
 
-use super::build::{order_kinds, require_known, shipment_kinds, type_of};
+use super::build::{order_kinds, require_known, shipment_kinds};
 use super::consignment::order::OrderHistory;
 use super::issued::{self, Wanted};
 use super::render::wording::Languages;
@@ -14,6 +14,7 @@ use base::replies::GeneratedFile;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use std::io::{Cursor, Write as _};
+use systems::{HasSubjectType, SubjectType};
 use workspace::notes::shared_files;
 use workspace::open_ledger::Workspace;
 use zip::write::SimpleFileOptions;
@@ -36,7 +37,7 @@ pub(crate) fn whole_set(
     let pending = workspace.pending();
     let shipment = parse_subject(shipment)?;
     require_known(&pending, &shipment)?;
-    if type_of(&shipment) != "shipment" {
+    if !shipment.is_a(SubjectType::Shipment) {
         return Err(ErrorCode::PaperOfAnother.at("shipment"));
     }
     let trade = consignment::of_shipment(workspace, &shipment)?;

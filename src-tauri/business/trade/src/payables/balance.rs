@@ -13,6 +13,7 @@ use base::error::Result;
 use chrono::DateTime;
 use ledger::Subject;
 use std::collections::BTreeMap;
+use systems::{HasSubjectType, SubjectType};
 use workspace::query::days::firm_zone;
 use workspace::query::names;
 
@@ -106,14 +107,18 @@ impl Invoice {
             shares.extend(document.purchase.clone().map(|purchase| (purchase, document.share())));
         }
         if shares.values().flatten().sum::<i64>() < self.heading.total {
-            for (holder, entered) in self.entered.iter().filter(|(holder, _)| holder.type_name() == "order") {
+            for (holder, entered) in self
+                .entered
+                .iter()
+                .filter(|(holder, _)| holder.is_a(SubjectType::Order))
+            {
                 shares
                     .entry(holder.clone())
                     .or_default()
                     .get_or_insert(entered.invoice.total.amount);
             }
         }
-        if shares.len() <= 1 && self.holder.type_name() == "order" {
+        if shares.len() <= 1 && self.holder.is_a(SubjectType::Order) {
             shares
                 .entry(self.holder.clone())
                 .or_default()

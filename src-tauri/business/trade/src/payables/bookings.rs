@@ -9,6 +9,7 @@ use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
+use systems::SubjectType;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
 
@@ -120,7 +121,7 @@ fn replaced_numbers(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<V
     let mut next = sheet.billed.as_ref().and_then(|billed| billed.replaces.clone());
     while let Some(number) = next.take().filter(|number| !numbers.contains(number)) {
         if let Some(seller) = &seller
-            && let Ok(invoice) = Subject::owned("invoice", seller, &number)
+            && let Ok(invoice) = SubjectType::Invoice.subject(seller, &number)
             && pending.state(&invoice)?.is_some()
         {
             next = read_invoice(pending, &invoice)?

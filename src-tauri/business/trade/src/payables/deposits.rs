@@ -13,6 +13,7 @@ use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use systems::{HasSubjectType, SubjectType};
 use workspace::query::names;
 
 /// The money of a purchase or supplier in one currency.
@@ -184,7 +185,7 @@ impl Reader<'_> {
         if let Some(known) = self.deposits.get(holder) {
             return Ok(Rc::clone(known));
         }
-        let is_purchase = holder.type_name() == "order";
+        let is_purchase = holder.is_a(SubjectType::Order);
         let sources = self.sources(holder)?.unwrap_or_default();
         let (lines, _) = journal::lines_of(&self.journal(holder)?);
         let invoices = if is_purchase {

@@ -24,7 +24,7 @@ use serde_json::json;
 use systems::marketplace::view::InvoiceStatus;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::HomeEntry;
@@ -74,7 +74,7 @@ pub(super) fn list_name(scope: &str, unpaid: bool) -> String {
 pub struct Payables;
 
 impl DerivationHooks for Payables {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         MONEY_HOLDERS
     }
 
@@ -103,7 +103,8 @@ impl CorrectionHooks for Payables {
             .iter()
             .filter_map(|step| super::paid_holder(&step.private))
         {
-            if holder.type_name() != "invoice" && matches!(supplier_of(&pending, &holder)?, Some(PartyRef::Party(_))) {
+            if !holder.is_a(SubjectType::Invoice) && matches!(supplier_of(&pending, &holder)?, Some(PartyRef::Party(_)))
+            {
                 return Ok(vec![effect_message("consequence.supplier-not-told", [])]);
             }
         }
@@ -115,7 +116,7 @@ impl CorrectionHooks for Payables {
         let steps = correction.added.iter();
         let voids = steps.filter(|step| matches!(step.payload.voided(), Some(Payload::OrderEntered(_))));
         let subjects = voids.flat_map(|step| step.record.subjects());
-        for order in subjects.filter(|subject| subject.type_name() == "order") {
+        for order in subjects.filter(|subject| subject.is_a(SubjectType::Order)) {
             let book = super::book_in(&correction.before().pending(), order)?.unwrap_or_default();
             let number = names::number_of(order);
             let mut invoices = book.invoices.iter();

@@ -15,11 +15,11 @@ use goods::supply_chain::receiving::suppliers::{as_first_known, foreign_key};
 use ledger::{Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::marketplace::state::OrderStage;
 use systems::marketplace::view::InvoiceStatus;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names, twins, voided};
@@ -133,10 +133,10 @@ pub(super) struct Sources {
 impl Sources {
     pub fn read(pending: &PendingView<'_>, holder: &Subject, supplier: &PartyRef) -> Result<Self> {
         let mut sources = Self::default();
-        match holder.type_name() {
-            "order" => sources.add_purchase(pending, holder, supplier)?,
-            "invoice" => sources.add_invoice(pending, holder)?,
-            "partner" => sources.partners.push(holder.clone()),
+        match holder.subject_type() {
+            SubjectType::Order => sources.add_purchase(pending, holder, supplier)?,
+            SubjectType::Invoice => sources.add_invoice(pending, holder)?,
+            SubjectType::Partner => sources.partners.push(holder.clone()),
             _ => {}
         }
         Ok(sources)
@@ -161,7 +161,7 @@ impl Sources {
             self.add_file(purchase, link);
             if let PartyRef::Party(member) = supplier
                 && let Some(theirs) = &link.theirs
-                && let Ok(twin) = Subject::owned("order", member, &names::number_of(theirs))
+                && let Ok(twin) = SubjectType::Order.subject(member, &names::number_of(theirs))
                 && let Some(twin) = OrderBook::find(pending, &twin)?
             {
                 self.add_members_order(pending, &twin)?;

@@ -15,6 +15,7 @@ use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::sync::{Mutex, PoisonError};
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, SubjectType};
 use workspace::hooks::effects::load_order;
 use workspace::open_ledger::Workspace;
 use workspace::query::{days, names};
@@ -64,7 +65,11 @@ impl SupplierInvoiceInput {
         if due < day {
             return Err(ErrorCode::BillingEarlyDay.at("due").with("expected", day));
         }
-        let least = if holder.type_name() == "order" { 1 } else { -MAX_BILLED };
+        let least = if holder.is_a(SubjectType::Order) {
+            1
+        } else {
+            -MAX_BILLED
+        };
         if self.total.amount == 0 || !(least..=MAX_BILLED).contains(&self.total.amount) {
             return Err(ErrorCode::BillingAmount.at("total"));
         }
@@ -259,8 +264,8 @@ pub(super) fn revise(
 
 /// A member issues the invoices of its orders itself.
 pub(super) fn takes_invoices(workspace: &Workspace, holder: &Subject) -> Result<bool> {
-    if holder.type_name() != "order" {
-        return Ok(holder.type_name() != "invoice");
+    if !holder.is_a(SubjectType::Order) {
+        return Ok(!holder.is_a(SubjectType::Invoice));
     }
     Ok(load_order(workspace, holder)?.is_some_and(|view| !view.void && matches!(view.seller, PartyRef::Partner(_))))
 }

@@ -11,6 +11,7 @@ use super::types::{PayableSource, StatedInvoice};
 use base::sort::IndirectSort;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::{HasSubjectType, SubjectType};
 
 /// Equal numbers on different purchases that are further apart belong to a series that has begun again.
 pub const SAME_SERIES_DAYS: i64 = 300;
@@ -187,7 +188,7 @@ impl Groups {
 
     /// The same invoice without a purchase, entered under another of the supplier's merged partners.
     fn of_duplicate(&self, holder: &Subject, heading: &StatedInvoice) -> Option<usize> {
-        let is_firm = |subject: &Subject| matches!(subject.type_name(), "partner" | "party");
+        let is_firm = |subject: &Subject| matches!(subject.subject_type(), SubjectType::Partner | SubjectType::Party);
         self.invoices.iter().position(|known| {
             is_firm(holder)
                 && is_firm(&known.holder)

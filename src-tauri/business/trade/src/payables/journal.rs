@@ -9,8 +9,8 @@ use base::error::{ErrorCode, Result};
 use goods::supply_chain::receiving::suppliers::{foreign_key, own_subject};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
-use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names};
@@ -145,7 +145,7 @@ pub fn payment_in(private: &PrivateValues) -> Option<String> {
 /// The subject of the facts about all suppliers' invoices with this number.
 pub(super) fn subject_of(workspace: &Workspace, number: &str) -> Result<Subject> {
     let key = foreign_key(workspace, &format!("payable {}", stem_key(number)))?;
-    own_subject(workspace, "payable", &names::number_of(&key))
+    own_subject(workspace, SubjectType::Payable, &names::number_of(&key))
 }
 
 /// Oldest first. It is an error if one has not reached this device.

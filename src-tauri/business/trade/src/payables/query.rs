@@ -20,6 +20,7 @@ use node::model::{ReadModel, Related};
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use systems::shared::money::Money;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{names, parties};
@@ -103,7 +104,7 @@ pub(super) fn locate<'a>(workspace: &'a Workspace, item: &str) -> Result<Located
     let mut parts = item.splitn(3, '\n');
     let holder = parse_subject(parts.next().unwrap_or_default())?;
     let mut reader = Reader::open(&workspace.pending(), &holder)?;
-    let own_number = (holder.type_name() == "invoice").then(|| names::number_of(&holder));
+    let own_number = holder.is_a(SubjectType::Invoice).then(|| names::number_of(&holder));
     let mut invoice = None;
     if let Some(number) = parts.nth(1).map(str::to_owned).or(own_number) {
         invoice = reader
@@ -355,6 +356,6 @@ pub fn purchases_by_invoice(workspace: &Workspace, text: &str, limit: usize) -> 
         found.extend(NUMBERED.subjects(workspace, number)?);
     }
     // The search index has members' invoices.
-    found.retain(|subject| subject.type_name() != "invoice");
+    found.retain(|subject| !subject.is_a(SubjectType::Invoice));
     Ok(found)
 }

@@ -12,9 +12,9 @@ use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-use systems::State;
 use systems::shared::entitlement::PRICES_SCOPE;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::device;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -30,7 +30,7 @@ pub(super) fn supplier_of(pending: &PendingView<'_>, holder: &Subject) -> Result
             holder.owner().map(PartyRef::Party)
         }
         Some(State::Partner(_)) if is_ours => Some(firm_of(holder)?),
-        Some(_) if holder.type_name() == "party" && !is_ours => Some(firm_of(holder)?),
+        Some(_) if holder.is_a(SubjectType::Party) && !is_ours => Some(firm_of(holder)?),
         _ => None,
     };
     named.map(|named| names::resolve(workspace, &named)).transpose()
@@ -166,7 +166,9 @@ impl<'a> Reader<'a> {
         let mut stems = BTreeSet::new();
         for number in search.numbers.clone() {
             if let PartyRef::Party(member) = &self.supplier {
-                search.holders.extend(Subject::owned("invoice", member, &number).ok());
+                search
+                    .holders
+                    .extend(SubjectType::Invoice.subject(member, &number).ok());
             }
             if !stems.insert(stem_key(&number)) {
                 continue;

@@ -14,7 +14,7 @@ use systems::logistics::state::ShipmentState;
 use systems::marketplace::records::Delivery;
 use systems::shared::goods::{EventTime, Mode, PartyRef, Place};
 use systems::view::Stage;
-use systems::{KindId, Payload, State};
+use systems::{KindId, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::keys;
 use workspace::open_ledger::Workspace;
@@ -106,7 +106,7 @@ fn next_shipment(workspace: &Workspace, purchase: &Purchase) -> Result<Subject> 
     loop {
         position += 1;
         let number = format!("IN-{:.50}-{position}", purchase.view.number);
-        let shipment = own_subject(workspace, "shipment", &number)?;
+        let shipment = own_subject(workspace, SubjectType::Shipment, &number)?;
         if workspace.pending().state(&shipment)?.is_none() {
             return Ok(shipment);
         }

@@ -9,6 +9,7 @@ use ledger::{Party, Subject};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, SubjectType};
 use ts_rs::TS;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
@@ -113,7 +114,7 @@ fn own_number(workspace: &Workspace, product: &LineProduct) -> Option<String> {
 
 /// Requires a product of another firm that is no other article of ours. Its stock would change sides unnoticed.
 fn require_free(workspace: &Workspace, theirs: &Subject, ours: &str, named: &ChosenArticles) -> Result<()> {
-    if theirs.type_name() != "product" || theirs.owner() == Some(workspace.party()) {
+    if !theirs.is_a(SubjectType::Product) || theirs.owner() == Some(workspace.party()) {
         return Err(ErrorCode::SalesArticleOwn
             .at("articles")
             .with("value", number_of(theirs)));

@@ -22,7 +22,7 @@ use systems::customs::view::FilingStatus;
 use systems::logistics::records::Package;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{PartyRef, Quantity};
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -139,7 +139,7 @@ pub(super) fn stated_goods(pending: &PendingView<'_>, shipment: &Subject) -> Res
     let mut packed = BTreeMap::<(Subject, Option<Subject>), Quantity>::new();
     for content in view.packages.iter().flat_map(Package::total_contents) {
         let product = catalogue.product_of(&content.subject).clone();
-        let lot = Some(content.subject).filter(|goods| is_for_us && goods.type_name() == "lot");
+        let lot = Some(content.subject).filter(|goods| is_for_us && goods.is_a(SubjectType::Lot));
         packed
             .entry((product, lot))
             .and_modify(|sum| *sum = plus(sum, &content.quantity))
@@ -282,7 +282,7 @@ pub(super) fn declared_goods(workspace: &Workspace, shipment: &Subject) -> Resul
     let state = pending.state(shipment)?;
     let mut filings = Vec::new();
     for subject in state.iter().flat_map(|state| state.subscribers()) {
-        if subject.type_name() == "filing"
+        if subject.is_a(SubjectType::Filing)
             && subject.owner() == Some(workspace.party())
             && let Some(View::Filing(filing)) = pending.view_or_disclosure(subject)?
             && !matches!(filing.status, FilingStatus::Withdrawn | FilingStatus::Refused)

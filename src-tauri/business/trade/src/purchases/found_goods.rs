@@ -6,9 +6,9 @@ use base::convert::parse_subject;
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::view::OrderView;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -101,7 +101,7 @@ pub fn of_shipment(pending: &PendingView<'_>, shipment: &Subject) -> Result<Foun
     let mut found = FoundGoods::default();
     let state = pending.state(shipment)?;
     let subscribers = state.as_ref().map_or(&[][..], |state| state.subscribers());
-    for order in subscribers.iter().filter(|one| one.type_name() == "order") {
+    for order in subscribers.iter().filter(|one| one.is_a(SubjectType::Order)) {
         let Some(mut view) = pending.view(order)? else {
             continue;
         };

@@ -30,7 +30,7 @@ use crate::consumers::derive::is_consumer_order;
 use crate::sales::outstanding::Outstanding;
 use base::error::Result;
 use ledger::Subject;
-use systems::Payload;
+use systems::{Payload, SubjectType};
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{CorrectionHooks, DerivationHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
@@ -55,8 +55,8 @@ pub(crate) fn outstanding(workspace: &Workspace, order: &Subject) -> Result<Outs
 pub struct GoodsReceipts;
 
 impl DerivationHooks for GoodsReceipts {
-    fn derived_types(&self) -> &'static [&'static str] {
-        &["order"]
+    fn derived_types(&self) -> &'static [SubjectType] {
+        &[SubjectType::Order]
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {

@@ -9,6 +9,7 @@ use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::shared::money::Money;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
@@ -70,7 +71,7 @@ pub(crate) fn settlement(
     order: &Subject,
     invoices: &[Payable],
 ) -> Result<Option<OrderSettlement>> {
-    if order.type_name() != "order" || invoices.iter().any(|invoice| invoice.is_incomplete) {
+    if !order.is_a(SubjectType::Order) || invoices.iter().any(|invoice| invoice.is_incomplete) {
         return Ok(None);
     }
     let pending = workspace.pending();

@@ -22,7 +22,7 @@ use std::collections::BTreeSet;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{EventTime, PartyRef};
 use systems::shared::stock::uses;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
@@ -226,7 +226,7 @@ pub(super) fn of_packed_items(workspace: &Workspace, payload: &Payload) -> Resul
         return Ok(Vec::new());
     }
     let taken = uses(payload);
-    let items = taken.iter().filter(|one| one.goods.type_name() == "item");
+    let items = taken.iter().filter(|one| one.goods.is_a(SubjectType::Item));
     for shipment in BTreeSet::from_iter(items.filter_map(|one| one.received_in)) {
         if if_here(has_unaccepted_items(workspace, shipment))? == Some(true) {
             return Ok(vec![effect_message("consequence.stock-items-rejected", [])]);

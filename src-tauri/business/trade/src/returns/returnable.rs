@@ -17,7 +17,7 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::view::OrderView;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
@@ -69,7 +69,7 @@ fn describe(pending: &PendingView<'_>, delivery: &Subject, stock: Stock) -> Resu
     if accepted + balance.blocked == 0 && !is_counted_short {
         return Ok(None);
     }
-    let product = Some(&balance.product).filter(|product| product.type_name() == "product");
+    let product = Some(&balance.product).filter(|product| product.is_a(SubjectType::Product));
     Ok(Some(PurchasedStock {
         delivery: delivery.clone(),
         number: carton_number(pending, &stock.lot)?,

@@ -7,7 +7,6 @@ use base::sort::IndirectSort;
 use goods::supply_chain::inventory::counts::Stock;
 use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{Hash, Subject};
-use systems::Payload;
 use systems::logistics::records::{
     Arrived, Content, CustodyStated, Delivered, Departed, Leg, Package, Packed, ShipmentPlanned, count_packages,
 };
@@ -16,6 +15,7 @@ use systems::shared::goods::{EventTime, PartyRef, Quantity};
 use systems::shared::stock::received;
 use systems::supply_chain::records::{AdjustmentReason, StockAdjusted};
 use systems::view::{OrderView, ShipmentView};
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::corrected;
 use workspace::query::days::{start_of, today};
@@ -54,7 +54,7 @@ pub fn numbered_after(workspace: &Workspace, order: &Subject) -> Result<(Vec<Sub
     let stem: String = number_of(order).chars().take(STEM_CHARS).collect();
     let mut used = Vec::new();
     loop {
-        let shipment = own_subject(workspace, "shipment", &format!("{stem}-R{}", used.len() + 1))?;
+        let shipment = own_subject(workspace, SubjectType::Shipment, &format!("{stem}-R{}", used.len() + 1))?;
         if workspace.pending().state(&shipment)?.is_none() {
             return Ok((used, shipment));
         }
@@ -232,7 +232,7 @@ pub(super) fn set_goods(steps: &mut Plan, shipment: &Subject, goods: &[Content],
 
 /// Adds the records of a return and gives their ids. One to us has arrived; one from us has departed.
 pub fn book(steps: &mut Plan, back: Return) -> Result<Vec<Hash>> {
-    let shipment = own_subject(steps.after(), "shipment", &back.plan.number)?;
+    let shipment = own_subject(steps.after(), SubjectType::Shipment, &back.plan.number)?;
     let leg = back.plan.legs.first().cloned().ok_or(ErrorCode::BadRecord)?;
     let packed = packing(&shipment, &leg, back.at.clone(), back.package_kind, &back.goods);
     let journey = if back.plan.consignee == PartyRef::Party(steps.after().party()) {

@@ -13,12 +13,12 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use print::values;
-use systems::Payload;
 use systems::marketplace::records::{Change, ChangeAnswered, return_order};
 use systems::marketplace::state::OrderStage;
 use systems::shared::money::Money;
 use systems::shared::void::Void;
 use systems::view::OrderView;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::{effect_message, entered_prices, order_total_by_subject, party_effect, prices_total};
 use workspace::hooks::traits::{CorrectionHooks, ReviewHooks};
 use workspace::open_ledger::Workspace;
@@ -36,7 +36,7 @@ fn order_of(workspace: &Workspace, step: &Step) -> Result<OrderView> {
         .record
         .subjects()
         .iter()
-        .find(|subject| subject.type_name() == "order");
+        .find(|subject| subject.is_a(SubjectType::Order));
     load_order(workspace, order.ok_or(ErrorCode::BadRecord)?)
 }
 

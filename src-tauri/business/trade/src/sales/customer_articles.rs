@@ -5,6 +5,7 @@ use super::types::CustomerArticle;
 use base::error::Result;
 use base::sort::IndirectSort;
 use std::collections::BTreeSet;
+use systems::SubjectType;
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
@@ -15,7 +16,7 @@ use workspace::query::timeline::DecodedRecord;
 use workspace::read_model::{Derivation, Role};
 
 /// Our sales under `CUSTOMER NUMBER`, the latest first, with the product as data.
-const CUSTOMER_ARTICLE: Role = Role::new("customer-article", &["order"]);
+const CUSTOMER_ARTICLE: Role = Role::new("customer-article", &[SubjectType::Order]);
 
 pub(super) fn derive(derivation: &Derivation<'_>, view: &OrderView, records: &[DecodedRecord]) -> Result<()> {
     if view.void || view.stage == OrderStage::Cancelled {

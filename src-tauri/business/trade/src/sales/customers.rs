@@ -18,6 +18,7 @@ use formats::incoterms::names_origin;
 use ledger::Subject;
 use node::RowQuery;
 use std::collections::BTreeMap;
+use systems::SubjectType;
 use systems::shared::goods::PartyRef;
 use systems::shared::order_terms::Incoterm;
 use workspace::open_ledger::Workspace;
@@ -289,7 +290,7 @@ pub(crate) fn save_price_list(
 /// The terms of the customers that have a price list, with its new name.
 fn renamed_in_terms(workspace: &Workspace, old: &str, new: &str) -> Result<Vec<Change>> {
     let firms = RowQuery {
-        type_filter: vec!["party".to_owned(), "partner".to_owned()],
+        type_filter: vec![SubjectType::Party.into(), SubjectType::Partner.into()],
         chip: "all".to_owned(),
         sort: "name".to_owned(),
         limit: u32::MAX,

@@ -13,11 +13,11 @@ use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
-use systems::State;
 use systems::logistics::state::Stage;
 use systems::marketplace::state::ShipmentId;
 use systems::shared::goods::PartyRef;
 use systems::view::{OrderView, Row};
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
@@ -108,7 +108,7 @@ fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
 
 /// The status of an order that was imported with a part delivered, once the rest is delivered or received.
 fn status_after_rest(pending: &PendingView<'_>, row: &Row) -> Result<Option<&'static str>> {
-    if row.r#type != "order" || row.status != "agreed" {
+    if !row.is_a(SubjectType::Order) || row.status != "agreed" {
         return Ok(None);
     }
     // The state and the details spare a list the history of each open order.
@@ -168,7 +168,7 @@ pub fn show_deadline(pending: &PendingView<'_>, row: &mut Row) {
     if let Ok(Some(status)) = status_after_rest(pending, row) {
         status.clone_into(&mut row.status);
         row.due = None;
-    } else if row.r#type == "order"
+    } else if row.is_a(SubjectType::Order)
         && matches!(row.status.as_str(), "agreed" | "delivered")
         && row.due.is_none()
         && let Ok(order) = parse_subject(&row.subject)

@@ -7,6 +7,7 @@ use crate::billing::query::book::sides_of;
 use crate::consumers::roles::ORDER_KIND;
 use base::convert::parse_subject;
 use base::error::Result;
+use systems::SubjectType;
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
 use workspace::query::list_types::TradeFacts;
@@ -16,7 +17,7 @@ use workspace::read_model::roles::{BOUGHT_FROM, SOLD_TO, TRADED_PRODUCT};
 use workspace::read_model::{Derivation, Role};
 
 /// The quotations and sales that we have written, under the empty target.
-pub(super) const OWN_SALE: Role = Role::new("own-sale", &["order"]);
+pub(super) const OWN_SALE: Role = Role::new("own-sale", &[SubjectType::Order]);
 
 /// Returns the other side's reference.
 pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {

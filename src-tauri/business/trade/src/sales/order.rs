@@ -12,7 +12,6 @@ use base::sort::IndirectSort;
 use ledger::Subject;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::contracts::records::ClauseAmount;
 use systems::marketplace::records::{
     self, ChangeOffered, Enquired, Line, OrderEntered, Ordered, Periods, QuotationIssued, Quoted,
@@ -21,6 +20,7 @@ use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::money::Bps;
 use systems::supply_chain::records::ProductDefined;
 use systems::view::OrderView;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::view_types::View;
@@ -271,7 +271,7 @@ fn new_number(workspace: &Workspace, input: &OrderInput) -> Result<String> {
         let day = ordered.map_or_else(|| days::today(workspace), days::day_of);
         return series::next_number(workspace, series_of(input.purpose), day);
     };
-    match Subject::owned("order", &workspace.party(), number) {
+    match SubjectType::Order.subject(&workspace.party(), number) {
         Ok(order)
             if workspace
                 .pending()

@@ -21,11 +21,11 @@ use goods::supply_chain::inventory::booking::booking_day;
 use goods::supply_chain::lot_identity::carton_number;
 use ledger::Subject;
 use std::collections::BTreeMap;
-use systems::State;
 use systems::logistics::records::Content;
 use systems::shared::goods::{EventTime, PartyRef, Quantity};
 use systems::shared::stock::received;
 use systems::view::Stage;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{parse_day, start_of, today};
 use workspace::query::pending::PendingView;
@@ -43,7 +43,7 @@ struct Delivery {
 
 fn deliveries(pending: &PendingView<'_>, sale: &Subject) -> Result<Vec<Delivery>> {
     let workspace = pending.workspace;
-    if sale.type_name() == "invoice" && sale.owner() == Some(workspace.party()) {
+    if sale.is_a(SubjectType::Invoice) && sale.owner() == Some(workspace.party()) {
         let of_invoice = |shipment| Delivery { shipment, kept: None };
         let shipments = shipments_of(pending, &read_invoice(pending, sale)?)?;
         return Ok(shipments.into_iter().map(of_invoice).collect());
@@ -75,7 +75,7 @@ pub(super) fn returnable(workspace: &Workspace, sale: &Subject) -> Result<Vec<Re
         }
         catalogue.add_shipment(&pending, &shipment, &sent.packages)?;
         let contents = sent.packages.iter().flat_map(|package| &package.contents);
-        let lots = contents.filter(|content| content.subject.type_name() == "lot");
+        let lots = contents.filter(|content| content.subject.is_a(SubjectType::Lot));
         for (lot, unit) in BTreeMap::from_iter(lots.map(|content| (&content.subject, content.quantity.unit))) {
             let product = catalogue.product_of(lot);
             let held = Lookups::run(|lookups| {
@@ -155,7 +155,8 @@ pub(super) fn review(
     check_goods(goods, &returnable(workspace, order)?)?;
     let source = goods.first().and_then(|content| content.received_in.as_ref());
     let sent = shipment_view(&workspace.pending(), source.ok_or_else(|| missing("goods"))?)?;
-    let view = (order.type_name() == "order")
+    let view = order
+        .is_a(SubjectType::Order)
         .then(|| load_order(workspace, order))
         .transpose()?;
     let number = next_number(workspace)?;

@@ -7,6 +7,7 @@ use formats::gazetteer::known_country;
 use formats::incoterms::names_origin;
 use formats::spelling::spelling_key;
 use ledger::Subject;
+use systems::SubjectType;
 use systems::shared::goods::PartyRef;
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
@@ -15,7 +16,7 @@ use workspace::read_model::Role;
 use workspace::signing::types::SigningEffect;
 
 /// Our agreed sales by their [`reference_key`].
-pub(super) const CUSTOMER_REFERENCE: Role = Role::new("customer-reference", &["order"]);
+pub(super) const CUSTOMER_REFERENCE: Role = Role::new("customer-reference", &[SubjectType::Order]);
 
 pub(super) fn reference_key(customer: &Subject, reference: &str) -> String {
     format!("{customer}\n{}", spelling_key(reference))

@@ -14,8 +14,8 @@ use crate::sales::types::OrderTerms;
 use base::error::{Result, UserError};
 use chrono::NaiveDate;
 use ledger::{Party, Record};
-use systems::Payload;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::firm_data::{EVERYONE, Shared};
 use workspace::hooks::traits::{DerivationHooks, SigningHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
@@ -25,7 +25,7 @@ use workspace::query::{days, names};
 use workspace::read_model::{Derivation, Role};
 use workspace::records::private::read_private_field;
 
-const TYPES: &[&str] = &["invoice", "order", "shipment"];
+const TYPES: &[SubjectType] = &[SubjectType::Invoice, SubjectType::Order, SubjectType::Shipment];
 /// Every number that was given, under its [`number_key`].
 pub(super) const NUMBERED: Role = Role::new("numbered", TYPES);
 /// The numbers to learn from, by kind and computer's letter, the last first. Its data is the day and the number.
@@ -110,7 +110,7 @@ fn issued(derivation: &Derivation<'_>, decoded: &DecodedRecord, kind: SeriesKind
 
 fn add_numbers(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> Result<()> {
     let us = derivation.workspace.party();
-    let subject_type = derivation.subject.type_name();
+    let subject_type = derivation.subject.subject_type();
     for decoded in records.iter().filter(|decoded| *decoded.stored.record.party() == us) {
         let own = numbered(&decoded.payload, &us).filter(|(kind, _)| kind.subject_type() == subject_type);
         let Some((kind, number)) = own else { continue };
@@ -122,7 +122,7 @@ fn add_numbers(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> Result
             derivation.relate_ranked(EXAMPLE, &target, -found.millis, Some(format!("{} {number}", found.day)));
         }
         // An order keeps the number of its quotation.
-        if subject_type != "invoice" {
+        if subject_type != SubjectType::Invoice {
             break;
         }
     }
@@ -133,7 +133,7 @@ fn add_numbers(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> Result
 pub struct Numbering;
 
 impl DerivationHooks for Numbering {
-    fn derived_types(&self) -> &'static [&'static str] {
+    fn derived_types(&self) -> &'static [SubjectType] {
         TYPES
     }
 

@@ -9,6 +9,7 @@ use base::error::{Result, UserError};
 use base::sort::IndirectSort;
 use chrono::{Datelike as _, Months, NaiveDate};
 use std::ops::Range;
+use systems::SubjectType;
 use workspace::backup::restores;
 use workspace::query::numbering;
 
@@ -72,7 +73,7 @@ fn examples(used: &UsedNumbers<'_>, other_letters: &[String]) -> Result<Vec<Exam
 fn is_own_series(kind: SeriesKind, pattern: &Pattern, last: &Example, all: &[Example]) -> bool {
     let affixes = pattern.on_any_day();
     let mut counters = all.iter().filter_map(|other| affixes.counter(&other.number));
-    kind.subject_type() == "invoice"
+    kind.subject_type() == SubjectType::Invoice
         || pattern.date_digits() > 0
         || counters.any(|counter| Some(counter + 1) == affixes.counter(&last.number))
 }

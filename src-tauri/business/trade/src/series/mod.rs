@@ -22,6 +22,7 @@ use chrono::NaiveDate;
 use infer::Example;
 use pattern::Pattern;
 use settings::Start;
+use systems::SubjectType;
 use types::{CounterRestart, SeriesKind};
 use workspace::open_ledger::Workspace;
 
@@ -39,11 +40,11 @@ impl SeriesKind {
         }
     }
 
-    const fn subject_type(self) -> &'static str {
+    const fn subject_type(self) -> SubjectType {
         match self {
-            Self::Invoice | Self::CreditNote => "invoice",
-            Self::Quotation | Self::Sale | Self::Purchase => "order",
-            Self::Shipment => "shipment",
+            Self::Invoice | Self::CreditNote => SubjectType::Invoice,
+            Self::Quotation | Self::Sale | Self::Purchase => SubjectType::Order,
+            Self::Shipment => SubjectType::Shipment,
         }
     }
 

@@ -5,7 +5,6 @@ use super::types::{CounterRestart, NumberSeries, SeriesKind, SeriesSetting};
 use super::{MAX_COUNTER, Series, UsedNumbers};
 use base::error::{ErrorCode, Result, UserError};
 use chrono::NaiveDate;
-use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -60,7 +59,9 @@ fn checked(used: &UsedNumbers<'_>, setting: &SeriesSetting, day: NaiveDate) -> R
     }
     let own = pattern.with_letter(used.letter.as_deref());
     let affixes = own.on(day, ANY_INVOICE);
-    Subject::owned(used.kind.subject_type(), &used.workspace.party(), &affixes.number(1))
+    used.kind
+        .subject_type()
+        .subject(&used.workspace.party(), &affixes.number(1))
         .map_err(|_| UserError::relayed("shared.subject-long").at("pattern"))?;
     let mut stored = Stored::read(used)?.unwrap_or_default();
     stored.pattern = pattern.to_string();

@@ -10,6 +10,7 @@ use ledger::Subject;
 use node::model::{CounterQuery, ReadModel};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
+use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 use workspace::query::{days, numbering};
 use workspace::read_model;
@@ -80,11 +81,11 @@ impl<'a> UsedNumbers<'a> {
         }
         let subject_type = self.kind.subject_type();
         for kind in [SeriesKind::Invoice, SeriesKind::CreditNote] {
-            if subject_type == "invoice" && !self.holders(kind, number)?.is_empty() {
+            if subject_type == SubjectType::Invoice && !self.holders(kind, number)?.is_empty() {
                 return Ok(true);
             }
         }
-        match Subject::owned(subject_type, &self.workspace.party(), number) {
+        match subject_type.subject(&self.workspace.party(), number) {
             Ok(subject) => Ok(self.workspace.pending().state(&subject)?.is_some()),
             Err(_) => Ok(false),
         }

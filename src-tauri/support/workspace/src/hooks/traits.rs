@@ -16,13 +16,13 @@ use crate::signing::plan::{Plan, Step};
 use crate::signing::types::{ReviewRecord, SigningEffect};
 use base::error::{Result, UserError};
 use ledger::{Hash, Party, Record, Subject};
-use systems::Payload;
 use systems::view::Row;
+use systems::{Payload, SubjectType};
 
 /// What a system adds to the read model.
 pub trait DerivationHooks: Sync {
     /// The types of the subjects for which [`Self::derive`] is called.
-    fn derived_types(&self) -> &'static [&'static str];
+    fn derived_types(&self) -> &'static [SubjectType];
 
     /// Adds a subject's relations, tasks, facts, money entries and stock moves to the read model.
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()>;

@@ -20,8 +20,7 @@ use ledger::{Hash, Party, Record, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
 use systems::shared::annotation::{Annotation, notes_subject};
-use systems::shared::context::type_of;
-use systems::{KindId, Payload};
+use systems::{HasSubjectType, KindId, Payload, SubjectType};
 use types::{NoteLine, NotesPage};
 
 /// The private field that makes an annotation a note.
@@ -33,11 +32,13 @@ pub const MAX_TEXT_CHARS: usize = 4_000;
 
 /// An annotation in the system of its subject, so that the clerks who work on the subject read it.
 fn annotate(workspace: &Workspace, about: &Subject, is_shared: bool, fields: PrivateValues) -> Result<Change> {
-    let kind = match type_of(about) {
-        "party" | "partner" => Payload::PartiesAnnotated,
-        "product" | "lot" | "item" | "event" | "certificate" => Payload::SupplyChainAnnotated,
-        "shipment" => Payload::LogisticsAnnotated,
-        "filing" => Payload::CustomsAnnotated,
+    let kind = match about.subject_type() {
+        SubjectType::Party | SubjectType::Partner => Payload::PartiesAnnotated,
+        SubjectType::Product | SubjectType::Lot | SubjectType::Item | SubjectType::Event | SubjectType::Certificate => {
+            Payload::SupplyChainAnnotated
+        }
+        SubjectType::Shipment => Payload::LogisticsAnnotated,
+        SubjectType::Filing => Payload::CustomsAnnotated,
         _ => Payload::MarketplaceAnnotated,
     };
     Ok((kind(details::annotation(workspace, about, is_shared)?), fields))
@@ -69,7 +70,7 @@ pub(crate) fn add_certificate_note(
         return Ok(());
     };
     // The rules report a bad number.
-    let Ok(about) = Subject::owned("certificate", &workspace.party(), &certified.number) else {
+    let Ok(about) = SubjectType::Certificate.subject(&workspace.party(), &certified.number) else {
         return Ok(());
     };
     let (_, fields) = note_change(workspace, &about, "", false)?;
@@ -147,7 +148,9 @@ pub fn notes_of(pending: &PendingView<'_>, author: &Party, about: &Subject, is_s
 
 /// The firms that have certified or inspected our goods. They are no parties to them, but send reports.
 fn inspectors(workspace: &Workspace, about: &Subject) -> Result<Vec<Party>> {
-    if about.owner() != Some(workspace.party()) || !matches!(type_of(about), "product" | "lot") {
+    if about.owner() != Some(workspace.party())
+        || !matches!(about.subject_type(), SubjectType::Product | SubjectType::Lot)
+    {
         return Ok(Vec::new());
     }
     let records = workspace
@@ -248,7 +251,7 @@ pub fn shared_files(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(St
         let contents = view.packages.iter().flat_map(|package| &package.contents);
         for goods in contents.map(|content| &content.subject).collect::<BTreeSet<_>>() {
             let links = pending.state(goods)?.map(|state| state.links()).unwrap_or_default();
-            subjects.extend(links.into_iter().filter(|link| type_of(link) == "product"));
+            subjects.extend(links.into_iter().filter(|link| link.is_a(SubjectType::Product)));
             subjects.insert(goods.clone());
         }
     }
@@ -257,7 +260,7 @@ pub fn shared_files(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(St
             state
                 .subscribers()
                 .iter()
-                .filter(|one| type_of(one) == "order")
+                .filter(|one| one.is_a(SubjectType::Order))
                 .cloned(),
         );
     }

@@ -15,7 +15,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::Hazard;
 use systems::view::ShipmentView;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 
 /// Local store namespace and key of the mark that the firm has named a forwarder in its alliance.
 pub const IN_USE: (&str, &str) = ("desk", "has-forwarder");
@@ -51,7 +51,7 @@ impl Booking {
         if plan.forwarder != Some(us) || is_our_trade {
             return Ok(None);
         }
-        let Ok(shipment) = Subject::owned("shipment", &planner, &plan.number) else {
+        let Ok(shipment) = SubjectType::Shipment.subject(&planner, &plan.number) else {
             return Ok(None);
         };
         let stated = if_here(DetailsReader::sharing(pending)?.read_of(&planner, &shipment))?;

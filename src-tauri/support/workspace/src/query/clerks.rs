@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use systems::parties::records::Holder;
 use systems::parties::state::PartyState;
 use systems::shared::annotation::{Annotation, notes_subject};
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct ClerkNames(Vec<(PublicKey, String)>);
@@ -38,7 +38,9 @@ impl ClerkNames {
 struct Cache(Mutex<(u64, ClerkNames)>);
 
 fn register(workspace: &Workspace) -> Result<Subject> {
-    Subject::owned("clerks", &workspace.party(), "all").map_err(|error| ErrorCode::ProgramFault.with("what", error))
+    SubjectType::Clerks
+        .subject(&workspace.party(), "all")
+        .map_err(|error| ErrorCode::ProgramFault.with("what", error))
 }
 
 /// The record that gives a key this name, or none if the name is empty; `None` if that changes nothing.

@@ -7,22 +7,23 @@ use base::sort::IndirectSort;
 use ledger::Subject;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
-use systems::shared::context::type_of;
 use systems::shared::corrections::Corrections;
-use systems::{KindId, Payload};
+use systems::{HasSubjectType, KindId, Payload, SubjectType};
 
 /// The subjects in whose histories a record's corrections are. A lot's history has its packing, but not the correction
 /// of that.
 fn corrected_on(decoded: &DecodedRecord) -> impl Iterator<Item = &Subject> {
-    let types: &[&str] = match decoded.payload {
-        Payload::Packed(_) | Payload::Departed(_) | Payload::Arrived(_) | Payload::Delivered(_) => &["shipment"],
-        Payload::LotMade(_) | Payload::Processed(_) | Payload::SeriesMade(_) => &["lot"],
-        Payload::SerialMade(_) => &["item"],
-        Payload::Inspected(_) => &["product", "lot", "item"],
+    let types: &[SubjectType] = match decoded.payload {
+        Payload::Packed(_) | Payload::Departed(_) | Payload::Arrived(_) | Payload::Delivered(_) => {
+            &[SubjectType::Shipment]
+        }
+        Payload::LotMade(_) | Payload::Processed(_) | Payload::SeriesMade(_) => &[SubjectType::Lot],
+        Payload::SerialMade(_) => &[SubjectType::Item],
+        Payload::Inspected(_) => &[SubjectType::Product, SubjectType::Lot, SubjectType::Item],
         _ => &[],
     };
     let subjects = decoded.stored.record.subjects().iter();
-    subjects.filter(move |subject| types.contains(&type_of(subject)))
+    subjects.filter(move |subject| types.contains(&subject.subject_type()))
 }
 
 /// These records with their confirmed corrections applied, without those that did not occur.

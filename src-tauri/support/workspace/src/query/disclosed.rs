@@ -11,6 +11,7 @@ use systems::shared::goods::LocalText;
 use systems::shared::places::country_name;
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::view::RecallView;
+use systems::{HasSubjectType, SubjectType};
 
 /// Where the local store holds the time up to which all current disclosures were found unchanged.
 const CHECKED_KEY: (&str, &str) = ("disclosures-checked", "until");
@@ -25,7 +26,7 @@ pub fn view(workspace: &Workspace, subject: &Subject) -> Result<Option<Disclosed
     let Some(mut goods) = workspace.node.disclosed_goods(subject)? else {
         return Ok(None);
     };
-    if subject.type_name() == "lot" {
+    if subject.is_a(SubjectType::Lot) {
         goods.number = super::names::shown_number(&workspace.pending(), subject)?;
     }
     goods.maker = opened_maker(workspace, subject)?.unwrap_or(goods.maker);

@@ -9,6 +9,7 @@ use ledger::{Opening, Subject};
 use node::NodeError;
 use serde_json::json;
 use systems::projection::{AttestedFacts, NoticeKind};
+use systems::{HasSubjectType, SubjectType};
 
 /// The local store's namespace for the disclosures that are kept: those made for us, and those in our passports.
 const OURS: &str = "disclosures";
@@ -19,7 +20,8 @@ const MAX_FOR_OTHERS: u32 = 256;
 
 fn store_key(workspace: &Workspace, subject: &Subject, audience: &Audience) -> (&'static str, String) {
     let us = workspace.party();
-    let has_passport = subject.owner() == Some(us) && matches!(subject.type_name(), "product" | "lot");
+    let has_passport =
+        subject.owner() == Some(us) && matches!(subject.subject_type(), SubjectType::Product | SubjectType::Lot);
     let is_ours = *audience == Audience::Party(us) || (*audience == Audience::Public && has_passport);
     (if is_ours { OURS } else { OTHERS }, format!("{subject} {audience}"))
 }

@@ -8,15 +8,15 @@ use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Party, Subject, SubjectParts};
 use node::{NodeError, Tables};
-use systems::Payload;
 use systems::parties::sealed::{is_sealed_partner, neutral_name};
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::Row;
+use systems::{HasSubjectType, Payload, SubjectType};
 
 /// The table row of a subject; only its number if the ledger does not hold it.
 pub fn row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
     let mut row = stored_row(workspace, subject)?;
-    if row.r#type == "lot" {
+    if row.is_a(SubjectType::Lot) {
         row.number = shown_number(&workspace.pending(), subject)?;
     }
     Ok(row)
@@ -24,7 +24,7 @@ pub fn row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
 
 /// The number on a lot's cartons; of any other subject, [`number_of`].
 pub fn shown_number(pending: &PendingView<'_>, subject: &Subject) -> Result<String> {
-    if subject.type_name() == "lot" {
+    if subject.is_a(SubjectType::Lot) {
         return (pending.workspace.systems.questions.carton_number)(pending, subject);
     }
     Ok(number_of(subject))
@@ -32,7 +32,7 @@ pub fn shown_number(pending: &PendingView<'_>, subject: &Subject) -> Result<Stri
 
 /// Gives the lots among rows of the tables their carton numbers.
 pub fn show_carton_numbers(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
-    for row in rows.iter_mut().filter(|row| row.r#type == "lot") {
+    for row in rows.iter_mut().filter(|row| row.is_a(SubjectType::Lot)) {
         let read = shown_number(pending, &parse_subject(&row.subject)?);
         if let Some(number) = or_mark_row(read.map(Some), row)? {
             row.number = number;
@@ -53,7 +53,7 @@ fn stored_row(workspace: &Workspace, subject: &Subject) -> Result<Row> {
         (row.name, row.number, row.generated_number) = (name, number, is_generated.then_some(true));
     }
     if let SubjectParts::Code { .. } = subject.parts() {
-        row.r#type = "code".to_owned();
+        row.r#type = SubjectType::Code.into();
     }
     // Another firm's credit file is not held unless requested, so it takes that firm's name.
     if let Some(owner) = subject.owner().filter(|_| systems::is_sink(subject)) {
@@ -71,7 +71,7 @@ pub fn refresh_rows<'a>(
     for row in rows {
         let found = row.subject.parse::<Subject>().ok().map(|subject| tables.row(&subject));
         if let Some(mut found) = found.transpose()?.flatten() {
-            if found.r#type == "lot" {
+            if found.is_a(SubjectType::Lot) {
                 found.number = std::mem::take(&mut row.number);
             }
             *row = found.for_reader(&workspace.party());

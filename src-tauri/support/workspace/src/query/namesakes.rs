@@ -10,9 +10,9 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::Row;
+use systems::{HasSubjectType, State, SubjectType};
 
 /// The firms that share one of the names on a page.
 pub(crate) struct Namesakes<'a> {
@@ -62,7 +62,7 @@ impl<'a> Namesakes<'a> {
         }
         let others = || firms.iter().filter(|other| other.subject != firm.subject);
         let country = firm.country.as_ref().filter(|country| !country.is_empty());
-        let mark = if firm.r#type == "partner" && firm.generated_number != Some(true) {
+        let mark = if firm.is_a(SubjectType::Partner) && firm.generated_number != Some(true) {
             firm.number.clone()
         } else if let Some(country) = country.filter(|_| others().all(|other| other.country != firm.country)) {
             country.clone()
@@ -123,12 +123,12 @@ impl<'a> Namesakes<'a> {
 /// A partner is no namesake of the member that it is linked to, and a merged one of nobody.
 fn remove_linked(workspace: &Workspace, firms: &mut Vec<Row>) -> Result<()> {
     firms.retain(|firm| firm.status != "archived" || !firm.number.starts_with(UNDONE_MARK));
-    let members = firms.iter().filter(|firm| firm.r#type == "party");
+    let members = firms.iter().filter(|firm| firm.is_a(SubjectType::Party));
     let members: Vec<String> = members.map(|member| member.number.clone()).collect();
     let mut linked = BTreeSet::new();
     for firm in firms
         .iter()
-        .filter(|firm| (!members.is_empty() || firm.status == "archived") && firm.r#type == "partner")
+        .filter(|firm| (!members.is_empty() || firm.status == "archived") && firm.is_a(SubjectType::Partner))
     {
         let partner = PartyRef::Partner(parse_subject(&firm.subject)?);
         let is_merged = names::survivor(workspace, &partner)? != partner;
@@ -141,7 +141,7 @@ fn remove_linked(workspace: &Workspace, firms: &mut Vec<Row>) -> Result<()> {
 }
 
 fn firm_names(row: &Row) -> impl Iterator<Item = &LocalText> {
-    let own = matches!(row.r#type.as_str(), "party" | "partner").then_some(&row.name);
+    let own = matches!(row.subject_type(), SubjectType::Party | SubjectType::Partner).then_some(&row.name);
     let ends = row
         .transport
         .iter()

@@ -11,6 +11,7 @@ use ledger::{PublicKey, Subject};
 use serde_json::json;
 use systems::parties::state::PartyState;
 use systems::view::Row;
+use systems::{HasSubjectType, SubjectType};
 
 /// Without I and O, which look like digits.
 const LETTERS: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZ";
@@ -106,20 +107,20 @@ pub fn own_stem(workspace: &Workspace, stem: &str) -> Result<String> {
 }
 
 /// The next number `PREFIX-YEAR-NNNN` that neither a subject of ours of this type nor a rejected record has.
-pub fn next_number(workspace: &Workspace, subject_type: &str, prefix: &str) -> Result<String> {
+pub fn next_number(workspace: &Workspace, subject_type: SubjectType, prefix: &str) -> Result<String> {
     let first = format!("{prefix}-{}-0000", super::days::today(workspace).format("%Y"));
     next_after(workspace, subject_type, &first)
 }
 
 /// Like [`next_number`], in the series of `last`, whose final digits count up.
-pub fn next_after(workspace: &Workspace, subject_type: &str, last: &str) -> Result<String> {
+pub fn next_after(workspace: &Workspace, subject_type: SubjectType, last: &str) -> Result<String> {
     let (stem, digits) = split_counter(last);
     let stem = own_stem(workspace, stem)?;
     let stem = stem.as_str();
     let us = workspace.party();
     let highest = workspace
         .node
-        .with_confirmed(|tables| tables.highest_numbers(subject_type, &us, stem))?;
+        .with_confirmed(|tables| tables.highest_numbers(subject_type.name(), &us, stem))?;
     let unconfirmed = unconfirmed_numbers(workspace, subject_type)?;
     let numbers = highest.iter().map(String::as_str).chain([last]);
     let numbers = numbers.chain(unconfirmed.iter().map(String::as_str));
@@ -130,7 +131,7 @@ pub fn next_after(workspace: &Workspace, subject_type: &str, last: &str) -> Resu
     loop {
         counter += 1;
         let number = format!("{stem}{counter:0width$}", width = digits.len());
-        match Subject::owned(subject_type, &us, &number) {
+        match subject_type.subject(&us, &number) {
             Ok(subject) if workspace.pending().state(&subject)?.is_some() => {}
             _ => return Ok(number),
         }
@@ -138,12 +139,12 @@ pub fn next_after(workspace: &Workspace, subject_type: &str, last: &str) -> Resu
 }
 
 /// The numbers that our rejected and pending records give to subjects of this type. They may be on printed documents.
-pub fn unconfirmed_numbers(workspace: &Workspace, subject_type: &str) -> Result<Vec<String>> {
+pub fn unconfirmed_numbers(workspace: &Workspace, subject_type: SubjectType) -> Result<Vec<String>> {
     // The outbox first, or a record that is rejected in between would be in neither.
     let us = workspace.party();
     let outbox = workspace.node.outbox()?;
     let rejected = workspace.node.rejected_records()?;
-    let is_of_type = |subject: &Subject| subject.type_name() == subject_type;
+    let is_of_type = |subject: &Subject| subject.is_a(subject_type);
     let records = rejected.iter().map(|rejected| &rejected.record).chain(&outbox);
     let ours = records.filter(|record| *record.party() == us && record.subjects().iter().any(is_of_type));
     let created = ours

@@ -5,13 +5,15 @@ use base::error::Result;
 use ledger::Subject;
 use std::collections::{BTreeSet, VecDeque};
 use systems::shared::reservation::expand;
+use systems::{HasSubjectType, SubjectType};
 
 /// Returns at most `limit` origins of a subject, nearest first.
 pub fn nearest_origins(workspace: &Workspace, subject: &Subject, limit: usize) -> Result<Vec<Subject>> {
     let goods = |subject: &Subject| {
-        ["lot:", "item:", "product:"]
-            .iter()
-            .any(|kind| subject.as_str().starts_with(kind))
+        matches!(
+            subject.subject_type(),
+            SubjectType::Lot | SubjectType::Item | SubjectType::Product
+        )
     };
     let mut seen = BTreeSet::from([subject.clone()]);
     let mut queue = VecDeque::from([subject.clone()]);

@@ -12,11 +12,11 @@ use formats::spelling::spelling_key;
 use ledger::{Party, Subject};
 use node::RowQuery;
 use std::collections::BTreeSet;
-use systems::State;
 use systems::parties::sealed::neutral_name;
 use systems::parties::view::PartyView;
 use systems::shared::goods::PartyRef;
 use systems::view::Row;
+use systems::{HasSubjectType, State, SubjectType};
 
 /// Firms that a picker shows at once.
 const MAX_CHOICES: u32 = 50;
@@ -25,17 +25,17 @@ const MAX_CHOICES: u32 = 50;
 pub const SHOP_PREFIX: &str = "webshop.";
 
 pub fn is_shop(subject: &Subject) -> bool {
-    subject.type_name() == "partner" && names::number_of(subject).starts_with(SHOP_PREFIX)
+    subject.is_a(SubjectType::Partner) && names::number_of(subject).starts_with(SHOP_PREFIX)
 }
 
 fn active_firms(only_members: bool) -> RowQuery {
-    let types: &[&str] = if only_members {
-        &["party"]
+    let types: &[SubjectType] = if only_members {
+        &[SubjectType::Party]
     } else {
-        &["party", "partner"]
+        &[SubjectType::Party, SubjectType::Partner]
     };
     RowQuery {
-        type_filter: types.iter().map(|name| (*name).to_owned()).collect(),
+        type_filter: types.iter().copied().map(String::from).collect(),
         chip: "active".to_owned(),
         sort: "name".to_owned(),
         limit: u32::MAX,
@@ -143,7 +143,7 @@ fn spellings(row: &Row) -> impl Iterator<Item = &str> {
 
 fn choice_of(workspace: &Workspace, row: Row) -> Result<PartyChoice> {
     let subject = parse_subject(&row.subject)?;
-    let is_partner = row.r#type == "partner";
+    let is_partner = row.is_a(SubjectType::Partner);
     let member = if is_partner {
         linked_member(workspace, &subject)?
     } else {

@@ -11,7 +11,7 @@ use ledger::{Record, Subject};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use systems::shared::corrections::void_pairs;
-use systems::{Entry, State};
+use systems::{Entry, HasSubjectType, State, SubjectType};
 
 /// The ledger as it will be once the outbox is confirmed. It keeps what it has read of the outbox, so share one among
 /// the reads of a loop, and take a new one after signing.
@@ -148,7 +148,7 @@ impl PendingView<'_> {
     /// Like [`Self::find`] for many shipments, with their records as they were signed: the packages
     /// of reservations are not joined. Unknown subjects are left out.
     pub fn find_shipments(&self, subjects: &[Subject]) -> Result<BTreeMap<Subject, PendingSubject>> {
-        let is_shipment = |subject: &&Subject| subject.as_str().starts_with("shipment:");
+        let is_shipment = |subject: &&Subject| subject.is_a(SubjectType::Shipment);
         let subjects: Vec<Subject> = subjects.iter().filter(is_shipment).cloned().collect();
         // The outbox first, or a record that is confirmed in between would be in neither.
         self.outbox()?;

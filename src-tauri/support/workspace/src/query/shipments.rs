@@ -13,10 +13,11 @@ use ledger::Subject;
 pub use node::number_key;
 use node::{NumberKind, RowPage, RowQuery, Run, SealedIndex};
 use std::collections::BTreeSet;
+use systems::SubjectType;
 use systems::view::{Row, RowFilter, ShipmentView};
 
 /// By the [`number_key`] of each of its numbers. The rank is the position of the kind in [`INDEXED_KINDS`].
-pub const NUMBERED: Role = Role::new("shipment-number", &["shipment"]);
+pub const NUMBERED: Role = Role::new("shipment-number", &[SubjectType::Shipment]);
 /// The kinds that name a shipment however they are punctuated. Numbers of a higher rank are only searched.
 pub const INDEXED_KINDS: [NumberKind; 5] = [
     NumberKind::BillOfLading,
@@ -27,7 +28,7 @@ pub const INDEXED_KINDS: [NumberKind; 5] = [
 ];
 
 /// By each chip of the board that goes by containers or sealed details.
-pub const FLAGGED: Role = Role::new("shipment-chip", &["shipment"]);
+pub const FLAGGED: Role = Role::new("shipment-chip", &[SubjectType::Shipment]);
 /// Flags a shipment whose packed or described cargo is recalled.
 pub const RECALLED: &str = "recalled";
 pub const LATE: &str = "late";
@@ -141,7 +142,7 @@ pub fn numbered(workspace: &Workspace, texts: &[String]) -> Result<Vec<Vec<(Numb
 
 fn by_number(workspace: &Workspace, filter: RowFilter, chip: &str, limit: u32) -> RowQuery {
     RowQuery {
-        type_filter: vec!["shipment".to_owned()],
+        type_filter: vec![SubjectType::Shipment.into()],
         filter,
         chip: chip.to_owned(),
         reader: Some(workspace.party()),

@@ -7,11 +7,21 @@ use base::error::Result;
 use ledger::{Party, Subject};
 use node::RowQuery;
 use systems::view::Row;
+use systems::{HasSubjectType, SubjectType};
 
 /// Local store namespace of our partner for each such member.
 pub const MET_NAMESPACE: &str = "members-met";
 /// What lists leave out, under the empty target.
-pub const HIDDEN: Role = Role::new("hidden", &["order", "shipment", "invoice", "lot", "partner"]);
+pub const HIDDEN: Role = Role::new(
+    "hidden",
+    &[
+        SubjectType::Order,
+        SubjectType::Shipment,
+        SubjectType::Invoice,
+        SubjectType::Lot,
+        SubjectType::Partner,
+    ],
+);
 
 /// The partner under which we took a member's files.
 pub fn partner_of(workspace: &Workspace, member: &Party) -> Result<Option<Subject>> {
@@ -24,7 +34,7 @@ pub fn members_met(workspace: &Workspace) -> Result<u32> {
 
 pub fn is_hidden(workspace: &Workspace, subject: &Subject) -> Result<bool> {
     let is_foreign = workspace.is_alliance() && subject.owner() != Some(workspace.party());
-    if is_foreign && HIDDEN.types.contains(&subject.type_name()) {
+    if is_foreign && HIDDEN.types.contains(&subject.subject_type()) {
         return (workspace.systems.questions.repeats_ours)(workspace, subject);
     }
     Ok(false)
@@ -32,7 +42,7 @@ pub fn is_hidden(workspace: &Workspace, subject: &Subject) -> Result<bool> {
 
 /// Whether a query can find a partner entry that is linked to a member, which stands for it.
 fn lists_linked_partners(workspace: &Workspace, query: &RowQuery) -> Result<bool> {
-    if !workspace.is_alliance() || !query.type_filter.iter().any(|name| name == "partner") {
+    if !workspace.is_alliance() || !query.type_filter.iter().any(|name| name == SubjectType::Partner.name()) {
         return Ok(false);
     }
     let linked = workspace.node.with_confirmed(|tables| tables.linked_partners(None))?;

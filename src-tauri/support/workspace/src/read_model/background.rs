@@ -11,6 +11,7 @@ use std::sync::Weak;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
+use systems::SubjectType;
 
 /// Between two looks for a request.
 const IDLE_PAUSE: Duration = Duration::from_millis(250);
@@ -25,7 +26,7 @@ const BATCHES_PER_EVENT: u32 = 128;
 struct Requests {
     is_open: AtomicBool,
     /// The types that a caller was last told to be far behind.
-    first: Mutex<Vec<String>>,
+    first: Mutex<Vec<SubjectType>>,
     /// What has stopped the deriving, until it is reported.
     failure: Mutex<Option<UserError>>,
 }
@@ -36,10 +37,10 @@ pub fn request_catch_up(workspace: &Workspace) {
 }
 
 /// Has these types derived before the others, or reports why the last attempt has failed.
-pub(super) fn request_first(workspace: &Workspace, types: &[&str]) -> Result<()> {
+pub(super) fn request_first(workspace: &Workspace, types: &[SubjectType]) -> Result<()> {
     let requests = workspace.extension::<Requests>();
     requests.failure.lock().take().map_or(Ok(()), Err)?;
-    *requests.first.lock() = types.iter().map(|name| (*name).to_owned()).collect();
+    *requests.first.lock() = types.to_vec();
     request_catch_up(workspace);
     Ok(())
 }
@@ -73,7 +74,6 @@ impl Worker {
             return self.begin(workspace);
         }
         let first = workspace.extension::<Requests>().first.lock().clone();
-        let first = Vec::from_iter(first.iter().map(String::as_str));
         let refresher = workspace.extension::<Refresher>();
         let mut collected = refresher.collected.lock();
         let uses = refresher.uses.load(Ordering::SeqCst);

@@ -18,6 +18,7 @@ use node::{DOCUMENT_TYPES, Participation};
 use std::any::Any;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
+use systems::HasSubjectType;
 use systems::view::Row;
 
 /// How long after a storage error a subject is read again.
@@ -68,13 +69,13 @@ pub(super) fn derive(
         }
         let systems = workspace.systems.derivation.iter();
         result = systems
-            .filter(|system| system.derived_types().contains(&subject.type_name()))
+            .filter(|system| system.derived_types().contains(&subject.subject_type()))
             .try_for_each(|system| derivation.or_mark(system.derive(&derivation)).map(drop));
     });
     inputs.extend(row.pending.map(|_| node::Input::ANY_NAME));
     let mut rows = derivation.rows.into_inner();
     // Without one, a list that is sorted by amount would leave the subject out.
-    if DOCUMENT_TYPES.contains(&subject.type_name()) {
+    if DOCUMENT_TYPES.contains(&subject.subject_type()) {
         rows.document.get_or_insert_default();
     }
     result.map(|()| DerivedRows { inputs, ..rows })
@@ -181,7 +182,7 @@ impl<'a> Derivation<'a> {
 
     /// Like [`Self::relate`], with a rank and data of the caller's.
     pub fn relate_ranked(&self, role: Role, target: &str, rank: i64, data: Option<String>) {
-        debug_assert!(role.types.contains(&self.subject.type_name()), "{role:?}");
+        debug_assert!(role.types.contains(&self.subject.subject_type()), "{role:?}");
         let relation = Relation {
             role: role.name,
             target: target.to_owned(),

@@ -28,20 +28,21 @@ use node::model::{DerivedRows, Related, RelatedPage};
 use node::{Participation, RowPage, RowQuery};
 use serde::de::DeserializeOwned;
 use std::rc::Rc;
+use systems::SubjectType;
 
 /// The types of the subjects that move stock. A backlog begins with them, since no goods can be picked meanwhile.
-pub const STOCK_TYPES: &[&str] = &["lot", "shipment", "reservation"];
+pub const STOCK_TYPES: &[SubjectType] = &[SubjectType::Lot, SubjectType::Shipment, SubjectType::Reservation];
 
 /// What a target is to the subjects that are listed under it. Declare it beside the code that derives it.
 #[derive(Clone, Copy, Debug)]
 pub struct Role {
     pub name: &'static str,
     /// The types of the subjects that have it.
-    pub types: &'static [&'static str],
+    pub types: &'static [SubjectType],
 }
 
 impl Role {
-    pub const fn new(name: &'static str, types: &'static [&'static str]) -> Self {
+    pub const fn new(name: &'static str, types: &'static [SubjectType]) -> Self {
         Self { name, types }
     }
 
@@ -85,7 +86,7 @@ pub fn preview(pending: &PendingView<'_>, subject: &Subject) -> Result<DerivedRo
 }
 
 /// The types of all subjects that have rows.
-pub fn derived_types(workspace: &Workspace) -> Vec<&'static str> {
+pub fn derived_types(workspace: &Workspace) -> Vec<SubjectType> {
     let types = workspace
         .systems
         .derivation

@@ -15,6 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use systems::SubjectType;
 use systems::view::Row;
 
 /// Subjects that are saved together; other queries get their turn in between.
@@ -108,7 +109,7 @@ impl Collected {
     }
 
     /// Derives up to `limit` stale subjects of these types on several cores, and saves them together; false if there are none.
-    pub(super) fn derive_batch(&mut self, workspace: &Workspace, types: &[&str], limit: u32) -> Result<bool> {
+    pub(super) fn derive_batch(&mut self, workspace: &Workspace, types: &[SubjectType], limit: u32) -> Result<bool> {
         let workspace = &workspace.without_plan();
         let node = &workspace.node;
         let us = workspace.party();
@@ -155,7 +156,7 @@ impl Collected {
 }
 
 /// The read model, current for the subjects of these types. For a caller that does not wait, a long backlog is an error.
-pub fn current<'a>(workspace: &'a Workspace, types: &[&str]) -> Result<ReadModel<'a>> {
+pub fn current<'a>(workspace: &'a Workspace, types: &[SubjectType]) -> Result<ReadModel<'a>> {
     if OutboxSnapshot::pinned().is_some() {
         return Err(UserError::bad_reply("a derivation must not query the read model"));
     }
@@ -173,7 +174,7 @@ pub fn current<'a>(workspace: &'a Workspace, types: &[&str]) -> Result<ReadModel
 /// describe different states, and the page is read again.
 pub(super) fn current_page(workspace: &Workspace, query: &RowQuery) -> Result<RowPage> {
     const MAX_ATTEMPTS: usize = 4;
-    let types = Vec::from_iter(query.type_filter.iter().map(String::as_str));
+    let types = Vec::from_iter(query.type_filter.iter().map(|name| SubjectType::named(name)));
     let refresher = workspace.extension::<Refresher>();
     let mut attempts = 0;
     loop {

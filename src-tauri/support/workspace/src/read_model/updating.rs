@@ -6,6 +6,7 @@ use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result, UserError};
 use std::cell::Cell;
 use std::time::Duration;
+use systems::SubjectType;
 
 /// More stale subjects than this take over a second.
 pub(super) const MAX_AWAITED: u64 = 2_000;
@@ -50,7 +51,7 @@ fn refuse(left: u64) -> UserError {
     }
 }
 
-pub(super) fn refuse_long_backlog(workspace: &Workspace, types: &[&str]) -> Result<()> {
+pub(super) fn refuse_long_backlog(workspace: &Workspace, types: &[SubjectType]) -> Result<()> {
     long_backlog(workspace, types)?.map_or(Ok(()), |left| Err(refuse(left)))
 }
 
@@ -66,7 +67,7 @@ pub fn await_tables(workspace: &Workspace) -> Result<()> {
 
 /// The number of stale subjects of these types, if deriving them takes over a second. They are then derived in the
 /// background, before all others.
-pub fn long_backlog(workspace: &Workspace, types: &[&str]) -> Result<Option<u64>> {
+pub fn long_backlog(workspace: &Workspace, types: &[SubjectType]) -> Result<Option<u64>> {
     await_tables(workspace)?;
     let refresher = workspace.extension::<Refresher>();
     // Without priority, or frequent polls would keep the background thread from working.

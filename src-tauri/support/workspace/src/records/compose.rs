@@ -19,7 +19,9 @@ use systems::parties::records::{Profile, Registered};
 use systems::parties::sealed;
 use systems::sealed_texts::{self, SealedText, TEXTS_FIELD};
 use systems::shared::{dating, stock};
-use systems::{Access, AccessSet, Alliance, BlockContext, Entry, Payload, RuleSet, State, Violation};
+use systems::{
+    Access, AccessSet, Alliance, BlockContext, Entry, HasSubjectType, Payload, RuleSet, State, SubjectType, Violation,
+};
 
 /// How long a signed record stays valid while unconfirmed: the 30 days that the protocol allows (section 3).
 const VALIDITY_MILLIS: i64 = ledger::limits::UNTIL_MILLIS;
@@ -255,8 +257,10 @@ impl<'a> Composer<'a> {
         }
         for subject in access_set.subjects().iter().chain(&access_set.reads) {
             // Only places are compared, and these types have those that count.
-            if matches!(subject.type_name(), "contract" | "order" | "shipment")
-                && let Some(state) = self.state(subject)?
+            if matches!(
+                subject.subject_type(),
+                SubjectType::Contract | SubjectType::Order | SubjectType::Shipment
+            ) && let Some(state) = self.state(subject)?
             {
                 for signed in sealed_texts::texts_of_state(&state) {
                     forms.add(workspace, signed)?;

@@ -10,8 +10,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::amendment::amended_subject;
-use systems::shared::context::type_of;
-use systems::{KindId, Payload};
+use systems::{HasSubjectType, KindId, Payload, SubjectType};
 
 /// The local store's namespace for the edits, by record.
 const NAMESPACE: &str = "unsettled-edits";
@@ -50,7 +49,7 @@ impl Target {
                 .then_some(target);
         }
         let (subject, details) = match record.subjects() {
-            [notes] if type_of(notes) == "notes" => {
+            [notes] if notes.is_a(SubjectType::Notes) => {
                 let mut names = record.commits().iter().map(|commitment| &commitment.name);
                 (
                     notes,
@@ -82,7 +81,7 @@ impl Target {
     }
 
     pub fn is_publication(&self) -> bool {
-        self.details.is_some() && type_of(&self.subject) != "notes"
+        self.details.is_some() && !self.subject.is_a(SubjectType::Notes)
     }
 }
 

@@ -9,14 +9,14 @@ use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{Hash, Party, Subject};
 use std::collections::BTreeMap;
-use systems::State;
 use systems::shared::consent::{AskedVoid, ConsentStage, ConsentState, consent_subject};
 use systems::shared::void::Void;
+use systems::{State, SubjectType};
 
 /// Our requests for consent, by the digest of each void in them.
-pub const ASKED_FOR: Role = Role::new("consent-asked-for", &["consent"]);
+pub const ASKED_FOR: Role = Role::new("consent-asked-for", &[SubjectType::Consent]);
 /// Requests by us or to us that await an answer or their correction, by the id of each record to be voided.
-pub const UNDER_CORRECTION: Role = Role::new("under-correction", &["consent"]);
+pub const UNDER_CORRECTION: Role = Role::new("under-correction", &[SubjectType::Consent]);
 
 /// The voids to which each firm has yet to agree.
 pub type MissingConsents = BTreeMap<Party, Vec<AskedVoid>>;

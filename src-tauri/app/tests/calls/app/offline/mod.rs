@@ -13,6 +13,7 @@ use base::convert::encode_base64;
 use goods::serials;
 use ledger::{DAY_MILLIS, Record, Time};
 use serde_json::{Value, json};
+use systems::SubjectType;
 use trade::papers::types::PdfKind;
 use trade::sales::order::order_changes;
 use workspace::attachments;
@@ -216,7 +217,7 @@ fn assert_work_is_whole(firm: &Machine) -> Value {
 fn assert_numbers_are_reserved(firm: &Machine) {
     let workspace = firm.app().workspace().unwrap();
     assert_eq!(
-        numbering::next_after(&workspace, "invoice", "RE-000").unwrap(),
+        numbering::next_after(&workspace, SubjectType::Invoice, "RE-000").unwrap(),
         "RE-003"
     );
     let product = firm.subject("product", "P-0").parse().unwrap();

@@ -6,6 +6,7 @@ use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, call_error_code, call_ok, product_payload, test_profile};
 use base::convert::encode_base64;
 use serde_json::{Value, json};
+use systems::SubjectType;
 use workspace::query::numbering;
 use workspace::roles::ColleagueRole;
 use workspace::signing::plan::Plan;
@@ -113,7 +114,7 @@ fn work_whose_numbers_were_taken_is_signed_under_new_ones() {
 /// Enters an order and its invoice under the proposed numbers, and returns that of the invoice.
 fn sell_as_proposed(clerk: &Machine) -> Value {
     let workspace = clerk.app().workspace().unwrap();
-    let number = numbering::next_number(&workspace, "order", "SO").unwrap();
+    let number = numbering::next_number(&workspace, SubjectType::Order, "SO").unwrap();
     let order = json!({ "number": number, "seller": { "party": clerk.party },
         "buyer": { "partner": clerk.subject("partner", "C-1") },
         "lines": [{ "product": clerk.subject("product", "P-0"), "quantity": pieces(1) }],
@@ -379,7 +380,7 @@ fn a_colleague_counts_under_a_letter() {
     let (_first, second) = work_apart(|_| (), |_| ());
     let workspace = second.app().workspace().unwrap();
     assert_eq!(
-        numbering::next_after(&workspace, "invoice", "RE-007").unwrap(),
+        numbering::next_after(&workspace, SubjectType::Invoice, "RE-007").unwrap(),
         "RE-B-001"
     );
 }

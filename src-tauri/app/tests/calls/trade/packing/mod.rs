@@ -9,6 +9,7 @@ use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_ok, test_profile};
 use app::App;
 use serde_json::{Value, json};
+use systems::SubjectType;
 
 const CONTAINER: &str = "CSQU3054383";
 
@@ -439,7 +440,10 @@ fn a_packing_outdates_none_of_the_earlier_ones_from_its_lot() {
         assert_equals_rebuilt(&factory.app);
         assert_eq!(factory.ship(&input)["made"], json!([]));
         let model = workspace::read_model::current(&workspace, &[]).unwrap();
-        model.stale(&["lot", "shipment"], u32::MAX).unwrap().len()
+        model
+            .stale(&[SubjectType::Lot, SubjectType::Shipment], u32::MAX)
+            .unwrap()
+            .len()
     });
     assert_eq!(outdated, [2; 5], "the lot and the new shipment");
 }

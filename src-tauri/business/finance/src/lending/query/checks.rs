@@ -7,7 +7,7 @@ use base::error::{ErrorCode, Result};
 use goods::concerns::types::ConcernKind;
 use ledger::Subject;
 use systems::shared::goods::PartyRef;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
@@ -31,8 +31,8 @@ pub(crate) fn read(workspace: &Workspace, subject: &Subject) -> Result<FinanceCh
     let mut receipt = check_receipt(&pending, &invoice)?;
     if receipt.passed {
         let concerns = goods::concerns::of(workspace, subject)?;
-        let is_hidden =
-            subject.owner() != Some(workspace.party()) && unshared.iter().any(|one| one.r#type == "shipment");
+        let is_hidden = subject.owner() != Some(workspace.party())
+            && unshared.iter().any(|one| one.r#type == SubjectType::Shipment.name());
         receipt.passed = concerns.found.is_empty() && !concerns.unknown.contains(&ConcernKind::Hold) && !is_hidden;
     }
     let pledge = match facts.pledged {

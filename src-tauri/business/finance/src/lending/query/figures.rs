@@ -10,7 +10,7 @@ use ledger::Subject;
 use systems::credit::view::{FinanceStage, LoanStage};
 use systems::shared::money::{Bps, Money};
 use systems::view::{FinanceView, GuaranteeView, Row};
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
@@ -175,7 +175,7 @@ impl Figures {
 /// Shows how a request was answered: to a lender its own answer, whatever the others do, and to the seller any offer.
 /// It has lapsed once its invoice is paid, due or pledged under another request.
 pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
-    if row.r#type != "finance" {
+    if !row.is_a(SubjectType::Finance) {
         return Ok(());
     }
     let subject = parse_subject(&row.subject)?;

@@ -24,6 +24,7 @@ use chrono::NaiveDate;
 use ledger::{Hash, Subject};
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
+use systems::{HasSubjectType, SubjectType};
 use trade::billing::query::invoice::{AMOUNT_FIELD, MAX_BILLED};
 use trade::sales::query::is_currency;
 use workspace::open_ledger::Workspace;
@@ -44,7 +45,7 @@ pub(crate) fn book_page(workspace: &Workspace) -> Result<LendingBook> {
 /// The orders that an invoice bills; none if it is not held here.
 pub(super) fn invoiced_orders(pending: &PendingView<'_>, invoice: &Subject) -> Result<Vec<Subject>> {
     let mut orders = pending.state(invoice)?.map(|state| state.links()).unwrap_or_default();
-    orders.retain(|link| link.type_name() == "order");
+    orders.retain(|link| link.is_a(SubjectType::Order));
     Ok(orders)
 }
 

@@ -4,6 +4,7 @@ use super::book::obligors;
 use crate::lending::roles::TYPES;
 use base::error::{ErrorCode, Result};
 use std::collections::BTreeSet;
+use systems::HasSubjectType;
 use systems::shared::goods::PartyRef;
 use workspace::query::names::{number_of, resolve};
 use workspace::query::pending::PendingView;
@@ -20,7 +21,7 @@ pub(crate) fn numbers(pending: &PendingView<'_>, firm: Option<&PartyRef>) -> Res
             .known_record(&id.parse().map_err(|_| ErrorCode::BadRecord)?)?
         {
             let subjects = record.subjects().iter();
-            positions.extend(subjects.filter(|one| TYPES.contains(&one.type_name())).cloned());
+            positions.extend(subjects.filter(|one| TYPES.contains(&one.subject_type())).cloned());
         }
     }
     for position in &positions {

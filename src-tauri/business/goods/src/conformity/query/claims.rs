@@ -15,11 +15,10 @@ use node::Mail;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use systems::Payload;
 use systems::shared::annotation::Annotation;
-use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
 use systems::shared::reservation::expand;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::origins::nearest_origins;
 use workspace::records::details::{self, Change, Details, Merge, MergeRules, parse_merged};
@@ -171,7 +170,7 @@ pub(crate) fn collect(workspace: &Workspace, subject: &Subject) -> Result<Suppli
                 .goods
                 .subject
                 .as_ref()
-                .is_none_or(|one| !one.starts_with("product:"))
+                .is_none_or(|one| !one.is_a(SubjectType::Product))
                 || !all
                     .lines
                     .iter()
@@ -213,7 +212,7 @@ fn add_gaps(
     gaps: &mut Vec<SupplierClaimGap>,
 ) {
     // A product has no inputs, and plots differ from lot to lot.
-    let is_asked = |kind: &SupplierClaimKind| *kind != SupplierClaimKind::Plots || type_of(root) != "product";
+    let is_asked = |kind: &SupplierClaimKind| *kind != SupplierClaimKind::Plots || !root.is_a(SubjectType::Product);
     let Some(kind) = rule.claim.filter(is_asked) else {
         return;
     };
@@ -301,7 +300,7 @@ fn read_node(workspace: &Workspace, subject: &Subject, is_input: bool, mail: &[M
         && matches!(&*state, systems::State::Lot(lot) if lot.has_inputs())
     {
         node.inputs = expand(&state, |one| workspace.confirmed_state(one))?.links;
-        node.inputs.retain(|link| type_of(link) == "lot");
+        node.inputs.retain(|link| link.is_a(SubjectType::Lot));
     }
     Ok(node)
 }

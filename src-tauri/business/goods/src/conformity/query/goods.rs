@@ -12,8 +12,8 @@ use ledger::Subject;
 use serde_json::json;
 use systems::marketplace::state::Validity;
 use systems::projection::AttestedGoods;
-use systems::shared::context::type_of;
 use systems::shared::goods::{LocalText, Outcome};
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{Merge, MergeRules};
 use workspace::records::shape::Shape;
@@ -44,8 +44,13 @@ pub(crate) struct Goods {
 
 /// The subject with this id, or ours with this number.
 pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<Subject> {
-    let types = ["product", "lot", "item", "shipment"];
-    let own = types.map(|of| Subject::owned(of, &workspace.party(), text).ok());
+    let types = [
+        SubjectType::Product,
+        SubjectType::Lot,
+        SubjectType::Item,
+        SubjectType::Shipment,
+    ];
+    let own = types.map(|of| of.subject(&workspace.party(), text).ok());
     for subject in text
         .parse::<Subject>()
         .ok()
@@ -61,18 +66,18 @@ pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<Subject> {
 }
 
 /// The first link of a subject to one of this type.
-pub(crate) fn link(workspace: &Workspace, subject: &Subject, to: &str) -> Result<Option<Subject>> {
+pub(crate) fn link(workspace: &Workspace, subject: &Subject, to: SubjectType) -> Result<Option<Subject>> {
     let state = workspace.pending().state(subject)?;
     let links = state.map(|state| state.links()).unwrap_or_default();
-    Ok(links.into_iter().find(|link| type_of(link) == to))
+    Ok(links.into_iter().find(|link| link.is_a(to)))
 }
 
 impl Goods {
     /// Reads a product or lot, or the lot of an item.
     pub(crate) fn read(workspace: &Workspace, subject: &Subject) -> Result<Self> {
-        let subject = match type_of(subject) {
-            "product" | "lot" => subject.clone(),
-            "item" => link(workspace, subject, "lot")?.unwrap_or_else(|| subject.clone()),
+        let subject = match subject.subject_type() {
+            SubjectType::Product | SubjectType::Lot => subject.clone(),
+            SubjectType::Item => link(workspace, subject, SubjectType::Lot)?.unwrap_or_else(|| subject.clone()),
             _ => return Err(ErrorCode::ConformityNotGoods.with("value", subject)),
         };
         let number = carton_number(&workspace.pending(), &subject)?;
@@ -88,7 +93,7 @@ impl Goods {
                 subject,
             });
         }
-        let product = link(workspace, &subject, "product")?.unwrap_or_else(|| subject.clone());
+        let product = link(workspace, &subject, SubjectType::Product)?.unwrap_or_else(|| subject.clone());
         let state = workspace.pending().state(&product)?;
         let facts = state.as_deref().and_then(systems::State::product);
         Ok(Self {
@@ -150,7 +155,7 @@ fn certificate_of(badge: Badge, day: Day) -> Option<GoodsCertificate> {
 pub(crate) fn shipments_of(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subject>> {
     let mut found = workspace.node.derived_from(goods)?;
     found.extend(workspace.node.shipments_of_items(goods)?);
-    found.retain(|one| type_of(one) == "shipment");
+    found.retain(|one| one.is_a(SubjectType::Shipment));
     found.sort();
     found.dedup();
     Ok(found)

@@ -18,8 +18,8 @@ use node::RowQuery;
 use rules::Choices;
 use std::collections::BTreeSet;
 use systems::marketplace::state::Validity;
-use systems::shared::context::type_of;
 use systems::shared::places::country_name;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::shipments::shipment_view;
 
@@ -41,7 +41,7 @@ fn is_near(later: Day, day: Day) -> bool {
 /// Our active products, by number.
 pub fn own_products(workspace: &Workspace) -> Result<Vec<Subject>> {
     let query = RowQuery {
-        type_filter: vec!["product".to_owned()],
+        type_filter: vec![SubjectType::Product.into()],
         by: workspace.party().to_string(),
         chip: "active".to_owned(),
         sort: "number".to_owned(),
@@ -68,7 +68,7 @@ pub(crate) fn report(workspace: &Workspace, query: &ConformityQuery) -> Result<C
     let mut market = query.market.clone();
     let subjects = match named.as_slice() {
         [] => own_products(workspace)?,
-        [shipment] if type_of(shipment) == "shipment" => {
+        [shipment] if shipment.is_a(SubjectType::Shipment) => {
             let view = shipment_view(&workspace.pending(), shipment)?;
             let last = view.legs.last();
             let by_code = || Some(last?.to.locode.as_deref()?.get(..2)?.to_owned());
@@ -80,7 +80,9 @@ pub(crate) fn report(workspace: &Workspace, query: &ConformityQuery) -> Result<C
             let contents = view.packages.iter().flat_map(|package| &package.contents);
             let mut lots = BTreeSet::new();
             for one in contents.map(|content| &content.subject).collect::<BTreeSet<_>>() {
-                let lot = (type_of(one) == "item").then(|| goods::link(workspace, one, "lot"));
+                let lot = one
+                    .is_a(SubjectType::Item)
+                    .then(|| goods::link(workspace, one, SubjectType::Lot));
                 lots.insert(lot.transpose()?.flatten().unwrap_or_else(|| one.clone()));
             }
             lots.into_iter().collect()

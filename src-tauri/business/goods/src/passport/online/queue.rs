@@ -9,6 +9,7 @@ use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU32, Ordering};
+use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 use workspace::query::origins::nearest_origins;
 use workspace::read_model::{Derivation, Role};
@@ -46,10 +47,10 @@ impl PageKind {
     /// Each has its own types, so that a recall never waits until all orders are derived.
     fn role(self) -> Role {
         match self {
-            Self::Passport => Role::new("website-passport", &["product", "lot"]),
-            Self::ParcelLot => Role::new("website-parcel-lot", &["lot"]),
-            Self::Parcel => Role::new("website-parcel", &["order"]),
-            Self::Shipment => Role::new("website-shipment", &["shipment"]),
+            Self::Passport => Role::new("website-passport", &[SubjectType::Product, SubjectType::Lot]),
+            Self::ParcelLot => Role::new("website-parcel-lot", &[SubjectType::Lot]),
+            Self::Parcel => Role::new("website-parcel", &[SubjectType::Order]),
+            Self::Shipment => Role::new("website-shipment", &[SubjectType::Shipment]),
         }
     }
 

@@ -9,6 +9,7 @@ use crate::supply_chain::lot_identity::is_void;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Hash, Subject, Time};
 use serde_json::{Value, json};
+use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
@@ -19,7 +20,7 @@ const NEWER_AT: &str = "newer-at";
 /// Goods that are entered this soon afterwards may be lost ones that have a page.
 const ENTERED_AGAIN_MILLIS: i64 = 30 * DAY_MILLIS;
 
-const ROLE: Role = Role::new("website-search", &["product", "lot"]);
+const ROLE: Role = Role::new("website-search", &[SubjectType::Product, SubjectType::Lot]);
 
 /// Recalled goods are looked for before any page is updated, and the others afterwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -12,11 +12,11 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use statement::SignedStatement;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::projection::AttestedFacts;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::Stage;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{names, shipments};
@@ -32,7 +32,7 @@ const MAX_STATEMENTS: usize = 8;
 const SOURCES_PER_ROUND: u32 = 50;
 
 /// Our shipments and lots whose statements are not published as they now stand, under the empty target.
-const OUTDATED: Role = Role::new("witnesses-outdated", &["shipment", "lot"]);
+const OUTDATED: Role = Role::new("witnesses-outdated", &[SubjectType::Shipment, SubjectType::Lot]);
 
 /// A statement that has reached us.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -91,7 +91,7 @@ impl Publication for Witnesses {
 /// The statements in the public evidence of a lot or item that hold for it.
 pub(crate) fn valid_in(facts: &AttestedFacts) -> Vec<(LocalText, statement::Statement)> {
     let mut found = Vec::new();
-    for lot in facts.goods.iter().filter(|goods| goods.subject.type_name() == "lot") {
+    for lot in facts.goods.iter().filter(|goods| goods.subject.is_a(SubjectType::Lot)) {
         let own = lot.publications.iter().filter(|one| one.material.is_none());
         let named = own
             .filter_map(publications::attested::<Witnesses>)
@@ -140,8 +140,8 @@ pub fn lots_in(pending: &PendingView<'_>, shipment: &Subject) -> Result<BTreeSet
     let mut lots = BTreeSet::from_iter((workspace.systems.questions.advised_lots)(workspace, shipment)?);
     for package in shipments::shipment_view(pending, shipment)?.packages {
         for content in package.contents {
-            match content.subject.type_name() {
-                "item" => lots.extend(unit_of(workspace, &content.subject)?.map(|(lot, _)| lot)),
+            match content.subject.subject_type() {
+                SubjectType::Item => lots.extend(unit_of(workspace, &content.subject)?.map(|(lot, _)| lot)),
                 _ => lots.extend([content.subject]),
             }
         }
@@ -154,8 +154,8 @@ pub fn lots_in(pending: &PendingView<'_>, shipment: &Subject) -> Result<BTreeSet
 fn wanted(pending: &PendingView<'_>, source: &Subject, all: Testimonies) -> Result<BTreeMap<Subject, Witnesses>> {
     let workspace = pending.workspace;
     let permissions = Permissions::read(workspace)?;
-    let lots = match source.type_name() {
-        "lot" => BTreeSet::from([source.clone()]),
+    let lots = match source.subject_type() {
+        SubjectType::Lot => BTreeSet::from([source.clone()]),
         _ => lots_in(pending, source)?,
     };
     let mut wanted = BTreeMap::<Subject, Witnesses>::new();

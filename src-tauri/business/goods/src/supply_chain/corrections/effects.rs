@@ -11,11 +11,11 @@ use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::goods::{LocalText, Quantity, Unit};
 use systems::shared::places::country_name;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::Corrected;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of_event;
@@ -228,7 +228,7 @@ fn count_warnings(correction: &Plan) -> Result<Vec<SigningEffect>> {
         };
         for taken in uses(&step.payload)
             .into_iter()
-            .filter(|taken| taken.goods.type_name() == "lot")
+            .filter(|taken| taken.goods.is_a(SubjectType::Lot))
         {
             let stock = Stock::new(taken.goods, taken.received_in);
             let (sum, _) = changes.entry(stock).or_insert((0_i64, since));

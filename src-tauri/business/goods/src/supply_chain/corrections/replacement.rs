@@ -21,7 +21,7 @@ use systems::shared::goods::Quantity;
 use systems::shared::reservation::expand;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::{AdjustmentReason, Corrected, Recalled};
-use systems::{KindId, Payload, State};
+use systems::{HasSubjectType, KindId, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
@@ -163,7 +163,7 @@ pub(super) fn complete(correction: &mut Plan) -> Result<Successors> {
     let gone = old.iter().filter(|goods| !new.contains(goods));
     let come = new.iter().filter(|goods| !old.contains(goods));
     let successors: Successors = gone.cloned().zip(come.cloned()).collect();
-    for lot in old.iter().filter(|goods| goods.type_name() == "lot") {
+    for lot in old.iter().filter(|goods| goods.is_a(SubjectType::Lot)) {
         keep_receipts(correction, lot, successors.get(lot).unwrap_or(lot))?;
     }
     let voided = correction.voided.clone();
@@ -181,7 +181,7 @@ pub(super) fn complete(correction: &mut Plan) -> Result<Successors> {
             entered += 1;
         }
         if is_use || step.record.id() == target.record.id() {
-            for lot in goods_of(step).iter().filter(|goods| goods.type_name() == "lot") {
+            for lot in goods_of(step).iter().filter(|goods| goods.is_a(SubjectType::Lot)) {
                 keep_numbers(correction, lot, successors.get(lot).unwrap_or(lot))?;
             }
         }
@@ -212,7 +212,7 @@ pub(super) fn complete(correction: &mut Plan) -> Result<Successors> {
 
 fn replacement_effect(workspace: &Workspace, former: &Subject, successor: &Subject) -> Result<SigningEffect> {
     let pending = workspace.pending();
-    let code = if former.type_name() == "lot" {
+    let code = if former.is_a(SubjectType::Lot) {
         "consequence.lot-replaced"
     } else {
         "consequence.stock-renumbered"
@@ -288,7 +288,7 @@ fn move_descriptions(correction: &mut Plan, former: &Subject, successors: &Succe
     }
     if let Some(successor) = successors
         .get(former)
-        .filter(|successor| successor.type_name() == "lot")
+        .filter(|successor| successor.is_a(SubjectType::Lot))
     {
         correction.add(travel::copy(
             (correction.after(), former),
@@ -307,7 +307,7 @@ fn keep_recalls(correction: &mut Plan, former: &[Subject], successor: &Subject) 
         return Ok(());
     };
     let mut sources = expand(&state, |part| workspace.pending().state(part))?.links;
-    sources.retain(|source| matches!(source.type_name(), "lot" | "product"));
+    sources.retain(|source| matches!(source.subject_type(), SubjectType::Lot | SubjectType::Product));
     let mut kept = recalls::collect_recalls(workspace, &sources)?;
     kept.extend(recalls::direct_recalls(workspace, successor)?);
     let kept: BTreeSet<String> = kept.iter().map(recalls::identity).collect();

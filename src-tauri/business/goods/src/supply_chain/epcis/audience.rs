@@ -11,12 +11,12 @@ use ledger::Subject;
 use ledger::disclosure::{Audience, Statement};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::logistics::records::Packed;
 use systems::projection::{AttestedFacts, AttestedGoods, AttestedShipment};
 use systems::shared::goods::{Place, Quantity};
 use systems::supply_chain::making::Making;
 use systems::supply_chain::records::{Inspected, made_goods};
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::corrected;
 use workspace::query::timeline::DecodedRecord;
@@ -163,7 +163,7 @@ impl Shown<'_> {
     fn inspection(&self, record: &str, inspection: &Inspected) -> Result<Option<Value>> {
         let goods = self.goods.get(&inspection.about);
         let is_stated = goods.is_some_and(|goods| goods.inspections.iter().any(|one| one.at == inspection.at));
-        let is_ours = inspection.about.type_name() == "product" || self.has_own_product(&inspection.about);
+        let is_ours = inspection.about.is_a(SubjectType::Product) || self.has_own_product(&inspection.about);
         let without_place = Inspected {
             place: None,
             ..inspection.clone()
@@ -187,7 +187,7 @@ impl Shown<'_> {
         for content in &shipment.contents {
             match (packed_now.get(&content.goods), &content.quantity) {
                 (None, _) => {}
-                _ if content.goods.type_name() == "item" => items.push(item_epc(self.workspace, &content.goods)?),
+                _ if content.goods.is_a(SubjectType::Item) => items.push(item_epc(self.workspace, &content.goods)?),
                 (Some(amount), Some(total)) => {
                     let quantity = Quantity::from_millionths(*amount, total.unit);
                     lots.push(quantity_element(&self.class(&content.goods)?, &quantity));

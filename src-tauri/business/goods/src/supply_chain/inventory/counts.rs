@@ -20,7 +20,7 @@ use systems::shared::goods::{EventTime, Quantity};
 use systems::shared::stock::{goods_stock_subject, received};
 use systems::supply_chain::records::{AdjustmentReason, LotMade, StockAdjusted};
 use systems::supply_chain::state::LotState;
-use systems::{KindId, Payload, State};
+use systems::{KindId, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{start_of, today};
 use workspace::query::names::number_of;
@@ -108,7 +108,16 @@ pub fn stock_model(workspace: &Workspace) -> Result<ReadModel<'_>> {
 
 /// Like [`stock_model`], with the moves that name no lot. It waits for all orders and invoices to be derived.
 pub fn whole_model(workspace: &Workspace) -> Result<ReadModel<'_>> {
-    read_model::current(workspace, &["lot", "shipment", "reservation", "order", "invoice"])
+    read_model::current(
+        workspace,
+        &[
+            SubjectType::Lot,
+            SubjectType::Shipment,
+            SubjectType::Reservation,
+            SubjectType::Order,
+            SubjectType::Invoice,
+        ],
+    )
 }
 
 /// The state of a lot with the outbox applied, or as it is disclosed.
@@ -270,7 +279,9 @@ impl Stock {
         loop {
             suffix += 1;
             let number = format!("{stem}-S{suffix}");
-            let lot = Subject::owned("lot", &workspace.party(), &number).map_err(|_| unknown())?;
+            let lot = SubjectType::Lot
+                .subject(&workspace.party(), &number)
+                .map_err(|_| unknown())?;
             if workspace.pending().state(&lot)?.is_none() {
                 let made = LotMade {
                     number,

@@ -10,8 +10,8 @@ use chrono::NaiveDate;
 use ledger::{Subject, Time};
 use node::model::StockBalance;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::shared::goods::Quantity;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
@@ -162,7 +162,7 @@ pub fn of_events(
     }
     let mut past_balances = BTreeMap::<Subject, i64>::new();
     if let Some(day) = past_day {
-        let product = goods.filter(|goods| goods.type_name() == "product");
+        let product = goods.filter(|goods| goods.is_a(SubjectType::Product));
         for stock in model.stock_balances_on(day, product, false)? {
             *past_balances.entry(stock.lot).or_default() += stock.millionths;
         }

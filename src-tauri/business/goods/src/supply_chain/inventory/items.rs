@@ -9,17 +9,17 @@ use ledger::{Subject, Time};
 use node::model::StockPlace::{Consignee, Items, Origin};
 use node::model::{ReadModel, StockMove, StoredMove};
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-use systems::State;
 use systems::shared::goods::{Outcome, Quantity, Unit};
 use systems::shared::reservation::expand;
 use systems::supply_chain::state::GoodsStatus;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of;
 use workspace::query::pending::PendingView;
 use workspace::read_model::{Derivation, Role};
 
 /// Our lots that have single items, under their product.
-pub(crate) const WITH_ITEMS: Role = Role::new("lot-with-items", &["lot"]);
+pub(crate) const WITH_ITEMS: Role = Role::new("lot-with-items", &[SubjectType::Lot]);
 /// One item, in millionths.
 pub const PIECE: i64 = 1_000_000;
 
@@ -91,7 +91,7 @@ pub(crate) fn held_and_sent(model: ReadModel<'_>, lot: &Subject, day: NaiveDate)
 
 fn items_of(workspace: &Workspace, lot: &Subject) -> Result<Vec<Subject>> {
     let mut items = workspace.node.derived_from(lot)?;
-    items.retain(|one| one.type_name() == "item");
+    items.retain(|one| one.is_a(SubjectType::Item));
     Ok(items)
 }
 
@@ -202,7 +202,7 @@ pub fn free(
                 && state.at <= time
                 && state.standing.recalls.is_empty()
                 && !has_failed(&state.standing)
-                && state.links.iter().all(|link| link.type_name() != "shipment")
+                && state.links.iter().all(|link| !link.is_a(SubjectType::Shipment))
             {
                 open -= PIECE;
                 found.push(FreeItem {

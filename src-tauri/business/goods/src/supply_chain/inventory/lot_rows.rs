@@ -10,6 +10,7 @@ use serde::Serialize;
 use std::collections::BTreeSet;
 use systems::shared::goods::Quantity;
 use systems::view::Row;
+use systems::{HasSubjectType, SubjectType};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::read_model;
@@ -63,7 +64,7 @@ fn set_quantity(stocks: &[StockBalance], row: &mut Row) {
 
 /// Gives the row on the page of one of our lots its own stock. The page names deliveries apart.
 pub fn show_own_stock(workspace: &Workspace, subject: &Subject, row: &mut Row) -> Result<()> {
-    if subject.type_name() == "lot" && subject.owner() == Some(workspace.party()) {
+    if subject.is_a(SubjectType::Lot) && subject.owner() == Some(workspace.party()) {
         let mut stocks = current_stocks(workspace)?.stock_balances(subject, true)?;
         stocks.retain(|stock| stock.received_in.is_none());
         set_quantity(&stocks, row);
@@ -80,7 +81,7 @@ pub fn rows(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Resu
     }
     query.is_our_stock = our_stock;
     let mut page = read_model::rows(workspace, &query)?;
-    for row in page.rows.iter_mut().filter(|row| row.r#type == "lot") {
+    for row in page.rows.iter_mut().filter(|row| row.is_a(SubjectType::Lot)) {
         let lot = parse_subject(&row.subject)?;
         if lot.owner() != Some(us) {
             if !our_stock {
@@ -105,7 +106,7 @@ pub struct ReceivedStock {
 
 /// The first delivery of a lot of which something is left, unless the lot is ours and has stock of its own.
 pub fn first_received(workspace: &Workspace, lot: &Subject) -> Result<Option<ReceivedStock>> {
-    if lot.type_name() != "lot" {
+    if !lot.is_a(SubjectType::Lot) {
         return Ok(None);
     }
     // The lot's own stock comes first.

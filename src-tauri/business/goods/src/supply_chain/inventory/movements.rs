@@ -15,6 +15,7 @@ use rust_xlsxwriter::{ExcelDateTime, Format, Workbook, XlsxError};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{Quantity, Unit};
+use systems::{HasSubjectType, SubjectType};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
@@ -230,7 +231,7 @@ fn stock_row(pending: &PendingView<'_>, balance: &StockBalance, is_recalled: boo
 
 pub(crate) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offset: u32) -> Result<StockOnHand> {
     let search = search.trim().to_lowercase();
-    let found = model(workspace)?.stock_balances(goods, goods.type_name() == "lot" || !search.is_empty())?;
+    let found = model(workspace)?.stock_balances(goods, goods.is_a(SubjectType::Lot) || !search.is_empty())?;
     let pending = workspace.pending();
     let here = Totals::of(workspace, goods, &found)?;
     let held = found.iter().filter(|stock| stock.millionths > 0);
@@ -277,7 +278,7 @@ fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) ->
     let mut totals = Totals::of(
         workspace,
         goods,
-        &model.stock_balances(goods, goods.type_name() == "lot")?,
+        &model.stock_balances(goods, goods.is_a(SubjectType::Lot))?,
     )?;
     let page = model.stock_moves(goods, offset, limit)?;
     for (unit, millionths) in page.skipped {
@@ -295,7 +296,7 @@ fn movements(workspace: &Workspace, goods: &Subject, offset: u32, limit: u32) ->
     }
     let number = |subject: &Subject| numbers.get(subject).cloned().unwrap_or_default();
     let rows = page.rows.into_iter().map(|moved| {
-        let is_document = moved.source != moved.lot && moved.source.type_name() != "reservation";
+        let is_document = moved.source != moved.lot && !moved.source.is_a(SubjectType::Reservation);
         let is_on_hand = moved.place == StockPlace::OnHand;
         StockMovement {
             day: moved.day.to_string(),

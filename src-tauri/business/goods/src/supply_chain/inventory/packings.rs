@@ -18,7 +18,7 @@ use systems::logistics::state::ShipmentState;
 use systems::shared::corrections::Corrections;
 use systems::shared::goods::{PartyRef, Unit};
 use systems::shared::reservation::bound_by;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::query::days::day_of;
 use workspace::query::names;
 use workspace::query::pending::PendingSubject;
@@ -59,7 +59,7 @@ impl Cargo<'_> {
         let goods = &content.subject;
         let mut part = Part {
             lot: None,
-            are_items: goods.type_name() == "item",
+            are_items: goods.is_a(SubjectType::Item),
             received_in: content.received_in.clone(),
             product: None,
         };
@@ -77,14 +77,14 @@ impl Cargo<'_> {
             }
         }
         let links = pending.state(goods)?.map(|state| state.links());
-        let link = |type_name| links.iter().flatten().find(|link| link.type_name() == type_name);
-        part.lot = link("lot").cloned();
+        let link = |subject_type| links.iter().flatten().find(|link| link.is_a(subject_type));
+        part.lot = link(SubjectType::Lot).cloned();
         let delivery = content
             .received_in
             .as_ref()
             .filter(|_| !self.is_for_us)
             .unwrap_or(subject);
-        let product = link("product").map(|named| stock_product(pending, delivery, goods, named));
+        let product = link(SubjectType::Product).map(|named| stock_product(pending, delivery, goods, named));
         part.product = product.transpose()?;
         Ok(part)
     }
@@ -131,7 +131,7 @@ impl Cargo<'_> {
 
     /// The moves of one packing to the consignee.
     fn packing(&mut self, record: &Record, packed: &Packed, day: NaiveDate) -> Result<Vec<StockMove>> {
-        let has_order = self.state.tells.iter().any(|one| one.type_name() == "order");
+        let has_order = self.state.tells.iter().any(|one| one.is_a(SubjectType::Order));
         let is_sale = !has_order && !self.is_for_us;
         let mut moves = Vec::new();
         for (part, amount) in self.parts(record, packed)? {

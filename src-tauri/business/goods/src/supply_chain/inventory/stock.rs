@@ -21,18 +21,18 @@ use systems::shared::goods::Quantity;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::{AdjustmentReason, CorrectionReason, StockAdjusted};
 use systems::supply_chain::state::LotState;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, signed_at};
 use workspace::query::timeline::DecodedRecord;
 use workspace::read_model::{self, Derivation, Role};
 
 /// Our own lots and products, under the name of their type.
-pub(crate) const OWN: Role = Role::new("own-goods", &["lot", "product"]);
+pub(crate) const OWN: Role = Role::new("own-goods", &[SubjectType::Lot, SubjectType::Product]);
 /// The shipments that brought a lot or product to us, returns included.
-pub(super) const RECEIVED: Role = Role::new("received-goods", &["shipment"]);
+pub(super) const RECEIVED: Role = Role::new("received-goods", &[SubjectType::Shipment]);
 /// The lots and shipments of which some records or sealed details have not reached this computer.
-pub const INCOMPLETE: Role = Role::new("moves-incomplete", &["lot", "shipment"]);
+pub const INCOMPLETE: Role = Role::new("moves-incomplete", &[SubjectType::Lot, SubjectType::Shipment]);
 
 /// The stocks of these products for which `amount` is positive, with unconfirmed records applied.
 fn stocks_with<'a>(
@@ -87,7 +87,7 @@ pub fn bought_lots(workspace: &Workspace, products: &BTreeSet<Subject>) -> Resul
 }
 
 pub(crate) fn product_of(lot: &LotState) -> Option<&Subject> {
-    lot.links.iter().find(|link| link.type_name() == "product")
+    lot.links.iter().find(|link| link.is_a(SubjectType::Product))
 }
 
 /// Adds what a reservation or processing takes from each of our stocks.
@@ -96,7 +96,7 @@ fn add_uses(derivation: &Derivation<'_>, decoded: &DecodedRecord, taking: &Stock
     let us = derivation.workspace.party();
     let mut sums = BTreeMap::new();
     for taken in uses(&decoded.payload) {
-        if taken.goods.type_name() == "lot" && keeper(record, taken.goods, taken.received_in) == Some(us) {
+        if taken.goods.is_a(SubjectType::Lot) && keeper(record, taken.goods, taken.received_in) == Some(us) {
             let sum = sums.entry((taken.goods, taken.received_in)).or_insert(0_i64);
             *sum = sum.saturating_sub(taken.amount);
         }

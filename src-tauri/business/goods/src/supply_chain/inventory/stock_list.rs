@@ -19,6 +19,7 @@ use rust_xlsxwriter::{ExcelDateTime, Format, Workbook, Worksheet, XlsxError};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{LocalText, Quantity, Unit};
+use systems::{HasSubjectType, SubjectType};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
@@ -129,7 +130,7 @@ pub(crate) struct Selection {
 
 impl Selection {
     fn lot(&self) -> Option<&Subject> {
-        self.goods.as_ref().filter(|goods| goods.type_name() == "lot")
+        self.goods.as_ref().filter(|goods| goods.is_a(SubjectType::Lot))
     }
 
     fn matches(&self, pending: &PendingView<'_>, number: &str, product: &Subject) -> Result<bool> {

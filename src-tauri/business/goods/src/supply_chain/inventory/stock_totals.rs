@@ -12,6 +12,7 @@ use ledger::Subject;
 use node::model::StockBalance;
 use std::collections::BTreeMap;
 use systems::shared::goods::{Quantity, Unit};
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::read_model::without_collecting;
 
@@ -34,7 +35,7 @@ impl OtherSums {
         is_wanted: impl Fn(&Subject) -> bool,
     ) -> Result<BTreeMap<Subject, Self>> {
         let mut found = BTreeMap::<Subject, Self>::new();
-        let is_lot = goods.is_some_and(|goods| goods.type_name() == "lot");
+        let is_lot = goods.is_some_and(|goods| goods.is_a(SubjectType::Lot));
         let by_events = if is_lot {
             event_shipments::read(workspace, goods, past_day)?
         } else {

@@ -10,13 +10,14 @@ use ledger::{Subject, Time};
 use node::model::{ReadModel, StockMove, StockPlace, StoredMove};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{Quantity, Unit};
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, today};
 use workspace::query::pending::PendingView;
 use workspace::read_model::{Role, without_collecting};
 
 /// By shipment: the invoice that bills it without an order, or the shipment itself if it was booked for one.
-pub const INVOICED: Role = Role::new("shipment-invoiced", &["invoice", "shipment"]);
+pub const INVOICED: Role = Role::new("shipment-invoiced", &[SubjectType::Invoice, SubjectType::Shipment]);
 
 /// The place of a move in the book: its business day, and its order within that.
 pub type Position = (NaiveDate, Time);
@@ -165,7 +166,7 @@ impl<'a> Departures<'a> {
         let mut all = BTreeSet::from_iter(sold.map(|(product, _)| product));
         all.extend(self.overdrawn.iter().map(|one| one.product.clone()));
         all.extend(self.by_events.iter().map(|shipped| shipped.product.clone()));
-        all.retain(|product| product.type_name() == "product");
+        all.retain(|product| product.is_a(SubjectType::Product));
         Ok(all)
     }
 

@@ -14,7 +14,7 @@ use node::model::{StockMove, StockPlace};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::supply_chain::records::{AdjustmentReason, made_goods};
 use systems::view::Row;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, today};
 use workspace::query::pending::PendingView;
@@ -68,7 +68,7 @@ pub(super) fn sources(workspace: &Workspace, payload: &Payload) -> Vec<Subject> 
         corrected @ (Payload::GoodsCorrected(_) | Payload::ShipmentCorrected(_)) => written_subjects(corrected, &us),
         other => made_goods(other, &us),
     };
-    subjects.retain(|subject| matches!(subject.type_name(), "lot" | "shipment"));
+    subjects.retain(|subject| matches!(subject.subject_type(), SubjectType::Lot | SubjectType::Shipment));
     subjects
 }
 
@@ -94,7 +94,7 @@ fn moves_of(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<(
 fn received_lots(workspace: &Workspace, subjects: &BTreeSet<Subject>) -> Result<Vec<Subject>> {
     let pending = workspace.pending();
     let mut lots = Vec::new();
-    for shipment in subjects.iter().filter(|subject| subject.type_name() == "shipment") {
+    for shipment in subjects.iter().filter(|subject| subject.is_a(SubjectType::Shipment)) {
         for receipt in if_here(receipts::read(&pending, shipment))?.unwrap_or_default() {
             lots.extend(
                 receipt

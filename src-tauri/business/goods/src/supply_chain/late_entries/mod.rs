@@ -25,9 +25,9 @@ use new_stock::Arrival;
 use node::model::ReadModel;
 use recount::StoredCount;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::AdjustmentReason;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::hooks::traits::{CorrectionHooks, ReviewHooks};
@@ -50,7 +50,7 @@ impl ReviewHooks for LateEntries {
             return Ok(Vec::new());
         };
         let taken = uses(signing.payload);
-        let lots = taken.iter().filter(|one| one.goods.type_name() == "lot");
+        let lots = taken.iter().filter(|one| one.goods.is_a(SubjectType::Lot));
         let mut warnings = Vec::new();
         for stock in BTreeSet::from_iter(lots.map(|one| Stock::new(one.goods, one.received_in))) {
             let model = stock_model(workspace)?;
@@ -179,7 +179,7 @@ fn counts_in_the_way(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<
         let Some(day) = stated_day(payload).filter(|day| *day < today(workspace)) else {
             continue;
         };
-        for taken in uses(payload).iter().filter(|taken| taken.goods.type_name() == "lot") {
+        for taken in uses(payload).iter().filter(|taken| taken.goods.is_a(SubjectType::Lot)) {
             let stock = Stock::new(taken.goods, taken.received_in);
             let (sum, _) = wanted.entry(stock).or_insert((0_i64, day));
             *sum = sum.saturating_add(taken.amount);

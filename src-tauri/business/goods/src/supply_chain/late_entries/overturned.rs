@@ -13,8 +13,8 @@ use node::model::{ReadModel, StockMove, StockPlace};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::goods::Quantity;
+use systems::{Payload, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
@@ -28,9 +28,9 @@ use workspace::signing::plan::Plan;
 use workspace::signing::types::Review;
 
 /// By product: the counts that found more than the books had, each as an [`Addition`].
-const SURPLUS: Role = Role::new("count-surplus", &["lot", "shipment"]);
+const SURPLUS: Role = Role::new("count-surplus", &[SubjectType::Lot, SubjectType::Shipment]);
 /// By product: the uncounted stocks that were entered after the day of their arrival, each as an [`Addition`].
-const ENTERED_LATE: Role = Role::new("stock-entered-late", &["lot", "shipment"]);
+const ENTERED_LATE: Role = Role::new("stock-entered-late", &[SubjectType::Lot, SubjectType::Shipment]);
 
 /// Goods that came into the books.
 #[derive(Serialize, Deserialize)]

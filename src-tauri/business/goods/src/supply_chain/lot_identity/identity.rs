@@ -10,8 +10,8 @@ use base::error::Result;
 use ledger::Subject;
 use node::number_key;
 use std::collections::BTreeSet;
-use systems::State;
 use systems::shared::goods::PartyRef;
+use systems::{State, SubjectType};
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 
@@ -103,7 +103,7 @@ impl Identity {
 
     /// A receipt without a lot number gives its lot that of the shipment.
     fn is_shipment_number(&self, pending: &PendingView<'_>, number: &str) -> Result<bool> {
-        let Ok(shipment) = Subject::owned("shipment", &pending.workspace.party(), number) else {
+        let Ok(shipment) = SubjectType::Shipment.subject(&pending.workspace.party(), number) else {
             return Ok(false);
         };
         Ok(match pending.state(&shipment)?.as_deref() {
@@ -142,7 +142,7 @@ impl Identity {
 
 /// Whether a lot of ours has ever had this stored number.
 fn is_stored(pending: &PendingView<'_>, number: &str) -> Result<bool> {
-    match Subject::owned("lot", &pending.workspace.party(), number) {
+    match SubjectType::Lot.subject(&pending.workspace.party(), number) {
         Ok(lot) => Ok(pending.state(&lot)?.is_some()),
         Err(_) => Ok(false),
     }

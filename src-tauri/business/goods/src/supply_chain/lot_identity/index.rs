@@ -9,22 +9,23 @@ use node::model::{ReadModel, Related};
 use node::{SealedIndex, number_key};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 use workspace::read_model::{self, Derivation, Role};
 
 /// Lots by `SUPPLIER KEY`, for each [`Identity::keys`]. The data is the product.
-const IDENTITY: Role = Role::new("lot-identity", &["lot"]);
+const IDENTITY: Role = Role::new("lot-identity", &[SubjectType::Lot]);
 /// Our bought-in lots by each [`Identity::keys`]. The data is the supplier.
-const BOUGHT: Role = Role::new("lot-bought", &["lot"]);
+const BOUGHT: Role = Role::new("lot-bought", &[SubjectType::Lot]);
 /// Lots that came without a number, by supplier. The data is the product.
-const UNNUMBERED: Role = Role::new("lot-unnumbered", &["lot"]);
+const UNNUMBERED: Role = Role::new("lot-unnumbered", &[SubjectType::Lot]);
 /// Lots by the key of each present or former carton number that is not their stored one, the first to bear it first.
 /// The data is the number.
-const CARTON_NUMBER: Role = Role::new("carton-number", &["lot"]);
+const CARTON_NUMBER: Role = Role::new("carton-number", &[SubjectType::Lot]);
 /// Lots by those that they replace.
-const REPLACES: Role = Role::new("replaces-lot", &["lot"]);
+const REPLACES: Role = Role::new("replaces-lot", &[SubjectType::Lot]);
 
 /// Lets a table of lots be searched by carton number.
 pub(super) const SEARCH_INDEX: SealedIndex = SealedIndex {
@@ -161,7 +162,7 @@ impl<'a> LotIndex<'a> {
         let Some(identity) = self.identity(lot)? else {
             return Ok(false);
         };
-        for one in goods.iter().filter(|one| one.type_name() == "lot") {
+        for one in goods.iter().filter(|one| one.is_a(SubjectType::Lot)) {
             if self.identity(one)?.is_some_and(|other| other.may_be_in(&identity)) {
                 return Ok(true);
             }
@@ -192,7 +193,7 @@ impl<'a> LotIndex<'a> {
 
     /// Our lots that have or had this number, and that we have shipped to a firm.
     pub fn sold_under(&self, number: &str, customer: &PartyRef) -> Result<Vec<Subject>> {
-        let stored = Subject::owned("lot", &self.pending.workspace.party(), number).ok();
+        let stored = SubjectType::Lot.subject(&self.pending.workspace.party(), number).ok();
         let mut lots = BTreeSet::from_iter(stored);
         lots.extend(self.numbered(number)?);
         let mut found = Vec::new();
@@ -205,7 +206,7 @@ impl<'a> LotIndex<'a> {
     /// These goods with all other deliveries of the lots among them, and the lots that may hold some of them.
     pub fn matches<'s>(&mut self, goods: impl IntoIterator<Item = &'s Subject>) -> Result<Matches> {
         let mut matches = self.deliveries(goods)?;
-        for lot in matches.same.iter().filter(|one| one.type_name() == "lot") {
+        for lot in matches.same.iter().filter(|one| one.is_a(SubjectType::Lot)) {
             matches.possible.extend(self.bought_back(lot)?);
         }
         matches.possible.retain(|lot| !matches.same.contains(lot));
@@ -218,7 +219,7 @@ impl<'a> LotIndex<'a> {
         let mut open = Vec::new();
         for one in goods {
             matches.same.insert(one.clone());
-            if one.type_name() == "lot" {
+            if one.is_a(SubjectType::Lot) {
                 let lot = self.successor(one)?;
                 open.extend(self.identity(&lot)?);
                 matches.same.insert(lot);

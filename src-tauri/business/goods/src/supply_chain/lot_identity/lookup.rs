@@ -10,10 +10,10 @@ use ledger::Subject;
 use node::RowQuery;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use systems::State;
 use systems::shared::goods::{LocalText, PartyRef, Quantity};
 use systems::supply_chain::records::LotMade;
 use systems::view::Row;
+use systems::{State, SubjectType};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -25,7 +25,7 @@ impl LotIndex<'_> {
     pub fn own_lots(&self, number: &str, product: Option<&Subject>) -> Result<Vec<Subject>> {
         let pending = &self.pending;
         let us = pending.workspace.party();
-        let stored = Subject::owned("lot", &us, number).ok();
+        let stored = SubjectType::Lot.subject(&us, number).ok();
         let mut found = Vec::new();
         for lot in stored.into_iter().chain(self.numbered(number)?) {
             let state = pending.state(&lot)?;
@@ -43,7 +43,7 @@ impl LotIndex<'_> {
 
 /// Our first lot that goes by this number, or else the subject that a lot stored under it would have.
 pub(crate) fn own_lot(workspace: &Workspace, text: &str) -> Result<Option<Subject>> {
-    let stored = Subject::owned("lot", &workspace.party(), text).ok();
+    let stored = SubjectType::Lot.subject(&workspace.party(), text).ok();
     if text.parse::<Subject>().is_ok() {
         return Ok(stored);
     }
@@ -101,7 +101,7 @@ pub(crate) fn entered_lot(workspace: &Workspace, lot: &LotMade) -> Result<(Strin
         }
     }
     let stored = stored_number(workspace, &lot.product, &lot.number, false)?;
-    if let Ok(holder) = Subject::owned("lot", &workspace.party(), &stored)
+    if let Ok(holder) = SubjectType::Lot.subject(&workspace.party(), &stored)
         && workspace.pending().state(&holder)?.is_some()
     {
         let delivery = new_delivery(workspace, &lot.product, &lot.number, &mut BTreeSet::new())?;
@@ -120,7 +120,7 @@ pub fn search_cartons(query: &mut RowQuery) {
 /// The lots that have the text in a carton number which the tables lack.
 pub fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Vec<Row>> {
     let mut query = RowQuery {
-        type_filter: vec!["lot".to_owned()],
+        type_filter: vec![SubjectType::Lot.into()],
         text: text.to_owned(),
         limit,
         reader: Some(workspace.party()),

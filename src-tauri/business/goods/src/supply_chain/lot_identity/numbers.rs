@@ -11,7 +11,7 @@ use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::projection::AttestedGoods;
-use systems::{KindId, Payload};
+use systems::{HasSubjectType, KindId, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -70,7 +70,7 @@ fn attested(lot: &AttestedGoods) -> Option<LotNumber> {
 
 /// The carton number of a lot in a statement; of other goods, their own number.
 pub fn attested_number(goods: &AttestedGoods) -> String {
-    if goods.subject.type_name() != "lot" {
+    if !goods.subject.is_a(SubjectType::Lot) {
         return number_of(&goods.subject);
     }
     let article = goods.product.as_ref().map(number_of).unwrap_or_default();
@@ -170,7 +170,7 @@ fn current_number(pending: &PendingView<'_>, lot: &Subject, versions: &[Version]
 
 /// The number that a lot's cartons and papers show; of any other subject, its own number. A derivation may ask.
 pub fn carton_number(pending: &PendingView<'_>, lot: &Subject) -> Result<String> {
-    if lot.type_name() != "lot" {
+    if !lot.is_a(SubjectType::Lot) {
         return Ok(number_of(lot));
     }
     current_number(pending, lot, &versions(pending, lot)?)
@@ -227,7 +227,9 @@ pub fn new_delivery(
         if taken.contains(number) || !is_valid(number) {
             return Ok(false);
         }
-        let state = workspace.pending().state(&own_subject(workspace, "lot", number)?)?;
+        let state = workspace
+            .pending()
+            .state(&own_subject(workspace, SubjectType::Lot, number)?)?;
         Ok(state.is_none_or(|state| state.is_vacant()))
     };
     let mut number = stored_number(workspace, product, carton, taken.contains(carton))?;
@@ -237,7 +239,7 @@ pub fn new_delivery(
         number = suffixed(carton, delivery);
     }
     taken.insert(number.clone());
-    let lot = own_subject(workspace, "lot", &number)?;
+    let lot = own_subject(workspace, SubjectType::Lot, &number)?;
     let mut changes = Vec::from_iter(supplier_lots::forget(workspace, &lot)?);
     let is_evident = number == carton || number == qualified_number(carton, &number_of(product));
     if !is_evident {

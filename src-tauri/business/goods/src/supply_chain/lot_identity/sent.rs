@@ -7,8 +7,8 @@ use crate::supply_chain::lots::lot_numbers::qualified_number;
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeSet;
-use systems::State;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::query::names::{self, number_of};
 use workspace::query::pending::PendingView;
 
@@ -25,7 +25,7 @@ pub fn shipments_between(
     let mut holders = BTreeSet::from_iter(workspace.node.derived_from(lot)?);
     holders.extend(workspace.node.shipments_of_items(lot)?);
     let mut found = Vec::new();
-    for shipment in holders.into_iter().filter(|one| one.type_name() == "shipment") {
+    for shipment in holders.into_iter().filter(|one| one.is_a(SubjectType::Shipment)) {
         if let Some(State::Shipment(state)) = pending.state(&shipment)?.as_deref()
             && names::resolve(workspace, &state.consignor)? == from
             && names::resolve(workspace, &state.consignee)? == to
@@ -63,7 +63,7 @@ pub fn may_have_come_back(
     ];
     let further = (2..u32::MAX).map(|delivery| suffixed(number, delivery));
     for stored in first.iter().cloned().chain(further) {
-        let lot = Subject::owned("lot", &workspace.party(), &stored).ok();
+        let lot = SubjectType::Lot.subject(&workspace.party(), &stored).ok();
         match lot {
             Some(lot) if lot == *bought || is_supplied_by(pending, &lot, supplier)? => break,
             Some(lot) if pending.state(&lot)?.is_some() => {

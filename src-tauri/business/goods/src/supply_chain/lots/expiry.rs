@@ -11,7 +11,7 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::shared::annotation::Annotation;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
@@ -26,7 +26,7 @@ use workspace::records::shape::Shape;
 use workspace::signing::types::SigningEffect;
 
 /// The subjects that gave us a stock of a lot that has expired, all under the empty target and each with that lot.
-const EXPIRED: Role = Role::new("expired-lot", &["lot", "shipment"]);
+const EXPIRED: Role = Role::new("expired-lot", &[SubjectType::Lot, SubjectType::Shipment]);
 
 /// The published expiry date of a lot.
 #[derive(Serialize, Deserialize)]
@@ -102,7 +102,7 @@ pub fn restate(workspace: &Workspace, lot: &Subject, typed: &str, field: &str) -
 
 /// The expiry date of a lot, with unconfirmed records applied. A surplus has that of the lot with which it was found.
 pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<NaiveDate>> {
-    if lot.type_name() != "lot" {
+    if !lot.is_a(SubjectType::Lot) {
         return Ok(None);
     }
     if let Some(day) = published_or_noted(pending, lot)? {

@@ -9,9 +9,9 @@ use base::sort::IndirectSort;
 use ledger::Subject;
 use serde::Serialize;
 use std::cmp::Reverse;
-use systems::State;
 use systems::shared::goods::{PartyRef, Place, Quantity};
 use systems::supply_chain::view::AmountView;
+use systems::{HasSubjectType, State, SubjectType};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -72,7 +72,7 @@ fn material(pending: &PendingView<'_>, input: &AmountView) -> Result<Option<Used
 
 pub(crate) fn of_product(workspace: &Workspace, product: &Subject) -> Result<Option<LastLot>> {
     let mut lots = workspace.node.derived_from(product)?;
-    lots.retain(|lot| lot.type_name() == "lot" && lot.owner() == Some(workspace.party()));
+    lots.retain(|lot| lot.is_a(SubjectType::Lot) && lot.owner() == Some(workspace.party()));
     let entries = workspace.node.entries(&lots)?;
     let dated = lots
         .iter()

@@ -5,6 +5,7 @@
 use crate::serials::query::product_of;
 use base::error::Result;
 use ledger::Subject;
+use systems::SubjectType;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 
@@ -24,7 +25,7 @@ pub fn plain_number(lot: &Subject, product: &str) -> String {
 
 /// The product of our lot with this stored number, unless there is none or it is void.
 fn holder(workspace: &Workspace, number: &str) -> Result<Option<Subject>> {
-    match Subject::owned("lot", &workspace.party(), number) {
+    match SubjectType::Lot.subject(&workspace.party(), number) {
         Ok(lot) if workspace.pending().state(&lot)?.is_some_and(|state| !state.is_vacant()) => {
             product_of(workspace, &lot)
         }

@@ -5,11 +5,11 @@ use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Subject, Time};
 use node::calendar::{day_of, day_of_event};
-use systems::Payload;
 use systems::projection::AttestedGoods;
 use systems::shared::goods::{EventTime, PartyRef, Place};
 use systems::shared::places::country_name;
 use systems::supply_chain::making::Making;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{start_of, today};
 use workspace::query::pending::PendingView;
@@ -24,7 +24,7 @@ pub fn local_day(event: Option<&EventTime>, time: Time) -> NaiveDate {
 /// When and where a lot was made, as far as anybody has said; from its disclosure if its records are withheld. None for
 /// other subjects, and for a lot of which nothing has arrived.
 pub fn of(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Making>> {
-    if lot.type_name() != "lot" {
+    if !lot.is_a(SubjectType::Lot) {
         return Ok(None);
     }
     let Some(mut goods) = pending.workspace.node.disclosed_goods(lot)? else {

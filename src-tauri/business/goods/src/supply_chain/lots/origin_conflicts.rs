@@ -8,6 +8,7 @@ use base::error::{ErrorCode, Result};
 use formats::table::join_names;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::SubjectType;
 use systems::supply_chain::state::LotState;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
@@ -20,9 +21,9 @@ use workspace::signing::review::review_changes;
 use workspace::signing::types::Review;
 
 /// Our lots by their product and origin, with a line break between. No lot thus depends on its product's details.
-const LOT_ORIGIN: Role = Role::new("lot-origin", &["lot"]);
+const LOT_ORIGIN: Role = Role::new("lot-origin", &[SubjectType::Lot]);
 /// The products that have an origin, by themselves, it and the confirmed others, with line breaks between.
-const PRODUCT_ORIGINS: Role = Role::new("product-origins", &["product"]);
+const PRODUCT_ORIGINS: Role = Role::new("product-origins", &[SubjectType::Product]);
 /// The records of one review. Home then lists the rest.
 const MAX_RECORDS: usize = 500;
 

@@ -21,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{EventTime, LocalText, PartyRef, Quantity};
 use systems::supply_chain::records::{CorrectionReason, LotMade, Processed};
 use systems::supply_chain::state::LotState;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use ts_rs::TS;
 use workspace::notes;
 use workspace::open_ledger::Workspace;
@@ -58,7 +58,7 @@ struct Batch<'a> {
     at: EventTime,
     changes: Vec<Change>,
     /// The products and suppliers that the batch creates, by type, spelling and country.
-    created: BTreeMap<(&'static str, String, Option<String>), Subject>,
+    created: BTreeMap<(SubjectType, String, Option<String>), Subject>,
     /// The stored numbers of the lots that it creates.
     new_lots: BTreeSet<String>,
     /// The millionths that earlier materials take of each stock.
@@ -116,19 +116,19 @@ pub(crate) fn review_lot(
         )?;
     }
     batch.changes.extend(numbering);
-    if let Ok(subject) = Subject::owned("lot", &workspace.party(), &lot.number) {
+    if let Ok(subject) = SubjectType::Lot.subject(&workspace.party(), &lot.number) {
         batch
             .changes
             .extend(Stocktaking::default().change(workspace, &subject)?);
     }
     if let Some(typed) = expires {
-        let subject = batch.own("lot", &lot.number)?;
+        let subject = batch.own(SubjectType::Lot, &lot.number)?;
         batch
             .changes
             .extend(expiry::restate(workspace, &subject, typed, "expires")?);
     }
     if !attached.is_empty() {
-        let subject = batch.own("lot", &lot.number)?;
+        let subject = batch.own(SubjectType::Lot, &lot.number)?;
         batch.changes.push(notes::note_change(workspace, &subject, "", false)?);
     }
     let (payloads, private): (Vec<_>, Vec<_>) = batch.changes.into_iter().unzip();
@@ -168,7 +168,9 @@ pub(crate) fn review_processing(
             .iter()
             .position(|output| output.number == *number)
             .ok_or_else(unknown)?;
-        let lot = Subject::owned("lot", &workspace.party(), number).map_err(|_| unknown())?;
+        let lot = SubjectType::Lot
+            .subject(&workspace.party(), number)
+            .map_err(|_| unknown())?;
         changes.extend(expiry::restate(
             workspace,
             &lot,
@@ -204,8 +206,9 @@ impl Batch<'_> {
         Ok(())
     }
 
-    fn own(&self, subject_type: &str, number: &str) -> Result<Subject> {
-        Subject::owned(subject_type, &self.workspace.party(), number)
+    fn own(&self, subject_type: SubjectType, number: &str) -> Result<Subject> {
+        subject_type
+            .subject(&self.workspace.party(), number)
             .map_err(|_| ErrorCode::BadSubject.with("value", number))
     }
 
@@ -217,7 +220,7 @@ impl Batch<'_> {
         missing: impl Fn(&str) -> UserError,
     ) -> Result<Subject> {
         let number = typed(material.number.as_ref()).ok_or_else(|| missing("number"))?;
-        let lot = self.own("lot", number)?;
+        let lot = self.own(SubjectType::Lot, number)?;
         let name = typed(material.material.as_ref());
         if let Some(state) = self.workspace.pending().state(&lot)?.filter(|state| !state.is_vacant()) {
             // Two suppliers may use the same number.
@@ -282,7 +285,7 @@ impl Batch<'_> {
     }
 
     /// Our product or partner with this number, or with this name and no other country.
-    fn find(&self, subject_type: &'static str, name: &str, country: Option<&str>) -> Result<Option<Subject>> {
+    fn find(&self, subject_type: SubjectType, name: &str, country: Option<&str>) -> Result<Option<Subject>> {
         let key = spelling_key(name);
         if let Some(created) = self
             .created
@@ -291,7 +294,7 @@ impl Batch<'_> {
             return Ok(Some(created.clone()));
         }
         let query = RowQuery {
-            type_filter: vec![subject_type.to_owned()],
+            type_filter: vec![subject_type.into()],
             by: self.workspace.party().to_string(),
             text: name.to_owned(),
             limit: u32::MAX,
@@ -315,41 +318,45 @@ impl Batch<'_> {
     }
 
     fn product(&mut self, name: &str, quantity: &Quantity) -> Result<Subject> {
-        if let Some(product) = self.find("product", name, None)? {
+        if let Some(product) = self.find(SubjectType::Product, name, None)? {
             return Ok(product);
         }
-        let number = self.free_number("product", "M")?;
+        let number = self.free_number(SubjectType::Product, "M")?;
         let body = json!({ "number": number, "name": LocalText::in_all_languages(name), "unit": quantity.unit });
         self.add("supply-chain.product-defined.1", body)?;
-        let product = self.own("product", &number)?;
+        let product = self.own(SubjectType::Product, &number)?;
         self.created
-            .insert(("product", spelling_key(name), None), product.clone());
+            .insert((SubjectType::Product, spelling_key(name), None), product.clone());
         Ok(product)
     }
 
     fn supplier(&mut self, name: &str, country: &str) -> Result<Subject> {
-        if let Some(partner) = self.find("partner", name, Some(country))? {
+        if let Some(partner) = self.find(SubjectType::Partner, name, Some(country))? {
             return Ok(partner);
         }
         let id = systems::parties::sealed::partner_id(node::random()?);
         let profile = json!({ "name": LocalText::in_all_languages(name), "country": country, "identifiers": [],
             "roles": ["manufacturer"], "visibility": "unlisted" });
-        let ahead = self.created.keys().filter(|(kind, ..)| *kind == "partner").count();
+        let ahead = self
+            .created
+            .keys()
+            .filter(|(kind, ..)| *kind == SubjectType::Partner)
+            .count();
         let number = parties::next_partner_number(self.workspace, ahead)?;
         self.add(
             "parties.partner-named.1",
             json!({ "number": number, "id": id, "profile": profile }),
         )?;
-        let partner = self.own("partner", &id)?;
+        let partner = self.own(SubjectType::Partner, &id)?;
         self.created.insert(
-            ("partner", spelling_key(name), Some(country.to_owned())),
+            (SubjectType::Partner, spelling_key(name), Some(country.to_owned())),
             partner.clone(),
         );
         Ok(partner)
     }
 
     /// The first number of the series `M-001`, `M-002` … that is not in use.
-    fn free_number(&self, subject_type: &str, prefix: &str) -> Result<String> {
+    fn free_number(&self, subject_type: SubjectType, prefix: &str) -> Result<String> {
         let stem = numbering::own_stem(self.workspace, &format!("{prefix}-"))?;
         let mut count = 0;
         loop {

@@ -14,7 +14,7 @@ use systems::shared::goods::EventTime;
 use systems::supply_chain::making::{Making, STOCKTAKING_TOPIC};
 use systems::supply_chain::records::{Corrected, LotMade};
 use systems::view::Row;
-use systems::{KindId, Payload, RuleSet};
+use systems::{HasSubjectType, KindId, Payload, RuleSet, SubjectType};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -47,7 +47,7 @@ impl From<&Making> for Stocktaking {
 
 /// Until a lot is shipped, its row has the place of its record. Removes that unless it is known to have been stated.
 pub fn hide_unstated_place(pending: &PendingView<'_>, row: &mut Row) {
-    if row.r#type == "lot" && row.shipment.is_none() && row.place.is_some() {
+    if row.is_a(SubjectType::Lot) && row.shipment.is_none() && row.place.is_some() {
         let unstated = parse_subject(&row.subject).and_then(|lot| Stocktaking::of(pending, &lot));
         row.place = row.place.take().filter(|_| unstated.is_ok_and(|one| !one.place));
     }
@@ -92,7 +92,7 @@ impl Stocktaking {
             mark = Self::default();
         }
         // The rules refuse a number that makes no subject.
-        let lot = Subject::owned("lot", &workspace.party(), &made.number).ok();
+        let lot = SubjectType::Lot.subject(&workspace.party(), &made.number).ok();
         let mark = lot.map(|lot| mark.publish(workspace, &lot)).transpose()?.flatten();
         let record = (Payload::LotMade(made), PrivateValues::new());
         Ok([record].into_iter().chain(mark).collect())

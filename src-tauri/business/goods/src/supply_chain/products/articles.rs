@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::Content;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{PartyRef, Unit};
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -86,7 +86,7 @@ pub fn our_number(pending: &PendingView<'_>, theirs: &Subject) -> Result<Option<
     let Some(member) = theirs.owner().filter(|owner| *owner != workspace.party()) else {
         return Ok(None);
     };
-    if theirs.type_name() != "product" {
+    if !theirs.is_a(SubjectType::Product) {
         return Ok(None);
     }
     match DetailsReader::sharing(pending)?.read::<OurArticle>(&article_key(workspace, theirs)?)? {
@@ -98,7 +98,7 @@ pub fn our_number(pending: &PendingView<'_>, theirs: &Subject) -> Result<Option<
 /// Our product for a member's, or else the product itself.
 pub fn our_product(pending: &PendingView<'_>, product: &Subject) -> Result<Subject> {
     match if_here(our_number(pending, product))?.flatten() {
-        Some(number) => own_subject(pending.workspace, "product", &number),
+        Some(number) => own_subject(pending.workspace, SubjectType::Product, &number),
         None => Ok(product.clone()),
     }
 }
@@ -115,7 +115,7 @@ pub fn their_product(pending: &PendingView<'_>, member: &Party, ours: &str) -> R
     let mut found = Vec::new();
     for (number, tied) in from_files(workspace, member)? {
         if tied == ours
-            && let Ok(theirs) = Subject::owned("product", member, &number)
+            && let Ok(theirs) = SubjectType::Product.subject(member, &number)
             && our_number(pending, &theirs)?.as_deref() == Some(ours)
         {
             found.push(theirs);
@@ -152,7 +152,7 @@ fn packed_as(pending: &PendingView<'_>, shipment: &Subject, goods: &Subject) -> 
     }
     let stated = if_here(DetailsReader::sharing(pending)?.read_of::<PackedAs>(consignor, shipment))?;
     let mut stated = stated.flatten().unwrap_or_default().0.into_iter();
-    let found = stated.find(|(of, product)| of == goods && product.type_name() == "product");
+    let found = stated.find(|(of, product)| of == goods && product.is_a(SubjectType::Product));
     Ok(found.map(|(_, product)| product))
 }
 
@@ -201,7 +201,7 @@ fn taken_from(pending: &PendingView<'_>, shipment: &Subject, goods: &Subject) ->
 fn is_ordered(pending: &PendingView<'_>, shipment: &Subject, product: &Subject) -> Result<bool> {
     let state = pending.state(shipment)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
-    for order in subscribers.filter(|subject| subject.type_name() == "order") {
+    for order in subscribers.filter(|subject| subject.is_a(SubjectType::Order)) {
         if let Some(State::Order(order)) = pending.state(order)?.as_deref()
             && order.lines.iter().any(|line| line.product == *product)
         {

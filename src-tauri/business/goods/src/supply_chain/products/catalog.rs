@@ -5,6 +5,7 @@ use base::error::Result;
 use ledger::{Party, Subject};
 use node::RowQuery;
 use serde::Serialize;
+use systems::SubjectType;
 use systems::shared::goods::{LocalText, Unit};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
@@ -27,7 +28,7 @@ pub struct CatalogProduct {
 /// The active products that we know, the seller's first: a trader also sells those of other firms.
 pub fn products(workspace: &Workspace, seller: Option<Party>) -> Result<Vec<CatalogProduct>> {
     let query = RowQuery {
-        type_filter: vec!["product".to_owned()],
+        type_filter: vec![SubjectType::Product.into()],
         chip: "active".to_owned(),
         sort: "number".to_owned(),
         limit: u32::MAX,

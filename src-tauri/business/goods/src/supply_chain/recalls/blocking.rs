@@ -13,7 +13,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use systems::shared::stock::uses;
 use systems::supply_chain::records::Processed;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -181,7 +181,11 @@ fn stems_from(pending: &PendingView<'_>, goods: &Subject, named: &BTreeSet<Subje
         if named.contains(&next) {
             return Ok(true);
         }
-        if matches!(next.type_name(), "lot" | "item" | "reservation") && seen.insert(next.clone()) {
+        if matches!(
+            next.subject_type(),
+            SubjectType::Lot | SubjectType::Item | SubjectType::Reservation
+        ) && seen.insert(next.clone())
+        {
             open.extend(pending.state(&next)?.map(|state| state.links()).unwrap_or_default());
         }
     }

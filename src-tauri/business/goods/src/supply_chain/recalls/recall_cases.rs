@@ -9,9 +9,9 @@ use ledger::{Record, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
+use systems::{Payload, SubjectType};
 use workspace::backup::restores;
 use workspace::open_ledger::Workspace;
 use workspace::query::{numbering, timeline};
@@ -138,7 +138,9 @@ impl Case {
 
 /// What the details of all recalls are about.
 pub fn register(workspace: &Workspace) -> Result<Subject> {
-    Subject::owned("recalls", &workspace.party(), "all").map_err(|error| ErrorCode::ProgramFault.with("what", error))
+    SubjectType::Recalls
+        .subject(&workspace.party(), "all")
+        .map_err(|error| ErrorCode::ProgramFault.with("what", error))
 }
 
 /// The record that stores a recall or a holder's progress.

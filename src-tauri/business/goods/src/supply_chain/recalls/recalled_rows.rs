@@ -7,8 +7,8 @@ use base::error::Result;
 use ledger::Subject;
 use node::{RowPage, RowQuery};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::view::Row;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
@@ -21,11 +21,14 @@ fn named(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
 }
 
 fn is_unmarked(row: &Row) -> bool {
-    matches!(row.r#type.as_str(), "lot" | "item") && !row.recalled && row.status != "cancelled"
+    matches!(row.subject_type(), SubjectType::Lot | SubjectType::Item) && !row.recalled && row.status != "cancelled"
 }
 
 fn add_lots(rows: &mut [Row], reached: &BTreeMap<String, u32>) {
-    for row in rows.iter_mut().filter(|row| row.r#type == "product" && !row.recalled) {
+    for row in rows
+        .iter_mut()
+        .filter(|row| row.is_a(SubjectType::Product) && !row.recalled)
+    {
         if let Some(count) = reached.get(&row.subject) {
             row.recalled_lots = Some(row.recalled_lots.unwrap_or_default() + count);
         }
@@ -34,8 +37,8 @@ fn add_lots(rows: &mut [Row], reached: &BTreeMap<String, u32>) {
 
 /// Marks those among rows of any type.
 pub fn mark(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
-    if rows.iter().any(|row| row.r#type == "product") {
-        add_lots(rows, &reached(pending.workspace, "product")?);
+    if rows.iter().any(|row| row.is_a(SubjectType::Product)) {
+        add_lots(rows, &reached(pending.workspace, SubjectType::Product)?);
     }
     if !rows.iter().any(is_unmarked) {
         return Ok(());
@@ -50,26 +53,30 @@ pub fn mark(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
 }
 
 /// The named goods of one type and all that are made from them. A product has the number of its further lots.
-fn reached(workspace: &Workspace, wanted: &str) -> Result<BTreeMap<String, u32>> {
+fn reached(workspace: &Workspace, wanted: SubjectType) -> Result<BTreeMap<String, u32>> {
     let mut open = Vec::from_iter(named(workspace)?);
     let mut seen = BTreeSet::new();
     let mut found = BTreeMap::<String, u32>::new();
     let mut lots = BTreeSet::new();
     while let Some(goods) = open.pop() {
-        if matches!(goods.type_name(), "product" | "lot" | "reservation") && seen.insert(goods.clone()) {
+        if matches!(
+            goods.subject_type(),
+            SubjectType::Product | SubjectType::Lot | SubjectType::Reservation
+        ) && seen.insert(goods.clone())
+        {
             let derived = workspace.node.derived_from(&goods)?.into_iter();
-            open.extend(derived.filter(|one| wanted == "item" || one.type_name() != "item"));
+            open.extend(derived.filter(|one| wanted == SubjectType::Item || !one.is_a(SubjectType::Item)));
         }
-        if wanted != "product" {
-            found.extend((goods.type_name() == wanted).then(|| (goods.to_string(), 1)));
-        } else if goods.type_name() == "item" {
+        if wanted != SubjectType::Product {
+            found.extend(goods.is_a(wanted).then(|| (goods.to_string(), 1)));
+        } else if goods.is_a(SubjectType::Item) {
             lots.extend(
                 workspace
                     .confirmed_state(&goods)?
                     .map(|state| state.links())
                     .unwrap_or_default(),
             );
-        } else if goods.type_name() == "lot" {
+        } else if goods.is_a(SubjectType::Lot) {
             lots.insert(goods);
         }
     }
@@ -78,7 +85,7 @@ fn reached(workspace: &Workspace, wanted: &str) -> Result<BTreeMap<String, u32>>
     for lot in &lots {
         if let Some(State::Lot(state)) = pending.state(lot)?.as_deref()
             && !state.void
-            && let Some(product) = state.links.iter().find(|link| link.type_name() == "product")
+            && let Some(product) = state.links.iter().find(|link| link.is_a(SubjectType::Product))
         {
             if !counted.contains_key(product) {
                 let goods = workspace.node.with_outbox(|tables| tables.recalled_goods(product))?;
@@ -94,7 +101,8 @@ fn reached(workspace: &Workspace, wanted: &str) -> Result<BTreeMap<String, u32>>
 
 /// A page of products, lots or items. The filter for recalled ones counts these too, and lists them first.
 pub fn page(workspace: &Workspace, mut query: RowQuery, read: impl Fn(RowQuery) -> Result<RowPage>) -> Result<RowPage> {
-    let mut reached = reached(workspace, query.type_filter.first().map_or("", String::as_str))?;
+    let listed = SubjectType::named(query.type_filter.first().map_or("", String::as_str));
+    let mut reached = reached(workspace, listed)?;
     reached.retain(|goods, _| query.among.as_ref().is_none_or(|among| among.contains(goods)));
     if reached.is_empty() {
         return read(query);
@@ -128,7 +136,7 @@ pub fn page(workspace: &Workspace, mut query: RowQuery, read: impl Fn(RowQuery) 
     for row in page
         .rows
         .iter_mut()
-        .filter(|row| row.r#type != "product" && is_added(row))
+        .filter(|row| !row.is_a(SubjectType::Product) && is_added(row))
     {
         row.inherit_recall();
     }

@@ -5,6 +5,7 @@ use crate::supply_chain::receiving::suppliers::{Articles, Deliveries, SupplierNo
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeSet;
+use systems::SubjectType;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -14,7 +15,7 @@ fn product_for(workspace: &Workspace, supplier: &Subject, article: &str) -> Resu
     let articles = Articles::read(workspace, supplier)?.0;
     let tied = articles.iter().find(|(theirs, _)| theirs == article);
     let number = tied.map_or(article, |(_, ours)| ours.as_str());
-    let Ok(product) = Subject::owned("product", &workspace.party(), number) else {
+    let Ok(product) = SubjectType::Product.subject(&workspace.party(), number) else {
         return Ok(None);
     };
     Ok(workspace.pending().state(&product)?.map(|_| product))

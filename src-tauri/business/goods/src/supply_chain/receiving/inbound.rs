@@ -11,7 +11,7 @@ use systems::shared::annotation::Annotation;
 use systems::shared::goods::Unit;
 use systems::shared::stock::uses;
 use systems::view::Stage;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::query::names::number_of;
@@ -58,7 +58,7 @@ pub fn packed_lots(shipment: &Subject, records: &[DecodedRecord]) -> BTreeMap<Su
             }
         }
     }
-    lots.retain(|goods, _| goods.type_name() == "lot");
+    lots.retain(|goods, _| goods.is_a(SubjectType::Lot));
     lots
 }
 
@@ -67,7 +67,7 @@ pub(crate) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect
     let pending = signing.workspace.pending();
     let mut shipments = BTreeSet::new();
     let taken: BTreeSet<&Subject> = uses(signing.payload).iter().map(|one| one.goods).collect();
-    for lot in taken.into_iter().filter(|goods| goods.type_name() == "lot") {
+    for lot in taken.into_iter().filter(|goods| goods.is_a(SubjectType::Lot)) {
         shipments.extend(awaited_in(&pending, lot)?);
     }
     let warning =

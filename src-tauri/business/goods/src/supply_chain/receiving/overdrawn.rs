@@ -8,6 +8,7 @@ use crate::supply_chain::inventory::shelves;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
+use systems::SubjectType;
 use systems::shared::goods::{Quantity, Unit};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
@@ -16,7 +17,7 @@ use workspace::query::names::number_of;
 use workspace::read_model::{Derivation, Role};
 
 /// By lot: the lot itself, or the shipment in which its overdrawn stock was received.
-const OVERDRAWN: Role = Role::new("stock-overdrawn", &["lot", "shipment"]);
+const OVERDRAWN: Role = Role::new("stock-overdrawn", &[SubjectType::Lot, SubjectType::Shipment]);
 
 pub struct Overdrawn {
     pub stock: Stock,

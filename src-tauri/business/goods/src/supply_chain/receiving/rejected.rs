@@ -11,12 +11,12 @@ use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::corrections::Corrections;
 use systems::shared::goods::{EventTime, Quantity};
 use systems::shared::stock::uses;
 use systems::supply_chain::records::AdjustmentReason;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
@@ -197,7 +197,7 @@ pub(crate) fn find_withheld(workspace: &Workspace, payload: &Payload, earlier: &
         _ => return Ok(None),
     };
     let mut wanted = BTreeMap::<Stock, i64>::new();
-    for one in uses(payload).iter().filter(|one| one.goods.type_name() == "lot") {
+    for one in uses(payload).iter().filter(|one| one.goods.is_a(SubjectType::Lot)) {
         let sum = wanted.entry(Stock::new(one.goods, one.received_in)).or_default();
         *sum = sum.saturating_add(one.amount);
     }

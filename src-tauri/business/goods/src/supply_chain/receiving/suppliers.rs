@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::alias::{Alias, as_before};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -18,18 +18,17 @@ use workspace::records::details::{self, Change, Details, Merge};
 use workspace::records::private::read_private_field;
 use workspace::records::shape::Shape;
 
-/// The type of the subjects under which foreign ids are looked up.
-pub const FOREIGN_TYPE: &str = "foreign";
-
 /// One of our subjects.
-pub fn own_subject(workspace: &Workspace, type_name: &str, number: &str) -> Result<Subject> {
-    Subject::owned(type_name, &workspace.party(), number).map_err(|_| ErrorCode::BadSubject.with("value", number))
+pub fn own_subject(workspace: &Workspace, subject_type: SubjectType, number: &str) -> Result<Subject> {
+    subject_type
+        .subject(&workspace.party(), number)
+        .map_err(|_| ErrorCode::BadSubject.with("value", number))
 }
 
 /// The subject of our details about an id of another ledger, which it does not show.
 pub fn foreign_key(workspace: &Workspace, id: &str) -> Result<Subject> {
     let hash = Hash::of(as_before(workspace, &format!("{} {id}", workspace.party()))?.as_bytes());
-    own_subject(workspace, FOREIGN_TYPE, &hash.to_string())
+    own_subject(workspace, SubjectType::Foreign, &hash.to_string())
 }
 
 /// The party under which we first took a firm's files, if it has moved under another since.
@@ -111,7 +110,7 @@ fn maker_of(workspace: &Workspace, lot: &Subject) -> Result<Option<PartyRef>> {
 
 /// Our lot that names this supplier and has the number of its lot, as one entered by hand does.
 pub fn same_numbered(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<Option<Subject>> {
-    let ours = own_subject(workspace, "lot", &names::number_of(lot))?;
+    let ours = own_subject(workspace, SubjectType::Lot, &names::number_of(lot))?;
     let supplier = names::survivor(workspace, &PartyRef::Partner(supplier.clone()))?;
     let is_same = maker_of(workspace, &ours)? == Some(supplier)
         && has_number(&workspace.pending(), &ours, &names::number_of(lot))?;
@@ -239,7 +238,7 @@ impl Details for SupplierNotice {
 }
 
 fn register(workspace: &Workspace) -> Result<Subject> {
-    own_subject(workspace, "notices", "all")
+    own_subject(workspace, SubjectType::Notices, "all")
 }
 
 impl SupplierNotice {

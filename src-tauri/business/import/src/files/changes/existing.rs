@@ -35,7 +35,7 @@ use systems::logistics::records::ShipmentPlanned;
 use systems::logistics::state::Stage;
 use systems::shared::amendment::{Amendable as _, Lifecycle};
 use systems::shared::goods::PartyRef;
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment;
 use workspace::query::pending::{PendingSubject, PendingView};
@@ -366,7 +366,9 @@ impl<'a> Reconciler<'a> {
         let firms = plan_of(&amendment).map(|plan| [&plan.consignor, &plan.consignee]);
         let party = self.workspace.party();
         row.partners.retain(|partner| {
-            let who = Subject::owned("partner", &party, partner.number()).map(PartyRef::Partner);
+            let who = SubjectType::Partner
+                .subject(&party, partner.number())
+                .map(PartyRef::Partner);
             who.is_ok_and(|who| firms.is_some_and(|firms| firms.contains(&&who)))
         });
         row.payload = amendment;

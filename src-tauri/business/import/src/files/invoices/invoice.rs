@@ -21,7 +21,7 @@ use formats::columns::keywords::{self, AccountSide};
 use formats::currencies::money_text;
 use formats::spelling::spelling_key;
 use formats::table::{Cell, TOTAL_LABELS};
-use ledger::Subject;
+use systems::SubjectType;
 use systems::parties::records::Role;
 use systems::shared::goods::PartyRef;
 use trade::billing::opening::OpeningInvoice;
@@ -203,7 +203,7 @@ fn document_kind(row: &mut RowParser<'_>, side: OtherSide) -> String {
 
 fn stored_invoice(context: &Context<'_>, number: &str) -> Result<Option<InvoiceSheet>> {
     let workspace = context.workspace;
-    match Subject::owned("invoice", &workspace.party(), number) {
+    match SubjectType::Invoice.subject(&workspace.party(), number) {
         Ok(subject)
             if workspace
                 .pending()

@@ -13,6 +13,7 @@ use formats::cell_value::ImportValue;
 use formats::spelling::spelling_key;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::SubjectType;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use trade::billing::entries::EntryKind;
@@ -239,7 +240,7 @@ fn entry(
 fn find_purchase(context: &Context<'_>, row: &RowParser<'_>, supplier: &Firm) -> Result<Option<Subject>> {
     let workspace = context.workspace;
     let number = row.given_text("order").filter(|_| supplier.new.is_none());
-    let Some(order) = number.and_then(|number| Subject::owned("order", &workspace.party(), &number).ok()) else {
+    let Some(order) = number.and_then(|number| SubjectType::Order.subject(&workspace.party(), &number).ok()) else {
         return Ok(None);
     };
     if workspace.pending().state(&order)?.is_none_or(|state| state.is_vacant()) {

@@ -25,6 +25,7 @@ use goods::supply_chain::lots::origin::confirm;
 use goods::supply_chain::lots::stocktaking::Stocktaking;
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
+use systems::SubjectType;
 use systems::parties::records::Role;
 use systems::shared::goods::{EventTime, PartyRef, Place, Quantity};
 use systems::supply_chain::records::LotMade;
@@ -456,7 +457,7 @@ impl NewLot {
     fn changes(&self, workspace: &Workspace, label: &str) -> Result<Vec<Change>> {
         let mut changes = self.stocktaking.lot_records(workspace, self.record.clone())?;
         // The rules refuse a number that makes no subject.
-        let Ok(subject) = Subject::owned("lot", &workspace.party(), &self.record.number) else {
+        let Ok(subject) = SubjectType::Lot.subject(&workspace.party(), &self.record.number) else {
             return Ok(changes);
         };
         match &self.best_before {
@@ -513,7 +514,7 @@ fn complete_stored(
 }
 
 fn stored_lot(context: &Context<'_>, number: &str) -> Result<Option<LotView>> {
-    let Ok(subject) = Subject::owned("lot", &context.workspace.party(), number) else {
+    let Ok(subject) = SubjectType::Lot.subject(&context.workspace.party(), number) else {
         return Ok(None);
     };
     if context

@@ -24,6 +24,7 @@ use formats::{dates, places, zones};
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use systems::SubjectType;
 use systems::marketplace::records::{Change, Delivery};
 use systems::shared::goods::{PartyRef, Place};
 use systems::shared::order_terms::Incoterm;
@@ -40,7 +41,7 @@ use workspace::records::details;
 
 /// A new order. One that is stored binds both sides, so a file can cancel it but not change it.
 pub(in crate::files) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
-    let stored = match Subject::owned("order", &context.workspace.party(), &group.id) {
+    let stored = match SubjectType::Order.subject(&context.workspace.party(), &group.id) {
         Ok(subject)
             if context
                 .workspace
@@ -315,7 +316,9 @@ impl NewOrder {
     /// Builds the order with its past and, if it is finished, the partner's consent to closing it.
     fn records(&self, context: &Context<'_>, input: OrderInput) -> (Build, Option<Build>) {
         // The rules refuse a number that makes no subject.
-        let subject = Subject::owned("order", &context.workspace.party(), &self.number).ok();
+        let subject = SubjectType::Order
+            .subject(&context.workspace.party(), &self.number)
+            .ok();
         let closing = subject.clone().filter(|_| self.past.is_finished());
         let (closing, consent) = closing
             .map(|order| stored::agreed_change(order, Change::Close {}))

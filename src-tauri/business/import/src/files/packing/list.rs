@@ -17,6 +17,7 @@ use formats::{places, table, vocabulary};
 use ledger::Subject;
 use node::RowQuery;
 use std::collections::BTreeSet;
+use systems::SubjectType;
 use systems::logistics::records::Leg;
 use systems::shared::goods::Mode;
 use systems::view::RowFilter;
@@ -38,7 +39,7 @@ pub(in crate::files) fn read(
         .map(Line::finish)
         .unzip();
     let number = group.stating("shipment").given_code("shipment");
-    let shipment = find(context, "shipment", number.as_deref())?;
+    let shipment = find(context, SubjectType::Shipment, number.as_deref())?;
     let is_planned = shipment.is_some();
     let subject = match shipment {
         Some(shipment) => Some(shipment),
@@ -140,9 +141,9 @@ fn weighed_lines(context: &mut Context<'_>, group: &mut RowGroup<'_>, reader: &S
 }
 
 /// Our shipment or order of this number; an order may be the customer's.
-fn find(context: &Context<'_>, subject_type: &str, number: Option<&str>) -> Result<Option<Subject>> {
+fn find(context: &Context<'_>, subject_type: SubjectType, number: Option<&str>) -> Result<Option<Subject>> {
     let Some(number) = number else { return Ok(None) };
-    if let Ok(own) = Subject::owned(subject_type, &context.workspace.party(), number)
+    if let Ok(own) = subject_type.subject(&context.workspace.party(), number)
         && context
             .workspace
             .pending()
@@ -152,7 +153,7 @@ fn find(context: &Context<'_>, subject_type: &str, number: Option<&str>) -> Resu
         return Ok(Some(own));
     }
     let query = RowQuery {
-        type_filter: vec![subject_type.to_owned()],
+        type_filter: vec![subject_type.into()],
         filter: RowFilter {
             numbers: Some(vec![number.to_owned()]),
             ..RowFilter::default()
@@ -171,7 +172,7 @@ fn find(context: &Context<'_>, subject_type: &str, number: Option<&str>) -> Resu
 fn find_order(context: &Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Subject>> {
     let row = group.stating("order");
     let number = row.given_code("order");
-    let order = find(context, "order", number.as_deref())?;
+    let order = find(context, SubjectType::Order, number.as_deref())?;
     match (&order, number) {
         (Some(_), _) => {}
         (None, Some(number)) => row.add_error("order", &number, "import.order-unknown"),

@@ -13,10 +13,10 @@ use node::RowQuery;
 use node::folding::write_out_umlauts;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::KindId;
 use systems::parties::records::{PartnerNamed, Role, Visibility};
 use systems::parties::sealed::{partner_id, profile_of};
 use systems::shared::goods::{LocalText, PartyRef};
+use systems::{HasSubjectType, KindId, SubjectType};
 use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -72,7 +72,7 @@ impl PartnerDirectory {
     pub(in crate::files) fn load(workspace: &Workspace, language: Language) -> Result<Self> {
         let us = workspace.party();
         let query = RowQuery {
-            type_filter: vec!["party".to_owned(), "partner".to_owned()],
+            type_filter: vec![SubjectType::Party.into(), SubjectType::Partner.into()],
             limit: u32::MAX,
             ..RowQuery::default()
         };
@@ -86,7 +86,7 @@ impl PartnerDirectory {
             let name = in_language(&row.name, language);
             let (who, label, number) = if subject == Subject::party(&us) {
                 (PartyRef::Party(us), name.to_owned(), "")
-            } else if row.r#type == "partner" && subject.owner() == Some(us) {
+            } else if row.is_a(SubjectType::Partner) && subject.owner() == Some(us) {
                 let label = format!("{name} ({})", row.number);
                 (PartyRef::Partner(subject), label, row.number.as_str())
             } else {

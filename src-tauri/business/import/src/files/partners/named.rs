@@ -7,10 +7,10 @@ use crate::files::rows::{Importer, RowParser};
 use formats::countries;
 use formats::spelling;
 use formats::vocabulary::countries_of_legal_form;
-use ledger::Subject;
 use membership::parties::new_partner::{MAX_NAME_CHARS, new_partner};
 use std::collections::HashMap;
 use std::sync::OnceLock;
+use systems::SubjectType;
 use systems::parties::records::{PartnerNamed, Role};
 use systems::shared::goods::PartyRef;
 
@@ -193,7 +193,7 @@ impl RowParser<'_> {
         let mut partner = PartnerNamed::clone(mentioned.partner.get_or_init(named));
         (partner.profile.roles, partner.profile.country) = (vec![side.role], country.unwrap_or_default());
         let number = derived_number(&partner, clues.is_namesake.into());
-        let Ok(subject) = Subject::owned("partner", &importer.party, &number) else {
+        let Ok(subject) = SubjectType::Partner.subject(&importer.party, &number) else {
             self.add_error(side.name_field, &name, "shared.subject-long");
             return None;
         };

@@ -8,6 +8,7 @@ use base::i18n::Language;
 use goods::supply_chain::products::product_index::{Match, ProductIndex};
 use ledger::Subject;
 use node::RowQuery;
+use systems::SubjectType;
 use systems::shared::goods::Unit;
 use workspace::open_ledger::Workspace;
 
@@ -30,7 +31,7 @@ pub(crate) struct Catalog(ProductIndex<Product>);
 impl Catalog {
     pub(crate) fn load(workspace: &Workspace, language: Language) -> Result<Self> {
         let query = RowQuery {
-            type_filter: vec!["product".to_owned()],
+            type_filter: vec![SubjectType::Product.into()],
             by: workspace.party().to_string(),
             limit: u32::MAX,
             ..RowQuery::default()

@@ -5,7 +5,8 @@ use crate::files::Match;
 use crate::files::context::Context;
 use crate::files::rows::RowParser;
 use formats::spelling::{article_key, is_han, spelling_key};
-use ledger::{Hash, Subject};
+use ledger::Hash;
+use systems::SubjectType;
 use systems::shared::goods::{LocalText, Unit};
 use systems::supply_chain::records::ProductDefined;
 
@@ -49,7 +50,7 @@ impl Context<'_> {
         };
         let mut numbers = self.new_numbers.borrow_mut();
         let number = numbers.entry(article_key(&written)).or_insert(written).clone();
-        let subject = Subject::owned("product", &self.workspace.party(), &number).ok()?;
+        let subject = SubjectType::Product.subject(&self.workspace.party(), &number).ok()?;
         let title = if title.is_empty() { number.as_str() } else { title };
         let text: String = title.chars().take(MAX_NAME).collect();
         let mut name = LocalText::default();

@@ -13,11 +13,10 @@ use formats::spelling::is_han;
 use formats::table::Mapping;
 use formats::vocabulary::{self, GRAM};
 use goods::supply_chain::products::barcodes;
-use ledger::Subject;
-use systems::Payload;
 use systems::shared::codes::Gtin;
 use systems::shared::goods::{LocalText, Unit};
 use systems::supply_chain::records::ProductDefined;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::reads::if_here;
 use workspace::records::details;
@@ -220,7 +219,7 @@ pub(in crate::files) fn keep_stored(
         new.net_grams = new.net_grams.filter(|_| old.unit.grams().is_none());
     }
     if CARTON_FIELDS.iter().any(|field| row.private.contains_key(*field))
-        && let Ok(product) = Subject::owned("product", &workspace.party(), &old.number)
+        && let Ok(product) = SubjectType::Product.subject(&workspace.party(), &old.number)
         && let Some(usual) = if_here(details::read(workspace, &product))?.flatten()
     {
         for (field, saved) in field_values::carton_entries(&usual) {

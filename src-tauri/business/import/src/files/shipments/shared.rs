@@ -7,7 +7,7 @@ use ledger::Subject;
 use shipping::logistics::shared_jobs::{Job, Likeness, SharedJobs};
 use std::collections::BTreeSet;
 use systems::logistics::records::{Cargo, ShipmentPlanned};
-use systems::{Payload, State};
+use systems::{Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::plan_fields::JOB_NUMBER;
@@ -44,7 +44,7 @@ impl<'a> Finder<'a> {
     }
 
     fn is_own_job(&self, number: &str) -> Result<bool> {
-        let own = Subject::owned("shipment", &self.workspace.party(), number).ok();
+        let own = SubjectType::Shipment.subject(&self.workspace.party(), number).ok();
         let state = own.map_or(Ok(None), |own| self.workspace.pending().state(&own))?;
         Ok(matches!(state.as_deref(), Some(State::Shipment(_))))
     }

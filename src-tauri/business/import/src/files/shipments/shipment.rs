@@ -6,12 +6,12 @@ use crate::files::rows::{Importer, RowParser};
 use formats::gazetteer::days::day_ending_at;
 use formats::values::stored_decimal;
 use formats::{countries, places};
-use ledger::{DAY_MILLIS, Subject, Time};
+use ledger::{DAY_MILLIS, Time};
 use shipping::freight::port_of_discharge;
-use systems::Payload;
 use systems::logistics::records::{Cargo, ShipmentPlanned};
 use systems::parties::records::PartnerNamed;
 use systems::shared::goods::{PartyRef, Place};
+use systems::{Payload, SubjectType};
 use workspace::records::compose::PrivateValues;
 
 impl RowParser<'_> {
@@ -45,7 +45,8 @@ impl RowParser<'_> {
         });
         let tracking = self.given_code("tracking");
         let placeholder = |field: &str| {
-            Subject::owned("partner", &importer.party, field)
+            SubjectType::Partner
+                .subject(&importer.party, field)
                 .ok()
                 .map(PartyRef::Partner)
         };

@@ -23,9 +23,9 @@ use formats::currencies::money_text;
 use ledger::Subject;
 use serde_json::json;
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::marketplace::records::Invoiced;
 use systems::shared::goods::PartyRef;
+use systems::{Payload, SubjectType};
 use taxation::{RateChange, Taxation};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -179,7 +179,7 @@ fn changes(request: &Request<'_>, draft: &BillingDraft, record: Invoiced) -> Res
     let mut fields = billed_fields(BILLED_FIELD, &draft.billed);
     fields.extend(draft.bank.as_ref().map(|id| (BANK_FIELD.to_owned(), json!(id))));
     fields.extend(draft.note.as_ref().map(|note| (PARTNER_NOTE.to_owned(), json!(note))));
-    let invoice = Subject::owned("invoice", &workspace.party(), &record.number).ok();
+    let invoice = SubjectType::Invoice.subject(&workspace.party(), &record.number).ok();
     let mut changes = vec![(Payload::Invoiced(record), fields)];
     changes.extend(set_offs);
     if let Some(shipment) = request.orderless.as_ref().filter(|_| draft.orders.is_empty()) {

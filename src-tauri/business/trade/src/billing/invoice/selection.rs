@@ -16,6 +16,7 @@ use std::collections::BTreeSet;
 use systems::marketplace::records::MAX_INVOICED_ORDERS;
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, SubjectType};
 use workspace::query::names;
 
 fn not_ours(subject: &Subject) -> UserError {
@@ -54,10 +55,10 @@ fn listed_orders(request: &Request<'_>) -> Result<Option<Vec<Subject>>> {
     let former = request
         .replaced
         .map(|replaced| replaced.orders().cloned().collect::<Vec<_>>());
-    Ok(match request.about.type_name() {
-        "party" | "partner" => Some(Vec::new()),
-        "shipment" if request.orderless.is_some() => Some(Vec::new()),
-        "order" => former.filter(|orders| orders.contains(request.about)),
+    Ok(match request.about.subject_type() {
+        SubjectType::Party | SubjectType::Partner => Some(Vec::new()),
+        SubjectType::Shipment if request.orderless.is_some() => Some(Vec::new()),
+        SubjectType::Order => former.filter(|orders| orders.contains(request.about)),
         _ => former,
     })
 }
@@ -65,7 +66,7 @@ fn listed_orders(request: &Request<'_>) -> Result<Option<Vec<Subject>>> {
 /// The order that the input is about, or the chosen or first uninvoiced of a shipment's.
 fn first_order(request: &Request<'_>) -> Result<OrderBook> {
     let about = request.about;
-    if about.type_name() != "shipment" {
+    if !about.is_a(SubjectType::Shipment) {
         return our_sale(request, about)?.ok_or_else(|| not_ours(about));
     }
     let books = sales_in(request, about)?;
@@ -189,7 +190,7 @@ pub(super) fn choose(request: &Request<'_>) -> Result<(PartyRef, Vec<Basis>)> {
         }
     } else {
         add_order(request, &mut orders, first_order(request)?)?;
-        let is_chosen = request.about.type_name() == "shipment" && request.input.source.is_some();
+        let is_chosen = request.about.is_a(SubjectType::Shipment) && request.input.source.is_some();
         if !is_chosen {
             combine(request, &mut orders)?;
         }
@@ -200,7 +201,7 @@ pub(super) fn choose(request: &Request<'_>) -> Result<(PartyRef, Vec<Basis>)> {
         .and_then(|replaced| replaced.invoiced.as_ref()?.payer());
     let buyer = match (orders.first(), former) {
         (Some(first), _) => first.book.view.buyer.clone(),
-        (None, Some(former)) if request.about.type_name() == "invoice" => former,
+        (None, Some(former)) if request.about.is_a(SubjectType::Invoice) => former,
         (None, _) => {
             let consignee = request
                 .orderless
@@ -246,8 +247,8 @@ pub(super) fn list_choices(request: &Request<'_>, orders: &[Basis], draft: &mut 
             chosen,
         });
     }
-    let (sources, source): (Vec<Subject>, _) = match about.type_name() {
-        "shipment" => (
+    let (sources, source): (Vec<Subject>, _) = match about.subject_type() {
+        SubjectType::Shipment => (
             sales_in(request, about)?.into_iter().map(|book| book.subject).collect(),
             Some(&first.book.subject),
         ),

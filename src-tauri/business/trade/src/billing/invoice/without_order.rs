@@ -16,10 +16,10 @@ use crate::sales::types::UnitPrice;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
-use systems::State;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Bps;
 use systems::view::ShipmentView;
+use systems::{HasSubjectType, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 
@@ -39,7 +39,7 @@ impl Shipment {
         let former = replaced.filter(|replaced| replaced.orders().next().is_none());
         let former = former.and_then(|replaced| replaced.billed.as_ref()?.shipment.as_deref());
         let subject = former.map_or_else(|| Ok(about.clone()), parse_subject)?;
-        if subject.type_name() != "shipment" || !orders_of(workspace, &subject)?.is_empty() {
+        if !subject.is_a(SubjectType::Shipment) || !orders_of(workspace, &subject)?.is_empty() {
             return Ok(None);
         }
         let Some(View::Shipment(view)) = workspace.pending().view(&subject)? else {

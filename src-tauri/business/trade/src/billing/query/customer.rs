@@ -21,6 +21,7 @@ use ledger::Subject;
 use node::model::{MoneyBalance, ReadModel, Related, RelatedPage};
 use std::collections::BTreeMap;
 use systems::shared::goods::PartyRef;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names, parties, twins};
@@ -44,9 +45,9 @@ pub struct AccountPages {
 
 /// The party or partner that a subject is.
 pub fn firm_of(subject: &Subject) -> Result<PartyRef> {
-    match (subject.type_name(), subject.owner()) {
-        ("party", Some(party)) => Ok(PartyRef::Party(party)),
-        ("partner", _) => Ok(PartyRef::Partner(subject.clone())),
+    match (subject.subject_type(), subject.owner()) {
+        (SubjectType::Party, Some(party)) => Ok(PartyRef::Party(party)),
+        (SubjectType::Partner, _) => Ok(PartyRef::Partner(subject.clone())),
         _ => Err(ErrorCode::UnknownSubject.at("subject").with("value", subject)),
     }
 }
@@ -204,9 +205,11 @@ fn read_payment(pending: &PendingView<'_>, related: &Related) -> Result<Option<C
         .and_then(|data| data.parse().ok())
         .unwrap_or_default();
     let pick = |lines: Vec<PaymentLine>| lines.into_iter().filter(|line| line.confirmed).nth(position);
-    let found = match subject.type_name() {
-        "order" => balance_of(pending, subject)?.and_then(|balance| Some((balance.currency, pick(balance.deposits)?))),
-        "invoice" => if_here(read_invoice(pending, subject))?
+    let found = match subject.subject_type() {
+        SubjectType::Order => {
+            balance_of(pending, subject)?.and_then(|balance| Some((balance.currency, pick(balance.deposits)?)))
+        }
+        SubjectType::Invoice => if_here(read_invoice(pending, subject))?
             .and_then(|sheet| Some((sheet.balance?.currency, pick(sheet.payments)?))),
         _ => account_payments(pending, subject)?.0.into_iter().nth(position),
     };

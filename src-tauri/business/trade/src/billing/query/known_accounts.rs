@@ -12,8 +12,8 @@ use node::StoredRecord;
 use node::model::ReadModel;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use systems::Payload;
 use systems::shared::goods::PartyRef;
+use systems::{Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::resolve;
 use workspace::query::timeline::DecodedRecord;
@@ -23,9 +23,9 @@ use workspace::records::private::{read_private_field, readable_fields};
 
 /// The accounts on an order and its invoices, ranked by the time at which they were given. The target has three lines:
 /// the seller, the buyer and the [`Given`].
-const GIVEN: Role = Role::new("account-given", &["order"]);
+const GIVEN: Role = Role::new("account-given", &[SubjectType::Order]);
 /// Those that were paid into, the last given first, with the time of that payment as data.
-const PAID: Role = Role::new("account-paid", &["order"]);
+const PAID: Role = Role::new("account-paid", &[SubjectType::Order]);
 /// Relations that are read at once.
 const BATCH_ROWS: u32 = 64;
 

@@ -25,8 +25,8 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use book::OrderBook;
 use ledger::Subject;
-use systems::Payload;
 use systems::view::Row;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -45,7 +45,7 @@ pub(crate) fn invoice_sheet(workspace: &Workspace, invoice: &Subject) -> Result<
 /// Gives the row of an invoice that is void or credited in full the status `cancelled`. The tables cannot: amounts are private.
 /// If they cannot be read, a settled one is only `closed`, so that one invoice neither fails a list nor passes for paid.
 pub fn mark_cancelled(pending: &PendingView<'_>, row: &mut Row) {
-    if row.r#type == "invoice" {
+    if row.is_a(SubjectType::Invoice) {
         match is_cancelled(pending, &row.subject) {
             Ok(Some(false)) => {}
             Ok(Some(true)) => (row.status, row.due) = ("cancelled".to_owned(), None),

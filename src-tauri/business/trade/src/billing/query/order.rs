@@ -20,9 +20,9 @@ use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use systems::contracts::records::{Condition, Side};
 use systems::marketplace::state::OrderStage;
-use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -306,21 +306,21 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
     let mut invoices = Vec::new();
     let mut returns = None;
     let mut settlement = None;
-    match type_of(subject) {
-        "invoice" => {
+    match subject.subject_type() {
+        SubjectType::Invoice => {
             let sheet = invoice_sheet(workspace, subject)?;
             bank.clone_from(&sheet.bank);
             split = split_of(&pending, &sheet)?;
             invoices.push(sheet);
         }
-        "order" => {
+        SubjectType::Order => {
             let book = OrderBook::read(&pending, subject)?;
             (order, bank) = (order_balance(&pending, &book)?, bank_of_order(workspace, subject)?);
             settlement = OrderSettlement::of_sale(&book, order.as_ref());
             returns = order_returns(&pending, &book)?;
             invoices.extend(book.invoices.into_iter().map(without_lines));
         }
-        "shipment" => {
+        SubjectType::Shipment => {
             for of in orders_of(workspace, subject)? {
                 if let Some(book) = OrderBook::find(&pending, &of)? {
                     invoices.extend(book.invoices_of(subject.as_str()).cloned().map(without_lines));
@@ -357,7 +357,7 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
 
 /// An invoice's state learns of its financing only with the pledge.
 fn financing_request(pending: &PendingView<'_>, invoice: &Subject) -> Result<Option<String>> {
-    if type_of(invoice) != "invoice" {
+    if !invoice.is_a(SubjectType::Invoice) {
         return Ok(None);
     }
     let request = FINANCING_ASKED.first(pending.workspace, invoice.as_str())?;

@@ -6,8 +6,8 @@ use crate::dispatches::goods_issue::stored::IssuedFor;
 use base::error::Result;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
-use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
+use systems::{Payload, SubjectType};
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 use workspace::records::details::{Details, DetailsReader, Merge};
@@ -33,7 +33,7 @@ pub(crate) fn invoices(pending: &PendingView<'_>, shipment: &Subject) -> Result<
         if record.commits().iter().any(|field| field.name == ShipmentInvoice::NAME)
             && let Some(number) = read_private_field::<String>(workspace, &record.id(), ShipmentInvoice::NAME)?
             && found.iter().all(|known| known.number != number)
-            && let Ok(invoice) = Subject::owned("invoice", &us, &number)
+            && let Ok(invoice) = SubjectType::Invoice.subject(&us, &number)
             && pending.state(&invoice)?.is_some()
         {
             found.push(read_invoice(pending, &invoice)?);

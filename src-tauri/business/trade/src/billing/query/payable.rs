@@ -12,6 +12,7 @@ use systems::marketplace::state::OrderStage;
 use systems::marketplace::view::InvoiceStatus;
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
+use systems::{HasSubjectType, SubjectType};
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 
@@ -92,9 +93,9 @@ fn confirmed_in(currency: &str, lines: &[PaymentLine]) -> Vec<(String, PaymentLi
 
 impl MoneyHolder {
     pub fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Self> {
-        match subject.type_name() {
-            "invoice" => Self::of_invoice(pending, subject),
-            "order" => Self::of_order(pending, subject),
+        match subject.subject_type() {
+            SubjectType::Invoice => Self::of_invoice(pending, subject),
+            SubjectType::Order => Self::of_order(pending, subject),
             _ => Self::of_customer(pending, subject),
         }
     }

@@ -7,7 +7,7 @@ use ledger::Subject;
 use node::RejectedRecord;
 use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::subject_of;
 use workspace::query::pending::PendingView;
@@ -16,19 +16,19 @@ use workspace::records::subjects::{created_subjects, topic};
 /// The buyer, if the subject is an order or invoice of which we are the seller.
 fn customer_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Subject>> {
     let us = pending.workspace.party();
-    Ok(match subject.type_name() {
-        "order" => {
+    Ok(match subject.subject_type() {
+        SubjectType::Order => {
             let sides = sides_of(pending, subject)?.filter(|(seller, _)| *seller == PartyRef::Party(us));
             sides.map(|(_, buyer)| subject_of(&buyer))
         }
-        "invoice" if subject.owner() == Some(us) => {
+        SubjectType::Invoice if subject.owner() == Some(us) => {
             let state = pending.state(subject)?;
             state
                 .as_deref()
                 .and_then(State::invoice)
                 .map(|invoice| subject_of(invoice.payer))
         }
-        "partner" | "party" => Some(subject.clone()),
+        SubjectType::Partner | SubjectType::Party => Some(subject.clone()),
         _ => None,
     })
 }
@@ -72,7 +72,7 @@ pub(crate) fn count(
             _ => record
                 .subjects()
                 .iter()
-                .find(|subject| subject.type_name() == "invoice"),
+                .find(|subject| subject.is_a(SubjectType::Invoice)),
         };
         if let Some((about, buyer)) = about.zip(buyer) {
             if customer_of(&pending, about)?.is_some_and(|customer| buyer.contains(&customer)) {

@@ -18,7 +18,7 @@ use serde_json::json;
 use systems::contracts::records::ObligationMet;
 use systems::marketplace::records::{Invoiced, Paid, PaymentConfirmed};
 use systems::shared::money::Money;
-use systems::{Payload, State};
+use systems::{HasSubjectType, Payload, State, SubjectType};
 use types::{SetOff, SetOffClause};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
@@ -49,7 +49,7 @@ fn books_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Vec<OrderBoo
 }
 
 fn as_invoice(subject: &Subject) -> Option<&str> {
-    (subject.type_name() == "invoice").then_some(subject.as_str())
+    subject.is_a(SubjectType::Invoice).then_some(subject.as_str())
 }
 
 pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<Vec<SetOff>> {
@@ -207,7 +207,7 @@ pub(super) fn with_invoice(pending: &PendingView<'_>, record: &Invoiced, billed:
     let workspace = pending.workspace;
     let mut changes = Vec::new();
     // The rules refuse such a number at its field.
-    let Ok(invoice) = Subject::owned("invoice", &workspace.party(), &record.number) else {
+    let Ok(invoice) = SubjectType::Invoice.subject(&workspace.party(), &record.number) else {
         return Ok(changes);
     };
     let mut left = billed.payable();

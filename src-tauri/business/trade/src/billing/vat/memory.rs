@@ -7,6 +7,7 @@ use base::error::{Result, UserError};
 use ledger::Time;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
+use systems::SubjectType;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Bps;
 use workspace::open_ledger::Workspace;
@@ -14,7 +15,7 @@ use workspace::query::{names, parties};
 use workspace::read_model::{Derivation, Role};
 
 /// Our invoices by buyer and case, the last issued first. Its data is the [`Choice`].
-const VAT_ENTERED: Role = Role::new("vat-entered", &["invoice"]);
+const VAT_ENTERED: Role = Role::new("vat-entered", &[SubjectType::Invoice]);
 
 #[derive(Serialize, Deserialize)]
 pub(crate) struct Choice {

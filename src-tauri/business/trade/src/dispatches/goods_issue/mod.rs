@@ -18,8 +18,8 @@ use goods::supply_chain::products::articles::our_product;
 use ledger::{Subject, Time};
 use serde_json::json;
 use stored::{Answered, Issues};
-use systems::KindId;
 use systems::shared::goods::{PartyRef, Quantity};
+use systems::{HasSubjectType, KindId, SubjectType};
 use types::{GoodsIssue, IssueLine, UnshippedGoods};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
@@ -35,7 +35,7 @@ use workspace::signing::types::{Review, SigningEffect};
 fn read_sale(workspace: &Workspace, subject: &Subject, is_closing: bool) -> Result<Sale> {
     let pending = workspace.pending();
     let us = workspace.party();
-    if subject.type_name() == "invoice" && subject.owner() == Some(us) {
+    if subject.is_a(SubjectType::Invoice) && subject.owner() == Some(us) {
         return Sale::of_invoice(&pending, &read_invoice(&pending, subject)?);
     }
     let book = OrderBook::find(&pending, subject)?.filter(|book| book.view.seller == PartyRef::Party(us));
@@ -65,8 +65,8 @@ fn unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
         }
     }
     let now = workspace.clock.now();
-    let shipments = match sale.subject.type_name() {
-        "invoice" => stored::shipments_of(&pending, &read_invoice(&pending, &sale.subject)?)?,
+    let shipments = match sale.subject.subject_type() {
+        SubjectType::Invoice => stored::shipments_of(&pending, &read_invoice(&pending, &sale.subject)?)?,
         _ => Vec::new(),
     };
     Ok(UnshippedGoods {
@@ -83,7 +83,11 @@ fn unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
 fn still_unshipped(workspace: &Workspace, sale: &Sale) -> Result<UnshippedGoods> {
     let pending = workspace.pending();
     let mut open = unshipped(workspace, sale)?;
-    for line in open.lines.iter_mut().filter(|_| sale.subject.type_name() == "invoice") {
+    for line in open
+        .lines
+        .iter_mut()
+        .filter(|_| sale.subject.is_a(SubjectType::Invoice))
+    {
         let sold = possible_sales(workspace, &our_product(&pending, &line.product)?)?;
         let rest = sold.into_iter().find(|sold| sold.subject == sale.subject);
         line.quantity = rest.map_or(Quantity::from_millionths(0, line.quantity.unit), |rest| rest.quantity);

@@ -12,9 +12,9 @@ use base::error::{ErrorCode, Result};
 use goods::supply_chain::recalls::blocking::{CarriesRecalled, recalled_at};
 use goods::supply_chain::receiving::suppliers::own_subject;
 use ledger::{Subject, Time};
-use systems::Payload;
 use systems::logistics::records::{Departed, Leg, Packed, ShipmentPlanned, count_packages};
 use systems::shared::goods::{EventTime, PartyRef};
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{end_of, parse_day, start_of, today};
@@ -32,7 +32,11 @@ fn next_shipment(workspace: &Workspace, sale: &Subject) -> Result<Subject> {
     let mut count = 0;
     loop {
         count += 1;
-        let shipment = own_subject(workspace, "shipment", &format!("{:.54}{INFIX}{count}", number_of(sale)))?;
+        let shipment = own_subject(
+            workspace,
+            SubjectType::Shipment,
+            &format!("{:.54}{INFIX}{count}", number_of(sale)),
+        )?;
         if workspace.pending().state(&shipment)?.is_none() {
             return Ok(shipment);
         }
@@ -137,7 +141,7 @@ pub(super) fn book(
 ) -> Result<Vec<SigningEffect>> {
     let workspace = steps.after();
     let (at, made_by) = times_on(workspace, day)?;
-    let order = Some(&sale.subject).filter(|subject| subject.type_name() == "order");
+    let order = Some(&sale.subject).filter(|subject| subject.is_a(SubjectType::Order));
     let view = order.map(|order| load_order(workspace, order)).transpose()?;
     let sides = [PartyRef::Party(workspace.party()), sale.holder.clone()];
     let leg = route(

@@ -8,6 +8,7 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::records::Package;
 use systems::shared::goods::{LocalText, Quantity, Unit};
+use systems::{HasSubjectType, SubjectType};
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 
@@ -67,7 +68,7 @@ impl Catalogue {
             // A correction of the origin may be unconfirmed.
             let state = pending.state(&content.subject)?;
             let mut links = state.iter().flat_map(|state| state.links());
-            let product = links.find(|link| link.as_str().starts_with("product:"));
+            let product = links.find(|link| link.is_a(SubjectType::Product));
             let origin = state
                 .as_ref()
                 .map_or(Ok(None), |state| lot_origin(pending, &content.subject, state))?;

@@ -22,6 +22,7 @@ use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::logistics::records::{Cargo, Package};
 use systems::view::ShipmentView;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
@@ -68,7 +69,7 @@ pub fn build_list(
 pub(crate) fn orders_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Subject>> {
     let state = workspace.pending().state(shipment)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
-    let orders = subscribers.filter(|subject| subject.as_str().starts_with("order:"));
+    let orders = subscribers.filter(|subject| subject.is_a(SubjectType::Order));
     Ok(orders.cloned().collect())
 }
 

@@ -6,6 +6,7 @@ use goods::supply_chain::inventory::items::{self, FreeItem, PIECE};
 use goods::supply_chain::inventory::picking::Priority;
 use ledger::{Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::{HasSubjectType, SubjectType};
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 
@@ -20,7 +21,7 @@ struct Need<'a> {
 impl Stock {
     pub(in crate::packing) fn has_items(&self, product: &Subject) -> bool {
         let mut free = self.free.get(product).into_iter().flatten();
-        free.any(|held| held.lot.type_name() == "item")
+        free.any(|held| held.lot.is_a(SubjectType::Item))
     }
 
     pub(in crate::packing) fn add_items(

@@ -9,8 +9,8 @@ use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::shared::goods::LocalText;
+use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::effects::{effect_message, load_order};
 use workspace::hooks::traits::{CorrectionHooks, StorageHooks};
 use workspace::open_ledger::Workspace;
@@ -68,7 +68,7 @@ pub fn shipments_of_lot(pending: &PendingView<'_>, lot: &Subject) -> Result<BTre
     let records = history.iter().map(|decoded| &decoded.stored.record);
     let named = records.flat_map(|record| record.subjects().iter().chain(record.reads()));
     Ok(named
-        .filter(|subject| subject.type_name() == "shipment")
+        .filter(|subject| subject.is_a(SubjectType::Shipment))
         .cloned()
         .collect())
 }
@@ -87,8 +87,17 @@ pub fn affected_subjects(correction: &Plan) -> Result<BTreeSet<Subject>> {
         }
         subjects.extend(step.record.subjects().iter().cloned().chain([topic(&step.record)?]));
     }
-    subjects.retain(|subject| matches!(subject.type_name(), "order" | "invoice" | "shipment"));
-    for order in subjects.clone().iter().filter(|subject| subject.type_name() == "order") {
+    subjects.retain(|subject| {
+        matches!(
+            subject.subject_type(),
+            SubjectType::Order | SubjectType::Invoice | SubjectType::Shipment
+        )
+    });
+    for order in subjects
+        .clone()
+        .iter()
+        .filter(|subject| subject.is_a(SubjectType::Order))
+    {
         let Some(order) = load_order(workspace, order)? else {
             continue;
         };
@@ -100,7 +109,7 @@ pub fn affected_subjects(correction: &Plan) -> Result<BTreeSet<Subject>> {
     // An invoice prints the cartons and weights of its shipments.
     let pending = workspace.pending();
     for subject in subjects.clone() {
-        if subject.type_name() == "shipment" && pending.state(&subject)?.is_some() {
+        if subject.is_a(SubjectType::Shipment) && pending.state(&subject)?.is_some() {
             subjects.extend(invoices_of_shipment(workspace, &subject)?);
         }
     }

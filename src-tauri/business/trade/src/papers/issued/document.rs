@@ -15,6 +15,7 @@ use base::i18n::translate;
 use base::sort::IndirectSort;
 use ledger::Subject;
 use systems::shared::goods::LocalText;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 
 /// Devices that do not see each other may give two revisions one number. Neither is renumbered, since both may have been
@@ -87,7 +88,7 @@ impl Document {
                     return Err(error.clone());
                 }
                 // An invoice that cannot be read in full here is not cancelled for that, nor is its credit note.
-                if home.type_name() == "invoice"
+                if home.is_a(SubjectType::Invoice)
                     && (stored_as.paper == PdfKind::Invoice
                         || read_invoice(&builder.pending, &home)?.is_incomplete.is_some())
                 {

@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::io::{Cursor, Read as _, Write as _};
 use std::mem::take;
+use systems::{HasSubjectType, SubjectType};
 use workspace::query::{days, names};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipArchive, ZipWriter};
@@ -60,7 +61,7 @@ impl Persons {
         let firms = trade.sides.iter().flatten().chain(&trade.consignee_id);
         let partners = firms
             .map(names::subject_of)
-            .filter(|firm: &Subject| firm.type_name() == "partner");
+            .filter(|firm: &Subject| firm.is_a(SubjectType::Partner));
         Self {
             firms: partners.map(|firm| firm.to_string()).collect(),
             seller: (!is_ours).then(|| take(&mut trade.seller)),

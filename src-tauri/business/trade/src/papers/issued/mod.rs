@@ -19,6 +19,7 @@ use crate::billing;
 use base::error::Result;
 use document::{Document, Revision, next_number, revisions_of};
 use ledger::Subject;
+use systems::{HasSubjectType, SubjectType};
 use workspace::open_ledger::Workspace;
 
 /// Whether we have printed an invoice, or its credit note of this number.
@@ -53,8 +54,8 @@ fn documents_of(builder: &Builder<'_>, subject: &Subject) -> Result<Vec<Document
 pub(super) fn list(workspace: &Workspace, subject: &Subject) -> Result<Vec<IssuedPaper>> {
     let builder = Builder::new(workspace);
     let mut found = Vec::new();
-    let invoices = match subject.type_name() {
-        "shipment" => billing::query::invoices_of_shipment(workspace, subject)?,
+    let invoices = match subject.subject_type() {
+        SubjectType::Shipment => billing::query::invoices_of_shipment(workspace, subject)?,
         _ => Vec::new(),
     };
     let listed = |revision: &Revision| PaperRevision {

@@ -12,6 +12,7 @@ use print::format::LocaleFormat;
 use print::page::{Cell, Style};
 use std::collections::BTreeSet;
 use systems::shared::order_terms::Incoterm;
+use systems::{HasSubjectType, SubjectType};
 use workspace::query::plan_fields::Measures;
 
 /// A product in a range of cartons. The first of a mixed range carries what belongs to the cartons.
@@ -78,8 +79,8 @@ impl PackedRow<'_> {
                 None => number,
             }
         };
-        for (prefix, code) in [("lot:", "lot"), ("item:", "serial")] {
-            let goods = self.content.goods.iter().filter(|one| one.as_str().starts_with(prefix));
+        for (wanted, code) in [(SubjectType::Lot, "lot"), (SubjectType::Item, "serial")] {
+            let goods = self.content.goods.iter().filter(|one| one.is_a(wanted));
             let mut seen = BTreeSet::new();
             let mut numbers: Vec<String> = goods.map(with_expiry).collect();
             numbers.retain(|number| seen.insert(number.clone()));

@@ -10,6 +10,7 @@ use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use node::{RowQuery, number_key};
 use std::collections::BTreeSet;
+use systems::SubjectType;
 use systems::shared::goods::PartyRef;
 
 /// Lots that one error names.
@@ -21,7 +22,7 @@ impl Batch<'_> {
         let Some(number) = typed(material.number.as_ref()) else {
             return Ok(());
         };
-        let lot = self.own("lot", number)?;
+        let lot = self.own(SubjectType::Lot, number)?;
         let pending = self.workspace.pending();
         let Some(state) = pending.state(&lot)?.filter(|state| !state.is_vacant()) else {
             return Ok(());
@@ -34,7 +35,7 @@ impl Batch<'_> {
         if let Some(supplier) = typed(material.supplier.as_ref())
             && let Some(maker) = LotRecords::read(&pending, &lot)?.and_then(|records| records.maker)
         {
-            disagrees |= self.find("partner", supplier, None)?.map(PartyRef::Partner) != Some(maker);
+            disagrees |= self.find(SubjectType::Partner, supplier, None)?.map(PartyRef::Partner) != Some(maker);
         }
         if disagrees {
             return Err(ErrorCode::MaterialSource.with("value", number));
@@ -66,7 +67,7 @@ impl Batch<'_> {
         let Some(name) = typed(material.material.as_ref()) else {
             return Ok(true);
         };
-        let product = self.find("product", name, None)?;
+        let product = self.find(SubjectType::Product, name, None)?;
         Ok(product.is_some() && product == product_of(self.workspace, lot)?)
     }
 
@@ -74,7 +75,7 @@ impl Batch<'_> {
     pub(super) fn similar_number(&self, material: &LotMaterial, number: &str) -> Result<Option<String>> {
         let key = number_key(number);
         let query = RowQuery {
-            type_filter: vec!["lot".to_owned()],
+            type_filter: vec![SubjectType::Lot.into()],
             by: self.workspace.party().to_string(),
             text: key.clone(),
             limit: u32::MAX,

@@ -14,6 +14,7 @@ use base::error::{ErrorCode, Result};
 use ledger::Time;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use systems::SubjectType;
 use systems::shared::goods::{EventTime, Quantity, Unit};
 use workspace::hooks::effects::effect_message;
 use workspace::signing::late_entry;
@@ -44,8 +45,8 @@ impl Batch<'_> {
         let number = typed(material.number.as_ref());
         let product = match (typed(material.material.as_ref()), number) {
             _ if material.received.is_some() || typed(material.supplier.as_ref()).is_some() => None,
-            (Some(name), _) => self.find("product", name, None)?,
-            (None, Some(number)) => product_of(self.workspace, &self.own("lot", number)?)?,
+            (Some(name), _) => self.find(SubjectType::Product, name, None)?,
+            (None, Some(number)) => product_of(self.workspace, &self.own(SubjectType::Lot, number)?)?,
             (None, None) => None,
         };
         let Some(product) = product else { return Ok(Vec::new()) };
@@ -74,7 +75,7 @@ impl Batch<'_> {
         let mut candidates = self.candidates(material, self.at.time)?;
         candidates.retain(|one| units_fit(one.unit, quantity.unit));
         let named = number
-            .map(|number| self.own("lot", number))
+            .map(|number| self.own(SubjectType::Lot, number))
             .transpose()?
             .map(|lot| Stock::new(&lot, None));
         if wanted == 0 || candidates.iter().all(|one| Some(&one.stock) == named.as_ref()) {
