@@ -31,6 +31,7 @@ mod payload;
 pub mod projection;
 #[cfg(test)]
 mod properties_tests;
+mod row_status;
 mod rule_set;
 pub mod rules;
 pub mod sealed_texts;
@@ -49,6 +50,7 @@ pub mod view;
 mod void_tests;
 
 pub use payload::{KINDS, KindId, Payload};
+pub use row_status::{RowStatus, Status};
 pub use rule_set::RuleSet;
 pub use rules::{ValidatedPayload, Withheld, authority_subjects, check, check_except, rules};
 pub use shared::context::{

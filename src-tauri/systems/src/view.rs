@@ -1,6 +1,7 @@
 //! Builds the `Row` that represents a subject in tables and search results. Each system's detail views are in its own
 //! module.
 
+use crate::RowStatus;
 use crate::alliance::view as alliance;
 use crate::credit::view as credit;
 use crate::parties::records::stated_country;
@@ -123,7 +124,7 @@ fn mark_out_of_use(row: &mut Row, state: &State) {
     row.vacant = state.is_vacant().then_some(true);
     let lifecycle = state.version().map(|version| version.lifecycle);
     if (lifecycle == Some(Lifecycle::Archived) || state.merged_into().is_some()) && !row.recalled {
-        "archived".clone_into(&mut row.status);
+        row.set_status(RowStatus::Archived);
     }
 }
 
@@ -229,8 +230,7 @@ fn fill_shipment_row(row: &mut Row, shipment: &crate::logistics::state::Shipment
         scale: 0,
         unit: Unit::H87,
     });
-    let stage = serde_json::to_value(shipment.stage).unwrap_or_default();
-    row.status = stage.as_str().unwrap_or_default().to_owned();
+    row.set_status(shipment.stage);
     row.place = Some(places::localised_name(
         shipment.place.as_ref().unwrap_or(&shipment.origin),
     ));
@@ -254,7 +254,7 @@ fn goods_row(row: &mut Row, links: &[Subject], goods_status: &GoodsStatus, is_vo
     }
     set_goods_status(row, goods_status, product_recalled);
     if is_void && !row.recalled {
-        "cancelled".clone_into(&mut row.status);
+        row.set_status(RowStatus::Cancelled);
     } else {
         row.mark_inspection(goods_status.inspections.last.last().map(|newest| newest.outcome));
     }

@@ -3,8 +3,8 @@
 use base::error::Result;
 use ledger::Subject;
 use node::RowQuery;
-use systems::SubjectType;
 use systems::view::Row;
+use systems::{RowStatus, SubjectType};
 use workspace::open_ledger::Workspace;
 
 /// Limit on open contracts, orders and shipments, newest first, including their subscribers.
@@ -45,7 +45,7 @@ pub(crate) fn refresh(workspace: &Workspace) -> Result<()> {
     };
     // Finished business only gets the room that is left.
     for row in deals(true)?.into_iter().chain(deals(false)?) {
-        if row.status != "delivered" && subjects.len() < limit {
+        if !row.has_status(RowStatus::Delivered) && subjects.len() < limit {
             add_with_subscribers(workspace, row.subject.parse().ok(), &mut subjects)?;
         }
     }

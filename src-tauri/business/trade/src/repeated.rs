@@ -11,6 +11,7 @@ use print::values;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
+use systems::marketplace::state::OrderStage;
 use systems::shared::money::Money;
 use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::hooks::home_entries::home_entry;
@@ -102,7 +103,8 @@ fn is_overcredited(workspace: &Workspace, records: &[DecodedRecord]) -> Result<b
 /// Notes the entry of our order, or the credit notes of our invoice.
 pub(crate) fn derive(derivation: &Derivation<'_>, records: &[DecodedRecord]) -> Result<()> {
     let workspace = derivation.workspace;
-    let is_open_order = derivation.subject.is_a(SubjectType::Order) && derivation.row.status != "cancelled";
+    let is_open_order =
+        derivation.subject.is_a(SubjectType::Order) && !derivation.row.has_status(OrderStage::Cancelled);
     for decoded in records {
         let record = &decoded.stored.record;
         match &decoded.payload {

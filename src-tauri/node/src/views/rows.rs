@@ -25,7 +25,7 @@ use systems::sealed_texts::{self, SealedText};
 use systems::shared::goods::PartyRef;
 use systems::shared::reservation::expand;
 use systems::view::{Row, has_generated_number, is_fully_packed, name_of, packing_of};
-use systems::{Entry, HasSubjectType, KindId, Payload, State, SubjectType};
+use systems::{Entry, HasSubjectType, KindId, Payload, RowStatus, State, SubjectType};
 
 /// Kinds that change a name which other rows show.
 const RENAMING_KINDS: [&str; 4] = [
@@ -545,7 +545,8 @@ impl<'a> RowWriter<'a> {
                 .borrow_mut()
                 .extend(others.filter(|other| self.sharing.borrow_mut().insert(other.clone())));
             if delivery.is_complete {
-                (row.status, row.due) = ("delivered".to_owned(), None);
+                row.set_status(RowStatus::Delivered);
+                row.due = None;
             }
         }
         Ok(())

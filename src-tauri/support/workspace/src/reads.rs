@@ -5,6 +5,7 @@ use base::logging::warn_on_error;
 use node::LocalStore;
 use serde::de::DeserializeOwned;
 use std::cell::OnceCell;
+use systems::RowStatus;
 use systems::view::Row;
 
 /// `None` for a subject or sealed details that this device does not hold. Any other error stays one.
@@ -25,7 +26,8 @@ pub fn is_unreadable(error: &UserError) -> bool {
 pub fn or_mark_row<T>(read: Result<Option<T>>, row: &mut Row) -> Result<Option<T>> {
     match read {
         Err(error) if is_unreadable(&error) => {
-            (row.status, row.place) = ("unreadable".to_owned(), None);
+            row.set_status(RowStatus::Unreadable);
+            row.place = None;
             Ok(None)
         }
         read => read,

@@ -246,7 +246,7 @@ impl Row {
     pub fn mark_recall_unknown(&mut self) {
         self.recall_unknown = Some(true);
         if matches!(self.status.as_str(), "ok" | "failed") {
-            "recall-unknown".clone_into(&mut self.status);
+            self.set_status(crate::RowStatus::RecallUnknown);
         }
     }
 

@@ -42,7 +42,7 @@ impl DerivationHooks for Sanctions {
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         let row = derivation.row;
         // A validator also holds other firms' partners.
-        if derivation.is_ours() == row.is_a(SubjectType::Partner) && !matches!(&*row.status, "archived" | "cancelled") {
+        if derivation.is_ours() == row.is_a(SubjectType::Partner) && !row.is_out_of_use() {
             let names = json!(Vec::from_iter(row.name.texts())).to_string();
             for name in row.name.texts() {
                 derivation.relate_ranked(SCREENED, name.trim(), 0, Some(names.clone()));

@@ -41,7 +41,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
             if view.stage == FinanceStage::Asked {
                 derivation.expire_after_each(view.offers.iter().map(|offer| &offer.until));
             }
-            if derivation.row.status == "asked" && view.obstacle.is_none() {
+            if derivation.row.has_status(FinanceStage::Asked) && view.obstacle.is_none() {
                 derivation.relate(FINANCING_ASKED, &view.invoice);
             }
         }

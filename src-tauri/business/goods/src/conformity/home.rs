@@ -34,7 +34,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         row,
         ..
     } = *derivation;
-    let is_active = derivation.is_ours() && !matches!(&*row.status, "archived" | "cancelled");
+    let is_active = derivation.is_ours() && !row.is_out_of_use();
     // A product with one record has no certificate.
     if !is_active || workspace.node.entry(subject)?.is_none_or(|entry| entry.count == 1) {
         return Ok(());

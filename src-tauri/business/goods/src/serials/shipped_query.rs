@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::annotation::Annotation;
+use systems::view::Stage;
 use systems::{HasSubjectType, Payload, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -99,7 +100,7 @@ pub(super) fn repeated_elsewhere(
             let entered = if_here(shipped(workspace, &other))?.and_then(|mut by_lot| by_lot.remove(lot));
             let repeated = entered.into_iter().flatten().find(|serial| serials.contains(serial));
             if let Some(serial) = repeated
-                && names::row(workspace, &other)?.status != "cancelled"
+                && !names::row(workspace, &other)?.has_status(Stage::Cancelled)
             {
                 found.push((number_of(&other), serial));
             }

@@ -10,7 +10,7 @@ use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::state::LotState;
 use systems::supply_chain::view::RecallView;
-use systems::{HasSubjectType, State, SubjectType};
+use systems::{HasSubjectType, RowStatus, State, SubjectType};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::hooks::system::HomeColumn;
@@ -99,7 +99,7 @@ pub(super) fn derive_lot(
     let expiry = lot
         .zip(records)
         .and_then(|(lot, records)| flagged_expiry(derivation, lot, records));
-    let is_unknown = row.status == "recall-unknown";
+    let is_unknown = row.has_status(RowStatus::RecallUnknown);
     if !row.recalled && !is_unknown && expiry.is_none() {
         return Ok(());
     }

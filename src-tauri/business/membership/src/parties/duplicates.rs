@@ -8,9 +8,9 @@ use ledger::Subject;
 use node::model::ReadModel;
 use serde::Serialize;
 use std::collections::BTreeMap;
-use systems::SubjectType;
 use systems::shared::goods::LocalText;
 use systems::view::Row;
+use systems::{RowStatus, SubjectType};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -37,7 +37,7 @@ pub fn identifier_key(value: &str) -> String {
 }
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
-    if !derivation.is_ours() || derivation.row.status == "archived" {
+    if !derivation.is_ours() || derivation.row.has_status(RowStatus::Archived) {
         return Ok(());
     }
     let records = derivation.found()?.into_iter().flat_map(|found| &found.records);

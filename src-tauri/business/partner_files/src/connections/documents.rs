@@ -14,7 +14,7 @@ use recall::cases::by_file::AddressedRecall;
 use serde_json::json;
 use shipping::receiving::outcome::ReportedCounts;
 use systems::shared::goods::{PartyRef, Quantity};
-use systems::{HasSubjectType, State, SubjectType};
+use systems::{HasSubjectType, RowStatus, State, Status, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::query::{days, names, twins};
@@ -30,7 +30,8 @@ const PAGE_SIZE: u32 = 256;
 
 /// Whether the goods of an order or shipment with this status have arrived, or never will.
 pub(super) fn is_finished(status: &str) -> bool {
-    matches!(status, "delivered" | "received" | "cancelled")
+    let finished = [RowStatus::Delivered, RowStatus::Received, RowStatus::Cancelled];
+    finished.iter().any(|one| one.status_name() == status)
 }
 
 /// What two firms' entries of one order share, even if their numbers and articles differ.
@@ -223,7 +224,7 @@ fn news_of_document<'a>(
     let advice = &mut outgoing.advice;
     // Old business that is imported later has changed since we connected, but the partner has entered it long ago.
     let is_old = last_business_day(advice).is_none_or(|day| day < day_of(channel.since));
-    if is_unsent_history && link.is_none() && (is_old || row.status == "cancelled") {
+    if is_unsent_history && link.is_none() && (is_old || row.has_status(RowStatus::Cancelled)) {
         return Ok(News::Nothing);
     }
     if let Some(link) = &link {

@@ -9,7 +9,7 @@ use base::error::{ErrorCode, Result};
 use base::sort::IndirectSort;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use systems::view::{Row, RowFilter};
+use systems::view::{Row, RowFilter, Stage};
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::ListQuery;
 use workspace::query::pending::PendingView;
@@ -22,7 +22,7 @@ fn step_of(row: &Row, cargo: Option<&ContainerProgress>) -> TrainStep {
         Some(cargo) if cargo.status == CargoStatus::InTransit => TrainStep::Arrive,
         Some(cargo) if cargo.status < CargoStatus::InTransit => TrainStep::Depart,
         _ if row.transport.as_ref().is_some_and(|one| one.at_destination) => TrainStep::Deliver,
-        _ if row.status == "under-way" => TrainStep::Arrive,
+        _ if row.has_status(Stage::UnderWay) => TrainStep::Arrive,
         _ => TrainStep::Depart,
     }
 }
@@ -84,7 +84,7 @@ fn show_progress(pending: &PendingView<'_>, row: &mut Row) -> Result<(u32, Train
 fn train((run, rows): shipments::LoadedRun, rolled: u32, next: TrainStep) -> Option<Train> {
     let destinations = by_frequency(rows.iter().filter_map(|row| Some(&row.transport.as_ref()?.destination)));
     let etas = by_frequency(rows.iter().filter_map(|row| row.expected.as_ref()));
-    let standing = rows.iter().filter(|row| row.status == "at-place");
+    let standing = rows.iter().filter(|row| row.has_status(Stage::AtPlace));
     let stops = by_frequency(standing.filter_map(|row| row.place.as_ref()));
     let transport = *run.first.transport?;
     Some(Train {
@@ -120,7 +120,8 @@ pub(crate) fn trains(workspace: &Workspace, list: Option<&ListQuery>, offset: u3
                 .transport
                 .as_ref()
                 .is_some_and(|transport| transport.more_containers.is_none());
-            let alike = (is_single && row.status != "at-place").then(|| (row.status.clone(), row.expected.clone()));
+            let alike =
+                (is_single && !row.has_status(Stage::AtPlace)).then(|| (row.status.clone(), row.expected.clone()));
             if let Some((eta, step)) = alike.as_ref().and_then(|signed| etas.get(signed)) {
                 row.expected.clone_from(eta);
                 steps.push(*step);

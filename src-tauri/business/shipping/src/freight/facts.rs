@@ -204,7 +204,7 @@ impl Freight {
     /// Whether the containers have come so far that an open row cannot be late, though no delivery is signed.
     pub fn ends_delay_of(&self, row: &Row) -> bool {
         let containers = &self.progress.containers;
-        row.status != "delivered"
+        !row.has_status(Stage::Delivered)
             && (row.due.is_some() || row.expected.is_some())
             && !containers.is_empty()
             && containers.iter().all(|cargo| !is_awaited(cargo, row.due.is_some()))

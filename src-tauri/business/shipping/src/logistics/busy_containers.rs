@@ -8,7 +8,7 @@ use node::{NodeError, Tables};
 use systems::Payload;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::ShipmentPlanned;
-use systems::view::Row;
+use systems::view::{Row, Stage};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::signing::types::SigningEffect;
@@ -60,7 +60,8 @@ fn is_elsewhere(row: &Row, plan: &ShipmentPlanned, now: Time) -> bool {
     let is_under_way = other.departed.is_some()
         && (end.is_none() || other.departed < end)
         && !other.at_destination
-        && !matches!(&*row.status, "delivered" | "cancelled")
+        && !row.has_status(Stage::Delivered)
+        && !row.has_status(Stage::Cancelled)
         && row.expected.as_deref().is_none_or(|eta| start.as_str() < eta);
     let conveyances = plan.conveyance.as_deref().zip(other.conveyance.as_deref());
     let is_shared = conveyances.is_some_and(|(ours, theirs)| is_same_conveyance(ours, theirs))

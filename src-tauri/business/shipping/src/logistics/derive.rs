@@ -8,6 +8,7 @@ use crate::waybills::{customers, live_page};
 use crate::working_status::chips;
 use base::error::Result;
 use systems::logistics::plan::plan_of;
+use systems::view::Stage;
 use systems::{HasSubjectType, SubjectType};
 use workspace::query::plan_fields::PlanFields;
 use workspace::query::view_types::View;
@@ -31,7 +32,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         return Ok(());
     }
     derivation.or_mark(live_page::derive(derivation))?;
-    if row.status != "cancelled" {
+    if !row.has_status(Stage::Cancelled) {
         derivation.or_mark(customers::derive_shipment(derivation))?;
     }
     let (Some(found), Some(View::Shipment(view))) = (derivation.found()?, derivation.view()?) else {
@@ -53,7 +54,7 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     if let Some(journey) = journey.flatten() {
         derivation.or_mark(origin::derive(derivation, journey))?;
     }
-    if row.status == "cancelled" {
+    if row.has_status(Stage::Cancelled) {
         return Ok(());
     }
     derivation.or_mark(shared_jobs::derive(derivation, view, &fields))?;

@@ -6,7 +6,7 @@ use ledger::Party;
 use node::{NodeError, Tables, number_key};
 use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
-use systems::view::Row;
+use systems::view::{Row, Stage};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::signing::types::SigningEffect;
@@ -23,8 +23,8 @@ fn is_same_job(row: &Row, plan: &ShipmentPlanned) -> bool {
     let counts = plan.cargo.as_ref().zip(row.quantity.as_ref());
     let ends = plan.legs.last().zip(row.transport.as_ref());
     row.number != plan.number
-        && row.status != "cancelled"
-        && bill.unwrap_or(reference == Some(true) && row.status != "delivered")
+        && !row.has_status(Stage::Cancelled)
+        && bill.unwrap_or(reference == Some(true) && !row.has_status(Stage::Delivered))
         && reference != Some(false)
         && counts.is_none_or(|(cargo, stored)| stored.value == 0 || stored.value == i64::from(cargo.packages))
         && ends.is_some_and(|(leg, other)| is_same_place(&leg.to, &other.destination))

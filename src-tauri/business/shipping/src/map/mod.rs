@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::SubjectType;
 use systems::logistics::view::ShipmentView;
 use systems::shared::goods::Place;
-use systems::view::Row;
+use systems::view::{Row, Stage};
 use types::{MappedShipment, MappedStop, ShipmentMap};
 use workspace::open_ledger::Workspace;
 use workspace::query::shipments::board;
@@ -77,7 +77,7 @@ fn place_shipment(row: Row, view: &ShipmentView, freight: Freight, index: &mut P
         })
     });
     let last = moves.last().filter(|_| reported.is_none());
-    let departure = last.filter(|(_, one)| one.event == "departed" && row.status == "under-way");
+    let departure = last.filter(|(_, one)| one.event == "departed" && row.has_status(Stage::UnderWay));
     MappedShipment {
         at: reached
             .last()

@@ -105,5 +105,5 @@ impl<'a> Positions<'a> {
 }
 
 fn is_travelling(row: &Row) -> bool {
-    row.transport.is_some() && matches!(row.status.as_str(), "at-place" | "under-way")
+    row.transport.is_some() && (row.has_status(Stage::AtPlace) || row.has_status(Stage::UnderWay))
 }

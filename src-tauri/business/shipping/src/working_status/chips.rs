@@ -3,7 +3,7 @@
 use crate::containers::types::CargoStatus;
 use crate::freight::facts::Freight;
 use systems::shared::goods::{Mode, PartyRef};
-use systems::view::{RowTransport, ShipmentView};
+use systems::view::{RowTransport, ShipmentView, Stage};
 use workspace::query::shipments::{ARRIVING, DEPARTING, EXCEPTION, FLAGGED, IN_HOUSE, IN_TRANSIT, LATE, RECALLED};
 use workspace::read_model::Derivation;
 
@@ -31,7 +31,7 @@ fn is_due_soon(derivation: &Derivation<'_>) -> bool {
 fn list_positions(derivation: &Derivation<'_>, transport: &RowTransport, known: Option<(&ShipmentView, &Freight)>) {
     let us = Some(derivation.workspace.party().to_string());
     let containers = known.map_or(&[][..], |(_, freight)| freight.progress.containers.as_slice());
-    let has_moved = matches!(derivation.row.status.as_str(), "under-way" | "at-place");
+    let has_moved = derivation.row.has_status(Stage::UnderWay) || derivation.row.has_status(Stage::AtPlace);
     let has_left = has_moved || containers.iter().any(|cargo| cargo.status >= CargoStatus::InTransit);
     let is_any_there = containers.iter().any(|cargo| cargo.is_at_end);
     let is_in_transit = if is_any_there {
@@ -73,7 +73,7 @@ pub(crate) fn derive(derivation: &Derivation<'_>, known: Option<(&ShipmentView, 
         EXCEPTION,
         exceptions.map_or(row.exceptions, |one| one.open) > 0,
     );
-    if matches!(row.status.as_str(), "delivered" | "cancelled") {
+    if row.has_status(Stage::Delivered) || row.has_status(Stage::Cancelled) {
         return;
     }
     if !known.is_some_and(|(_, freight)| freight.is_called_off()) {

@@ -10,7 +10,7 @@ use systems::shared::goods::LocalText;
 use systems::shared::places::localised_name;
 use systems::shared::state_parts::StoredPlace;
 use systems::shared::working_status::WorkingStatus;
-use systems::view::Row;
+use systems::view::{Row, Stage};
 use trade::consumers;
 use workspace::query::parallel::read_each;
 use workspace::query::pending::PendingView;
@@ -49,7 +49,11 @@ impl Freight {
 
     /// Where the cargo of an open row was last reported.
     pub(crate) fn reported_place(&self, row: &Row) -> Option<LocalText> {
-        let place = self.progress.place.as_ref().filter(|_| row.status != "delivered")?;
+        let place = self
+            .progress
+            .place
+            .as_ref()
+            .filter(|_| !row.has_status(Stage::Delivered))?;
         Some(localised_name(&StoredPlace::from_place(place)))
     }
 

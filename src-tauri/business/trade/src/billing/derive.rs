@@ -30,7 +30,7 @@ use systems::marketplace::view::InvoiceStatus;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use systems::view::{InvoiceView, Row};
-use systems::{HasSubjectType, SubjectType};
+use systems::{HasSubjectType, RowStatus, SubjectType};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::home_types::HomeEntry;
 use workspace::hooks::system::HomeColumn;
@@ -358,7 +358,7 @@ impl Sale<'_> {
             .invoices
             .iter()
             .any(|sheet| sheet.standing != InvoiceStatus::Settled);
-        if !matches!(self.derivation.row.status.as_str(), "agreed" | "delivered")
+        if !self.derivation.row.has_status(OrderStage::Agreed) && !self.derivation.row.has_status(RowStatus::Delivered)
             || !(is_unpaid || book.invoices.is_empty())
         {
             return Ok(());

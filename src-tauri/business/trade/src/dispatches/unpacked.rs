@@ -21,7 +21,7 @@ use systems::logistics::state::Stage;
 use systems::marketplace::records::Change;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
 use systems::view::{OrderView, Row};
-use systems::{Payload, State};
+use systems::{Payload, RowStatus, State};
 use workspace::hooks::effects::effect_message;
 use workspace::hooks::system::SigningContext;
 use workspace::query::days::{self, day_of, day_of_text, signed_at};
@@ -190,7 +190,7 @@ impl Sale {
         let is_untouched = invoices.is_empty() && view.shipments.is_empty() && book.opening.lines.is_empty();
         let may_all_be_sent = sale.has_cargo || (is_closed && is_untouched);
         // Finished business ends here, before any lot is read.
-        let is_fulfilled = !is_closed && (view.complete || row.status == "delivered");
+        let is_fulfilled = !is_closed && (view.complete || row.has_status(RowStatus::Delivered));
         if view.void || (!may_all_be_sent && (invoices.is_empty() || is_fulfilled)) {
             return Ok(sale);
         }

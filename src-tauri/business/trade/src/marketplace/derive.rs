@@ -11,7 +11,7 @@ use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{DAY_MILLIS, Subject};
 use systems::logistics::state::Stage;
-use systems::marketplace::state::{CertificateState, ListingState};
+use systems::marketplace::state::{CertificateState, ListingState, OrderStage};
 use systems::marketplace::view::{ClaimStatus, evaluate_claims};
 use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
@@ -77,7 +77,7 @@ fn order(derivation: &Derivation<'_>) -> Result<()> {
     if view.seller == us {
         excess::derive_order(derivation, view)?;
     }
-    if view.seller == us && derivation.row.status == "agreed" && is_delivered_as_packed(derivation, view)? {
+    if view.seller == us && derivation.row.has_status(OrderStage::Agreed) && is_delivered_as_packed(derivation, view)? {
         derivation.add_task(HomeColumn::Now, home_entry("order-to-close", None, None, &[]));
     }
     Ok(())

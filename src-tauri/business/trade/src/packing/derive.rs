@@ -25,7 +25,7 @@ impl DerivationHooks for Packings {
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
-        if !derivation.is_ours() || matches!(&*derivation.row.status, "archived" | "cancelled") {
+        if !derivation.is_ours() || derivation.row.is_out_of_use() {
             return Ok(());
         }
         let state = derivation.pending.state(derivation.subject)?;

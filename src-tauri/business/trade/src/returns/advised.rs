@@ -13,11 +13,12 @@ use goods::supply_chain::inventory::counts::lot_state;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::logistics::records::Content;
+use systems::marketplace::state::OrderStage;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::EventTime;
 use systems::view::{OrderView, Stage};
+use systems::{Payload, RowStatus};
 use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::{self, number_of};
@@ -60,9 +61,9 @@ pub fn is_typed(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
 
 /// Whether all goods of an open order are delivered, also by a delivery that is only planned and so not in its row.
 fn is_delivered(workspace: &Workspace, order: &Subject, view: &OrderView) -> Result<bool> {
-    let status = names::row(workspace, order)?.status;
-    if status != "agreed" {
-        return Ok(status == "delivered");
+    let row = names::row(workspace, order)?;
+    if !row.has_status(OrderStage::Agreed) {
+        return Ok(row.has_status(RowStatus::Delivered));
     }
     let shipped = shipped_of(workspace, view)?;
     for part in &shipped.shipments {

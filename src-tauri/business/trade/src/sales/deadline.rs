@@ -14,10 +14,10 @@ use base::error::Result;
 use chrono::NaiveDate;
 use ledger::Subject;
 use systems::logistics::state::Stage;
-use systems::marketplace::state::ShipmentId;
+use systems::marketplace::state::{OrderStage, ShipmentId};
 use systems::shared::goods::PartyRef;
 use systems::view::{OrderView, Row};
-use systems::{HasSubjectType, State, SubjectType};
+use systems::{HasSubjectType, RowStatus, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::pending::PendingView;
@@ -108,7 +108,7 @@ fn awaits_container(workspace: &Workspace, view: &OrderView) -> Result<bool> {
 
 /// The status of an order that was imported with a part delivered, once the rest is delivered or received.
 fn status_after_rest(pending: &PendingView<'_>, row: &Row) -> Result<Option<&'static str>> {
-    if !row.is_a(SubjectType::Order) || row.status != "agreed" {
+    if !row.is_a(SubjectType::Order) || !row.has_status(OrderStage::Agreed) {
         return Ok(None);
     }
     // The state and the details spare a list the history of each open order.
@@ -130,12 +130,13 @@ fn status_after_rest(pending: &PendingView<'_>, row: &Row) -> Result<Option<&'st
 
 /// The day after which the order is late; `None` if no goods are outstanding.
 pub(super) fn due_day(workspace: &Workspace, row: &Row, view: &OrderView) -> Result<Option<NaiveDate>> {
-    let is_running = match row.status.as_str() {
-        "agreed" if status_after_rest(&workspace.pending(), row)?.is_some() => false,
-        "agreed" if row.due.is_some() || if_here(is_short(workspace, view))? == Some(true) => true,
-        "agreed" | "delivered" => if_here(awaits_container(workspace, view))? == Some(true),
-        _ => false,
-    };
+    let is_agreed = row.has_status(OrderStage::Agreed);
+    if is_agreed && status_after_rest(&workspace.pending(), row)?.is_some() {
+        return Ok(None);
+    }
+    let lacks_goods = is_agreed && (row.due.is_some() || if_here(is_short(workspace, view))? == Some(true));
+    let may_await_container = is_agreed || row.has_status(RowStatus::Delivered);
+    let is_running = lacks_goods || (may_await_container && if_here(awaits_container(workspace, view))? == Some(true));
     Ok(is_running.then(|| days::day_of_text(&view.by)))
 }
 
@@ -169,10 +170,10 @@ pub fn show_deadline(pending: &PendingView<'_>, row: &mut Row) {
         status.clone_into(&mut row.status);
         row.due = None;
     } else if row.is_a(SubjectType::Order)
-        && matches!(row.status.as_str(), "agreed" | "delivered")
+        && (row.has_status(OrderStage::Agreed) || row.has_status(RowStatus::Delivered))
         && row.due.is_none()
         && let Ok(order) = parse_subject(&row.subject)
-        && (row.status == "agreed" || has_open_shipment(pending, &order) == Ok(true))
+        && (row.has_status(OrderStage::Agreed) || has_open_shipment(pending, &order) == Ok(true))
         && is_shop_subject(pending, &order) == Ok(false)
         && let Ok(Some(View::Order(view))) = pending.view(&order)
         && let Ok(Some(_)) = due_day(pending.workspace, row, &view)

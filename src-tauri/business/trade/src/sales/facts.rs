@@ -5,9 +5,9 @@ use super::query::{prices_and_terms, terms_record};
 use crate::consumers;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
-use systems::Payload;
 use systems::shared::money::Money;
 use systems::view::{OrderView, Row};
+use systems::{Payload, RowStatus};
 use workspace::open_ledger::Workspace;
 use workspace::query::list_types::TradeFacts;
 use workspace::query::pending::PendingView;
@@ -65,7 +65,7 @@ pub(crate) fn of_view(
     let due = deadline.as_ref().ok().copied().flatten();
     let days_late = due.and_then(|due| u32::try_from((days::today(workspace) - due).num_days()).ok());
     Ok(TradeFacts {
-        with_rejections: (row.status == "received" && lacks_rejected_goods(view)).then_some(true),
+        with_rejections: (row.has_status(RowStatus::Received) && lacks_rejected_goods(view)).then_some(true),
         unreadable: (view.prices.is_some() && prices.is_none())
             .then(|| ErrorCode::DetailsNotHere.into())
             .or(deadline.err()),

@@ -14,12 +14,12 @@ use goods::concerns::types::{Concern, ConcernKind};
 use goods::supply_chain::inventory::stock_totals::sum_by_unit;
 use ledger::Subject;
 use serde_json::json;
-use systems::State;
 use systems::logistics::state::Stage;
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::money::Money;
 use systems::view::{OrderView, Row};
+use systems::{RowStatus, State};
 use workspace::hooks::home_entries::{entry_with_party, home_entry};
 use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::hooks::system::HomeColumn;
@@ -175,7 +175,7 @@ impl Outstanding {
     ) -> Result<Self> {
         let mut left = Self::default();
         // A shipment without a packing list has no quantities, but delivers the order.
-        if view.stage == OrderStage::Agreed && !view.complete && row.status != "delivered" {
+        if view.stage == OrderStage::Agreed && !view.complete && !row.has_status(RowStatus::Delivered) {
             let shipped = shipped_of(workspace, view)?;
             left.lines = left_to_ship(workspace, view, &shipped)?;
             left.is_shortfall = shipped.is_whole() && view.shipments.iter().all(|shipment| shipment.counted);

@@ -12,7 +12,7 @@ use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::Row;
-use systems::{HasSubjectType, State, SubjectType};
+use systems::{HasSubjectType, RowStatus, State, SubjectType};
 
 /// The firms that share one of the names on a page.
 pub(crate) struct Namesakes<'a> {
@@ -122,13 +122,13 @@ impl<'a> Namesakes<'a> {
 
 /// A partner is no namesake of the member that it is linked to, and a merged one of nobody.
 fn remove_linked(workspace: &Workspace, firms: &mut Vec<Row>) -> Result<()> {
-    firms.retain(|firm| firm.status != "archived" || !firm.number.starts_with(UNDONE_MARK));
+    firms.retain(|firm| !firm.has_status(RowStatus::Archived) || !firm.number.starts_with(UNDONE_MARK));
     let members = firms.iter().filter(|firm| firm.is_a(SubjectType::Party));
     let members: Vec<String> = members.map(|member| member.number.clone()).collect();
     let mut linked = BTreeSet::new();
     for firm in firms
         .iter()
-        .filter(|firm| (!members.is_empty() || firm.status == "archived") && firm.is_a(SubjectType::Partner))
+        .filter(|firm| (!members.is_empty() || firm.has_status(RowStatus::Archived)) && firm.is_a(SubjectType::Partner))
     {
         let partner = PartyRef::Partner(parse_subject(&firm.subject)?);
         let is_merged = names::survivor(workspace, &partner)? != partner;

@@ -14,7 +14,7 @@ pub use node::number_key;
 use node::{NumberKind, RowPage, RowQuery, Run, SealedIndex};
 use std::collections::BTreeSet;
 use systems::SubjectType;
-use systems::view::{Row, RowFilter, ShipmentView};
+use systems::view::{Row, RowFilter, ShipmentView, Stage};
 
 /// By the [`number_key`] of each of its numbers. The rank is the position of the kind in [`INDEXED_KINDS`].
 pub const NUMBERED: Role = Role::new("shipment-number", &[SubjectType::Shipment]);
@@ -112,7 +112,7 @@ pub fn numbered(workspace: &Workspace, texts: &[String]) -> Result<Vec<Vec<(Numb
     let mut open = Vec::from_iter(texts.iter().zip(&mut found));
     open.retain(|(_, rows)| {
         // The number of a cancelled job may have gone to the shipment into which it was merged.
-        let mut standing = rows.iter().filter(|(_, row)| row.status != "cancelled");
+        let mut standing = rows.iter().filter(|(_, row)| !row.has_status(Stage::Cancelled));
         standing.all(|(kind, _)| !matches!(kind, NumberKind::Container | NumberKind::Number))
     });
     if open.is_empty() {

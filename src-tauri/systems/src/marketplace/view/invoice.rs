@@ -179,8 +179,7 @@ impl InvoiceState {
     /// Fills in the invoice's row. Only the due date is stored; the reader's clock decides whether it is overdue.
     pub(crate) fn fill_row(&self, row: &mut Row, lookup: &Lookup<'_>) {
         row.set_counterparty([subject_of(&self.payer)], lookup);
-        let status = serde_json::to_value(self.status()).unwrap_or_default();
-        row.status = status.as_str().unwrap_or_default().to_owned();
+        row.set_status(self.status());
         row.due = (!self.settled && !self.void).then(|| self.due.to_string());
     }
 }

@@ -1,6 +1,7 @@
 //! Builds the view of an order with its shipments, returns and invoices.
 
 use super::invoice::{InvoiceView, invoice_views};
+use crate::RowStatus;
 use crate::marketplace::records::{Change, Delivery, Periods, ReturnAsked, ReturnLine, ReturnReason};
 use crate::marketplace::state::{OrderShipment, OrderStage, OrderState, ReturnStage, ShipmentId, stored_terms};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
@@ -372,15 +373,13 @@ impl OrderState {
             row.quantity = (self.lines.len() == 1).then(|| first.quantity.clone());
         }
         let received = self.stage == OrderStage::Agreed && self.is_complete();
-        let stage = serde_json::to_value(self.stage).unwrap_or_default();
-        row.status = if received {
-            "received"
+        if received {
+            row.set_status(RowStatus::Received);
         } else if self.closed {
-            "closed"
+            row.set_status(RowStatus::Closed);
         } else {
-            stage.as_str().unwrap_or_default()
+            row.set_status(self.stage);
         }
-        .to_owned();
         row.place = Some(places::localised_name(&self.delivery.place));
         row.due = (self.completed_at().is_none() && !self.closed).then(|| self.delivery.by.to_string());
         row.single_sourced = !self.awaiting.is_empty();

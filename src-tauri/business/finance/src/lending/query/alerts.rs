@@ -8,9 +8,9 @@ use goods::concerns::Finder;
 use goods::concerns::types::{ConcernKind, Concerns};
 use ledger::Subject;
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::marketplace::view::{InvoiceStatus, ReturnStatus};
 use systems::shared::money::Bps;
+use systems::{Payload, RowStatus};
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
@@ -27,7 +27,7 @@ pub(crate) fn find(pending: &PendingView<'_>, finder: &mut Finder<'_>, view: &Vi
         View::Guarantee(guarantee) => {
             let contract = names::row(pending.workspace, &parse_subject(&guarantee.contract)?)?;
             vec![
-                (LendingAlert::Dispute, contract.status == "disputed"),
+                (LendingAlert::Dispute, contract.has_status(RowStatus::Disputed)),
                 (
                     LendingAlert::Called,
                     guarantee.calls.iter().any(|call| call.open > Bps(0)),

@@ -195,7 +195,7 @@ pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
         .and_then(|invoice| invoice.financing_obstacle(now));
     if finance.declined.contains(&us) {
         "declined".clone_into(&mut row.status);
-    } else if obstacle.is_some() && row.status == "asked" {
+    } else if obstacle.is_some() && row.has_status(FinanceStage::Asked) {
         "lapsed".clone_into(&mut row.status);
     } else if is_offered && finance.stage == FinanceStage::Asked {
         "offered".clone_into(&mut row.status);

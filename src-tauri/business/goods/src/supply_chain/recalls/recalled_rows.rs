@@ -8,7 +8,7 @@ use ledger::Subject;
 use node::{RowPage, RowQuery};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::view::Row;
-use systems::{HasSubjectType, State, SubjectType};
+use systems::{HasSubjectType, RowStatus, State, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
@@ -21,7 +21,9 @@ fn named(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
 }
 
 fn is_unmarked(row: &Row) -> bool {
-    matches!(row.subject_type(), SubjectType::Lot | SubjectType::Item) && !row.recalled && row.status != "cancelled"
+    matches!(row.subject_type(), SubjectType::Lot | SubjectType::Item)
+        && !row.recalled
+        && !row.has_status(RowStatus::Cancelled)
 }
 
 fn add_lots(rows: &mut [Row], reached: &BTreeMap<String, u32>) {
@@ -115,7 +117,10 @@ pub fn page(workspace: &Workspace, mut query: RowQuery, read: impl Fn(RowQuery) 
         ..query.clone()
     };
     let is_added = |row: &Row| {
-        !row.recalled && row.recalled_lots.is_none() && row.status != "cancelled" && reached.contains_key(&row.subject)
+        !row.recalled
+            && row.recalled_lots.is_none()
+            && !row.has_status(RowStatus::Cancelled)
+            && reached.contains_key(&row.subject)
     };
     let mut added = read(of_reached)?.rows;
     added.retain(is_added);

@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::parties::records::{PartnerNamed, Role, Visibility};
 use systems::parties::sealed::{partner_id, profile_of};
 use systems::shared::goods::{LocalText, PartyRef};
-use systems::{HasSubjectType, KindId, SubjectType};
+use systems::{HasSubjectType, KindId, RowStatus, SubjectType};
 use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -79,7 +79,7 @@ impl PartnerDirectory {
         workspace.node.wait_for_views();
         let mut all = Self::default();
         for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
-            if row.status == "archived" && row.number.starts_with(UNDONE_MARK) {
+            if row.has_status(RowStatus::Archived) && row.number.starts_with(UNDONE_MARK) {
                 continue;
             }
             let subject = parse_subject(&row.subject)?;
@@ -93,7 +93,7 @@ impl PartnerDirectory {
                 continue;
             };
             let known = KnownParty {
-                archived: row.status == "archived",
+                archived: row.has_status(RowStatus::Archived),
                 is_numbered: !number.is_empty() && row.generated_number != Some(true),
                 number: number.to_owned(),
                 country: row.country.unwrap_or_default(),

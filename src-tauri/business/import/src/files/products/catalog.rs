@@ -8,8 +8,8 @@ use base::i18n::Language;
 use goods::supply_chain::products::product_index::{Match, ProductIndex};
 use ledger::Subject;
 use node::RowQuery;
-use systems::SubjectType;
 use systems::shared::goods::Unit;
+use systems::{RowStatus, SubjectType};
 use workspace::open_ledger::Workspace;
 
 /// Numbers that a question offers; any other can be typed.
@@ -39,7 +39,7 @@ impl Catalog {
         let mut catalog = Self::default();
         for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
             let subject = parse_subject(&row.subject)?;
-            if row.status == "archived" && marks::is_removed(workspace, &subject)? {
+            if row.has_status(RowStatus::Archived) && marks::is_removed(workspace, &subject)? {
                 continue;
             }
             let product = Product {

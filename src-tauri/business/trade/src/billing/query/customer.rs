@@ -21,7 +21,7 @@ use ledger::Subject;
 use node::model::{MoneyBalance, ReadModel, Related, RelatedPage};
 use std::collections::BTreeMap;
 use systems::shared::goods::PartyRef;
-use systems::{HasSubjectType, SubjectType};
+use systems::{HasSubjectType, RowStatus, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::{days, names, parties, twins};
@@ -251,7 +251,10 @@ pub fn customer_account(workspace: &Workspace, customer: &str, pages: AccountPag
     // The whole lists hold every payment already.
     let received = customer.page(RECEIVED_FROM, pages.payments_offset, pages.limit.unwrap_or(0))?;
     let orders = read_orders(&pending, &sold.rows)?;
-    let damaged = orders.iter().filter(|order| order.row.status == "unreadable").count();
+    let damaged = orders
+        .iter()
+        .filter(|order| order.row.has_status(RowStatus::Unreadable))
+        .count();
     let mut incomplete = customer
         .page(INCOMPLETE_SALE, 0, 0)?
         .total

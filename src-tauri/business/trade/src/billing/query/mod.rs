@@ -25,8 +25,9 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use book::OrderBook;
 use ledger::Subject;
+use systems::marketplace::view::InvoiceStatus;
 use systems::view::Row;
-use systems::{HasSubjectType, Payload, SubjectType};
+use systems::{HasSubjectType, Payload, RowStatus, SubjectType};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
@@ -48,8 +49,11 @@ pub fn mark_cancelled(pending: &PendingView<'_>, row: &mut Row) {
     if row.is_a(SubjectType::Invoice) {
         match is_cancelled(pending, &row.subject) {
             Ok(Some(false)) => {}
-            Ok(Some(true)) => (row.status, row.due) = ("cancelled".to_owned(), None),
-            Ok(None) | Err(_) if row.status == "settled" => row.status = "closed".to_owned(),
+            Ok(Some(true)) => {
+                row.set_status(RowStatus::Cancelled);
+                row.due = None;
+            }
+            Ok(None) | Err(_) if row.has_status(InvoiceStatus::Settled) => row.set_status(RowStatus::Closed),
             Ok(None) | Err(_) => {}
         }
     }
