@@ -24,7 +24,7 @@ interface Case {
   text: string;
 }
 
-const FILE = join(dirname(fileURLToPath(import.meta.url)), "../../../../tests/fixtures/arithmetic-cases.json");
+const FILE = join(dirname(fileURLToPath(import.meta.url)), "../../../../../tests/fixtures/arithmetic-cases.json");
 const CASES: Case[] = JSON.parse(readFileSync(FILE, "utf8"));
 
 const CALCULATIONS: Record<string, (input: Case) => unknown> = {
