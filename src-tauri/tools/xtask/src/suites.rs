@@ -43,6 +43,8 @@ pub struct Suite {
     pub needs_linux: Option<&'static str>,
     /// It types into real windows, so that nothing may run beside it.
     pub runs_alone: bool,
+    /// Threads beyond the cores, since many tests wait for processes and sockets rather than compute.
+    pub spare_threads: usize,
 }
 
 /// The longest come first, so that none is left to run alone at the end.
@@ -50,9 +52,13 @@ pub const SUITES: &[Suite] = &[
     Suite {
         needs_linux: Some("Xvfb and WebKitGTK's driver"),
         runs_alone: true,
+        spare_threads: 0,
         ..suite("--test e2e_desktop", E2e)
     },
-    suite("--test calls", E2eMatching(NETWORKS_AND_FAULTS)),
+    Suite {
+        spare_threads: 3,
+        ..suite("--test calls", E2eMatching(NETWORKS_AND_FAULTS))
+    },
     suite("--lib", Quick),
     suite("--test byzantine", E2e),
     Suite {
@@ -80,6 +86,7 @@ const fn suite(targets: &'static str, split: Split) -> Suite {
         split,
         needs_linux: None,
         runs_alone: false,
+        spare_threads: 1,
     }
 }
 

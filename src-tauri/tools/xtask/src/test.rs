@@ -210,8 +210,7 @@ impl Selection {
             return Ok(());
         }
         let skipped = ignored::skipped_tests(program, &filter, self.long)?;
-        // Many tests wait for processes and sockets rather than compute.
-        let threads = cores() + usize::from(!suite.runs_alone);
+        let threads = cores() + suite.spare_threads;
         let cmd = self
             .with_environment(program.cmd(self.timeout_minutes()))
             .args(["--include-ignored", "--test-threads", &threads.to_string()])
