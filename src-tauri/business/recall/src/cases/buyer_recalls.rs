@@ -192,17 +192,39 @@ pub(super) fn lots_sold(workspace: &Workspace, report: &Report) -> Result<BTreeS
     Ok(sold)
 }
 
+/// Those of the reports that their buyer has not withdrawn and that we have not declined.
+fn standing(workspace: &Workspace, mut reports: Vec<Report>) -> Result<Vec<Report>> {
+    reports.retain(|report| report.recall.status != RecallStatus::Withdrawn);
+    if !reports.is_empty() {
+        let declined = stored::<Declined>(workspace)?;
+        reports.retain(|report| declined.iter().all(|one| one.0 != report.id()));
+    }
+    Ok(reports)
+}
+
+/// Our lots that a buyer has recalled and on which we have not decided, each with the time of the report.
+pub(super) fn undecided_lots(workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
+    let mut found = Vec::new();
+    for report in standing(workspace, reports(workspace)?)? {
+        let named = lots_named(workspace, &report)?;
+        let recalled = blocking::recalled_at(workspace, named.iter(), workspace.clock.now())?;
+        // Tracing the sales is costly, and every list of stock asks.
+        if named != recalled {
+            let lots = &lots_sold(workspace, &report)? - &recalled;
+            found.extend(lots.into_iter().map(|lot| (lot, report.as_of)));
+        }
+    }
+    Ok(found)
+}
+
 /// Adds an urgent task for each buyer's recall that we have neither followed nor declined.
 pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let mut open = reports(workspace)?;
-    if open.is_empty() {
+    let all = reports(workspace)?;
+    if all.is_empty() {
         return Ok(());
     }
-    home.now.extend(responsible_buyers::home_entries(workspace, &open)?);
-    open.retain(|report| report.recall.status != RecallStatus::Withdrawn);
-    let declined = stored::<Declined>(workspace)?;
-    open.retain(|report| declined.iter().all(|one| one.0 != report.id()));
-    for report in open {
+    home.now.extend(responsible_buyers::home_entries(workspace, &all)?);
+    for report in standing(workspace, all)? {
         let sold = lots_sold(workspace, &report)?;
         let lots = &sold - &blocking::recalled_at(workspace, sold.iter(), workspace.clock.now())?;
         // A partner that we have confirmed is heard even if its numbers are none of ours.

@@ -120,11 +120,11 @@ pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice]) ->
     Ok(lots)
 }
 
-/// The lots that any recall or notice asks about, each with the time of that.
+/// The lots that any recall, supplier's notice or buyer's recall asks about, each with the time of that.
 pub fn all(workspace: &Workspace) -> Result<Vec<(Subject, Time)>> {
     let cases = recall_cases::all(workspace)?;
     let notices = mail::notices(workspace)?;
-    let mut found = Vec::new();
+    let mut found = super::buyer_recalls::undecided_lots(workspace)?;
     for case in &cases {
         let since = page::notice_of(case, &notices).map_or(case.since, |notice| notice.since);
         found.extend(of_case(workspace, case, &notices)?.into_iter().map(|lot| (lot, since)));

@@ -43,6 +43,34 @@ fn a_supplier_may_decline_and_a_withdrawal_ends_the_task() {
 }
 
 #[test]
+fn a_lot_that_its_buyer_has_recalled_is_not_shipped_unawares_until_the_supplier_decides() {
+    for tie in TIES {
+        let trade = Trade::new(tie);
+        trade.ship();
+        trade.deliver(0);
+        trade.recall_by_buyer();
+        trade.until("the task", || trade.buyer_recall_task().is_some());
+        let seller = &trade.seller;
+        let shipment = plan(seller, "SH-2", &partner(seller, "B", "Weber", "DE"), None);
+        let is_warned = || {
+            let contents = json!([{ "subject": seller.subject("lot", "SECRET-LOT"), "quantity": pieces(1) }]);
+            let at = json!({ "time": seller.app().workspace().unwrap().clock.now(), "zone": "+08:00" });
+            let body = json!({ "shipment": shipment, "place": place("Ningbo", "CNNBO"), "at": at,
+                "packages": [{ "mark": "1", "kind": "CT", "contents": contents }] });
+            let packing = json!({ "call": "review", "payloads": [{ "kind": "logistics.packed.1", "body": body }] });
+            seller
+                .call(packing)
+                .to_string()
+                .contains("consequence.recall-may-cover")
+        };
+        assert!(is_warned(), "{tie:?}");
+        let id = trade.buyer_recall_task().unwrap()["values"]["id"].take();
+        seller.call(json!({ "call": "recall-report-decline", "id": id }));
+        assert!(!is_warned(), "{tie:?}");
+    }
+}
+
+#[test]
 fn the_responsible_persons_recall_is_published_without_a_decision() {
     for tie in TIES {
         let trade = Trade::new(tie);
