@@ -148,6 +148,7 @@ fn plan(workspace: &Workspace, input: &GoodsReceiptInput) -> Result<Plan> {
     }
     warnings::explain_shortages(&mut plan, &delivery, &entry);
     warnings::explain_doubts(&mut plan, &delivery, &entry);
+    warnings::explain_ignored_shortage(&mut plan, &delivery, &entry)?;
     if entry.at.as_ref() != delivery.arrived() {
         clear_dates(&mut plan, &delivery, &mut entry)?;
     }

@@ -19,6 +19,7 @@ use goods::supply_chain::receiving::receipts::versions;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use systems::logistics::records::ExceptionCode;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{EventTime, PartyRef};
 use systems::shared::stock::uses;
@@ -203,6 +204,27 @@ pub(super) fn explain_doubts(plan: &mut Plan, delivery: &Delivery<'_>, entry: &E
         let effect = effect_message("consequence.purchase-unadvised", []);
         plan.explain(effect.with_value("lots", join_names(numbers.into_iter())));
     }
+}
+
+/// Warns of a receipt of all that was sent, although packages of the shipment were counted as missing.
+pub(super) fn explain_ignored_shortage(plan: &mut Plan, delivery: &Delivery<'_>, entry: &Entry) -> Result<()> {
+    let mut sent = 0_i64;
+    let mut received = 0_i64;
+    for article in &delivery.purchase.articles {
+        sent += delivery.lots_of(article).map(|lot| lot.sent).sum::<i64>();
+        received += total(&entry.lines, article).received;
+    }
+    let Some(View::Shipment(shipment)) = plan.before().pending().view(&delivery.shipment)? else {
+        return Ok(());
+    };
+    let is_short = shipment
+        .exceptions
+        .iter()
+        .any(|open| open.code == ExceptionCode::Shortage);
+    if is_short && sent > 0 && received >= sent {
+        explain(plan, "consequence.purchase-counted-short", &delivery.shipment);
+    }
+    Ok(())
 }
 
 /// Whether a receipt has accepted fewer single items than a shipment brought.

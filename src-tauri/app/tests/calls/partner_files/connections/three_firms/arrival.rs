@@ -62,6 +62,26 @@ fn damage_at_the_buyers_risk_blocks_the_goods_and_leaves_the_order_fulfilled() {
 }
 
 #[test]
+fn a_goods_receipt_of_everything_is_doubted_after_a_short_count() {
+    for tie in TIES {
+        let trade = Trade::new(tie);
+        trade.ship();
+        trade.deliver(0);
+        let buyer = &trade.buyer;
+        count(buyer, 9);
+        let order = rows(buyer, "orders")[0]["subject"].take();
+        let product = open(buyer, &order)["view"]["lines"][0]["product"].take();
+        for (received, is_doubted) in [(100, true), (90, false)] {
+            let lines = json!([{ "product": product, "received": pieces(received) }]);
+            let input = json!({ "order": order, "shipment": shipments(buyer)[0], "lines": lines });
+            let review = buyer.call(json!({ "call": "review-goods-receipt", "input": input }));
+            let has_doubt = review.to_string().contains("consequence.purchase-counted-short");
+            assert_eq!(has_doubt, is_doubted, "{tie:?} {received}");
+        }
+    }
+}
+
+#[test]
 fn the_proof_of_a_typed_purchase_names_its_goods_and_what_was_missing() {
     let buyer = firm("Rhein Import", "DE");
     product(&buyer, "LAMP", "Desk lamp");
