@@ -99,6 +99,10 @@ pub struct Detail {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub withheld: Option<bool>,
+    /// Present for a shipment with which we have to do only as its forwarder.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub forwarded: Option<bool>,
     /// Whether it was finished before the firm moved into this alliance, and the validators do not have it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -164,6 +168,12 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     add_recalled_sources(workspace, &inherited_recalls, &mut names)?;
     let grants = grants::grants_of_subject(workspace, &subject, pending.outbox()?)?;
     let owed = hooks::pending_actions(workspace, &view).into_iter();
+    let only_forwards = workspace.node.only_forwards(&workspace.party(), &subject)?;
+    let mut actions = Lookups::run(|lookups| allowed_actions(workspace, lookups, &subject, &view, &entry.state))?;
+    // The copy of a forwarder that was replaced still names it.
+    if only_forwards && is_withheld {
+        actions.clear();
+    }
     Ok(Detail {
         row,
         freight: shipping::freight::stated(&pending, &subject, &records)?,
@@ -176,11 +186,12 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         supplier_numbers: contents::supplier_numbers(workspace, &view)?,
         copies: partner_files::links::copies(workspace, &subject)?,
         names,
-        actions: Lookups::run(|lookups| allowed_actions(workspace, lookups, &subject, &view, &entry.state))?,
+        actions,
         owed: owed.map(PendingAction::into_reply).collect(),
         grants: Some(grants).filter(|grants| !grants.is_empty()),
         archived: workspace.node.is_archived(&subject)?.then_some(true),
         withheld: is_withheld.then_some(true),
+        forwarded: only_forwards.then_some(true),
         inherited_recalls,
         source: match &view {
             View::Event(_) => import::files::source_file(workspace, records.first())?,
@@ -321,6 +332,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods, row: Row) -> Res
         supplier_numbers: Vec::new(),
         grants: None,
         withheld: None,
+        forwarded: None,
         archived: None,
         inherited_recalls,
         source: None,

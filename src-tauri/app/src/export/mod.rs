@@ -60,6 +60,9 @@ pub(crate) fn export(
     let mut made_for = None;
     if has_audience {
         let about = subject_of(workspace, subject.as_deref(), record.as_deref())?;
+        if workspace.node.only_forwards(&workspace.party(), &about)? {
+            return Err(ErrorCode::ExportForwarded.at("as").with("value", kind));
+        }
         audience = audience::decide(workspace, &about, wanted)?.map(|audience| (about, audience));
         made_for = Some(audience::describe(workspace, audience.as_ref().map(|(_, who)| who))?);
     } else if wanted.is_some_and(|wanted| !audience::is_full(wanted)) {

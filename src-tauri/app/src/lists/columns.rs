@@ -28,6 +28,7 @@ use trade::sales::types::{PriceLists, UnitPrice};
 use trade::{consumers, packing, payables, sales};
 use workspace::backup::{losses, types::LossKind};
 use workspace::open_ledger::Workspace;
+use workspace::query::booking::Booking;
 use workspace::query::list_types::{Table, TradeFacts};
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
@@ -420,7 +421,11 @@ impl Reader<'_> {
         let Some(found) = self.pending.find(subject)? else {
             return Ok(Vec::new());
         };
-        let private = amendment::private_fields(self.pending.workspace, &found.records)?;
+        let booking = Booking::for_us(self.pending, &found.records)?.unwrap_or_default();
+        let mut private = amendment::private_fields(self.pending.workspace, &found.records)?;
+        for (name, text) in booking.fields {
+            private.entry(name).or_insert(text.into());
+        }
         line.extend(field_values::private_values(&private));
         let Some(current) = amendment::initial_amendment(&found.entry.state, &found.records) else {
             return Ok(Vec::new());
@@ -438,6 +443,15 @@ impl Reader<'_> {
             ("consignor_country", country(&plan.consignor)?),
             ("consignee_country", country(&plan.consignee)?),
         ];
+        // A forwarder has no packing list, only what its booking says.
+        if let Some(cargo) = booking.cargo {
+            entries.extend([
+                ("goods", text(cargo.description)),
+                ("packages", Some(ImportValue::Number(cargo.packages.to_string()))),
+                ("weight", field_values::mass_value(cargo.gross_grams)),
+            ]);
+            return Ok(entries);
+        }
         let packed = self.read_or_mark(
             packing::query::packing_list(self.pending.workspace, subject),
             &mut entries,

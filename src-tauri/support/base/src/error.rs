@@ -324,6 +324,7 @@ error_codes! {
     ExportAudienceFormat = "export-audience-format",
     ExportAudienceUnrelated = "export-audience-unrelated",
     ExportDoesNotHold = "export-does-not-hold",
+    ExportForwarded = "export-forwarded",
     ExportInvalid = "export-invalid",
     ExportNoEvents = "export-no-events",
     ExportNoMandate = "export-no-mandate",

@@ -9789,6 +9789,10 @@ grants?: Array<GrantLine>,
  */
 withheld?: boolean, 
 /**
+ * Present for a shipment with which we have to do only as its forwarder.
+ */
+forwarded?: boolean, 
+/**
  * Whether it was finished before the firm moved into this alliance, and the validators do not have it.
  */
 archived?: boolean, 

@@ -137,7 +137,7 @@ export function Actions(props: ActionsProps) {
       {props.detail.archived && <Banner tone="signed" title={t("move.archived-page")} id="archived" />}
       {props.detail.withheld && !props.detail.grants && (
         <Banner tone="late" title={t("grants.outdated")} id="copy-withheld">
-          {t("reading.copy-withheld")}
+          {t(props.detail.forwarded ? "reading.forwarder-replaced" : "reading.copy-withheld")}
         </Banner>
       )}
     </>
@@ -163,9 +163,10 @@ function SubjectFiles({ detail, pdfs, mainPdf, isProofMain }: ActionsProps & { i
     <>
       {pdfs && <PdfMenu subject={row.subject} kinds={pdfs} main={mainPdf} />}
       {view.type === "shipment" && <TransportPapers shipments={[row.subject]} />}
-      <SendSubject detail={detail} />
+      {!detail.forwarded && <SendSubject detail={detail} />}
       <ExportMenu
         isProofMain={isProofMain}
+        isForwarded={detail.forwarded}
         subject={row.subject}
         type={view.type === "disclosed" ? row.type : view.type}
       />

@@ -11,6 +11,8 @@ import { useExport } from "./useExport";
 /** Subject types besides shipments that have EPCIS events. */
 const EPCIS_TYPES = ["product", "lot", "item", "event"];
 const EPCIS_FORMATS = ["epcis", "epcis-xml", "epcis-xml-1.2"];
+/** The formats of a shipment that name no lot, which are all that its forwarder gets. */
+const TRANSPORT_FORMATS = ["dcsa", "efti"];
 
 /** Subject types for which a buyer may want a proof of origin. */
 const ORIGIN_PROOF_TYPES = ["lot", "item"];
@@ -19,7 +21,7 @@ const ORIGIN_PROOF_TYPES = ["lot", "item"];
 export function exportFormats(type: string, migrated = false): string[] {
   if (type === "record") return ["credential", ...(migrated ? ["first-evidence"] : [])];
   if (type === "party" || type === "partner") return ["evidence", "credential"];
-  if (type === "shipment") return ["evidence", ...EPCIS_FORMATS, "dcsa", "efti", "credential", "anchor"];
+  if (type === "shipment") return ["evidence", ...EPCIS_FORMATS, ...TRANSPORT_FORMATS, "credential", "anchor"];
   const passport = ORIGIN_PROOF_TYPES.includes(type) ? ["untp"] : [];
   return ["evidence", ...(EPCIS_TYPES.includes(type) ? EPCIS_FORMATS : []), ...passport, "credential", "anchor"];
 }
@@ -66,11 +68,12 @@ export function ExportMenu(props: {
   type: string;
   migrated?: boolean;
   isProofMain?: boolean;
+  isForwarded?: boolean | undefined;
 }) {
   const { t } = useTranslation();
   const exporter = useExport(props);
   const { run, pending } = exporter;
-  const formats = exportFormats(props.type, props.migrated);
+  const formats = props.isForwarded ? TRANSPORT_FORMATS : exportFormats(props.type, props.migrated);
   const isForBuyer = ORIGIN_PROOF_TYPES.includes(props.type);
   return (
     <>

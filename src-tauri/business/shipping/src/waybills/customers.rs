@@ -53,7 +53,10 @@ fn relate_to_customers(derivation: &Derivation<'_>) -> Result<()> {
     };
     // A validator also holds other firms' shipments.
     let us = PartyRef::Party(derivation.workspace.party());
-    let is_ours = [&view.consignor, &view.consignee].contains(&&us) || view.custody.iter().any(|link| link.to == us);
+    let is_side = [&view.consignor, &view.consignee].contains(&&us);
+    let has_held_it = view.custody.iter().any(|link| link.to == us);
+    let is_forwarder = view.plan.iter().any(|plan| plan.forwarder.as_ref() == Some(&us));
+    let is_ours = is_side || has_held_it || is_forwarder;
     let delivery = view.movements.iter().rfind(|moved| moved.event == "delivered");
     if !is_ours || delivery.is_some_and(|moved| derivation.is_past(moved.at.time.plus_millis(DELIVERED_MILLIS))) {
         return Ok(());

@@ -3,6 +3,7 @@
 import { useTimeout } from "@mantine/hooks";
 import { useState } from "react";
 import type {
+  Concern,
   ContainerProgress,
   ExceptionView,
   MovementView,
@@ -318,12 +319,14 @@ export function ShipmentDetail(props: DetailProps) {
 function ShipmentConcerns({ view, hasRecallBanner }: { view: ShipmentView; hasRecallBanner: boolean }) {
   const { subject } = view;
   const isToArrive = view.stage !== "delivered" && view.packages.length > 0;
+  // Holds have banners of their own. A recall that names the shipment is that of cargo whose lots we do not know.
+  const isOwnHold = (concern: Concern) => concern.subject === subject && concern.kind !== "recall";
   return (
     <>
       <Concerns
         subject={subject}
         except={(one) =>
-          (hasRecallBanner && isLedgerRecall(one)) || one.subject === subject || (isToArrive && isUnmetRequirement(one))
+          (hasRecallBanner && isLedgerRecall(one)) || isOwnHold(one) || (isToArrive && isUnmetRequirement(one))
         }
       />
       {isToArrive && <ConformityWarning query={{ subjects: [subject] }} />}

@@ -69,6 +69,26 @@ it.each([
   expect(screen.queryAllByTestId("count-packages")).toHaveLength(buttons);
 });
 
+it("warns a forwarder of a recall of the cargo, and offers it no file that names lots", async () => {
+  const recall = {
+    kind: "recall",
+    subject: SUBJECT,
+    number: "S-1",
+    hazard: "serious",
+    what: {},
+    by: null,
+    since: null,
+  };
+  renderPage(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: () => ({ ...shipmentDetail(), forwarded: true }),
+    concerns: () => ({ found: [recall], unknown: [], clear: [] }),
+  });
+  expect(await screen.findByTestId("concern-recall")).toHaveTextContent("S-1");
+  await userEvent.click(screen.getByRole("button", { name: "Documents" }));
+  expect(await screen.findByTestId("export-dcsa")).toBeInTheDocument();
+  expect(screen.queryByTestId("export-evidence")).toBeNull();
+});
+
 it("expects no arrival and offers no goods receipt for cargo that is lost", async () => {
   const page = shipmentDetail();
   const view = page.view as ShipmentView;

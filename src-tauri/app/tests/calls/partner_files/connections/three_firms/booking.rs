@@ -50,6 +50,49 @@ fn validators_disclose_the_goods_to_the_buyer_and_not_to_the_forwarder() {
     }
 }
 
+#[test]
+fn a_replaced_member_is_offered_no_more_work_on_the_job() {
+    let trade = Trade::new(Tie::Members);
+    trade.ship();
+    let former = &trade.forwarders[0];
+    let job = shipments(former).remove(0);
+    trade.change_forwarder(1);
+    trade.until("the end of its access", || open(former, &job)["withheld"] == true);
+    let page = open(former, &job);
+    assert_eq!(page["actions"], json!([]));
+    assert_eq!(page["forwarded"], true);
+}
+
+#[test]
+fn a_forwarders_reports_and_exports_have_the_cargo_and_no_lot() {
+    for tie in TIES {
+        let trade = Trade::new(tie);
+        trade.ship();
+        let forwarder = &trade.forwarders[0];
+        let text_of = |file: &Value| {
+            let content = base::convert::decode_base64(file["content"].as_str().unwrap(), "").unwrap();
+            String::from_utf8(content).unwrap()
+        };
+        let query = json!({ "table": "shipments", "text": "", "chip": "all", "sort": "number", "descending": false });
+        let list = json!({ "call": "export-list", "query": query, "format": "csv", "language": "en" });
+        let list = text_of(&forwarder.call(list));
+        assert!(list.contains("\"Battery\",10,310,0.600"), "{tie:?} {list}");
+
+        let report = json!({ "call": "status-report", "customer": "Fiets Import", "language": "en", "format": "xlsx" });
+        let report = cells(make_paper(forwarder, report));
+        assert!(
+            report.contains(FIRST) && !report.contains("SECRET-LOT"),
+            "{tie:?} {report}"
+        );
+
+        let events = json!({ "call": "export", "subject": shipments(forwarder)[0], "as": "epcis", "for": "full" });
+        match forwarder.app().call(events) {
+            Ok(reply) => assert!(!reply.to_string().contains("SECRET-LOT"), "{tie:?} {reply}"),
+            Err(refusal) => assert_eq!(refusal["code"], "export-forwarded", "{tie:?}"),
+        }
+    }
+}
+
 /// A job sheet with the containers only, which leaves a doubt.
 fn vague_row(job: &str) -> String {
     format!("{job},,{FIRST},,COSCO,sea,Foshan Cells Co,Fiets BV,Ningbo,Rotterdam,Cells,10,,7")
