@@ -4,16 +4,16 @@
 mod tidy {
     pub mod architecture;
     pub mod imports;
+    pub mod leftovers;
     pub mod paths;
     pub mod purity;
     pub mod rust;
-    pub mod shape;
     pub mod translations;
     pub mod tree;
 }
 
 use tidy::tree::{Example, Offence, Tree};
-use tidy::{architecture, paths, purity, shape, translations};
+use tidy::{architecture, leftovers, paths, purity, translations};
 
 fn assert_holds(rule: fn(&Tree) -> Vec<Offence>) {
     let offences = rule(Tree::repository());
@@ -54,8 +54,7 @@ macro_rules! rules {
 }
 
 rules! {
-    shape::script_function_length,
-    shape::unfinished,
+    leftovers::unfinished,
     purity::no_panics,
     purity::pure_crates,
     purity::no_doc_tests,

@@ -43,7 +43,6 @@ fn random_action() -> impl Strategy<Value = RandomAction> {
 const PARTY_NAMES: [&str; 3] = ["M", "C", "B"];
 
 /// Builds the record for an action. The lots, items, shipments and earlier record that it names may or may not exist.
-#[expect(clippy::too_many_lines, reason = "one arm for each kind of record")]
 fn record_for(action: &RandomAction, world: &World) -> (&'static str, &'static str, Value) {
     let RandomAction {
         kind,
@@ -245,7 +244,6 @@ proptest! {
 
 /// States with the longest names and every list full stay below 16 KiB (`World::submit` checks each).
 #[test]
-#[expect(clippy::too_many_lines, reason = "one state after the other is filled")]
 fn largest_states_fit_size_limit() {
     let mut world = initial_world();
     let long = |n: usize| "货".repeat(13) + &format!("{n:02}");

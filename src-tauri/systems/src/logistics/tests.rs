@@ -136,7 +136,6 @@ fn malformed_records() -> Scenario {
     )
 }
 
-#[expect(clippy::too_many_lines, reason = "a table of cases")]
 fn packing_scenario() -> Scenario {
     let item = |received: Option<&str>| {
         let content = json!({"subject": "item:@M:COVER.1", "quantity": amount(1, "H87")});

@@ -85,7 +85,6 @@ pub fn all() -> Vec<Lie> {
     forgeries
 }
 
-#[expect(clippy::too_many_lines, reason = "a table of cases")]
 fn form_cases(file: &SetChangeFixture) -> Vec<Lie> {
     let (first, second) = (&file.value["sets"][0], &file.value["sets"][1]);
     let no_change = serde_json::to_value(file.ledger().set_change(3)).unwrap();

@@ -8,7 +8,6 @@ use ledger::{DAY_MILLIS, Hash};
 use serde_json::json;
 
 #[test]
-#[expect(clippy::too_many_lines, reason = "one line for each case")]
 fn late_delivery_accrues_per_started_day() {
     let elsewhere = |at| movement_event("arrived", "C", "logistics.arrived", (SHIPMENT, "DEHAM", at));
     let s2 = "shipment:@M:S2";
@@ -135,7 +134,6 @@ fn late_delivery_accrues_per_started_day() {
 }
 
 #[test]
-#[expect(clippy::too_many_lines, reason = "one line for each case")]
 fn customs_holds_count_only_if_seller_is_at_fault() {
     let by_buyer = |decision, at| decision_event(decision, ("filing:@B:F", decision, decision == "hold"), at);
     let appeal = json!({"filing": "filing:@M:F", "appeal": "c".repeat(64), "decision": "#F hold", "upheld": true, "reason": {"en": "Right"}});

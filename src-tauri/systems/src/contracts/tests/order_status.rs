@@ -33,7 +33,6 @@ pub(super) fn plan_step(who: &'static str, number: &str) -> Step {
 }
 
 #[test]
-#[expect(clippy::too_many_lines, reason = "a table of cases")]
 fn order_row_and_contract_agree_on_delay() {
     let sent = |on, more: Vec<Step>| carried_by_c(on).into_iter().chain(more).collect();
     let cases = [

@@ -7,7 +7,6 @@ use serde_json::json;
 
 /// One early piece does not stop the clock, and a shipment that is no longer needed is not awaited.
 #[test]
-#[expect(clippy::too_many_lines, reason = "a table of cases")]
 fn delivered_quantity_is_the_buyers_count() {
     let (s2, own) = ("shipment:@M:S2", "shipment:@B:S2");
     let counted = |came, at| {

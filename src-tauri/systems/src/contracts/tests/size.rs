@@ -17,7 +17,6 @@ use ledger::{Hash, Subject};
 use serde_json::{Value, json};
 
 /// A worst-case contract with these clauses and this many lines: every list is full.
-#[expect(clippy::too_many_lines, reason = "every member at its greatest")]
 fn worst_case_contract(clauses: &[Clause], lines: usize, rules: RuleSet) -> ContractState {
     let (now, record, mark) = (World::start_time(), Hash::of(b""), "f".repeat(32));
     let report = EventReport { at: now, record };

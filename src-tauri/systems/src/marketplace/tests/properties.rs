@@ -17,7 +17,6 @@ fn random_action() -> impl Strategy<Value = RandomAction> {
     (0..16_usize, 0..5_usize, 0..24_i64, 0..6_usize, any::<bool>())
 }
 
-#[expect(clippy::too_many_lines, reason = "one arm for each kind of record")]
 fn record_for((kind, _, count, back, flag): RandomAction, world: &World) -> (&'static str, Value) {
     let record = world
         .history
