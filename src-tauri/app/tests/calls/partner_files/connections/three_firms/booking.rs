@@ -86,10 +86,12 @@ fn a_forwarders_reports_and_exports_have_the_cargo_and_no_lot() {
         );
 
         let events = json!({ "call": "export", "subject": shipments(forwarder)[0], "as": "epcis", "for": "full" });
-        match forwarder.app().call(events) {
-            Ok(reply) => assert!(!reply.to_string().contains("SECRET-LOT"), "{tie:?} {reply}"),
-            Err(refusal) => assert_eq!(refusal["code"], "export-forwarded", "{tie:?}"),
-        }
+        // A connected forwarder's own job holds no goods.
+        let refusal = match tie {
+            Tie::Connected => "export-no-events",
+            Tie::Members => "export-forwarded",
+        };
+        assert_eq!(forwarder.app().call(events).unwrap_err()["code"], refusal);
     }
 }
 
