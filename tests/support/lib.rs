@@ -4,7 +4,6 @@
 
 mod folder;
 mod midnight;
-#[allow(missing_docs, reason = "the names of a mock say enough")]
 pub mod mock_store;
 pub mod ports;
 mod processes;

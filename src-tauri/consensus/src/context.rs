@@ -111,7 +111,6 @@ impl engine::ValidatorSet<Tendermint> for Members {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Block {
     id: Hash,
-    /// The header.
     pub header: Header,
 }
 

@@ -66,19 +66,13 @@ pub enum Effect {
     /// Cancel all timers.
     CancelAll,
     /// This validator is the proposer: build a block for this round.
-    Build {
-        /// Height.
-        height: u64,
-        /// Round.
-        round: u32,
-    },
+    Build { height: u64, round: u32 },
     /// Fetch the block's records and validate it.
     Validate(ValidationRequest),
     /// Send the records of this re-proposed block to all validators.
     RestreamRecords(Hash),
     /// The block is decided; the engine is idle until [`Input::Start`] of the next height.
     Commit {
-        /// Its header.
         header: Header,
         /// A quorum of precommits.
         certificate: CommitCertificate,
@@ -94,7 +88,6 @@ pub enum Effect {
 /// A request to validate a proposed block.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ValidationRequest {
-    /// Its header.
     pub header: Header,
     /// Round of its proposal.
     pub round: u32,
@@ -109,9 +102,7 @@ pub struct ValidationRequest {
 /// Identifies the timeout of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Timer {
-    /// Height.
     pub height: u64,
-    /// Round.
     pub round: u32,
     /// The step that times out.
     pub step: Step,

@@ -19,7 +19,6 @@ use serde::{Deserialize, Serialize};
 pub enum Message {
     /// A header is proposed.
     Proposal(Box<ProposedHeader>),
-    /// A vote.
     Vote(SignedVote),
     /// Two thirds of the prevotes for a block, which justify proposing it again later.
     Polka(Polka),
@@ -31,7 +30,6 @@ pub enum Message {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ProposedHeader {
-    /// The header.
     pub header: Header,
     /// The signed proposal; its block is the header's id.
     pub proposal: SignedProposal,
@@ -41,7 +39,6 @@ pub struct ProposedHeader {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Polka {
-    /// Height.
     pub height: u64,
     /// Round of the prevotes.
     pub round: u32,
@@ -55,7 +52,6 @@ pub struct Polka {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PolkaVote {
-    /// Vote key.
     pub key: PublicKey,
     /// Ed25519 over the prevote.
     #[serde(with = "signature")]
@@ -66,13 +62,10 @@ pub struct PolkaVote {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RoundVotes {
-    /// Height.
     pub height: u64,
-    /// Round.
     pub round: u32,
     /// If set, more than a third of votes of any kind; otherwise more than two thirds of precommits.
     pub skip: bool,
-    /// The votes.
     pub votes: Vec<SignedVote>,
 }
 
@@ -84,12 +77,10 @@ pub enum WalEntry {
     Vote(SignedVote),
     /// A proposal, ours or another's.
     Proposal(Box<ProposedHeader>),
-    /// A polka.
     Polka(Polka),
     /// The result of validating a block.
     #[serde(rename = "judged")]
     Validated {
-        /// Its header.
         header: Box<Header>,
         /// Round of its proposal.
         round: u32,
@@ -102,9 +93,7 @@ pub enum WalEntry {
     },
     /// A step timed out.
     Elapsed {
-        /// The step.
         step: Step,
-        /// Its round.
         round: u32,
     },
 }

@@ -4,6 +4,8 @@
 //! random bytes are arguments. Independent verifiers are written from the protocol document, and changing this crate
 //! changes the protocol.
 
+#![warn(missing_docs)]
+
 pub mod anchor;
 pub mod attestation;
 mod base58;

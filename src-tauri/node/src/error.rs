@@ -14,7 +14,6 @@ pub enum NodeError {
     /// Another Sealroad process uses this folder; close it or send the request to it.
     #[error("the folder {folder} is in use by process {pid}")]
     InUse {
-        /// The folder.
         folder: PathBuf,
         /// The process that holds the lock, 0 if unknown.
         pid: u32,
@@ -98,7 +97,6 @@ pub enum NodeError {
     /// A value is encrypted, and the passphrase has not been given.
     #[error("locked")]
     Locked,
-    /// The passphrase is wrong.
     #[error("wrong passphrase")]
     WrongPassphrase,
     /// A passphrase needs at least eight characters.
@@ -168,7 +166,6 @@ pub enum Halt {
     RestoredBackup,
     /// votes.db is missing: the operator must confirm that no later blocks were signed elsewhere.
     VotesMissing,
-    /// The disk is full.
     DiskFull,
     /// Storage failed or is damaged.
     Damaged,

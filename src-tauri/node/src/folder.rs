@@ -203,9 +203,6 @@ fn read_holder(path: &Path) -> Option<LockHolder> {
 
 /// Atomically replaces a file (write, sync, rename), so that a power loss leaves either the old or the new content.
 /// Only the owner may read it.
-///
-/// # Errors
-/// If the write fails.
 pub fn write_atomic(path: &Path, bytes: &[u8]) -> Result<()> {
     let temp = path.with_extension("new");
     let failed = || NodeError::io_at("write", path);

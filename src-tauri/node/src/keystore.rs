@@ -223,9 +223,6 @@ impl Keystore {
     }
 
     /// Generates a key under a name and saves it before returning. If the name exists, returns that key instead.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn get_or_create(&mut self, name: &str) -> Result<PublicKey> {
         // The seeds include keys that were taken.
         if let Some(seed) = self.seeds.get(name) {
@@ -319,9 +316,6 @@ impl Keystore {
     }
 
     /// Saves the storage key in a file that has none.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn set_storage_key(&mut self, key: &StorageKey) -> Result<()> {
         self.seeds.insert(STORAGE_SEED.to_owned(), key.seed.clone());
         let saved = self.save();
@@ -364,9 +358,6 @@ impl Keystore {
 
     /// Records the party these keys sign for when it was founded with another key, so that copies of the file carry it
     /// too.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn set_party(&mut self, party: Party) -> Result<()> {
         if self.header.party == Some(party) {
             return Ok(());
@@ -395,9 +386,6 @@ impl Keystore {
     }
 
     /// Saves a key that a recovery kit has opened.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn import_key(&mut self, name: &str, KeySeed(seed): KeySeed) -> Result<()> {
         let key = SecretKey::from_seed(&seed);
         self.seeds.insert(name.to_owned(), seed);

@@ -92,7 +92,6 @@ pub struct Invitation {
 pub struct InvitedFirm {
     /// Its name, for display.
     pub name: String,
-    /// Its party.
     pub party: Party,
     /// Present if the firm has agreed in advance to the device that holds this invitation.
     #[serde(default, skip_serializing_if = "Option::is_none")]

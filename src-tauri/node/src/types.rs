@@ -6,7 +6,6 @@ use systems::Violation;
 /// The newest block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Head {
-    /// Height.
     pub height: u64,
     /// BlockId.
     pub block: Hash,

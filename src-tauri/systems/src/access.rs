@@ -77,7 +77,6 @@ impl ReadingReason {
 /// A party that asks to read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reader {
-    /// The party.
     pub party: Party,
     /// Whether it may submit records. One that may not reads only what is public and what it is a party to.
     pub is_member: bool,

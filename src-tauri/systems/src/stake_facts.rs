@@ -17,9 +17,7 @@ use ledger::{Party, Record, Subject};
 /// Who has a stake.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Stakeholder {
-    /// Anybody.
     Anybody,
-    /// A party.
     Party(Party),
     /// Whichever party a partner is or will be linked to.
     Partner(Subject),

@@ -41,10 +41,7 @@ pub enum Basis {
         finance: Subject,
     },
     /// A dispute, while it is before its third party.
-    Referral {
-        /// The dispute.
-        dispute: Subject,
-    },
+    Referral { dispute: Subject },
     /// A grant, while it is in force and its owner is a party.
     Grant {
         /// The party that gave it.
@@ -54,7 +51,6 @@ pub enum Basis {
     },
     /// An offer of custody, while it is open.
     Handover {
-        /// The shipment.
         shipment: Subject,
         /// The record that made the offer.
         offer: Hash,
@@ -70,7 +66,6 @@ pub enum Basis {
 pub struct Stake {
     /// What it depends on.
     pub basis: Basis,
-    /// The role.
     pub role: Role,
 }
 

@@ -8,7 +8,6 @@ const LOCAL_NETWORK: &str = "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,169.254.0.0
 /// A proxy that replaces the one in the system's settings.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Proxy {
-    /// Its address.
     pub address: Address,
     /// User name and password for Basic authentication (RFC 7617).
     pub login: Option<(String, String)>,

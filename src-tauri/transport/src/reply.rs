@@ -39,7 +39,6 @@ pub struct PeerRequest {
     pub path: Path,
     /// The raw query string.
     pub query: String,
-    /// The body.
     pub body: Bytes,
     /// The credentials that the peer presented, unverified; empty if there are none.
     pub credentials: Bytes,
@@ -50,7 +49,6 @@ pub struct PeerRequest {
 pub struct Reply {
     /// HTTP status; below 300 is a success, anything else a refusal.
     pub status: u16,
-    /// The body.
     pub body: ReplyBody,
     /// The requester's misbehaviour, if any: code and penalty points.
     pub fault: Option<(&'static str, u32)>,

@@ -81,7 +81,6 @@ impl WebUrl {
 pub struct WebResponse {
     /// The HTTP status.
     pub status: u16,
-    /// The body.
     pub body: Vec<u8>,
     headers: reqwest::header::HeaderMap,
 }

@@ -77,9 +77,7 @@ pub enum Role {
 /// The limits of one path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Route {
-    /// The path.
     pub path: Path,
-    /// Its method.
     pub method: Method,
     /// Its URL path.
     pub url: &'static str,

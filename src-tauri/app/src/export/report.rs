@@ -15,7 +15,6 @@ use trade::contracts::penalties::Penalties;
 pub struct PdfDocument {
     /// The ledger data it is based on.
     pub source: DocumentSource,
-    /// Its content.
     pub content: PdfContent,
 }
 

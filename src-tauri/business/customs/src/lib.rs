@@ -1,10 +1,5 @@
 //! Declarations with their checks, duty and files, the officer's worklist and risk model, and sanctions screening.
 
-#![allow(
-    missing_docs,
-    reason = "the crate is internal: `pub` only opens an item to the crates above"
-)]
-
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 

@@ -1,10 +1,5 @@
 //! Products and lots: origin, serial numbers, labels, passports, conformity and verification.
 
-#![allow(
-    missing_docs,
-    reason = "the crate is internal: `pub` only opens an item to the crates above"
-)]
-
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 

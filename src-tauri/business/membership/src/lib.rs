@@ -1,10 +1,5 @@
 //! A firm among others: its keys and profile, its alliance, grants, mail and direct exchange.
 
-#![allow(
-    missing_docs,
-    reason = "the crate is internal: `pub` only opens an item to the crates above"
-)]
-
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 

@@ -1,10 +1,5 @@
 //! Parcels to consumers, from the shop's order to its return.
 
-#![allow(
-    missing_docs,
-    reason = "the crate is internal: `pub` only opens an item to the crates above"
-)]
-
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 

@@ -1,10 +1,5 @@
 //! Trade with firms on other ledgers: their files become our own orders, shipments, lots and recall notices.
 
-#![allow(
-    missing_docs,
-    reason = "the crate is internal: `pub` only opens an item to the crates above"
-)]
-
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 

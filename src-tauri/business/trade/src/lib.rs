@@ -1,10 +1,5 @@
 //! Selling and buying: listings, orders, contracts, packing, invoices, payments and their documents.
 
-#![allow(
-    missing_docs,
-    reason = "the crate is internal: `pub` only opens an item to the crates above"
-)]
-
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 

@@ -82,9 +82,6 @@ impl ChainFixture {
     }
 
     /// Flushes everything to disk.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn finish(mut self) -> Result<(), NodeError> {
         self.chain.flush()?;
         drop(self.chain);

@@ -45,7 +45,6 @@ pub enum PeerMessage {
 pub struct Preproposal {
     /// Height of the block.
     pub height: u64,
-    /// Its time.
     pub time: Time,
     /// The leaves of the candidate records, in order. Those that the rules refuse will be omitted.
     pub leaves: Vec<Hash>,
@@ -54,9 +53,7 @@ pub struct Preproposal {
 /// A block with its certificate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DecidedBlock {
-    /// Header.
     pub header: Header,
-    /// Certificate.
     pub certificate: CommitCertificate,
     /// Records, in order.
     pub records: Vec<Record>,

@@ -62,7 +62,6 @@ pub enum BftEvent {
     Message {
         /// Its node key.
         from: PublicKey,
-        /// The message.
         message: PeerMessage,
     },
     /// Records with verified signatures.
@@ -76,9 +75,7 @@ pub enum BftEvent {
     Block {
         /// The sender's node key.
         from: PublicKey,
-        /// Its header.
         header: Box<Header>,
-        /// Its certificate.
         certificate: CommitCertificate,
         /// Its records, in order.
         candidates: Vec<Arc<Candidate>>,

@@ -26,7 +26,6 @@ const MAX_PROVED_STATES: usize = 65_536;
 /// A record with a valid form and signature and its parsed body; whether it is allowed depends on the ledger state.
 #[derive(Clone, Debug)]
 pub struct Candidate {
-    /// The record.
     pub record: Record,
     /// Its validated body, or why the body is malformed.
     pub payload: Result<ValidatedPayload, Violation>,

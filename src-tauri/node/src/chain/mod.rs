@@ -50,7 +50,6 @@ const MAX_RECENT_BLOCKS: usize = 8;
 
 /// A built or validated block with its state changes, not yet written to disk.
 pub struct PreparedBlock {
-    /// Its header.
     pub header: Header,
     /// Its records, in order.
     pub records: Arc<Vec<Record>>,

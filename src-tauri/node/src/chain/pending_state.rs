@@ -27,7 +27,6 @@ pub enum PeerRecordVerdict {
     Valid,
     /// Its dependencies have not arrived: these subjects are unknown here, or older than its author saw them.
     Premature(Vec<Subject>),
-    /// It is invalid.
     Invalid {
         /// Other firms' pending records that conflict with it, earliest first.
         conflicts: Vec<Hash>,

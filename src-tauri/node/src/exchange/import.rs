@@ -33,7 +33,6 @@ pub struct ImportResult {
 pub struct RecordSender {
     /// Their firm.
     pub party: Party,
-    /// Their node.
     pub node: PublicKey,
 }
 
@@ -143,9 +142,6 @@ pub fn import_records(driver: &mut Driver, from: &RecordSender, records: Vec<Can
 }
 
 /// Records that a peer has stored these outbox records; returns whether that is new.
-///
-/// # Errors
-/// On storage errors.
 pub fn note_peer_copies(driver: &Driver, node: &PublicKey, have: &[Hash], now: Time) -> Result<bool> {
     let store = &driver.chain.store;
     let held = store.peer_copies()?;

@@ -261,9 +261,6 @@ impl Node {
     }
 
     /// Which peers have stored which outbox records.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn peer_copies(&self) -> Result<Vec<PeerCopy>> {
         let held = self.read(Store::peer_copies)?;
         Ok(held
@@ -278,41 +275,26 @@ impl Node {
     }
 
     /// Other firms' records that conflict with our outbox and await the user's decision, oldest first.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn conflicting_records(&self) -> Result<Vec<ConflictingRecord>> {
         self.read(Store::conflicting_records)
     }
 
     /// Our records that were rejected or withdrawn and await the user's review, in signing order.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn rejected_records(&self) -> Result<Vec<RejectedRecord>> {
         self.read(Store::rejected_records)
     }
 
     /// The number of [`Self::rejected_records`].
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn rejected_count(&self) -> Result<u32> {
         self.read(Store::rejected_count)
     }
 
     /// Dismisses a rejected record. Returns false if there is none.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn dismiss_rejected(&self, id: Hash) -> Result<bool> {
         self.with_driver(move |driver| driver.chain.store.delete_rejected(&id))
     }
 
     /// Whether the ledger has passed a rejected record's deadline, and is known not to hold it.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn has_expired_uncommitted(&self, rejected: &RejectedRecord) -> Result<bool> {
         let Some(head) = self.head().filter(|head| rejected.record.until() < head.time) else {
             return Ok(false);
@@ -325,9 +307,6 @@ impl Node {
 
     /// Submits each record in place of the rejected one with the given id. They change places in one transaction, so
     /// that no crash loses or doubles one. Returns false, and changes nothing, if one is no longer listed as rejected.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn replace_rejected(&self, replacements: Vec<(Hash, Record)>) -> Result<bool> {
         let records: Vec<Record> = replacements.iter().map(|(_, record)| record.clone()).collect();
         let is_replaced = self.with_driver(move |driver| {
@@ -358,9 +337,6 @@ impl Node {
     /// Resolves a conflict with another firm's record. With `accept_peer`, ours is rejected and theirs replaces it as
     /// soon as it is received again; otherwise ours stays and the ledger decides which comes first. Returns false if
     /// there is no such conflict.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn resolve_conflict(&self, conflicting: Hash, accept_peer: bool) -> Result<bool> {
         self.with_driver(move |driver| resolve_conflict(driver, &conflicting, accept_peer))
     }

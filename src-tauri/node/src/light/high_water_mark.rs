@@ -62,9 +62,6 @@ impl HighWaterMark {
     }
 
     /// Moves the mark to `trusted`.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn raise(&mut self, trusted: &Trusted) -> Result<()> {
         let Some(header) = trusted.header() else { return Ok(()) };
         let mark = StoredMark {

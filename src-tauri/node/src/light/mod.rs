@@ -108,9 +108,6 @@ impl LightClient {
     }
 
     /// Loads a ledger's light-node state; `None` for a full node.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn open(chain: &Chain, folder: &Path) -> Result<Option<Self>> {
         let Some(trusted) = chain.store.trusted_state()? else {
             return Ok(None);
@@ -274,9 +271,6 @@ impl LightClient {
     }
 
     /// Follows these subjects and requests them next, even if they were withheld.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn follow(&mut self, store: &Store, subjects: impl IntoIterator<Item = Subject>) -> Result<()> {
         for subject in subjects {
             store.follow(&subject)?;
@@ -292,9 +286,6 @@ impl LightClient {
     }
 
     /// The subjects to request from a peer next, with how much of each we have.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn subjects_to_request(&self, store: &Store, peer: &PublicKey, now: Time) -> Result<Vec<Follower>> {
         let wanted = self.wanted.iter();
         let first = wanted
@@ -346,9 +337,6 @@ impl LightClient {
 
     /// Queues a peer's unverified hints: followed subjects are requested, others fetched once. Returns false if the
     /// queue is full and the hints must be requested again later.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn add_hints(&mut self, store: &Store, peer: &PublicKey, touched: &[Subject]) -> Result<bool> {
         if self.hinted.len() > MAX_HINTED {
             return Ok(false);
@@ -401,9 +389,6 @@ impl LightClient {
     }
 
     /// Follows the subjects that our pending records write, to learn first whether those are confirmed.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn watch_outbox(&mut self, store: &Store) -> Result<()> {
         // Follow every subject a record writes; once it is confirmed, any omitted one would be stale.
         let mut subjects = Vec::new();

@@ -14,7 +14,6 @@ use systems::{HasSubjectType, SubjectType};
 /// What is on hand of a lot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LotStock {
-    /// The lot.
     pub lot: Subject,
     /// See [`super::StockMove::received_in`].
     pub received_in: Option<Subject>,
@@ -25,7 +24,6 @@ pub struct LotStock {
 /// A stock by place, in millionths of its unit.
 #[derive(Clone, Debug)]
 pub struct StockBalance {
-    /// The lot.
     pub lot: Subject,
     /// See [`super::StockMove::received_in`].
     pub received_in: Option<Subject>,
@@ -48,7 +46,6 @@ pub struct StockBalance {
 pub struct ListedMove {
     /// The subject from which it was derived.
     pub source: Subject,
-    /// The lot.
     pub lot: Subject,
     /// See [`super::StockMove::record`].
     pub record: Option<Hash>,

@@ -62,9 +62,6 @@ impl Network {
     }
 
     /// Queues the private fields of records that are about to be submitted, after their openings are saved.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn send_private_fields(&self, records: &[Record]) -> Result<()> {
         let client = self.mailbox_client()?;
         client.on_queued(client.mail.queue_fields(records, true)?);
@@ -72,9 +69,6 @@ impl Network {
     }
 
     /// Publishes the pictures of a listing to all members.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn publish_pictures(&self, pictures: &[Hash]) -> Result<()> {
         let client = self.mailbox_client()?;
         client.on_queued(client.mail.queue_pictures(pictures)?);
@@ -100,9 +94,6 @@ impl Network {
     }
 
     /// Destroys a private field and its document here, withdraws our firm's envelopes of it, and refuses it from now on.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn erase(&self, record: &Hash, name: &str) -> Result<()> {
         let client = self.mailbox_client()?;
         client.mail.erase_field(record, name)?;
@@ -111,9 +102,6 @@ impl Network {
     }
 
     /// As [`Network::erase`], for every mail of a topic whose body matches.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn erase_mail(&self, topic: &str, matches: impl Fn(&Value) -> bool) -> Result<()> {
         let client = self.mailbox_client()?;
         client.mail.erase_mail(topic, matches)?;
@@ -122,9 +110,6 @@ impl Network {
     }
 
     /// Whether a party has a device that may read a scope; `None` until a validator has answered.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn has_reading_device(&self, party: &Party, scope: &str) -> Result<Option<bool>> {
         let client = self.mailbox_client()?;
         let answered = client.watch(*party);
@@ -160,17 +145,11 @@ impl Network {
     }
 
     /// The bytes in this validator's mailbox, and each sender's quota; `None` on a desktop.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn mailbox_usage(&self) -> Result<Option<(u64, u64)>> {
         self.with_own_mailbox(|store| Ok((store.used_bytes()?, store.quota()?)))
     }
 
     /// Sets each sender's quota at this validator. Returns false on a desktop.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn set_mailbox_quota(&self, bytes: u64) -> Result<bool> {
         Ok(self.with_own_mailbox(|store| store.set_quota(bytes))?.is_some())
     }
@@ -182,9 +161,6 @@ impl Network {
     }
 
     /// Truncates the write-ahead log of this validator's mailbox if it is large.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn shrink_mailbox_log(&self) -> Result<()> {
         self.mailbox_server.shrink_log()
     }

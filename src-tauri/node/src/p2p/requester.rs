@@ -21,7 +21,6 @@ pub struct Requester {
 /// A device whose certificate counts.
 #[derive(Clone, Debug)]
 pub struct Device {
-    /// Its certificate.
     pub certificate: DeviceCertificate,
     /// The active mandate of the certificate's key; `None` for the root key of a party that is not registered yet.
     pub mandate: Option<Mandate>,

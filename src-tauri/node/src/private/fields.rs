@@ -44,7 +44,6 @@ const MAX_EXAMINED: u32 = 256;
 pub struct PrivateValue {
     /// The parties that may read it, including its author: 1–16, sorted, without duplicates.
     pub readers: Vec<Party>,
-    /// The value.
     pub value: Value,
 }
 
@@ -91,7 +90,6 @@ fn queue_space(node: &str) -> String {
 
 /// The private fields that this firm can read, with their disclosure queues.
 pub struct PrivateFields {
-    /// Our party.
     own_party: Party,
     local_store: Arc<LocalStore>,
     /// Serialises updates, because a record's openings are stored as one value.
@@ -163,9 +161,6 @@ impl PrivateFields {
     }
 
     /// Stores and queues the openings of records that `author` signs, before the records are sent anywhere.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn save_own(&self, author: &Party, openings: Vec<Opening>) -> Result<()> {
         if openings.is_empty() {
             return Ok(());
@@ -213,9 +208,6 @@ impl PrivateFields {
     }
 
     /// Deletes the openings of a record that was signed and refused.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn withdraw(&self, record: &Hash) -> Result<()> {
         let _guard = self.lock_writes();
         let openings = self.openings(record)?.into_iter();
@@ -250,17 +242,11 @@ impl PrivateFields {
     }
 
     /// Destroys one field of a record, and refuses it from now on.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn erase(&self, record: &Hash, name: &str) -> Result<()> {
         self.erase_all(&[(*record, name)])
     }
 
     /// As [`Self::erase`], for many fields in one write.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn erase_all(&self, fields: &[(Hash, &str)]) -> Result<()> {
         let _guard = self.lock_writes();
         let keys = || fields.iter().map(|(record, name)| queue_key(record, name));
@@ -279,9 +265,6 @@ impl PrivateFields {
     }
 
     /// Whether a field of a record was erased here.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn is_erased(&self, record: &Hash, name: &str) -> Result<bool> {
         Ok(self.local_store.get(ERASED_SPACE, &queue_key(record, name))?.is_some())
     }
@@ -293,9 +276,6 @@ impl PrivateFields {
     }
 
     /// Removes a peer. If it is added again, everything is disclosed to it again.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn remove_peer(&self, node: &str) -> Result<()> {
         let _guard = self.lock_writes();
         self.local_store.delete(PEERS_SPACE, node)?;

@@ -78,9 +78,6 @@ pub fn check_openings(record: &Record, openings: &[Opening]) -> Result<()> {
 
 impl Node {
     /// A confirmed or pending record.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn known_record(&self, id: &Hash) -> Result<Option<Record>> {
         match self.planned().record(id) {
             Some(planned) => Ok(Some(planned.clone())),

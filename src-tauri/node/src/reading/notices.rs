@@ -26,7 +26,6 @@ pub enum Standing {
 /// A requested subject that does not exist or may not be read whole.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WithheldSubject {
-    /// The subject.
     pub subject: Subject,
     /// Its subscribers, if the reader's records may have to notify it.
     pub subscribers: Option<Vec<Subject>>,

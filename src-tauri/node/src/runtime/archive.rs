@@ -31,25 +31,16 @@ impl Node {
     }
 
     /// Up to `limit` records of the archive, from position `from`.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn archived_records(&self, from: u64, limit: u32) -> Result<Vec<ArchivedRecord>> {
         self.read_archive(|archive, _| archive.records(from, limit))
     }
 
     /// The number of finished deals that the validators do not have.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn archived_deals(&self) -> Result<usize> {
         self.read_archive(|archive, store| Ok(archive.unbrought_deals(store, None)?.len()))
     }
 
     /// Whether a subject is part of a finished deal that the validators do not have.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn is_archived(&self, subject: &Subject) -> Result<bool> {
         self.read_archive(|archive, store| {
             Ok(is_of_deal(subject) && !archive.unbrought_deals(store, Some(subject))?.is_empty())
@@ -57,17 +48,11 @@ impl Node {
     }
 
     /// The number of finished deals that a record would bring to the validators.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn deals_brought_by(&self, record: &Record) -> Result<usize> {
         self.read_archive(|archive, store| Ok(archive.deals_before(store, record)?.len()))
     }
 
     /// Starts to submit the deals of a subject, or all. Returns false if the rules no longer take them.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn bring_deals(&self, subject: Option<&Subject>) -> Result<bool> {
         self.read_archive(|archive, store| {
             let can_bring = archive.can_bring(store)?;

@@ -162,9 +162,6 @@ impl Driver {
 
 impl Node {
     /// The jump that the clock of a solo ledger has made, unless it was confirmed.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn clock_jump(&self) -> Result<Option<ClockJump>> {
         self.read_pinned(|store| {
             self.clock_check
@@ -174,9 +171,6 @@ impl Node {
 
     /// Like [`Node::clock_jump`] for the sole validator of a shared ledger. It includes a clock behind the newest block,
     /// since no block is made then.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn shared_clock_jump(&self) -> Result<Option<ClockJump>> {
         if let Some(last) = self.future_block_time() {
             return Ok(Some(ClockJump {
@@ -189,9 +183,6 @@ impl Node {
     }
 
     /// Saves the user's word that the clock is right, and confirms the records that waited for it.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn confirm_clock(&self) -> Result<()> {
         self.with_driver(|driver| {
             driver.require_undamaged()?;
@@ -212,9 +203,6 @@ impl Node {
 
     /// Whether a record existed at `time`, the time of another record. One that was signed with the clock ahead is
     /// older than the self-dated records after it, whatever its own time says.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn existed_at(&self, stored: &StoredRecord, time: Time) -> Result<bool> {
         if stored.time <= time || self.genesis().profile() != ledger::Profile::Solo {
             return Ok(stored.time <= time);

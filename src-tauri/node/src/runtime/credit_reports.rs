@@ -40,7 +40,6 @@ pub enum CreditQuestion {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "form", content = "report")]
 pub enum CreditStatement {
-    /// A report.
     #[serde(rename = "sealroad-credit.1")]
     Report(CreditReport),
 }
@@ -67,17 +66,11 @@ impl Default for CreditCache {
 impl Node {
     /// Calculates a firm's report from the records held here. Also returns the subjects that it depends on and that a
     /// light node lacks, in the order in which they were needed. `us` is the firm whose file is held in any case.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn credit_report(&self, party: &Party, as_of: AsOf, us: &Party) -> Result<(CreditReport, Vec<Subject>)> {
         self.calculate_report(FilesAtHeight::new(self, as_of.height, us, u64::MAX)?, party, as_of)
     }
 
     /// Answers a question from our own credit file as it is now, and the scoring model that applies to it.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn read_credit_file<T>(&self, us: &Party, answer: impl FnOnce(&Profile, Model) -> T) -> Result<T> {
         let height = self.head().map_or(0, |head| head.height);
         let files = FilesAtHeight::new(self, height, us, u64::MAX)?;
@@ -102,9 +95,6 @@ impl Node {
     }
 
     /// The firm that a confirmed inquiry is about, and the inquiry's block.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn inquiry_target(&self, inquiry: &Subject) -> Result<Option<(Party, AsOf)>> {
         let Some(first) = self.history(inquiry, 0, 1)?.pop() else {
             return Ok(None);
@@ -122,9 +112,6 @@ impl Node {
 
     /// Whether, by the states held here, `reader` may have a report: it is the firm, the firm has granted it its credit
     /// file, or the firm has answered this inquiry of the reader's with the report.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn has_credit_consent(&self, reader: &Party, question: &CreditQuestion) -> Result<bool> {
         let state_of = |subject: &Subject| -> Result<_> { Ok(self.entry(subject)?.map(|entry| entry.state)) };
         Ok(match question {

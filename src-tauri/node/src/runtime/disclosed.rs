@@ -8,9 +8,6 @@ use systems::projection::DisclosedGoods;
 
 impl Node {
     /// What is known of a withheld lot or item. It takes the place of [`Node::entry`], which is absent or out of date.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn disclosed_goods(&self, subject: &Subject) -> Result<Option<DisclosedGoods>> {
         Ok(match self.views.disclosed_goods(subject)? {
             // Records from before it was withheld tell more than nothing.
@@ -20,58 +17,37 @@ impl Node {
     }
 
     /// The subjects that are shown as disclosed or unknown.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn disclosed_subjects(&self) -> Result<BTreeSet<Subject>> {
         self.views.disclosed_subjects()
     }
 
     /// The shipments that hold a lot or item, and the lots and items made directly from it, as far as they are known here.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn derived_from(&self, goods: &Subject) -> Result<Vec<Subject>> {
         self.views.derived_from(goods)
     }
 
     /// The shipments that hold items of a lot, found without reading each item.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn shipments_of_items(&self, lot: &Subject) -> Result<Vec<Subject>> {
         self.views.shipments_of_items(lot)
     }
 
     /// The confirmed items that a shipment holds, each with its lot, found without reading each item.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn lots_of_items(&self, shipment: &Subject) -> Result<HashMap<String, String>> {
         self.views.lots_of_items(shipment)
     }
 
     /// How many confirmed items of a lot are not void.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn count_items(&self, lot: &Subject) -> Result<i64> {
         self.views.count_items(lot)
     }
 
     /// The items of a lot that a recall names.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn recalled_items(&self, product: &Subject, lot: &Subject) -> Result<Vec<Subject>> {
         self.views.recalled_items(product, lot)
     }
 
     /// Shows `goods` as disclosed, unless newer facts are known, and `readable` from their records again. Returns the
     /// subjects that changed. Like all derived data, the goods may be discarded when the node starts.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn set_disclosed(&self, goods: &[DisclosedGoods], readable: &[Subject]) -> Result<BTreeSet<Subject>> {
         self.read_with_archive(|ledger| self.views.set_disclosed(ledger, goods, readable))
     }

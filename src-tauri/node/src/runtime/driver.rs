@@ -159,17 +159,11 @@ impl Driver {
     }
 
     /// A locally stored block.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn block(&self, height: u64) -> Result<Option<StoredBlock>> {
         self.chain.store.block(height)
     }
 
     /// The records of a locally stored block, in order.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn records(&self, height: u64) -> Result<Vec<Record>> {
         match self.chain.store.read_block_row(height)? {
             Some(row) => self.chain.store.block_records(&row),
@@ -362,9 +356,6 @@ impl Driver {
 
     /// Rejects our pending records that no block can include any more: they have expired, or a subject they advance has
     /// moved on.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn reject_lapsed(&mut self) -> Result<()> {
         let Some(head) = self.chain.head else { return Ok(()) };
         let pending = self.chain.store.pending_records()?;

@@ -413,33 +413,21 @@ impl Node {
     }
 
     /// A page of a table.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn rows(&self, query: &RowQuery) -> Result<RowPage> {
         self.views.rows(query)
     }
 
     /// Rows that match a text or a code, best first.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn search(&self, text: &str, limit: u32) -> Result<Vec<Row>> {
         self.views.search(text, limit)
     }
 
     /// The row of a subject.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn row(&self, subject: &Subject) -> Result<Option<Row>> {
         self.views.row(subject)
     }
 
     /// The saved snapshot of a fold over a subject's records, if the same `code` produced it.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn snapshot(&self, subject: &Subject, code: &str) -> Result<Option<Vec<u8>>> {
         self.views.snapshot(subject, code)
     }

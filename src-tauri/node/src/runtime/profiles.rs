@@ -22,34 +22,22 @@ pub struct RecordCursor {
 
 impl Node {
     /// The opened name of a party or partner whose name is sealed.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn opened_name(&self, subject: &Subject) -> Result<Option<OpenedName>> {
         self.views.opened_name(subject)
     }
 
     /// Sets or removes the names that rows show in place of sealed ones, and returns the subjects whose rows changed.
     /// Like all derived data, they may be discarded when the node starts.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn set_opened_names(&self, names: &[(Subject, Option<OpenedName>)]) -> Result<BTreeSet<Subject>> {
         self.read_with_archive(|ledger| self.views.set_names(ledger, names))
     }
 
     /// Like [`Node::set_opened_names`], for sealed places and texts with their tokens.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn add_opened_texts(&self, texts: &[(String, SealedText)]) -> Result<BTreeSet<Subject>> {
         self.read_with_archive(|ledger| self.views.add_texts(ledger, texts))
     }
 
     /// How many of them the views have.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn opened_text_count(&self) -> Result<u32> {
         self.views.text_count()
     }
@@ -64,9 +52,6 @@ impl Node {
 
     /// Examines some of the records after `cursor`. Returns those whose bytes contain one of `texts`, and the next
     /// cursor, which is the same if there are no more.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn scan_records(&self, cursor: RecordCursor, texts: &[&str]) -> Result<(Vec<Record>, RecordCursor)> {
         self.read(|store| {
             let last = cursor.last.map(|id| store.record_number(&id)).transpose()?.flatten();

@@ -15,9 +15,6 @@ use systems::{Entry, Violation};
 
 impl Node {
     /// What a stamp must satisfy; `None` unless the network is known to be open.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn stamp_terms(&self) -> Result<Option<StampTerms>> {
         let known = self.read(Store::difficulty)?.zip(self.head());
         Ok(known.map(|(difficulty, head)| StampTerms {
@@ -28,9 +25,6 @@ impl Node {
     }
 
     /// Validates records in order as in the next block; nothing is stored.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn check(&self, records: &[Record]) -> Result<Vec<Result<(), Violation>>> {
         let candidates = self.planned().candidates(records);
         let outcomes = self.with_driver(move |driver| driver.check(&candidates))?;
@@ -41,17 +35,11 @@ impl Node {
     }
 
     /// A subject's confirmed state.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
         self.read(|store| store.cached_entry(subject))
     }
 
     /// The confirmed states of several subjects, in their order and far faster than one by one.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn entries(&self, subjects: &[Subject]) -> Result<Vec<Option<Entry>>> {
         self.read_pinned(|store| {
             let entry = |subject| Ok(store.subject(subject)?.map(|row| row.entry));
@@ -60,17 +48,11 @@ impl Node {
     }
 
     /// Whether a subject has a newer state that this program cannot read, so that [`Node::entry`] is out of date.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn needs_newer_version(&self, subject: &Subject) -> Result<bool> {
         self.read(|store| store.needs_newer_version(subject))
     }
 
     /// A subject's state once the outbox is confirmed.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn pending_entry(&self, subject: &Subject) -> Result<Option<Entry>> {
         if !self.planned().is_empty() {
             let changed = self.planned_entries()?.get(subject).cloned();
@@ -90,9 +72,6 @@ impl Node {
 
     /// As [`Node::pending_entry`], for all subjects that the outbox writes, plus those proved by evidence. Empty if the
     /// outbox is.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn pending_entries(&self) -> Result<BTreeMap<Subject, Entry>> {
         if !self.planned().is_empty() {
             return self.planned_entries().cloned();
@@ -107,9 +86,6 @@ impl Node {
     }
 
     /// Whether a record of the outbox writes a subject.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn outbox_writes(&self, subject: &Subject) -> Result<bool> {
         let stored = self.read(Store::pending_records)?;
         let mut records = stored.iter().chain(self.planned().records());
@@ -117,9 +93,6 @@ impl Node {
     }
 
     /// A subject's state as evidence has proved it for the records of the outbox. `None` if the outbox is empty.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn proved_entry(&self, subject: &Subject) -> Result<Option<Entry>> {
         if self.read(Store::pending_count)? == 0 {
             return Ok(None);
@@ -138,9 +111,6 @@ impl Node {
     }
 
     /// Queries the views as they will be once the outbox is confirmed; the rows that it changes are marked `pending`.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn with_outbox<T>(&self, query: impl FnOnce(&Tables<'_>) -> Result<T>) -> Result<T> {
         let outbox = self.outbox()?;
         let after = self.shown_pending_entries()?;
@@ -149,9 +119,6 @@ impl Node {
 
     /// Like [`Self::with_outbox`], with the rows that have left the outbox and are still being indexed. It waits for
     /// them, so neither a commit listener nor another query may call it.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn with_current_outbox<T>(&self, query: impl FnOnce(&Tables<'_>) -> Result<T>) -> Result<T> {
         let outbox = self.outbox()?;
         let after = self.shown_pending_entries()?;
@@ -168,17 +135,11 @@ impl Node {
     }
 
     /// Queries the views without the outbox.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn with_confirmed<T>(&self, query: impl FnOnce(&Tables<'_>) -> Result<T>) -> Result<T> {
         self.views.with_confirmed(query)
     }
 
     /// A page of a table with the outbox applied, in a time that does not grow with the table.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn page(&self, query: &RowQuery) -> Result<RowPage> {
         // On a full disk the page is only slower.
         warn_on_error("index a sort order", self.views.index_order(query));
@@ -186,9 +147,6 @@ impl Node {
     }
 
     /// Like [`Self::page`], through [`Self::with_current_outbox`].
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn current_page(&self, query: &RowQuery) -> Result<RowPage> {
         warn_on_error("index a sort order", self.views.index_order(query));
         self.with_current_outbox(|tables| tables.rows(query))
@@ -201,9 +159,6 @@ impl Node {
     }
 
     /// Outbox records made on behalf of a party that can confirm them and has not yet.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn awaited_confirmations(&self) -> Result<BTreeMap<Hash, AwaitedConfirmation>> {
         if self.read(Store::pending_count)? == 0 {
             return Ok(BTreeMap::new());
@@ -215,9 +170,6 @@ impl Node {
     }
 
     /// A confirmed record.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn record(&self, id: &Hash) -> Result<Option<StoredRecord>> {
         self.read_with_archive(|store| {
             let number = store.record_number(id)?;
@@ -229,9 +181,6 @@ impl Node {
     }
 
     /// The height and block index of a confirmed record.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn record_position(&self, id: &Hash) -> Result<Option<(u64, u32)>> {
         self.read_with_archive(|store| {
             let Some(number) = store.record_number(id)? else {
@@ -248,17 +197,11 @@ impl Node {
     }
 
     /// A subject's records, starting at position `from` (0 is the oldest).
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn history(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<StoredRecord>> {
         self.read(|store| store.cached_history(subject, from, limit))
     }
 
     /// The confirmed record that created a subject: its first, unless that is void and the number was used again.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn creation(&self, subject: &Subject) -> Result<Option<StoredRecord>> {
         let Some(first) = self.history(subject, 0, 1)?.pop() else {
             return Ok(None);
@@ -274,17 +217,11 @@ impl Node {
     }
 
     /// All of a subject's records of these kinds, oldest first. The others are not parsed.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn history_of_kinds(&self, subject: &Subject, kinds: &[systems::KindId]) -> Result<Vec<StoredRecord>> {
         self.history_of_kinds_from(subject, kinds, 0)
     }
 
     /// Like [`Node::history_of_kinds`], without the first `start` records of the history.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn history_of_kinds_from(
         &self,
         subject: &Subject,
@@ -296,9 +233,6 @@ impl Node {
 
     /// The confirmed entries of several subjects, each with its records, oldest first. Records that were signed together
     /// are stored together, so this reads far less than [`Node::history`] for each.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn histories(&self, subjects: &[Subject]) -> Result<BTreeMap<Subject, (Entry, Vec<StoredRecord>)>> {
         self.read_pinned(|store| {
             let mut found = Vec::new();
@@ -323,25 +257,16 @@ impl Node {
     }
 
     /// The block at a height, without its records.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn block(&self, height: u64) -> Result<Option<StoredBlock>> {
         self.read(|store| store.block(height))
     }
 
     /// Blocks below a height, newest first.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn blocks(&self, below: Option<u64>, limit: u32) -> Result<Vec<StoredBlock>> {
         self.read(|store| store.blocks(below, limit))
     }
 
     /// Records witnessed in `[from, to)`, or in one block, newest first, with their total count.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn records_between(
         &self,
         from: Option<Time>,
@@ -391,26 +316,17 @@ impl Node {
     }
 
     /// The validator set at a height, according to the stored blocks.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn validators_of(&self, height: u64) -> Result<ValidatorSet> {
         let found = self.read(|store| store.validators_at(height))?;
         Ok(found.unwrap_or_else(|| self.genesis().validators().clone()))
     }
 
     /// Up to `limit` of the stored subjects of the scheme `alliance`; it needs no views.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn governance_subjects(&self, limit: u32) -> Result<Vec<Subject>> {
         self.read(|store| store.governance_subjects(limit))
     }
 
     /// The pending records, oldest first, and then those that this handle [plans](Self::with_planned).
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn outbox(&self) -> Result<Vec<Record>> {
         let mut records = self.read(Store::pending_records)?;
         records.extend_from_slice(self.planned().records());
@@ -465,9 +381,6 @@ impl Node {
     }
 
     /// A record's inclusion proof, with its block's header and certificate.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn inclusion_proof(&self, id: &Hash) -> Result<Option<(InclusionProof, Header, CommitCertificate)>> {
         self.read(|store| {
             let Some(number) = store.record_number(id)? else {
@@ -493,9 +406,6 @@ impl Node {
     }
 
     /// Brings the days in the views into the firm's time zone.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn follow_firm_zone(&self) -> Result<()> {
         self.read_with_archive(|ledger| self.views.follow_firm_zone(ledger))
     }

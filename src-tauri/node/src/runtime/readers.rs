@@ -35,9 +35,6 @@ impl Node {
     /// Makes this thread read the ledger on one connection and at one block, until the guard is dropped. It then finds
     /// what it has parsed before, and no statement locks the file. This delays checkpoints, so it is for a batch of
     /// reads that waits for nothing.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn pin_reader(&self) -> Result<PinnedReader<'_>> {
         let store = self.take_reader()?;
         store.pin()?;

@@ -80,18 +80,12 @@ impl Node {
     }
 
     /// What a party, or anybody, may read of a subject on this full node; nothing if it does not exist.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn may_read(&self, reader: Option<&Party>, subject: &Subject) -> Result<Reading> {
         let reading = self.with_gate(reader.copied(), |gate| gate.reading(subject))?;
         Ok(self.entry(subject)?.map_or(Reading::None, |_| reading))
     }
 
     /// Whether a party has to do with a shipment only as its forwarder, to which its goods are not disclosed.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn only_forwards(&self, party: &Party, shipment: &Subject) -> Result<bool> {
         let has_forwarder = |entry: Entry| entry.state.shipment().is_some_and(|facts| facts.forwarder.is_some());
         if !self.entry(shipment)?.is_some_and(has_forwarder) {
@@ -101,18 +95,12 @@ impl Node {
     }
 
     /// Other firms' subjects in which a party has gained or lost a stake above a height, with what it may read of them.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn stakes_changed_above(&self, reader: &Party, height: u64) -> Result<Vec<(Subject, Reading)>> {
         self.with_gate(Some(*reader), |gate| gate.others_changed_above(height))
     }
 
     /// Hides exactly those rows whose subjects pass a test from all tables, searches and the read model. It waits for
     /// the indexer, so neither a commit listener nor a query may call it.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn hide_rows(&self, is_hidden: impl FnMut(&Subject) -> Result<bool>) -> Result<()> {
         self.wait_for_views();
         self.views.hide_rows(is_hidden)
@@ -120,34 +108,22 @@ impl Node {
 
     /// The firms that read a subject under the reading rules, or get its disclosure, each with the reason. A light node
     /// knows only the reasons in the records that it holds.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn readers_of(&self, subject: &Subject) -> Result<Vec<(Party, ReadingReason)>> {
         let now = self.reading_time();
         self.read(|store| self.reader_index.readers_of(store, subject, now))
     }
 
     /// Whether this light node holds a copy of a subject that validators no longer serve to it.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn is_outdated_copy(&self, subject: &Subject) -> Result<bool> {
         Ok(self.is_withheld(subject)? && self.entry(subject)?.is_some())
     }
 
     /// Derives again what is shown of copies that became outdated or current without a record.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn refresh_copies(&self, subjects: &BTreeSet<Subject>) -> Result<()> {
         self.read_with_archive(|ledger| self.views.rewrite(ledger, subjects))
     }
 
     /// The followed subjects that validators did not serve to this light node, sorted. They may not exist.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn withheld_subjects(&self) -> Result<Vec<Subject>> {
         self.read_with_archive(|store| {
             let mut withheld = Vec::new();
@@ -161,18 +137,12 @@ impl Node {
     }
 
     /// Whether validators did not serve a subject to this light node. If it has a state here, that is not current.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn is_withheld(&self, subject: &Subject) -> Result<bool> {
         self.read_with_archive(|store| store.is_withheld(subject))
     }
 
     /// The subscribers of a withheld subject, as validators or a contact named them. `has_state`: a state of it is at
     /// hand, which then counts unless validators agree that it is no longer current.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn withheld_subscribers(&self, subject: &Subject, has_state: bool) -> Result<Option<Vec<Subject>>> {
         let mark = self.read_with_archive(|store| store.withheld_mark(subject))?;
         let mark = mark.filter(|mark: &WithheldMark| mark.applies(has_state));

@@ -11,7 +11,6 @@ use std::time::Duration;
 pub struct Receipt {
     /// RecordId.
     pub id: Hash,
-    /// Its outcome.
     pub outcome: Outcome,
 }
 

@@ -17,9 +17,6 @@ impl Driver {
     }
 
     /// Saves the operator's approval of a rule set. It is irrevocable, because others may have counted it.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn approve_rules(&mut self, set: RuleSet) -> Result<()> {
         match (&self.mode, self.halt) {
             (Mode::Light(_), _) => Err(NodeError::Halted(Halt::NoVoteKey)),
@@ -56,9 +53,6 @@ impl Node {
     }
 
     /// The rule set of the block at a height; the current one if that block is not stored.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn rule_set_at(&self, height: u64) -> Result<RuleSet> {
         let stored = self.read(|store| store.rule_set_at(height))?;
         Ok(stored.unwrap_or_else(|| self.rule_status().current))

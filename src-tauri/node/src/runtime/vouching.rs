@@ -11,9 +11,6 @@ use systems::{Alliance, BlockContext, Payload, State};
 
 impl Node {
     /// The operators whose word for a member counts at a height, sorted. A light node must follow the member's subject.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn vouchers(&self, party: &Party, role: VouchedRole, height: u64) -> Result<Vec<Party>> {
         let state = self.member_state_at(party, height)?;
         match state.as_deref() {

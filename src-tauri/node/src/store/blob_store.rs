@@ -68,9 +68,6 @@ impl BlobStore {
     }
 
     /// Stores a document durably.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn put(&self, bytes: &[u8]) -> Result<Hash> {
         let hash = Hash::of(bytes);
         let path = self.path(&hash);
@@ -106,9 +103,6 @@ impl BlobStore {
     }
 
     /// The product picture with this hash; `None` for a sealed document.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn picture(&self, hash: &Hash) -> Result<Option<Vec<u8>>> {
         let bytes = self.read_chunk(hash, 0, MAX_CHUNK_BYTES + 1)?;
         let is_picture = |bytes: &Vec<u8>| picture_type(bytes).is_some() && Hash::of(bytes) == *hash;
@@ -122,9 +116,6 @@ impl BlobStore {
     }
 
     /// Reads at most `length` bytes from `offset` of a complete document; empty past its end, `None` if it is absent.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn read_chunk(&self, hash: &Hash, offset: u64, length: u64) -> Result<Option<Vec<u8>>> {
         let failed = || NodeError::io(format!("read document {hash}"));
         let mut file = match File::open(self.path(hash)) {
@@ -166,9 +157,6 @@ impl BlobStore {
     }
 
     /// Durably appends a chunk to a partial download.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn append_chunk(&self, hash: &Hash, chunk: &[u8]) -> Result<()> {
         let path = self.partial_path(hash);
         let failed = || NodeError::io(format!("write document {hash}"));
@@ -198,9 +186,6 @@ impl BlobStore {
     }
 
     /// Whether a complete document matches its hash.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn is_intact(&self, hash: &Hash) -> Result<bool> {
         Ok(hash_file(&self.path(hash))? == *hash)
     }

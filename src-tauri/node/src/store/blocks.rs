@@ -13,7 +13,6 @@ pub const NEARBY_RECORDS: u64 = 64;
 /// A confirmed record with its position.
 #[derive(Clone, Debug)]
 pub struct StoredRecord {
-    /// The record.
     pub record: Record,
     /// Its block's height.
     pub height: u64,
@@ -28,7 +27,6 @@ pub struct StoredRecord {
 /// A block without its records.
 #[derive(Clone, Debug)]
 pub struct StoredBlock {
-    /// Header.
     pub header: Header,
     /// Certificate; none only if the node was stopped between saving the block and voting for it.
     pub certificate: Option<CommitCertificate>,
@@ -37,7 +35,6 @@ pub struct StoredBlock {
 /// A block's row: its id, time and range of record numbers.
 #[derive(Clone, Copy, Debug)]
 pub struct BlockRow {
-    /// Height.
     pub height: u64,
     /// BlockId.
     pub id: Hash,

@@ -24,7 +24,6 @@ pub struct ConflictingRecord {
 /// A record that was signed here and can never be confirmed.
 #[derive(Clone, Debug)]
 pub struct RejectedRecord {
-    /// The record.
     pub record: Record,
     /// The violated rule, as a JSON object: `rule`, `field`, `values`; and `place`, its former place in the outbox.
     pub violation: Vec<u8>,

@@ -150,17 +150,11 @@ impl LocalStore {
     }
 
     /// The end of the journal, and what was written since `known`; `None` if that cannot be told.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn written_since(&self, known: JournalPosition) -> Result<(JournalPosition, Option<Vec<Input>>)> {
         journal::since(&self.connection(), known)
     }
 
     /// Stores or deletes values by namespace and key atomically. Returns false instead if `watched` was written since `known`.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn write_if_unchanged(
         &self,
         watched: &str,
@@ -190,9 +184,6 @@ impl LocalStore {
     }
 
     /// All entries of a namespace with their modification times in milliseconds, and `None` for each damaged value.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn list_dated(&self, space: &str) -> Result<Vec<(String, Option<Value>, i64)>> {
         let sql = "SELECT key, CAST(value AS BLOB), changed FROM desk WHERE space = ?1";
         self.reader_of(space).query_all(sql, [space], |row| {
@@ -215,17 +206,11 @@ impl LocalStore {
     }
 
     /// Stores a value under a key, replacing any previous one.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn put(&self, space: &str, key: &str, value: &Value) -> Result<()> {
         self.apply(&[Change::put_json(space, key, value.to_string())])
     }
 
     /// Stores several values atomically.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn put_all(&self, space: &str, entries: impl Iterator<Item = (String, Value)>) -> Result<()> {
         let changes = entries.map(|(key, value)| Change::put(space, &key, value));
         self.apply(&changes.collect::<Vec<_>>())
@@ -253,9 +238,6 @@ impl LocalStore {
     }
 
     /// The value stored under a key.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn get(&self, space: &str, key: &str) -> Result<Option<Value>> {
         self.get_as(space, key)
     }
@@ -273,9 +255,6 @@ impl LocalStore {
     }
 
     /// A text that changes with every write outside the namespace `except`.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn revision(&self, except: &str) -> Result<String> {
         // A sum, since the newest time misses writes after the clock was set back.
         let sql = "SELECT count(*) || ' ' || coalesce(sum(changed % 1000000007), 0) FROM desk WHERE space <> ?1";
@@ -311,17 +290,11 @@ impl LocalStore {
     }
 
     /// Deletes a key if it exists.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn delete(&self, space: &str, key: &str) -> Result<()> {
         self.delete_all(space, [key.to_owned()].into_iter())
     }
 
     /// Deletes several keys atomically.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn delete_all(&self, space: &str, keys: impl Iterator<Item = String>) -> Result<()> {
         let mut connection = self.writer()?;
         let transaction = connection.transaction()?;
@@ -345,9 +318,6 @@ impl LocalStore {
     }
 
     /// Deletes all keys of a namespace.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn clear(&self, space: &str) -> Result<()> {
         let mut connection = self.writer()?;
         let transaction = connection.transaction()?;
@@ -357,9 +327,6 @@ impl LocalStore {
     }
 
     /// Up to `limit` entries of a namespace with keys greater than `after`, in key order.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn page(&self, space: &str, after: &str, limit: u32) -> Result<Vec<(String, Value)>> {
         self.page_as(space, after, limit)
     }
@@ -393,36 +360,24 @@ impl LocalStore {
     }
 
     /// The keys and values of a namespace, newest first, with `None` for each damaged value.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn list_with_damaged<T: DeserializeOwned>(&self, space: &str) -> Result<Vec<(String, Option<T>)>> {
         let sql = "SELECT key, CAST(value AS BLOB) FROM desk WHERE space = ?1 ORDER BY changed DESC, key";
         self.reader_of(space).query_all(sql, [space], entry_or_damaged)
     }
 
     /// Up to `limit` most recently written keys of a namespace, newest first.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn newest_keys(&self, space: &str, limit: u32) -> Result<Vec<String>> {
         let sql = "SELECT key FROM desk WHERE space = ?1 ORDER BY changed DESC, key LIMIT ?2";
         self.reader_of(space).query_column(sql, params![space, limit])
     }
 
     /// The number of entries in a namespace.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn count(&self, space: &str) -> Result<u32> {
         let sql = "SELECT count(*) FROM desk WHERE space = ?1";
         Ok(self.reader_of(space).query_value(sql, [space])?)
     }
 
     /// All entries of a namespace with their modification times, newest first.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn list(&self, space: &str) -> Result<Vec<(String, Value, Time)>> {
         self.list_as(space)
     }
@@ -442,9 +397,6 @@ impl LocalStore {
     }
 
     /// Truncates the write-ahead log if it is large.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn shrink_log(&self) -> Result<()> {
         super::wal::shrink(&self.connection())
     }

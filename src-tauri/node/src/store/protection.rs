@@ -120,9 +120,6 @@ impl LocalStore {
     }
 
     /// Repeats the kits' slots and the window's settings outside an encrypted store. Call it when one has changed.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn update_key_note(&self) -> Result<()> {
         if KeyNote::exists(&self.folder()) {
             self.write_key_note()

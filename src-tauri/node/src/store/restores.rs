@@ -31,9 +31,6 @@ pub struct OpenRestore {
 
 /// Records that a folder's local store was restored now, and clears the unused-vote-key marker, as that key may have
 /// signed since. With the time of a `backup`, it leaves an [`OpenRestore`]. Does nothing if there is no store.
-///
-/// # Errors
-/// If the write fails.
 pub fn note_restored(folder: &Path, backup: Option<Time>) -> Result<()> {
     let file = folder.join(LOCAL_STORE_FILE);
     if !file.exists() {
@@ -55,9 +52,6 @@ pub fn note_restored(folder: &Path, backup: Option<Time>) -> Result<()> {
 
 impl LocalStore {
     /// Records that records received from peers were lost with the ledger. Peers see this as a restore and resend them.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn note_ledger_lost(&self) -> Result<()> {
         self.put(
             RESTORED_AT_KEY.0,
@@ -67,35 +61,23 @@ impl LocalStore {
     }
 
     /// Has mailboxes and contacts send again what they have sent before, after rows of this store were lost.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn ask_peers_again(&self) -> Result<()> {
         self.clear(MAIL_PROGRESS_SPACE)?;
         self.note_ledger_lost()
     }
 
     /// When the store was last restored from a backup or lost its ledger, if ever.
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn restored_at(&self) -> Result<Option<Time>> {
         let at = self.get(RESTORED_AT_KEY.0, RESTORED_AT_KEY.1)?;
         Ok(at.and_then(|at| serde_json::from_value(at).ok()))
     }
 
     /// The last restore, until it is [closed](Self::close_restore).
-    ///
-    /// # Errors
-    /// If the read fails.
     pub fn open_restore(&self) -> Result<Option<OpenRestore>> {
         self.get_as(OPEN_RESTORE_KEY.0, OPEN_RESTORE_KEY.1)
     }
 
     /// Notes that a person has said what was sent since the backup.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn close_restore(&self) -> Result<()> {
         self.delete(OPEN_RESTORE_KEY.0, OPEN_RESTORE_KEY.1)
     }

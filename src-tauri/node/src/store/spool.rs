@@ -75,18 +75,12 @@ pub struct SpooledRecord {
 
 impl RecordSpool {
     /// An empty spool.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn new() -> Result<Self> {
         let file = open_temporary("CREATE TABLE records(body BLOB NOT NULL)")?;
         Ok(Self(Arc::new(Mutex::new(file))))
     }
 
     /// Writes a record.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn write(&self, record: &Record) -> Result<SpooledRecord> {
         let file = self.0.lock();
         file.execute_cached("INSERT INTO records VALUES(?1)", [record.bytes()])?;
@@ -99,9 +93,6 @@ impl RecordSpool {
 
 impl SpooledRecord {
     /// Reads it back.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn read(&self) -> Result<Record> {
         let sql = "SELECT body FROM records WHERE rowid = ?1";
         let body: Vec<u8> = self.file.lock().query_value(sql, [self.row])?;
@@ -122,9 +113,6 @@ struct CachedEntry {
 
 impl EntrySpool {
     /// An empty spool.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn new() -> Result<Self> {
         Ok(Self {
             file: open_temporary("CREATE TABLE entries(subject TEXT PRIMARY KEY, count, turn, changed, state)")?,
@@ -133,9 +121,6 @@ impl EntrySpool {
     }
 
     /// The entry of a subject.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn get(&mut self, subject: &Subject) -> Result<Option<Entry>> {
         if let Some(cached) = self.cache.get(subject) {
             return Ok(Some(cached.entry.clone()));
@@ -163,9 +148,6 @@ impl EntrySpool {
     }
 
     /// Sets the entry of a subject.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn put(&mut self, subject: &Subject, entry: Entry) -> Result<()> {
         self.keep_in_cache(subject, CachedEntry { entry, is_saved: false })
     }

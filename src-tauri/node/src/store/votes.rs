@@ -27,9 +27,7 @@ const RETAINED_HEIGHTS: u64 = 256;
 /// A precommit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Vote {
-    /// Height.
     pub height: u64,
-    /// Round.
     pub round: u32,
     /// BlockId.
     pub block: Hash,

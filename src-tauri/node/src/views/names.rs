@@ -16,7 +16,6 @@ use systems::{Entry, Lookup, State};
 /// What rows show of a party or partner whose name is sealed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpenedName {
-    /// Its name.
     pub name: LocalText,
     /// The owner's number for a partner whose subject has a random id.
     pub number: Option<String>,

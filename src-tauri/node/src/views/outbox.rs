@@ -19,81 +19,51 @@ pub struct Tables<'a>(&'a Connection);
 
 impl Tables<'_> {
     /// A page of a table.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn rows(&self, query: &RowQuery) -> Result<RowPage> {
         query::page(self.0, query)
     }
 
     /// Rows that match words or a code, best first.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn search(&self, text: &str, limit: u32) -> Result<Vec<Row>> {
         query::search(self.0, text, limit)
     }
 
     /// All rows that have exactly this number or code.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn numbered(&self, text: &str) -> Result<Vec<Row>> {
         query::numbered(self.0, text)
     }
 
     /// The parties and partners that have this name in any language.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn firms_named(&self, name: &str) -> Result<Vec<Row>> {
         query::firms_named(self.0, name)
     }
 
     /// The partners of any firm that are linked to this member, or to any.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn linked_partners(&self, member: Option<&Party>) -> Result<Vec<Subject>> {
         super::links::partners(self.0, member)
     }
 
     /// Of an owner's numbers that are `stem` and up to nine digits, the highest of each length.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn highest_numbers(&self, row_type: &str, owner: &Party, stem: &str) -> Result<Vec<String>> {
         super::series::highest_numbers(self.0, row_type, owner, stem)
     }
 
     /// The listings with a claim on this topic that is backed at `now`, each with its evidence.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn backed_offers(&self, topic: ClaimAbout, now: &str) -> Result<Vec<(String, String)>> {
         super::offers::backed(self.0, topic, now)
     }
 
     /// The row of a subject.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn row(&self, subject: &Subject) -> Result<Option<Row>> {
         query::row_by_subject(self.0, subject.as_str())
     }
 
     /// Whether a subject is among a party's open business.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn participation(&self, subject: &Subject, party: &Party) -> Result<Participation> {
         filters::participation(self.0, subject, party)
     }
 
     /// The shipments that have this number, container, bill of lading, tracking number or reference, as `reader` sees them.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn shipments_numbered(&self, text: &str, reader: &Party) -> Result<Vec<(NumberKind, Row)>> {
         let found = shipments::ids_numbered(self.0, text)?.into_iter();
         found
@@ -102,26 +72,17 @@ impl Tables<'_> {
     }
 
     /// The shipments that name a container.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn shipments_with_container(&self, container: &str, reader: &Party) -> Result<Vec<Row>> {
         let found = shipments::with_container(self.0, container)?.into_iter();
         Ok(found.map(|row| row.for_reader(reader)).collect())
     }
 
     /// A page of the trains and voyages with open shipments, the latest first, and their number.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn runs(&self, of: Option<&[Row]>, offset: u32, limit: u32) -> Result<(Vec<Run>, u32)> {
         shipments::runs(self.0, of, offset, limit)
     }
 
     /// The recalled lots and items of a product.
-    ///
-    /// # Errors
-    /// Storage.
     pub fn recalled_goods(&self, product: &Subject) -> Result<Vec<Subject>> {
         recalls::recalled_goods(self.0, product)
     }

@@ -92,7 +92,6 @@ impl RowQuery {
 /// A page of a table.
 #[derive(Clone, Debug, Default)]
 pub struct RowPage {
-    /// The rows.
     pub rows: Vec<Row>,
     /// Number of rows that match the filter.
     pub total: u32,

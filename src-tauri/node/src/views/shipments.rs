@@ -20,7 +20,6 @@ pub enum NumberKind {
     Container,
     /// The bill of lading or waybill.
     BillOfLading,
-    /// The tracking number.
     Tracking,
     /// The customer's reference.
     Reference,

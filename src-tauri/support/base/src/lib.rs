@@ -1,10 +1,5 @@
 //! What every capability needs and no ledger: errors, translations, conversions, files and the UI's assets.
 
-#![allow(
-    missing_docs,
-    reason = "the crate is internal: `pub` only opens an item to the crates above"
-)]
-
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 

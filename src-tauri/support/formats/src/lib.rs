@@ -1,10 +1,5 @@
 //! File formats, codes and reference data, without a ledger: tables and their cells, EPCIS, GS1, places and tariff.
 
-#![allow(
-    missing_docs,
-    reason = "the crate is internal: `pub` only opens an item to the crates above"
-)]
-
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 

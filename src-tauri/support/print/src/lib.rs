@@ -1,11 +1,6 @@
 //! Lays out pages and writes them as PDF or XLSX. It knows nothing of trade and looks nothing up, so equal values give
 //! equal bytes.
 
-#![allow(
-    missing_docs,
-    reason = "the crate is internal: `pub` only opens an item to the crates above"
-)]
-
 pub mod code128;
 pub mod columns;
 pub mod embedded;

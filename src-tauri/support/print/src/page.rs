@@ -8,7 +8,6 @@ use crate::picture::Picture;
 pub enum Style {
     /// The document's title.
     Title,
-    /// The title of a form.
     FormTitle,
     /// A section heading.
     Heading,

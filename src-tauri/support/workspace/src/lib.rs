@@ -1,10 +1,5 @@
 //! The open ledger, and what all capabilities do with it: read subjects, review and sign records, keep local data.
 
-#![allow(
-    missing_docs,
-    reason = "the crate is internal: `pub` only opens an item to the crates above"
-)]
-
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 

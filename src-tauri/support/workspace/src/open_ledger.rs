@@ -80,7 +80,6 @@ enum LedgerKind {
 /// The party and key that currently sign.
 #[derive(Clone)]
 pub struct Identity {
-    /// The party.
     pub party: Party,
     /// Its key's name in the key file.
     pub key: String,

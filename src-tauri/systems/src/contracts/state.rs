@@ -40,7 +40,6 @@ pub struct ContractState {
     /// The amendment on offer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amendment: Option<OpenAmendment>,
-    /// The buyer.
     pub buyer: Party,
     /// The delivery deadline.
     pub by: Time,
@@ -72,7 +71,6 @@ pub struct ContractState {
     pub links: Vec<Subject>,
     /// The place of delivery.
     pub place: StoredPlace,
-    /// The seller.
     pub seller: Party,
     /// Shipments, sorted by fingerprint; at most 102.
     pub shipments: Vec<TrackedShipment>,
@@ -117,7 +115,6 @@ pub struct Term {
     /// The current claim on it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub claim: Option<Claim>,
-    /// The clause.
     pub clause: Clause,
     /// The part of `met` that guarantors have paid; absent until one has.
     #[serde(default, skip_serializing_if = "Option::is_none")]

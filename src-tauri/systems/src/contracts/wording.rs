@@ -15,7 +15,6 @@ use ledger::{Party, Subject, Time};
 pub struct Delivery<'a> {
     /// The delivery deadline.
     pub by: Time,
-    /// The place of delivery.
     pub place: &'a StoredPlace,
 }
 

@@ -52,7 +52,6 @@ pub struct FilingState {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DeclarationPartState {
-    /// Its lines.
     pub lines: Vec<FilingLine>,
     /// The part before it, so that a filing needs only one link to have all of them in its evidence.
     pub links: Vec<Subject>,
@@ -110,7 +109,6 @@ pub struct DecisionEntry {
     pub at: Time,
     /// Whether the declarant is at fault; cleared by an upheld appeal or a correction.
     pub at_fault: bool,
-    /// The decision.
     pub decision: Decision,
     /// RecordId.
     pub record: Hash,

@@ -31,7 +31,6 @@ pub struct GrantState {
     grants: PackedGrants,
     /// The reader's party. The granted subjects are not linked, or evidence of the grants would include them.
     pub links: Vec<Subject>,
-    /// The reader.
     pub reader: Party,
 }
 

@@ -66,13 +66,11 @@ pub struct ShipmentState {
     /// How many of its packages are cargo without lots.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cargo: Option<u32>,
-    /// The consignee.
     pub consignee: PartyRef,
     /// The consignor (shipper).
     pub consignor: PartyRef,
     /// Container number.
     pub container: Option<String>,
-    /// The destination.
     pub destination: StoredPlace,
     /// Agreed delivery date.
     pub due: Option<Time>,
@@ -115,7 +113,6 @@ pub struct ShipmentState {
     /// From rule set 3 on, after a void.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub repacking: Option<Repacking>,
-    /// Stage.
     pub stage: Stage,
     /// Subscribers: the orders whose goods it carries (at most 12) and its customs filings (at most 8).
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

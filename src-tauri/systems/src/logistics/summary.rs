@@ -19,7 +19,6 @@ const COUNTING_KINDS: [&str; 6] = [
 
 /// The number of packages at one moment.
 pub struct PackageCount {
-    /// The shipment.
     pub shipment: Subject,
     /// When.
     pub at: Time,

@@ -49,7 +49,6 @@ impl Loss {
 /// A record for which [`may_restate`] holds, with what it meets.
 #[derive(Clone, Copy, Debug)]
 pub struct Restatement<'a> {
-    /// Its author.
     pub author: &'a Party,
     /// Its body.
     pub payload: &'a Payload,

@@ -34,10 +34,8 @@ pub type SealedFields = BTreeMap<String, Value>;
 pub struct SealedProfile {
     /// The firm's name.
     pub name: LocalText,
-    /// Its address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub address: Option<String>,
-    /// Its identifiers.
     pub identifiers: Vec<Identifier>,
     /// The owner's number for a partner whose subject has a random id.
     #[serde(default, skip_serializing_if = "Option::is_none")]

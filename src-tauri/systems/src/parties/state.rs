@@ -23,9 +23,7 @@ pub struct PartyState {
     /// Whether it is still bringing records from its own ledger.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub moving: bool,
-    /// Name.
     pub name: LocalText,
-    /// Roles.
     pub roles: Vec<Role>,
 }
 
@@ -40,7 +38,6 @@ pub struct Mandate {
     pub from: u64,
     /// Clerk, device or recovery kit; none for a root key.
     pub holder: Option<Holder>,
-    /// The key.
     pub key: PublicKey,
     /// Kinds it may sign.
     pub kinds: Vec<String>,
@@ -130,7 +127,6 @@ pub struct PartnerState {
     pub linked: Option<Party>,
     /// That party's subject, once linked.
     pub links: Vec<Subject>,
-    /// Name.
     pub name: LocalText,
     /// The record that holds its current details; none while that is the original record in the form of rule set 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]

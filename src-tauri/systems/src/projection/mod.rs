@@ -49,7 +49,6 @@ type Result<T, E = ProjectionError> = std::result::Result<T, E>;
 /// A committed record with its body.
 #[derive(Clone, Debug)]
 pub struct Committed {
-    /// The record.
     pub record: Record,
     /// Its body.
     pub payload: Payload,
@@ -75,7 +74,6 @@ pub trait Source {
 /// A statement, and what its requester must be allowed to read.
 #[derive(Clone, Debug)]
 pub struct Projection {
-    /// The statement.
     pub statement: Statement,
     /// The shipments and deals that it shows through links or claims.
     pub linked: Vec<Subject>,

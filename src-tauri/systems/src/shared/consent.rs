@@ -154,7 +154,6 @@ pub struct ConsentState {
     pub links: Vec<Subject>,
     /// The firm that is asked.
     pub party: Party,
-    /// Its stage.
     pub stage: ConsentStage,
     /// Last witnessed time to answer or use it.
     pub until: Time,

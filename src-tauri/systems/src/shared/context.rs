@@ -299,7 +299,6 @@ impl<'a> Context<'a> {
 /// The block in which a record is applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BlockContext<'a> {
-    /// Height of its block.
     pub height: u64,
     /// Witnessed time of its block.
     pub time: Time,
@@ -310,7 +309,6 @@ pub struct BlockContext<'a> {
 /// A committed record as views read it.
 #[derive(Clone, Copy, Debug)]
 pub struct CommittedRecord<'a> {
-    /// The record.
     pub record: &'a Record,
     /// Its body.
     pub payload: &'a crate::Payload,

@@ -16,7 +16,6 @@ pub struct ProductFacts<'a> {
     pub gtin: Option<&'a str>,
     /// HS code.
     pub hs: Option<&'a str>,
-    /// Name.
     pub name: &'a LocalText,
     /// Net mass of one unit in grams, when the unit is not a mass.
     pub net_grams: Option<i64>,
@@ -29,9 +28,7 @@ pub struct ProductFacts<'a> {
 /// The facts of a lot or item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GoodsFacts<'a> {
-    /// A lot.
     Lot {
-        /// The product it is of.
         product: Option<&'a Subject>,
         /// Country of origin as declared by the maker. For processed goods, the country of processing if its place has
         /// a UN/LOCODE.
@@ -69,7 +66,6 @@ pub struct ShipmentFacts<'a> {
     pub with_consignee: bool,
     /// It was used to close a return.
     pub refunded: bool,
-    /// The consignee.
     pub consignee: &'a PartyRef,
     /// The consignor (shipper).
     pub consignor: &'a PartyRef,
@@ -109,9 +105,7 @@ impl CertificateFacts<'_> {
 /// The facts of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OrderFacts<'a> {
-    /// The buyer.
     pub buyer: &'a PartyRef,
-    /// The seller.
     pub seller: &'a PartyRef,
     /// Both are bound, and it is not cancelled.
     pub binding: bool,
@@ -119,13 +113,11 @@ pub struct OrderFacts<'a> {
     pub lines: &'a [Line],
     /// The parts that hold its lines, if it is large.
     pub parts: Option<&'a OrderParts>,
-    /// The Incoterm.
     pub incoterm: Incoterm,
     /// The delivery place.
     pub place: &'a StoredPlace,
     /// The delivery deadline.
     pub deadline: Time,
-    /// Its contract.
     pub contract: Option<&'a Subject>,
     /// A shipment of its goods has been planned.
     pub planned: bool,
@@ -212,11 +204,8 @@ impl InvoiceFacts<'_> {
 /// The facts of a contract.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ContractFacts<'a> {
-    /// Its order.
     pub order: &'a Subject,
-    /// The buyer.
     pub buyer: Party,
-    /// The seller.
     pub seller: Party,
     /// Both are bound.
     pub binding: bool,
@@ -238,7 +227,6 @@ impl ContractFacts<'_> {
 /// An amount that one side of a contract owes the other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Due {
-    /// The debtor.
     pub debtor: Party,
     /// The share of the contract's value.
     pub share: Bps,
@@ -253,7 +241,6 @@ pub struct Due {
 /// The facts of a customs filing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FilingFacts<'a> {
-    /// The shipment.
     pub shipment: &'a Subject,
     /// The authority that decides.
     pub authority: Option<Party>,

@@ -25,7 +25,6 @@ pub struct OrderParts {
     pub complete: bool,
     /// The number of lines.
     pub count: u32,
-    /// The lines.
     pub lines: Parts,
     /// The ordered quantities, summed over all lines in millionths; at most 2^53 − 1.
     pub ordered: i64,

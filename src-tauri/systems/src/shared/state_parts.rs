@@ -14,7 +14,6 @@ pub struct StoredPlace {
     /// UN/LOCODE, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub locode: Option<String>,
-    /// Name.
     pub name: String,
 }
 
@@ -50,7 +49,6 @@ impl StoredPlace {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PendingConfirmation {
-    /// The record.
     pub record: Hash,
     /// The party or partner that can confirm it.
     pub who: PartyRef,
@@ -60,7 +58,6 @@ pub struct PendingConfirmation {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Inspection {
-    /// Outcome.
     pub outcome: Outcome,
     /// Author.
     pub party: Party,

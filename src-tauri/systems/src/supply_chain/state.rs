@@ -34,7 +34,6 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 pub struct GoodsStatus {
     /// Entered on behalf of others and not confirmed by them; at most 8.
     pub awaiting: Vec<PendingConfirmation>,
-    /// Inspections.
     pub inspections: Inspections,
     /// Open recalls; at most 16.
     pub recalls: Vec<OpenRecall>,
@@ -77,13 +76,11 @@ pub struct ProductState {
     /// Its listing, which is notified of recalls.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub listing: Option<Subject>,
-    /// Name.
     pub name: LocalText,
     /// Net mass of one unit in grams.
     pub net_grams: Option<i64>,
     /// Recalls and inspections.
     pub standing: GoodsStatus,
-    /// Unit.
     pub unit: Unit,
     /// The record that holds its current details; none while that is the original record in the form of rule set 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -145,7 +142,6 @@ pub struct LotState {
     /// The record that made it is void, so what that took is given back and the number is free.
     #[serde(default, skip_serializing_if = "is_default")]
     pub undone: bool,
-    /// Unit.
     pub unit: Unit,
     /// The amount consumed by processing.
     pub used: i64,
@@ -212,7 +208,6 @@ impl SeriesTally {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NetMass {
-    /// Grams.
     pub grams: i64,
     /// The reference amount in millionths of the unit, > 0.
     pub of: i64,

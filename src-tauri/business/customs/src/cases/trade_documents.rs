@@ -73,7 +73,6 @@ impl BorderSide {
 /// A shipment with its orders, goods and trade documents.
 pub(crate) struct Cargo {
     pub(crate) shipment: ShipmentView,
-    /// Its orders.
     pub(crate) shipment_orders: Vec<OrderView>,
     /// Its goods, line by line.
     pub(crate) goods: Vec<Goods>,

@@ -19,9 +19,7 @@ use systems::view::Row;
 /// A customs case.
 #[derive(Clone, Debug)]
 pub struct CustomsCase {
-    /// The filing.
     pub filing: FilingView,
-    /// The declarant.
     pub declarant: Letterhead,
     /// The deciding authority, if it is on the ledger.
     pub authority: Option<Letterhead>,
@@ -46,7 +44,6 @@ pub struct Origin {
     pub name: LocalText,
     /// Number of the lot.
     pub lot: String,
-    /// Its maker.
     pub maker: LocalText,
     /// Place of production, if it is stated.
     pub place: Option<Place>,

@@ -43,7 +43,6 @@ pub struct Request {
     pub query: String,
     /// The headers, by their names in lower case.
     pub headers: BTreeMap<String, String>,
-    /// The body.
     pub body: Vec<u8>,
 }
 
@@ -69,7 +68,6 @@ pub struct Response {
     pub status: u16,
     /// The headers, with names in lower case.
     pub headers: BTreeMap<&'static str, String>,
-    /// The body.
     pub body: String,
 }
 

@@ -82,7 +82,6 @@ const SAMPLE_ROWS: usize = 20;
 /// A parsed import file.
 #[derive(Clone)]
 pub(crate) struct ImportFile {
-    /// Its name.
     name: String,
     /// SHA-256.
     hash: Hash,

@@ -38,7 +38,6 @@ pub(super) const QUESTION_OPEN: &str = "import.question-open";
 /// An error or warning that is not tied to a row number yet.
 #[derive(Clone)]
 pub(crate) struct Remark {
-    /// Field.
     pub(crate) field: String,
     /// The offending value.
     pub(crate) value: String,
@@ -91,7 +90,6 @@ pub(crate) struct ValidRow {
     pub(super) clues: Vec<FirmClues>,
     /// The actual dates and status of a shipment.
     pub(super) progress: JobProgress,
-    /// Its warnings.
     pub(crate) warnings: Vec<Remark>,
 }
 
@@ -101,7 +99,6 @@ pub(crate) struct InvalidRow {
     pub(crate) row: u32,
     /// Its own id as far as it could be read.
     pub(crate) id: String,
-    /// Its errors.
     pub(crate) errors: Vec<Remark>,
     /// Its warnings, which remain after the errors are corrected.
     pub(crate) warnings: Vec<Remark>,
@@ -124,7 +121,6 @@ pub(crate) struct ParsedSheet {
 
 /// The importing party and the import date.
 pub(crate) struct Importer {
-    /// Our party.
     pub(crate) party: Party,
     /// The day of the import.
     pub(crate) today: NaiveDate,

@@ -17,9 +17,7 @@ pub struct Penalties {
     pub contract: String,
     /// Number of its order.
     pub order: String,
-    /// The seller.
     pub seller: Letterhead,
-    /// The buyer.
     pub buyer: Letterhead,
     /// The contract's value; `None` if it is not disclosed to us, in which case only percentages are shown.
     pub value: Option<Money>,
@@ -46,7 +44,6 @@ pub struct Claim {
     pub share: Bps,
     /// The share that is still unpaid.
     pub outstanding: Bps,
-    /// Its status.
     pub status: ClaimStatus,
     /// Last moment to dispute it, while it can be.
     pub until: Option<Time>,

@@ -50,7 +50,6 @@ pub struct FsckFault {
     pub record: Option<Hash>,
     /// The record's index in the block, from 0.
     pub place: Option<u32>,
-    /// A description of the fault.
     pub description: String,
 }
 

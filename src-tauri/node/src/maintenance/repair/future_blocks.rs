@@ -47,9 +47,6 @@ fn find(store: &Store, now: Time) -> Result<Option<FutureBlocks>> {
 
 impl Node {
     /// The future blocks, if one validator has made them all and they can be taken back.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn future_blocks(&self) -> Result<Option<FutureBlocks>> {
         if self.future_block_time().is_none() || self.validators_of(u64::MAX)?.validators().len() > 1 {
             return Ok(None);

@@ -67,7 +67,6 @@ impl Application {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Applicant {
-    /// The application.
     pub application: Application,
     /// The key that signed the sender's device certificate.
     pub key: PublicKey,
@@ -92,9 +91,6 @@ impl Applicant {
     }
 
     /// Whether the ledger shows that it got what it asked for.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn is_granted(&self, node: &Node) -> Result<bool> {
         let set = node.validators_of(u64::MAX)?;
         let subject = match &self.application.purpose {

@@ -35,7 +35,6 @@ pub enum MailboxAction {
     Deposit {
         /// Whether they are other firms' letters for the sender's own devices.
         copies: bool,
-        /// The envelopes.
         envelopes: Vec<Deposit>,
     },
     /// Destroys the sender's envelopes and files.

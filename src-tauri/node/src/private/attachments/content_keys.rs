@@ -14,9 +14,6 @@ const KEYS_SPACE: &str = "document-keys";
 
 impl AttachmentIndex {
     /// The content key of a document; `None` if we were not sent it and cannot open the document.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn content_key(&self, hash: &Hash, secret: &RecipientSecret) -> Result<Option<Zeroizing<[u8; 32]>>> {
         let stored = self.local_store.get(KEYS_SPACE, &hash.to_string())?;
         let opened = stored.and_then(|sealed| sealing::open(sealed.as_str()?.as_bytes(), secret).ok());
@@ -35,9 +32,6 @@ impl AttachmentIndex {
 
     /// Lets `own` open a document that only `former`, an earlier reading key of this device, opens. Returns whether
     /// it did.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn pass_on_key(&self, hash: &Hash, former: &RecipientSecret, own: &RecipientSecret) -> Result<bool> {
         let Some(key) = self.content_key(hash, former)? else {
             return Ok(false);

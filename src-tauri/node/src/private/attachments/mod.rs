@@ -229,9 +229,6 @@ impl AttachmentIndex {
     }
 
     /// Deletes the openings of a record that was signed and refused; the sealed bytes stay.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn withdraw(&self, record: &Hash) -> Result<()> {
         for attachment in self.for_record(record) {
             let name = attachment.opening.name;
@@ -243,9 +240,6 @@ impl AttachmentIndex {
     }
 
     /// Destroys an attachment, and its document unless another one names it.
-    ///
-    /// # Errors
-    /// If the write fails.
     pub fn erase(&self, record: &Hash, name: &str) -> Result<()> {
         let mut attachments = self.attachments.lock();
         let key = (*record, name.to_owned());

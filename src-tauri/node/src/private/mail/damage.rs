@@ -33,9 +33,6 @@ pub fn damaged_mail_count(store: &LocalStore) -> Result<usize> {
 }
 
 /// Deletes the items that [`damaged_mail_count`] counts.
-///
-/// # Errors
-/// If the write fails.
 pub fn discard_damaged_mail(store: &LocalStore) -> Result<()> {
     for noted in store.newest_keys(DAMAGED_SPACE, u32::MAX)? {
         if let Some((space, key)) = noted.split_once('\n') {

@@ -54,10 +54,8 @@ pub enum Letter {
     Field {
         /// The content key, if the field names a document.
         key: Option<Hash>,
-        /// Its opening.
         opening: Opening,
     },
-    /// A mail.
     Mail(Mail),
 }
 

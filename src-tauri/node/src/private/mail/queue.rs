@@ -335,9 +335,6 @@ impl Node {
     }
 
     /// The number of records in the outbox and, from rule set 2 on, of other mail and files that are not stored yet.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn unsent_count(&self, store: &LocalStore) -> Result<usize> {
         let mut records: BTreeSet<Hash> = self.outbox()?.iter().map(Record::id).collect();
         let mut others = 0;

@@ -71,9 +71,6 @@ impl Node {
     }
 
     /// The headers held here that show which validators are in force: those that changed the set, and the newest.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn headers_naming_validators(&self) -> Result<Vec<Header>> {
         self.read(|store| {
             let mut known = Vec::from_iter(store.newest_certified()?);

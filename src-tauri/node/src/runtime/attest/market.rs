@@ -93,9 +93,6 @@ impl Node {
     }
 
     /// The standing pledges to a group order, oldest first. A light node has them only if its firm is the seller.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn pledges(&self, tender: &Subject) -> Result<Vec<GroupPledge>> {
         let seller = match self.market_state(tender)?.as_deref() {
             Some(State::Tender(state)) => state.seller(),
@@ -124,9 +121,6 @@ impl Node {
     }
 
     /// A firm's confirmed opinion of a party or a listing.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn opinion_of(&self, author: &Party, about: &Subject) -> Result<Option<OpinionState>> {
         let subject = opinion_subject(author, about).ok();
         let state = subject

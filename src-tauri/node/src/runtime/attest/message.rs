@@ -47,7 +47,6 @@ pub struct ScoreQuestion {
     pub binding: Hash,
     /// The commitment's blinding factor.
     pub blinding: Blinding,
-    /// The firm.
     pub firm: Party,
     /// Which of its scores.
     pub role: ScoreRole,
@@ -88,7 +87,6 @@ impl Question {
 pub struct AttestRequest {
     /// Height of the block that the signature is to name.
     pub height: u64,
-    /// The question.
     pub question: Question,
 }
 

@@ -31,9 +31,6 @@ impl Node {
     }
 
     /// The light node's status; `None` on a full node.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn light_status(&self) -> Result<Option<LightStatus>> {
         self.read(|store| {
             let Some(trusted) = store.trusted_state()? else {
@@ -59,26 +56,17 @@ impl Node {
 
     /// The followed subjects of a type (such as `product`) that concern our firm, excluding marketplace offers, most
     /// recently changed first. Empty on a full node.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn relevant_subjects(&self, subject_type: &str, limit: u32) -> Result<Vec<Subject>> {
         self.read(|store| store.watched_subjects_of_type(subject_type, limit))
     }
 
     /// The height up to which a followed subject is synced; 0 before the first response, `None` if it is not followed.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn synced_height(&self, subject: &Subject) -> Result<Option<u64>> {
         self.read(|store| store.synced_height(subject))
     }
 
     /// Whether a subject was still served after this time; `None` if no peer has answered about it since. A full node
     /// has everything.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn was_served_after(&self, subject: &Subject, time: Time) -> Result<Option<bool>> {
         self.read(|store| {
             let is_known = !store.light || store.last_answered(subject)? > Some(time);
@@ -87,9 +75,6 @@ impl Node {
     }
 
     /// The records that we hold of the blocks that a restored chain lacks, in their order.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn lost_records(&self, chain: &RestoredChain) -> Result<Vec<Record>> {
         self.read(|store| chain.lost_records(store))
     }
@@ -133,9 +118,6 @@ impl Driver {
     }
 
     /// The followed subjects, each with the height it is synced to; 0 before the first response.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn followed_subjects(&self) -> Result<Vec<(Subject, u64)>> {
         let store = &self.chain.store;
         let all = store.followed_subjects()?.into_iter().map(|subject| {
@@ -146,9 +128,6 @@ impl Driver {
     }
 
     /// The height, block index and RecordId of each stored record of a subject, in order.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn record_positions(&self, subject: &Subject) -> Result<Vec<(u64, u32, Hash)>> {
         let store = &self.chain.store;
         let Some(row) = store.subject(subject)? else {
@@ -162,9 +141,6 @@ impl Driver {
     }
 
     /// Our records that are not known to be confirmed.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn outbox(&self) -> Result<Vec<Record>> {
         self.chain.store.pending_records()
     }

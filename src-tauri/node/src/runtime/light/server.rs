@@ -24,9 +24,6 @@ use std::sync::Arc;
 pub const MAX_PAGE_BYTES: usize = 2 << 20;
 
 /// The validator set changes and newest header that take a light node from its trusted height to the head.
-///
-/// # Errors
-/// On storage errors.
 pub fn serve_headers(node: &Node, request: &HeadersRequest) -> Result<HeadersResponse> {
     node.read(|store| store.pinned(|| headers_response(store, request)))
 }
@@ -57,17 +54,11 @@ fn headers_response(store: &Store, request: &HeadersRequest) -> Result<HeadersRe
 /// Serves light-node requests directly from the driver, for simulation.
 impl Driver {
     /// As [`serve_headers`].
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn headers_for(&self, request: &HeadersRequest) -> Result<HeadersResponse> {
         headers_response(&self.chain.store, request)
     }
 
     /// A page as a validator gets it, without the reading rules.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn page_for(&mut self, request: &PageRequest) -> Result<Option<Page>> {
         match prove_subjects(
             &self.chain.snapshot(),
@@ -82,9 +73,6 @@ impl Driver {
     }
 
     /// A page as a party's device gets it, or a key without a certificate.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn page_for_reader(&mut self, reader: Option<&Party>, request: &PageRequest) -> Result<Option<ReaderPage>> {
         let requester = self.requester(Asking::Reader(reader.copied()));
         let proofs = prove_subjects(&self.chain.snapshot(), &request.subjects, requester)?;
@@ -126,9 +114,6 @@ struct ProvedSubject {
 
 /// A page of new records for the requested subjects, plus hints at others that may concern the requester; `None` before
 /// the first block.
-///
-/// # Errors
-/// On storage errors.
 pub fn serve_page(node: &Node, asking: Asking, request: PageRequest) -> Result<Option<ReaderPage>> {
     let prove = |snapshot: &Snapshot<'_>, requester| prove_subjects(snapshot, &request.subjects, requester);
     let Some(proofs) = node.with_snapshot(move |driver| driver.requester(asking), prove)? else {

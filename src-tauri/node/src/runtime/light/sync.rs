@@ -207,9 +207,6 @@ impl SyncRound {
     }
 
     /// Handles the peer's response. `millis` is monotonic time.
-    ///
-    /// # Errors
-    /// On storage errors.
     pub fn on_response(&mut self, access: &mut impl DriverAccess, millis: u64, body: &[u8]) -> Result<SyncStep> {
         let Some(ActiveRound { peer, waiting, stage }) = self.active.take() else {
             return Ok(SyncStep::default());

@@ -51,13 +51,11 @@ pub enum CellType {
     Text,
     /// A code: text with leading zeros preserved.
     Code,
-    /// A number.
     Number,
     /// A weight, with its unit in the cell or the header.
     Mass,
     /// An amount, perhaps with its currency.
     Money,
-    /// A date.
     Date,
 }
 

@@ -177,7 +177,6 @@ impl ReadOptions<'_> {
 /// A cell as text without white space around it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
-    /// Its text.
     pub text: String,
     /// The sheet stores it as a number, so leading zeros of a code are lost.
     pub is_numeric: bool,

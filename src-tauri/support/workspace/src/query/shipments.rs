@@ -96,9 +96,6 @@ pub fn containing(workspace: &Workspace, text: &str, limit: u32) -> Result<RowPa
 
 /// For each text, the shipments of any stage whose number, container, B/L, master B/L, booking, tracking number or
 /// reference it is. Case and spaces do not matter.
-///
-/// # Errors
-/// On storage errors.
 pub fn numbered(workspace: &Workspace, texts: &[String]) -> Result<Vec<Vec<(NumberKind, Row)>>> {
     let us = workspace.party();
     let mut found: Vec<Vec<(NumberKind, Row)>> = workspace.node.with_outbox(|tables| {
@@ -154,9 +151,6 @@ fn by_number(workspace: &Workspace, filter: RowFilter, chip: &str, limit: u32) -
 }
 
 /// The first shipments by number that pass a filter and a chip such as `open` or `all`.
-///
-/// # Errors
-/// On storage errors.
 pub fn matching(workspace: &Workspace, filter: RowFilter, chip: &str, limit: u32) -> Result<RowPage> {
     let mut query = by_number(workspace, filter, chip, limit);
     hide_parcels(&mut query);
@@ -190,9 +184,6 @@ fn one_per_run(workspace: &Workspace, list: &ListQuery) -> Result<Vec<Row>> {
 pub type LoadedRun = (Run, Vec<Row>);
 
 /// A page of the trains and voyages with open shipments, the latest first, and the number of all.
-///
-/// # Errors
-/// On storage errors.
 pub fn runs(workspace: &Workspace, list: Option<&ListQuery>, offset: u32, limit: u32) -> Result<(Vec<LoadedRun>, u32)> {
     let listed = list.map(|list| one_per_run(workspace, list)).transpose()?;
     let all = by_number(workspace, RowFilter::default(), "open", u32::MAX);

@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The totals for one reason.
 #[derive(Default)]
 pub(super) struct ReasonTotal {
-    /// The total weight.
     pub(super) weight: i64,
     /// The number of marks.
     pub(super) times: u32,

@@ -43,7 +43,6 @@ pub struct FinanceState {
     pub links: Vec<Subject>,
     /// The newest offer of each lender; only the accepted one after acceptance.
     pub offers: Vec<FinanceOffer>,
-    /// Its stage.
     pub stage: FinanceStage,
 }
 
@@ -55,7 +54,6 @@ pub struct FinanceOffer {
     pub advance: Bps,
     /// The fee, as a share of the invoice.
     pub fee: Bps,
-    /// The lender.
     pub lender: Party,
     /// RecordId.
     pub record: Hash,

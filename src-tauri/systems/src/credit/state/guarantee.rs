@@ -41,7 +41,6 @@ pub struct GuaranteeState {
     pub debtor: Party,
     /// The contract and its sides.
     pub links: Vec<Subject>,
-    /// Its stage.
     pub stage: GuaranteeStage,
     /// Last moment to call it.
     pub until: Time,

@@ -54,7 +54,6 @@ pub struct InquiryState {
     pub file: Subject,
     /// The party asked.
     pub links: Vec<Subject>,
-    /// Its stage.
     pub stage: InquiryStage,
     /// Last moment to answer.
     pub until: Time,

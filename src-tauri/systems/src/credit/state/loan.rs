@@ -38,7 +38,6 @@ pub enum LoanStage {
 pub struct LoanState {
     /// The borrower has confirmed the payout, or reported a repayment.
     pub acknowledged: bool,
-    /// The borrower.
     pub borrower: PartyRef,
     /// The borrower contests the default.
     pub contested: bool,
@@ -48,7 +47,6 @@ pub struct LoanState {
     pub grace_days: u16,
     /// The schedule.
     pub instalments: Vec<LoanInstalment>,
-    /// The lender.
     pub lender: PartyRef,
     /// Both sides.
     pub links: Vec<Subject>,
@@ -56,7 +54,6 @@ pub struct LoanState {
     pub repaid: Bps,
     /// The share that the borrower has reported.
     pub reported: Bps,
-    /// Its stage.
     pub stage: LoanStage,
     /// The borrower's credit file, once both sides have signed.
     pub tells: Vec<Subject>,

@@ -22,7 +22,6 @@ pub struct CitedMovement {
     pub record: Hash,
     /// Its author.
     pub party: Party,
-    /// Whether it is a delivery.
     pub delivery: bool,
     /// Its place, as signed.
     pub place: Place,

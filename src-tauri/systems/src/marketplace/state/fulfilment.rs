@@ -33,7 +33,6 @@ pub struct OrderShipment {
     pub found: i64,
     /// The record that reported the arrival, which may be corrected.
     pub record: Option<Hash>,
-    /// The shipment.
     pub shipment: ShipmentId,
 }
 

@@ -20,7 +20,6 @@ pub struct OpinionState {
     pub links: Vec<Subject>,
     /// What is stated.
     pub stance: OpinionStance,
-    /// The text.
     pub text: Option<LocalText>,
     /// Witnessed time.
     pub time: Time,

@@ -49,7 +49,6 @@ pub enum OrderStage {
 pub struct OrderState {
     /// Entered for a partner who has not confirmed it.
     pub awaiting: Vec<PendingConfirmation>,
-    /// The buyer.
     pub buyer: PartyRef,
     /// Witnessed time at which the withdrawal period starts: a party other than the seller reported the last delivery,
     /// or else the buyer counted the goods.
@@ -59,7 +58,6 @@ pub struct OrderState {
     /// From rule set 3 on: it is agreed, and no further goods are awaited.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub closed: bool,
-    /// Its contract.
     pub contract: Option<Subject>,
     /// Delivery terms.
     pub delivery: Terms,
@@ -84,7 +82,6 @@ pub struct OrderState {
     pub returned: Vec<i64>,
     /// Open returns, and refunds that the buyer has not confirmed; at most 8.
     pub returns: Vec<OpenReturn>,
-    /// The seller.
     pub seller: PartyRef,
     /// The shipments that carry its goods, oldest first; at most 102, and packed if more than 12.
     #[serde(with = "super::packed")]
@@ -109,7 +106,6 @@ pub struct OrderState {
 pub struct Terms {
     /// Delivery deadline.
     pub by: Time,
-    /// The Incoterm.
     pub incoterm: Incoterm,
     /// The delivery place.
     pub place: StoredPlace,

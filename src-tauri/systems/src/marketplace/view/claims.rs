@@ -111,7 +111,6 @@ fn evaluate_claim(
 pub struct ClaimBacking {
     /// The topic.
     pub about: ClaimAbout,
-    /// The evidence.
     pub evidence: Subject,
     /// The period in which the evidence supports the claim, barring later records; none if it never does.
     pub times: Option<(Time, Time)>,

@@ -55,9 +55,7 @@ pub fn tender_view(
 /// A pledge to a group order that was neither withdrawn nor declined.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupPledge {
-    /// Its order.
     pub order: Subject,
-    /// The buyer.
     pub buyer: Party,
     /// What it pledged.
     pub quantity: Quantity,

@@ -136,7 +136,6 @@ impl SubjectState for ReservationState {
 pub struct Expanded {
     /// The links with each reservation replaced by its goods; sorted.
     pub links: Vec<Subject>,
-    /// The reservations.
     pub reservations: BTreeMap<Subject, Arc<State>>,
     /// Whether one of them could not be looked up, so that goods are missing.
     pub is_incomplete: bool,

@@ -36,19 +36,15 @@ pub enum Expected {
     Member,
     /// A member the standard knows, or an extension with a namespace.
     KnownMember,
-    /// An object.
     Object,
-    /// An array.
     Array,
     /// An array with at least one element.
     FilledArray,
-    /// A text.
     Text,
     /// A number, not a text.
     Number,
     /// `true` or `false`.
     Boolean,
-    /// A URI.
     Uri,
     /// A date and time with offset (RFC 3339).
     DateTime,

@@ -9,7 +9,6 @@ pub const MAX_DEPTH: usize = 64;
 /// A JSON value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Json {
-    /// `null`.
     Null,
     /// `true` or `false`.
     Bool(bool),
@@ -17,7 +16,6 @@ pub enum Json {
     Number(String),
     /// A string, escapes resolved.
     String(String),
-    /// An array.
     Array(Vec<Json>),
     /// An object; members in the order of the text, no name twice.
     Object(Vec<(String, Json)>),

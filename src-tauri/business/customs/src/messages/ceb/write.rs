@@ -103,7 +103,6 @@ pub struct BondedZone {
 pub struct Document {
     /// The suggested file name.
     pub name: String,
-    /// Its text.
     pub text: String,
 }
 
