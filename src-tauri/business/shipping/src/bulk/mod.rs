@@ -176,7 +176,8 @@ fn step(pending: &PendingView<'_>, shipment: &Shipment, action: &BulkAction) -> 
 fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
     let subjects = parse_shipments(&input.shipments)?;
     check_action(&input.action)?;
-    let (identity, pending) = (workspace.identity(), workspace.pending());
+    let identity = workspace.identity();
+    let pending = workspace.pending();
     let mut found = Shipment::load_all(&pending, &subjects)?;
     let (mut composer, mut consignees) = (Composer::new(workspace), BTreeMap::new());
     let (mut lines, mut owners, mut drafts, mut content) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
