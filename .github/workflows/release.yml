@@ -32,10 +32,10 @@ jobs:
       SEALROAD_UPDATE_URL: ${{ vars.SEALROAD_UPDATE_URL }}
       SEALROAD_UPDATE_KEY: ${{ vars.SEALROAD_UPDATE_KEY }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
           node-version: 22
       - name: Install the pinned Rust
@@ -73,7 +73,7 @@ jobs:
       - name: Play the demo
         if: runner.os == 'macOS'
         run: target/release/bundle/macos/Sealroad.app/Contents/MacOS/sealroad demo --play --out "$RUNNER_TEMP/demo"
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: ${{ matrix.os }}
           path: target/bundle/sealroad-*
@@ -86,7 +86,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
           merge-multiple: true
       - name: Write the checksums and the manifest of updates
